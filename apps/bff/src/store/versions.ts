@@ -18,14 +18,17 @@ export type KeptSettings = {
   settings: VersionSettings
 }
 export type NewVersion = Omit<SettingsVersion, 'id'>
-export type Object = { cluster: string; kind: VersionKind; subject: string }
+export type Versioned = { cluster: string; kind: VersionKind; subject: string }
+export type FirstSettings = { object: Versioned; settings: VersionSettings; at: number }
 
 export type VersionStore = {
-  find(object: Object): Promise<KeptSettings | null>
+  find(object: Versioned): Promise<KeptSettings | null>
   /** The present objects of all clusters. */
-  all(): Promise<(Object & KeptSettings)[]>
+  all(): Promise<(Versioned & KeptSettings)[]>
   /** Begins to keep an object. Another one that had its name keeps its versions apart. */
-  begin(object: Object, settings: VersionSettings, at: number): Promise<number>
+  begin(object: Versioned, settings: VersionSettings, at: number): Promise<number>
+  /** The same for many objects in one write: each write waits for the disk. */
+  beginAll(firsts: readonly FirstSettings[]): Promise<void>
   add(id: number, settings: VersionSettings, version: NewVersion): Promise<void>
   /** The newest first. */
   versions(id: number): Promise<SettingsVersion[]>
@@ -50,6 +53,11 @@ const By = z.object({ user: z.string(), at: z.number(), run: z.number().nullable
 
 const toText = (changes: readonly SettingChange[]) =>
   JSON.stringify(changes.map(({ key, from, to }) => [key, from, to]))
+
+const insert = (database: Database, { object, settings, at }: FirstSettings) =>
+  database
+    .insertInto('version_subjects')
+    .values({ ...object, since: at, read_at: at, settings: JSON.stringify(settings) })
 
 export function versionStore(database: Database): VersionStore {
   return {
@@ -85,12 +93,14 @@ export function versionStore(database: Database): VersionStore {
       }))
     },
     async begin(object, settings, at) {
-      const { id } = await database
-        .insertInto('version_subjects')
-        .values({ ...object, since: at, read_at: at, settings: JSON.stringify(settings) })
-        .returning('id')
-        .executeTakeFirstOrThrow()
+      const { id } = await insert(database, { object, settings, at }).returning('id').executeTakeFirstOrThrow()
       return id
+    },
+    async beginAll(firsts) {
+      if (firsts.length === 0) return
+      await database.transaction().execute(async (transaction) => {
+        for (const first of firsts) await insert(transaction, first).execute()
+      })
     },
     add: (id, settings, { at, after, by, changes }) =>
       database.transaction().execute(async (transaction) => {
@@ -133,10 +143,12 @@ export function versionStore(database: Database): VersionStore {
     },
     async noteRead(cluster, kind, times) {
       if (times.size === 0) return
-      const noted = JSON.stringify([...times].map(([subject, at]) => ({ subject, at })))
-      await sql`update version_subjects set read_at = noted.value ->> 'at' from json_each(${noted}) as noted where version_subjects.cluster = ${cluster} and version_subjects.kind = ${kind} and version_subjects.subject = noted.value ->> 'subject'`.execute(
-        database,
-      )
+      const noted = JSON.stringify(Object.fromEntries(times))
+      // "cross join" makes SQLite begin with the list. It would search the whole list for each guest otherwise.
+      await sql`update version_subjects set read_at = noted.at from (
+        select own.id, times.value as at from json_each(${noted}) as times cross join version_subjects as own
+        where own.cluster = ${cluster} and own.kind = ${kind} and own.subject = times.key) as noted
+        where version_subjects.id = noted.id`.execute(database)
     },
     async removeOlderThan(at) {
       await database.deleteFrom('versions').where('at', '<', at).execute()

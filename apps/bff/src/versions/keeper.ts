@@ -7,7 +7,7 @@ import type { Log } from '../log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { changesConfig } from '../readers/config-round.ts'
 import type { FactName } from '../readers/facts.ts'
-import type { VersionStore } from '../store/versions.ts'
+import type { FirstSettings, VersionStore } from '../store/versions.ts'
 import { changesBetween, isAnotherGuest, sources } from './settings.ts'
 
 export type VersionKeeper = {
@@ -30,7 +30,7 @@ type Known = {
 }
 
 /** After the first look, thousands of guests are compared in several rounds. */
-const mostPerRound = 500
+const mostPerRound = 2000
 const saveMs = 3600_000
 const sweepMs = 24 * 3600_000
 const keptSec = 366 * 86_400
@@ -58,10 +58,12 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
       if (parts.get(fact) === version) continue
       const done = compared.get(fact) ?? new Map<string, Read<unknown>>()
       compared.set(fact, done)
+      const firsts: FirstSettings[] = []
+      const taken: [string, Read<unknown>][] = []
       for (const [target, read] of part.read) {
         const last = done.get(target)
         if (last === read) continue
-        if (left <= 0) return
+        if (left <= 0) break
         const found = settings(read.value, target)
         if (found === null) continue
         const tasks = tasksOn(kind, target, poller)
@@ -70,11 +72,14 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
           left -= found.length
           const former = last ? { readAt: last.readAt, taskAt: taskAt.get(target) ?? 0 } : null
           for (const [subject, now] of found)
-            await keep(cluster, { kind, subject, now, readAt: read.readAt, former, tasks })
+            await keep(cluster, { kind, subject, now, readAt: read.readAt, former, tasks }, firsts)
         }
-        done.set(target, read)
+        taken.push([target, read])
         if (tasks.length > 0) taskAt.set(target, Math.max(...tasks.map(({ startedAt }) => startedAt)))
       }
+      await store.beginAll(firsts)
+      for (const [target, read] of taken) done.set(target, read)
+      if (left <= 0) return
       for (const target of done.keys()) if (!part.read.has(target)) done.delete(target)
       parts.set(fact, version)
     }
@@ -90,11 +95,13 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     tasks: readonly TaskRow[]
   }
 
-  async function keep(cluster: Cluster, { kind, subject, now, readAt, former, tasks }: Reading) {
+  /** Stores a change. An object that is new is added to `firsts`, which are stored together. */
+  async function keep(cluster: Cluster, reading: Reading, firsts: FirstSettings[]) {
+    const { kind, subject, now, readAt, former, tasks } = reading
     const object = { cluster: cluster.record.id, kind, subject }
     const before = await store.find(object)
     if (!before || (kind === 'guest' && isAnotherGuest(before.settings, now))) {
-      await store.begin(object, now, readAt)
+      firsts.push({ object, settings: now, at: readAt })
       return
     }
     const changes = changesBetween(before.settings, now)
