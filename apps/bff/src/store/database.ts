@@ -92,6 +92,8 @@ function openFile(file: string): SQLite.Database {
     sqlite.pragma('secure_delete = ON')
     // A run saves each call before it sends it, which must also survive a power failure.
     sqlite.pragma('synchronous = FULL')
+    // 2 MiB instead of 16: the system caches the file anyway, and gives that memory back when it is needed.
+    sqlite.pragma('cache_size = -2048')
     return sqlite
   } catch (error) {
     throw new ConfigError(
