@@ -2,8 +2,9 @@
  * Results for each object, by the number of the function that made them. One map for all functions, because each one
  * costs the garbage collector time.
  */
-const made = new WeakMap<object, ({ value: unknown } | undefined)[]>()
+const made = new WeakMap<object, unknown[]>()
 let makers = 0
+const nothing: readonly never[] = Object.freeze([])
 
 /**
  * Caches a result for as long as its object exists. Readings are replaced, never changed, and many rules need the same
@@ -15,15 +16,16 @@ export function remember<Key extends object, Value>(make: (key: Key) => Value): 
   return (key) => {
     let held = made.get(key)
     if (held === undefined) made.set(key, (held = []))
-    const before = held[maker]
+    if (!(maker in held)) held[maker] = compact(make(key))
     // Only this function stores values under this number.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-    if (before !== undefined) return before.value as Value
-    const value = make(key)
-    held[maker] = { value }
-    return value
+    return held[maker] as Value
   }
 }
+
+/** A list that was filled step by step has room for 17 entries. Each guest has several lists, mostly of one or none. */
+export const compact = <Value>(value: Value): Value | readonly unknown[] =>
+  Array.isArray(value) ? (value.length === 0 ? nothing : value.slice()) : value
 
 /** The same for results that depend on two objects. */
 export function rememberBoth<A extends object, B extends object, Value>(

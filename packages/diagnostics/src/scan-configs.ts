@@ -1,6 +1,6 @@
 import type { RuleInput, GuestConfig } from './rule-input.ts'
 import { inspectedOf, type Inspected } from './inspected-guests.ts'
-import { remember } from './remember.ts'
+import { compact, remember } from './remember.ts'
 
 /** Checks a guest's configuration on its own; null if there is nothing to report. */
 type Look<Held> = (config: GuestConfig) => Held | null
@@ -24,7 +24,7 @@ function newWalk() {
     scans.flatMap(({ look }, scan): Caught[] => {
       try {
         const held = look(config)
-        return held === null ? [] : [{ scan, held }]
+        return held === null ? [] : [{ scan, held: compact(held) }]
       } catch (error) {
         return [{ scan, error }]
       }
