@@ -210,7 +210,9 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
   /** How old the rights of a user with an open page may be. `isTurn`: the rights of another person are due. */
   function lifeOf(cluster: Cluster, user: string, isTurn: boolean): number {
     const rights = cluster.userAccess.get(user)?.rights
-    if (rights && Object.values(rights).every((one) => Object.keys(one).length === 0)) return emptyLifeMs
+    const isEmpty = rights && Object.values(rights).every((one) => Object.keys(one).length === 0)
+    // Read a little earlier with the others, whose rights would be read out of turn otherwise.
+    if (isEmpty) return isTurn ? emptyLifeMs - accessLifeMs - retryMs : emptyLifeMs
     return isTurn ? togetherMs : accessLifeMs
   }
 
