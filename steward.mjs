@@ -42,7 +42,8 @@ async function findBundle() {
 const [, , command = 'serve'] = process.argv
 const isServer = command === 'serve' || command.startsWith('-')
 // Garbage is collected more often, so that the server's memory stays small.
-const flags = isServer ? ['--max-semi-space-size=4', '--max-old-space-size=256', '--no-sparkplug'] : []
+const frugal = ['--max-semi-space-size=4', '--max-old-space-size=256', '--heap-growing-percent=25', '--no-sparkplug']
+const flags = isServer ? frugal : []
 // glibc keeps freed memory for each thread otherwise, which is 7 MB here.
 const env = isServer ? { MALLOC_ARENA_MAX: '1', ...process.env } : process.env
 const bundle = await findBundle()
