@@ -44,8 +44,8 @@ const isServer = command === 'serve' || command.startsWith('-')
 // Garbage is collected more often, so that the server's memory stays small.
 const frugal = ['--max-semi-space-size=4', '--max-old-space-size=256', '--heap-growing-percent=25', '--no-sparkplug']
 const flags = isServer ? frugal : []
-// glibc keeps freed memory for each thread otherwise, which is 7 MB here.
-const env = isServer ? { MALLOC_ARENA_MAX: '1', ...process.env } : process.env
+// Otherwise glibc keeps freed memory for each thread, which is 7 MB here, and that of large replies from PVE.
+const env = isServer ? { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '131072', ...process.env } : process.env
 const bundle = await findBundle()
 if (bundle === null) process.exit(1)
 const args = [...flags, join(bundle, 'lib/steward.js'), ...process.argv.slice(2)]

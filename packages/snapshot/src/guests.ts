@@ -74,15 +74,15 @@ export function toGuests(resources: readonly PveResource[], context: GuestContex
     if (kept) motion.set(id, kept)
     else motion.delete(id)
     const row = toGuest({ id, vmid: raw.vmid, kind: raw.type, node: raw.node }, raw, moved, context)
-    const lostWithNode = isLost(row, context)
-    rows.set(id, { ...row, lostWithNode })
-    if (lostWithNode) lost.add(id)
+    row.lostWithNode = isLost(row, context)
+    rows.set(id, row)
+    if (row.lostWithNode) lost.add(id)
   }
   return { rows, motion, lost }
 }
 
 /** It was running in the last reading before its node failed; this ends when a person starts or stops it. */
-function isLost(row: Omit<GuestRow, 'lostWithNode'>, context: GuestContext): boolean {
+function isLost(row: GuestRow, context: GuestContext): boolean {
   const { before, lostWithNode, stoppedByPerson, presence } = context
   if (row.state === 'stopped') return lostWithNode.has(row.id) && !stoppedByPerson.has(row.id)
   if (row.unknown === null) return false
@@ -97,18 +97,17 @@ function isLost(row: Omit<GuestRow, 'lostWithNode'>, context: GuestContext): boo
 
 type Identity = Pick<GuestRow, 'id' | 'vmid' | 'kind' | 'node'>
 
-function toGuest(
-  identity: Identity,
-  raw: PveResource,
-  moved: Motion | undefined,
-  context: GuestContext,
-): Omit<GuestRow, 'lostWithNode'> {
+function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined, context: GuestContext): GuestRow {
   const before = context.before.get(identity.id)
   const seen = stateOf(raw, context.nodes.get(identity.node))
   const template = raw.template === undefined ? (before?.template ?? false) : Boolean(raw.template)
   const numbers = seen.state === 'unknown' || seen.state === 'stopped' ? noNumbers : numbersOf(raw, moved, before)
+  // Without spreads, V8 makes one object of the exact size. Thousands of rows are made for each reading.
   return {
-    ...identity,
+    id: identity.id,
+    vmid: identity.vmid,
+    kind: identity.kind,
+    node: identity.node,
     // PVE forgets the name of a guest five minutes after its node was lost.
     name: raw.name ?? before?.name ?? null,
     state: seen.state,
@@ -124,13 +123,21 @@ function toGuest(
           : null,
     address: addressOf(identity.id, context),
     lock: raw.lock ?? null,
-    tags: tagsOf(raw.tags),
+    tags: before && before.tags.join(';') === (raw.tags ?? '') ? before.tags : tagsOf(raw.tags).slice(),
     pool: raw.pool ?? null,
     ha: raw.hastate ?? null,
-    ...numbers,
+    startedAt: numbers.startedAt,
+    cpu: numbers.cpu,
+    memory: numbers.memory,
+    diskUsed: numbers.diskUsed,
+    netIn: numbers.netIn,
+    netOut: numbers.netOut,
+    diskRead: numbers.diskRead,
+    diskWrite: numbers.diskWrite,
     cpuMax: raw.maxcpu ?? before?.cpuMax ?? null,
     memoryMax: raw.maxmem ?? before?.memoryMax ?? null,
     diskMax: raw.maxdisk ?? before?.diskMax ?? null,
+    lostWithNode: false,
   }
 }
 

@@ -8,16 +8,16 @@ export type Intervals = { watched: number; idle: number; calm?: number }
 
 type Pace = keyof Intervals
 
-/** How often to read at this moment. The answer is kept for each picture, because thousands of guests ask for it. */
+/** Thousands of guests ask for it. Weak, because an old picture of so many guests is megabytes. */
+const calm = new WeakMap<Picture, boolean>()
+
+/** How often to read at this moment. */
 export function createPace(watched: () => boolean, picture: () => Picture): (intervals: Intervals) => number {
-  let judged: Picture | null = null
-  let isCalm = false
   function pace(): Pace {
     if (watched()) return 'watched'
     const now = picture()
-    if (now !== judged) isCalm = isWell(now)
-    judged = now
-    return isCalm ? 'calm' : 'idle'
+    if (!calm.has(now)) calm.set(now, isWell(now))
+    return calm.get(now) ? 'calm' : 'idle'
   }
   return (intervals) => (intervals[pace()] ?? intervals.idle) * 1000
 }

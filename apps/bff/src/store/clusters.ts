@@ -1,4 +1,5 @@
 import type { ConnectionNews } from '@steward/contracts'
+import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Hang } from '../readers/hang-guard.ts'
 import type { Database } from './database.ts'
@@ -80,7 +81,7 @@ export function clusterStore(database: Database): ClusterStore {
       await database
         .insertInto('pictures')
         .values({ cluster, at, picture: text })
-        .onConflict((conflict) => conflict.column('cluster').doUpdateSet({ at, picture: text }))
+        .onConflict((conflict) => conflict.column('cluster').doUpdateSet({ at, picture: sql`excluded.picture` }))
         .execute()
     },
     async hangs(cluster) {
