@@ -179,7 +179,7 @@ function jobFrom(call: Call, before?: BackupJobDescription): BackupJobDescriptio
     schedule: call.text('schedule') ?? before?.schedule ?? '00:00',
     storage: call.text('storage') ?? before?.storage ?? 'local',
     enabled: call.params.enabled === undefined ? (before?.enabled ?? true) : call.flag('enabled'),
-    all: call.params.all === undefined ? (before?.all ?? false) : call.flag('all'),
+    all: call.params.all === undefined ? (before?.all ?? false) && !removed.has('all') : call.flag('all'),
     more: Object.fromEntries(Object.entries({ ...before?.more, ...more }).filter(([key]) => !removed.has(key))),
     ...Object.fromEntries(Object.entries(texts).filter(([, value]) => value !== undefined)),
   }

@@ -99,10 +99,24 @@ function checkValues(call: Call, set: Config): void {
       throw badParams({ delete: `Cannot use '-${key}' and '-delete ${key}' at the same time` })
 }
 
+/** Also without a task, PVE notes a change in the cluster's log, and hides the password (qemu-server: src/PVE/API2/Qemu.pm). */
+function logged(call: Call, vmid: number, wish: ReturnType<typeof prepare>): string {
+  const options = [
+    ...Object.entries(wish.set).map(([key, value]) => `-${key} ${key === 'cipassword' ? '<hidden>' : value}`),
+    ...(wish.remove.length > 0 ? [`-delete ${wish.remove.join(',')}`] : []),
+  ]
+  const msg = `update VM ${vmid}: ${options.join(' ')}`
+  call.world.record(call.node.name, { user: call.authid, msg })
+  return msg
+}
+
 async function put(call: Call): Promise<null> {
   const wish = prepare(call)
   const guest = call.qemu()
-  await withFlock(call.world, guest, () => changeConfig(call, guest, wish, () => {}))
+  await withFlock(call.world, guest, () => {
+    logged(call, guest.vmid, wish)
+    changeConfig(call, guest, wish, () => {})
+  })
   return null
 }
 
@@ -112,13 +126,7 @@ function post(call: Call): string {
   if (!call.flag('skiplock')) needUnlocked(guest)
   return guestTask(call, 'qmconfig', async (worker, one) => {
     await takeFlock(worker, one)
-    const options = [
-      // PVE hides the password, because everybody who sees the task can read its log (qemu-server:
-      // src/PVE/API2/Qemu.pm).
-      ...Object.entries(wish.set).map(([key, value]) => `-${key} ${key === 'cipassword' ? '<hidden>' : value}`),
-      ...(wish.remove.length > 0 ? [`-delete ${wish.remove.join(',')}`] : []),
-    ]
-    worker.log(`update VM ${one.vmid}: ${options.join(' ')}`)
+    worker.log(logged(call, one.vmid, wish))
     try {
       changeConfig(call, one, wish, (line) => worker.log(line))
     } catch (error) {

@@ -242,14 +242,16 @@ async function update(call: Call): Promise<Row> {
   await needStorageFile(call, 'update storage failed')
   storage.content = call.text('content') ?? storage.content
   if (call.params.disable !== undefined) storage.disabled = call.flag('disable')
+  if (call.params.shared !== undefined) storage.shared = call.flag('shared')
   const nodes = call.list('nodes')
   if (nodes.length > 0) storage.nodes = nodes
   for (const key of call.list('delete')) {
     if (key === 'disable') storage.disabled = false
+    else if (key === 'shared') storage.shared = false
     else if (key === 'nodes') storage.nodes = undefined
     else delete storage.config[key]
   }
-  for (const key of ['prune-backups', 'options', 'server', 'export']) {
+  for (const key of ['prune-backups', 'options', 'server', 'export', 'bwlimit', 'preallocation', 'is_mountpoint']) {
     const value = call.text(key)
     if (value !== undefined) storage.config[key] = value
   }
