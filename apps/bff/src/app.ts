@@ -68,6 +68,7 @@ function choresOf(parts: Parts): Chore[] {
     // Runs that wait for PVE, a sign-in or the end of a pause check again.
     { everyMs: 4 * second, quietMs, work: () => runs.executor.wake() },
     { everyMs: 30 * second, work: () => runs.plannedTrouble.look() },
+    { everyMs: 30 * second, quietMs: 4 * quietMs, work: () => runs.cleanUps.look() },
     { everyMs: 30 * second, quietMs: 4 * quietMs, work: () => versionKeeper.round() },
     { everyMs: 4 * second, quietMs, work: () => runs.removedGuests.look() },
     { everyMs: 4 * second, quietMs, work: () => recorder.round() },

@@ -47,7 +47,9 @@ import type { Seal } from './store/seal.ts'
 import { sessionStore } from './store/sessions.ts'
 import { settingsNotes } from './store/settings-notes.ts'
 import { versionStore } from './store/versions.ts'
-import { createVersionKeeper } from './versions/keeper.ts'
+import { createVersionKeeper, type VersionKeeper } from './versions/keeper.ts'
+import { createVersionReads } from './versions/read.ts'
+import { changedBy } from './versions/related.ts'
 import type { Log } from './log.ts'
 import type { OwnInput } from '@steward/diagnostics'
 
@@ -82,7 +84,10 @@ export async function createParts(deps: AppDeps) {
     store: sessionStore(database),
     keptStore: keptSignInStore(database, seal),
     clock,
-    onOpen: () => runs.executor.wake(),
+    onOpen() {
+      runs.executor.wake()
+      runs.cleanUps.note()
+    },
     onEnd: (session) => {
       hub.closeSession(session.idHash)
       consoles.endSession(session.idHash)
@@ -164,7 +169,8 @@ export async function createParts(deps: AppDeps) {
   const jar = cookies(certificate !== null || config.trustedProxy.length > 0)
   const { privateHosts } = config
   const scripts = createScriptTokens(clock)
-  followRuns({ log, runs, registry, service })
+  const versionKeeper = createVersionKeeper({ clock, log, store: versions, clusters: () => registry.all() })
+  followRuns({ log, runs, registry, service, versionKeeper })
   return {
     ...deps,
     ...createHousehold({
@@ -207,8 +213,8 @@ export async function createParts(deps: AppDeps) {
     signIn,
     terminal,
     uploads: createUploads({ clock, audit }),
-    versions,
-    versionKeeper: createVersionKeeper({ clock, log, store: versions, clusters: () => registry.all() }),
+    versionKeeper,
+    versionReads: createVersionReads({ clock, store: versions, keeper: versionKeeper }),
   }
 }
 
@@ -228,19 +234,24 @@ const ownInput =
     pveMessages: notifications.pveMessages.of(cluster),
   })
 
-type Followed = { log: Log; runs: Runs; registry: Registry; service: ConnectionService }
+type Followed = { log: Log; runs: Runs; registry: Registry; service: ConnectionService; versionKeeper: VersionKeeper }
 
 /** A change may have altered the cluster itself, or made a node with its own connection a member of it. */
-function followRuns({ log, runs, registry, service }: Followed) {
+function followRuns({ log, runs, registry, service, versionKeeper }: Followed) {
   const takeIn = async (run: RunRecord) => {
     for (const joined of joinedBy(run)) await service.takeIn(run.cluster, joined, run)
   }
   runs.executor.onSettled((run) => {
+    // Scheduled runs are woken every few seconds, for days.
+    if (run.pausedFor === 'time') return
+    const cluster = registry.find(run.cluster)
+    // Many changes have no task, and their problems would stay until the next regular reading.
+    if (cluster && changedBy(run).length > 0) void versionKeeper.refresh(cluster, changedBy(run), 0)
     runs.removedGuests.note()
     runs.plannedTrouble.look().catch((error: unknown) => {
       log.error({ err: error }, 'planned changes could not be checked')
     })
-    if (changesMembership(run)) registry.find(run.cluster)?.wake()
+    if (changesMembership(run)) cluster?.wake()
     takeIn(run).catch((error: unknown) => {
       log.warn({ err: error, run: run.id }, 'the connection of a node that has joined could not be taken in')
     })

@@ -44,6 +44,7 @@ export const routes = {
   /** Steward's own history, also of removed objects. */
   readPast: { method: 'GET', path: '/api/clusters/:cluster/past/:kind' },
   listChanges: { method: 'GET', path: '/api/clusters/:cluster/changes' },
+  listVersions: { method: 'GET', path: '/api/clusters/:cluster/versions' },
   readVersions: { method: 'GET', path: '/api/clusters/:cluster/versions/:kind' },
   readGrant: { method: 'GET', path: '/api/clusters/:cluster/permissions/grant' },
   askNodeAgain: { method: 'POST', path: '/api/clusters/:cluster/nodes/:node/ask-again' },

@@ -138,6 +138,8 @@ export type RunPlan = {
   blocked: boolean
   /** An active run on the same subject. */
   busyWith: number | null
+  /** Guests for which a save point is offered first. Absent if there are none. */
+  saves?: number[]
   hash: string
 }
 
@@ -185,6 +187,8 @@ export type RunRow = {
   children: { total: number; ended: number; failed: number } | null
   /** For a scheduled run that has not begun. */
   planned: StartWindow | null
+  /** Steward has scheduled it to clean up after this run. Absent otherwise. */
+  follows?: number
   /** It waits for a locked file, and tries again at this time (Unix seconds). Absent otherwise. */
   againAt?: number
 }
@@ -278,5 +282,7 @@ export type SavePointRow = {
   missing: SavedGuest[]
   /** Guests whose snapshots could not be read. */
   unread: SavedGuest[]
+  /** The storages that hold its snapshots; none if another installation made it. */
+  storages: string[]
 }
 export type SavedGuest = { vmid: number; name: string }

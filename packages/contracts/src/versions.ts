@@ -1,5 +1,36 @@
-export const versionKinds = ['guest', 'network', 'packages', 'storage', 'ha', 'job', 'user'] as const
+export const versionKinds = [
+  'guest',
+  'network',
+  'packages',
+  'storage',
+  'ha',
+  'ha-rule',
+  'job',
+  'user',
+  'group',
+  'role',
+  'acl',
+  'options',
+  'corosync',
+] as const
 export type VersionKind = (typeof versionKinds)[number]
+
+/** The kinds that people look for together. */
+export const versionGroups = {
+  guests: ['guest'],
+  nodes: ['network', 'packages'],
+  storages: ['storage'],
+  cluster: ['ha', 'ha-rule', 'job', 'options', 'corosync'],
+  permissions: ['user', 'group', 'role', 'acl'],
+} as const satisfies Record<string, readonly VersionKind[]>
+export type VersionGroup = keyof typeof versionGroups
+export const versionGroupNames = [
+  'guests',
+  'nodes',
+  'storages',
+  'cluster',
+  'permissions',
+] as const satisfies VersionGroup[]
 
 /** Settings by PVE's own names, such as `memory`, or `vmbr0.cidr` for a node's network. An absent key is not set. */
 export type VersionSettings = Readonly<Record<string, string>>
@@ -36,4 +67,25 @@ export function settingsBefore({ settings, versions }: SettingsVersions, id: num
     if (version.id === id) break
   }
   return Object.fromEntries(then)
+}
+
+/** A change with its object. `settings`: the present ones. */
+export type ObjectVersion = SettingsVersion & { kind: VersionKind; subject: string; settings: VersionSettings }
+/** `more`: there are older ones. */
+export type VersionList = { versions: ObjectVersion[]; more: boolean }
+
+/** The setting that every object of a kind has: it is only set or removed together with the object. */
+export const existsBy = {
+  storage: 'type',
+  ha: 'type',
+  'ha-rule': 'type',
+  job: 'schedule',
+  user: 'enable',
+} as const
+
+/** Whether the change has added or removed its object. */
+export function cameOrWent(kind: VersionKind, changes: readonly SettingChange[]): 'added' | 'removed' | null {
+  const keys: Partial<Record<VersionKind, string>> = existsBy
+  const change = changes.find(({ key }) => key === keys[kind])
+  return change?.from === null ? 'added' : change?.to === null ? 'removed' : null
 }

@@ -4,6 +4,7 @@
  * list is complete.
  */
 export const innerChecks: Readonly<Record<string, string>> = {
+  'DELETE /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, delete',
   'DELETE /cluster/config/nodes/{node}': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, delnode',
   'DELETE /cluster/replication/{id}': 'pve-manager: PVE/API2/ReplicationConfig.pm, delete',
   'DELETE /nodes/{node}/lxc/{vmid}': 'pve-container: src/PVE/API2/LXC.pm, destroy_vm',
@@ -17,6 +18,7 @@ export const innerChecks: Readonly<Record<string, string>> = {
   'DELETE /storage/{storage}': 'pve-storage: src/PVE/API2/Storage/Config.pm, delete',
   'POST /access/ticket': 'pve-access-control: src/PVE/API2/AccessControl.pm, create_ticket',
   'POST /cluster/backup': 'pve-manager: PVE/API2/Backup.pm, create_job',
+  'POST /cluster/ha/resources': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, create',
   'POST /cluster/config': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, create',
   'POST /cluster/config/join': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, join',
   'POST /cluster/notifications/endpoints/webhook':
@@ -63,6 +65,7 @@ export const innerChecks: Readonly<Record<string, string>> = {
   'POST /nodes/{node}/storage/{storage}/upload': 'pve-storage: src/PVE/API2/Storage/Status.pm, upload',
   'POST /nodes/{node}/vzdump': 'pve-manager: PVE/API2/VZDump.pm, vzdump, with assert_param_permission_common',
   'POST /nodes/{node}/wakeonlan': 'pve-manager: PVE/API2/Nodes.pm, wakeonlan',
+  'PUT /access/acl': 'pve-access-control: src/PVE/API2/ACL.pm, update_acl',
   'PUT /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, update_job',
   'PUT /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, update',
   'PUT /cluster/ha/rules/{rule}': 'pve-ha-manager: src/PVE/API2/HA/Rules.pm, update_rule',

@@ -12,6 +12,7 @@ export { agentAddresses, fixedAddress } from './guest-address.ts'
 export { identityIn, isSameGuest, nameIn } from './identity.ts'
 export {
   hasAddress,
+  interfaceSettings,
   isWireless,
   portsOf,
   readInterface,
@@ -21,6 +22,15 @@ export {
   type Interface,
   type InterfaceChange,
 } from './interfaces.ts'
+export {
+  aclByPath,
+  inOneSpelling,
+  isSecretSetting,
+  rolesIn,
+  settingsById,
+  settingsIn,
+  type KeptSettings,
+} from './kept-settings.ts'
 export { judgeKernel, type KernelState } from './kernel.ts'
 export { isNetworkKey, parseNetwork, parseNetworks, type Network } from './networks.ts'
 export { isOn, parseProperty, printProperty, withOption, type Property } from './property.ts'

@@ -26,7 +26,8 @@ export type Interface = {
   settings: Readonly<Record<string, string>>
 }
 
-const settingNames = [
+/** The settings that PVE's calls accept for an interface. */
+export const interfaceSettings: readonly string[] = [
   'autostart',
   'cidr',
   'gateway',
@@ -47,7 +48,7 @@ const settingNames = [
 
 export function readInterface(row: NetworkInterface): Interface {
   const values = new Map<string, unknown>(Object.entries(row))
-  const settings = settingNames.flatMap((name) => {
+  const settings = interfaceSettings.flatMap((name) => {
     const value = values.get(name)
     const text = typeof value === 'string' || typeof value === 'number' ? String(value).trim() : ''
     return text === '' || text === 'none' ? [] : [[name, text] as const]

@@ -246,6 +246,14 @@ export type Runbook<Input = unknown, Facts extends Json = Json> = {
   next?(input: Input, facts: Facts, told: ReadonlySet<string>): readonly NextRun[]
   /** Runs that may be useful after this one has failed. */
   otherwise?(input: Input, facts: Facts): readonly NextRun[]
+  /** The run that brings back the former state where no undo can. Offered as soon as something was written. */
+  wayBack?(input: Input, facts: Facts): NextRun | null
+  /** Guests for which a save point is offered before it starts. */
+  saves?(input: Input, facts: Facts): readonly number[]
+  /** A run that Steward schedules when this one has ended, to remove what it has made (`at`: Unix seconds). */
+  cleanUp?(input: Input, facts: Facts): { runbook: string; input: unknown; at: number } | null
+  /** For a run that cleans up: there is nothing left to remove. */
+  isNeedless?(input: Input, facts: Facts): boolean
 }
 
 /** One run of a fan-out, with its own runbook. */

@@ -49,6 +49,7 @@ export function planOf(
   const lasting =
     blocked || !isDated(facts) ? planned : toSteps(book.steps(input, undated(facts), knownTo({ steps: [] })))
   const impact = book.impact(input, facts)
+  const saves = blocked ? [] : [...(book.saves?.(input, facts) ?? [])]
   return {
     runbook: book.id,
     subject: book.subject(input),
@@ -60,6 +61,7 @@ export function planOf(
     declares: book.declares?.(input, facts) ?? null,
     needsRoot: steps.some((step) => step.act?.kind === 'pve' && step.act.asRoot),
     blocked,
+    ...(saves.length > 0 && { saves }),
     facts,
     holds: withSubject(book.subject(input), blocked ? [] : (book.holds?.(input, facts) ?? [])),
     needs: book.needs(input, facts),

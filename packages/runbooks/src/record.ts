@@ -101,6 +101,8 @@ export type PlannedStart = StartWindow & {
   hash: string
   /** Everything was checked again, and its steps are those of the newer plan. */
   hasBegun: boolean
+  /** Steward has scheduled it to clean up after this run. */
+  follows?: number
 }
 
 /** It was scheduled, and waits for its time or for a person. */

@@ -46,6 +46,9 @@ import { nodePower } from './node/power.ts'
 import { nodeFreeRepositories } from './node/repositories.ts'
 import { nodeRetire } from './node/retire.ts'
 import { nodeStartService } from './node/service.ts'
+import { accessPutBack } from './put-back/access.ts'
+import { networkPutBack } from './put-back/network.ts'
+import { settingsPutBack } from './put-back/settings.ts'
 import { clusterExpected } from './repair/expected.ts'
 import { corosyncRepair } from './repair/corosync.ts'
 import { nodeWake } from './repair/wake.ts'
@@ -92,6 +95,9 @@ export const runbooks: readonly Runbook[] = [
   guestMigrate,
   guestConfig,
   guestPutBack,
+  settingsPutBack,
+  accessPutBack,
+  networkPutBack,
   guestCpuLimit,
   guestNotes,
   nodeNotes,

@@ -1,7 +1,8 @@
 import type { GuestRow, SavePointRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import { readSavePoint, savePointOf, type SavePoint } from '@steward/runbooks'
+import { savePointOf, type SavePoint } from '@steward/runbooks'
 import type { Person } from '../runs/person.ts'
+import { storedSavePoints } from '../runs/stored-save-points.ts'
 import type { RunStore } from '../store/runs.ts'
 
 /** This many guests are read at a time: a node has only three workers for all its users. */
@@ -24,10 +25,8 @@ export async function listSavePoints({
     const known = chosen.get(point.name)?.vmids ?? []
     chosen.set(point.name, { point, vmids: new Set([...known, ...vmids]) })
   }
-  for (const record of await store.ofRunbooks(['save-point'])) {
-    const found = record.cluster === cluster.record.id ? readSavePoint(record) : null
-    if (found) add(found.point, found.vmids)
-  }
+  const stored = await storedSavePoints(store, cluster.record.id)
+  for (const { point, vmids } of stored) add(point, vmids)
   for (const [id, { value }] of clusterView.poller.gathered().facts.snapshots.read)
     for (const point of value.flatMap((one) => savePointOf(one) ?? [])) add(point, [Number(id)])
 
@@ -40,7 +39,13 @@ export async function listSavePoints({
     rows.filter(({ template }) => !template),
     cluster.api(auth),
   )
-  return [...chosen.values()].flatMap((one) => toRow(one, read) ?? []).toSorted((one, other) => other.at - one.at)
+  const seen = new Set(clusterView.view.rows('storages').map(({ storage }) => storage))
+  const storagesOf = (name: string) =>
+    stored.findLast(({ point }) => point.name === name)?.storages.filter((storage) => seen.has(storage)) ?? []
+  return [...chosen.values()]
+    .flatMap((one) => toRow(one, read) ?? [])
+    .map((row) => ({ ...row, storages: storagesOf(row.name) }))
+    .toSorted((one, other) => other.at - one.at)
 }
 
 type Chosen = { point: SavePoint; vmids: ReadonlySet<number> }
@@ -64,7 +69,7 @@ async function readOne({ kind, node, vmid }: GuestRow, api: PveApi): Promise<Sav
 }
 
 /** null if none of its snapshots is left. */
-function toRow({ point, vmids }: Chosen, read: readonly Read[]): SavePointRow | null {
+function toRow({ point, vmids }: Chosen, read: readonly Read[]): Omit<SavePointRow, 'storages'> | null {
   const own = Map.groupBy(
     read.filter(({ row }) => vmids.has(row.vmid)),
     ({ points }) => (points === null ? 'unread' : points.some(({ name }) => name === point.name) ? 'saved' : 'missing'),

@@ -9,7 +9,7 @@ import { nothingGathered, type Gathered } from './gathered.ts'
 import { localNode, reachable } from './main-answer.ts'
 import { createPace } from './pace.ts'
 import { createPartStates } from './part-states.ts'
-import { createRoundSchedule } from './round-schedule.ts'
+import { createRoundSchedule, type RoundSchedule } from './round-schedule.ts'
 import type { RoundContext } from './round.ts'
 import { rounds } from './rounds.ts'
 import { createConfirmedGuests } from './confirmed-guests.ts'
@@ -45,6 +45,7 @@ export type ClusterPoller = {
   noteGuest(guest: { vmid: number; status: string }): void
   /** The guests' configurations at this moment. */
   configsNow(): Promise<GuestConfigs>
+  readNow: RoundSchedule['readNow']
   /** A run has just written to this guest. */
   noteWritten(vmid: string): void
   /** A page was opened: looks at once for lists that are due now. */
@@ -186,6 +187,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       parts.readBy('tasks', clock.now())
     },
     configsNow: () => configs.read(),
+    readNow: schedule.readNow,
     noteWritten: (vmid) => configs.noteWritten(vmid),
     attend: endPauses,
     wake() {

@@ -70,8 +70,9 @@ export const configIn = (rows: CallReply<'qemuPending'>): GuestConfig => ({
 /** Stopped guests first: only their lists show a value from the configuration. */
 function configTargets(picture: Picture, { madeAt }: Gathered): Target[] {
   const changedAt = new Map<string, number>()
-  for (const { type, subject, endedAt } of picture.tasks.values())
-    if (endedAt !== null && changesConfig.test(type))
+  for (const { type, subject, endedAt, state } of picture.tasks.values())
+    // A start often fails because of a change that had no task.
+    if (endedAt !== null && (changesConfig.test(type) || (state === 'failed' && /^(qm|vz)start$/.test(type))))
       changedAt.set(subject, Math.max(endedAt, changedAt.get(subject) ?? 0))
   const readable = [...picture.guests.values()].filter(
     (guest) => !guest.template && !isBeingMade(guest.lock) && isThere(picture.nodes.get(guest.node)),

@@ -13,11 +13,11 @@ export type FactStore = { readonly [Name in FactName]: FactPart<FactValues[Name]
 /** The key of a part that is read once for the whole cluster. */
 export const whole = '*'
 
-const empty = <Value>(): FactPart<Value> => ({ read: new Map(), missing: new Map(), version: 0 })
+export const emptyPart = <Value>(): FactPart<Value> => ({ read: new Map(), missing: new Map(), version: 0 })
 
 export const createFactStore = (): FactStore =>
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- made from the table's own names
-  Object.fromEntries(factNames.map((name) => [name, empty()])) as FactStore
+  Object.fromEntries(factNames.map((name) => [name, emptyPart()])) as FactStore
 
 export function noteRead<Value>(part: FactPart<Value>, target: string, read: Read<Value>): void {
   part.read.set(target, read)

@@ -1,11 +1,16 @@
 import type { GuestAddress } from '@steward/contracts'
+import type { CallReply } from '@steward/pve-client'
 import type { PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigFacts, NodeAnswer } from '@steward/snapshot'
-import { createFactStore, type FactStore } from './fact-store.ts'
+import { createFactStore, emptyPart, type FactPart, type FactStore } from './fact-store.ts'
+
+/** Lists that are only read for their versions, by their calls. */
+export type VersionedLists = { readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules']: FactPart<CallReply<Name>> }
 
 /** Readings that are made node by node or guest by guest. */
 export type Gathered = {
   facts: FactStore
+  versioned: VersionedLists
   /** Guests whose configuration has the agent switched on. */
   agentEnabled: Set<string>
   nodeDetails: Map<string, PveNodeStatus>
@@ -33,6 +38,7 @@ export type Gathered = {
 
 export const nothingGathered = (): Gathered => ({
   facts: createFactStore(),
+  versioned: { acl: emptyPart(), roles: emptyPart(), groups: emptyPart(), haRules: emptyPart() },
   agentEnabled: new Set(),
   nodeDetails: new Map(),
   detailsReadAt: new Map(),

@@ -13,6 +13,7 @@ import { emptyReadings, mainAnswer, notingVia, reachable } from './main-answer.t
 import { ownViews } from './own-views.ts'
 import type { Round, RoundContext, Target } from './round.ts'
 import { rounds } from './rounds.ts'
+import { versionRounds } from './version-rounds.ts'
 
 export type ReadOnceDeps = {
   api: PveApi
@@ -29,7 +30,7 @@ const atOnce = 4
 const ofGuests: readonly FactName[] = ['guestConfigs', 'snapshots', 'agents', 'cloudInit']
 /** The rules need neither. */
 const unneeded = ['history', 'storageRoom']
-const wanted = rounds.filter((round) => !unneeded.includes(round.id))
+const wanted = rounds.filter((round) => !unneeded.includes(round.id) && !versionRounds.includes(round))
 
 /** Its calls have their own time limits. */
 const never = new AbortController().signal

@@ -27,6 +27,9 @@ type Deps = {
   onMostFailed(part: PartName, error: unknown): void
 }
 
+/** `target`: all of the round's if it is left out. `withinMs`: a reading that is so recent is good enough. */
+export type OutOfTurn = { round: string; target?: string | undefined; withinMs: number }
+
 /** Decides which node, guest or storage is read next. Each function takes one step. */
 export type RoundSchedule = {
   quick: () => Promise<void>
@@ -39,6 +42,8 @@ export type RoundSchedule = {
    * that, one target after the other is read as the budget allows.
    */
   hurry: () => void
+  /** Reads these targets out of turn. A person waits for it, so it resolves within seconds, while the rest goes on. */
+  readNow: (wanted: readonly OutOfTurn[]) => Promise<void>
   isHurried: () => boolean
   firstLook: () => Pick<ClusterFacts, 'firstLook'>
   /** Makes everything due again, except what the guests have already answered. */
@@ -47,6 +52,7 @@ export type RoundSchedule = {
 
 const urgentTurnMs = 1000
 const fewGuests = 100
+const outOfTurnMs = 6000
 /** While no page is open, this many readings follow each other, because Steward wakes up less often. */
 const quietTurns = 10
 
@@ -183,6 +189,40 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     }
   }
 
+  /** By round and target. */
+  const outOfTurn = new Map<string, Promise<void>>()
+
+  async function readNow(wanted: readonly OutOfTurn[]) {
+    const now = context()
+    const turns = wanted.flatMap(({ round: id, target, withinMs }) => {
+      const all = rounds.filter((round) => round.id === id).flatMap((round) => turnsOf(round, now))
+      // Thousands of guests are only read in their turn.
+      const named =
+        target === undefined ? (all.length <= fewGuests ? all : []) : all.filter((one) => one.target.id === target)
+      return named.filter((turn) => {
+        const entry = entryOf(turn)
+        if (entry === null || outOfTurn.has(keyOf(turn))) return true
+        // A target that fails keeps its back-off, and one that hangs gets no second call.
+        return entry.failures === 0 && entry.readAtMs !== null && clock.now() - entry.readAtMs >= withinMs
+      })
+    })
+    const lanes = Map.groupBy(turns, ({ round, target }) => `${nodeOf(target.id, now)} ${round.slow}`)
+    const all = [...lanes.values()].map(async (lane) => {
+      for (const turn of lane) {
+        const key = keyOf(turn)
+        if (!outOfTurn.has(key))
+          outOfTurn.set(
+            key,
+            read(turn).finally(() => outOfTurn.delete(key)),
+          )
+        await outOfTurn.get(key)
+      }
+    })
+    const waits = new AbortController()
+    await Promise.race([Promise.all(all), clock.sleep(outOfTurnMs, AbortSignal.any([now.signal, waits.signal]))])
+    waits.abort()
+  }
+
   function mostFail(part: PartName): boolean {
     const now = context()
     const all = rounds.filter((round) => round.part === part).flatMap((round) => turnsOf(round, now))
@@ -219,6 +259,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
         }
       }),
     hurry,
+    readNow,
     isHurried: () => hurried.size > 0,
     firstLook: () => firstLook(),
     clear() {

@@ -3,6 +3,7 @@ import { factRounds } from './fact-rounds.ts'
 import { detailsRound, failuresRound, historyRound } from './node-rounds.ts'
 import type { Round } from './round.ts'
 import { storageRoom } from './storage-room.ts'
+import { versionRounds } from './version-rounds.ts'
 import { connectionRound, lostViewRound, ownViewRound } from './view-rounds.ts'
 
 /** The most important first: the picture, then rule input, as far as the budget allows. */
@@ -14,6 +15,7 @@ export const rounds: readonly Round[] = [
   failuresRound,
   historyRound,
   configRound,
+  ...versionRounds,
   ...factRounds,
   storageRoom,
 ]

@@ -3,19 +3,12 @@ import type { Clock } from '../clock.ts'
 import { listChanges } from '../history/changes.ts'
 import { readPast } from '../history/past.ts'
 import type { HistoryStore } from '../store/history.ts'
-import type { VersionStore } from '../store/versions.ts'
-import { readVersions } from '../versions/read.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
-type Deps = { requestAuth: RequestAuth; clock: Clock; store: HistoryStore; versions: VersionStore }
+type Deps = { requestAuth: RequestAuth; clock: Clock; store: HistoryStore }
 
-export function historyHandlers({
-  requestAuth,
-  clock,
-  store,
-  versions,
-}: Deps): Pick<Handlers, 'readPast' | 'listChanges' | 'readVersions'> {
+export function historyHandlers({ requestAuth, clock, store }: Deps): Pick<Handlers, 'readPast' | 'listChanges'> {
   const deps = async (request: FastifyRequest, cluster: string) => ({
     clock,
     store,
@@ -27,7 +20,5 @@ export function historyHandlers({
       readPast(await deps(request, cluster), { kind, ...query }),
     listChanges: async ({ params: { cluster }, query }, { request }) =>
       listChanges(await deps(request, cluster), query.days),
-    readVersions: async ({ params: { cluster, kind }, query: { id } }, { request }) =>
-      readVersions({ ...(await deps(request, cluster)), store: versions }, { kind, id }),
   }
 }

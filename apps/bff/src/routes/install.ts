@@ -28,7 +28,7 @@ import type { DraftStore } from '../store/drafts.ts'
 import type { HistoryStore } from '../store/history.ts'
 import type { OwnBackups } from '../store/own-backup.ts'
 import type { SettingsNotes } from '../store/settings-notes.ts'
-import type { VersionStore } from '../store/versions.ts'
+import type { VersionReads } from '../versions/read.ts'
 import { aboutHandlers, installBackupRoute } from './about.ts'
 import type { RequestAuth } from './auth.ts'
 import { boardHandlers, installBoardSummary } from './boards.ts'
@@ -49,6 +49,7 @@ import { runHandlers } from './runs.ts'
 import { sessionHandlers } from './session.ts'
 import { templateHandlers } from './templates.ts'
 import { installFileRoute, uploadHandlers } from './uploads.ts'
+import { versionHandlers } from './versions.ts'
 import { worldFileHandlers } from './world-file.ts'
 
 type Parts = {
@@ -71,7 +72,7 @@ type Parts = {
   channel: ChannelService
   runs: Runs
   history: HistoryStore
-  versions: VersionStore
+  versionReads: VersionReads
   drafts: DraftStore
   uploads: Uploads
   consoles: Consoles
@@ -93,6 +94,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...pictureHandlers(parts),
     ...aboutHandlers({ ...parts, dataDir: config.dataDir, isDemo: demo !== null }),
     ...historyHandlers({ ...parts, store: history }),
+    ...versionHandlers(parts),
     ...findingHandlers(parts),
     ...worldFileHandlers(parts),
     ...channelHandlers(parts),

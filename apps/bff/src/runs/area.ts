@@ -15,6 +15,7 @@ import type { Database } from '../store/database.ts'
 import { runStore } from '../store/runs.ts'
 import type { Seal } from '../store/seal.ts'
 import { secretStore } from '../store/secrets.ts'
+import { createCleanUps } from './clean-ups.ts'
 import type { Person } from './person.ts'
 import { createPlannedStarts } from './planned-start.ts'
 import { createPlannedTrouble } from './planned-trouble.ts'
@@ -113,7 +114,11 @@ export function createRuns(deps: Deps) {
     }
   }
 
+  const cleanUps = createCleanUps({ clock, log, store, service, executor, makePlan, starterOf })
+  executor.onSettled((run) => cleanUps.note(run))
+
   return {
+    cleanUps,
     store,
     roots,
     secrets,
@@ -133,6 +138,7 @@ export function createRuns(deps: Deps) {
       await keptSecrets.forget(cluster)
     },
     async stop() {
+      await cleanUps.stop()
       await executor.stop()
       await directConnections.close()
     },

@@ -72,6 +72,7 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
   // For more than a few parts, the data comes from a list that may be ten seconds old, so parts that look done are
   // checked again.
   const promised = isLoose && changed.length > 0 && parts.length <= handful ? changed : able
+  const saves = blocked ? [] : [...new Set(able.flatMap((part) => part.plan.saves ?? []))]
   const plan: RunPlan = {
     runbook: book.id,
     input: isLoose
@@ -92,6 +93,7 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
     missing: distinct([...own.missing, ...parts.flatMap((part) => part.plan.missing)]),
     blocked,
     busyWith: isLoose ? null : ([own, ...parts.map((part) => part.plan)].find(isBusy)?.busyWith ?? null),
+    ...(saves.length > 0 && { saves }),
     hash,
   }
   return { plan, kept }

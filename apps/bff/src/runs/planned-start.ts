@@ -22,10 +22,16 @@ type Deps = {
 /** Starts a planned run at its time; returns whether it may continue. */
 export type PlannedStarts = (run: StoredRun) => Promise<boolean>
 
-type Verdict = { kind: 'wait'; why: PausedFor } | { kind: 'stop'; says: Said } | { kind: 'begin'; made: Made }
+type Verdict =
+  | { kind: 'wait'; why: PausedFor }
+  | { kind: 'stop'; says: Said }
+  | { kind: 'needless' }
+  | { kind: 'begin'; made: Made }
 
 /** Each check reads everything that the plan needs, and an obstacle usually lasts for minutes. */
 const lookAgainMs = 60_000
+/** A clean-up waits this long for guests that are locked, for example by their backup. Then it leaves them out. */
+const patienceSec = 6 * 3600
 
 export function createPlannedStarts(deps: Deps): PlannedStarts {
   const { clock, store } = deps
@@ -38,6 +44,15 @@ export function createPlannedStarts(deps: Deps): PlannedStarts {
     await store.save(record)
     const text = pausedFor === null ? state : `paused-${pausedFor}`
     await store.note(record.id, seconds(clock), record.user, { step: null, kind: 'state', text })
+    deps.findCluster(record.cluster)?.publishRun(record)
+    return false
+  }
+
+  async function endNeedless({ record }: StoredRun) {
+    const endedAt = seconds(clock)
+    Object.assign(record, { state: 'cancelled', pausedFor: null, problem: say('planned.needless'), endedAt })
+    await store.save(record)
+    await store.note(record.id, endedAt, record.user, { step: null, kind: 'state', text: 'cancelled' })
     deps.findCluster(record.cluster)?.publishRun(record)
     return false
   }
@@ -73,6 +88,11 @@ export function createPlannedStarts(deps: Deps): PlannedStarts {
     lookedAtMs.set(record.id, clock.now())
     try {
       const made = await deps.makePlan(await deps.personOf(record), { runbook: record.runbook, input: record.input })
+      if (planned.follows !== undefined) {
+        if (findRunbook(record.runbook)?.isNeedless?.(made.input, made.facts)) return { kind: 'needless' }
+        if (now < from + patienceSec && made.plan.checks.some(({ passes }) => passes))
+          return { kind: 'wait', why: 'busy' }
+      }
       const against = doubtIn(run, planned, made) ?? newProblem(cluster, planned)
       if (against?.passes || made.plan.busyWith !== null) return { kind: 'wait', why: 'busy' }
       return against ? { kind: 'stop', says: against.says } : { kind: 'begin', made }
@@ -92,6 +112,7 @@ export function createPlannedStarts(deps: Deps): PlannedStarts {
     const verdict = await judge(run, planned)
     if (verdict.kind === 'wait') return settle(run, verdict.why, null)
     lookedAtMs.delete(run.record.id)
+    if (verdict.kind === 'needless') return endNeedless(run)
     return verdict.kind === 'stop' ? settle(run, null, verdict.says) : begin(run, planned, verdict.made)
   }
 }

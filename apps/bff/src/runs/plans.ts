@@ -25,6 +25,7 @@ import { may } from '../access/visibility.ts'
 import type { Moment, RunStore } from '../store/runs.ts'
 import { createPveReader } from './reader/pve-reader.ts'
 import { createReach, wayInto, type DirectConnections } from './reach.ts'
+import { storedSavePoints } from './stored-save-points.ts'
 import type { RunSecrets } from './secrets.ts'
 import { handful, planMany } from './many.ts'
 import { inEnglish } from './words.ts'
@@ -133,7 +134,9 @@ export function createPlanner({
     const shell = shellReads({ channel, cluster: cluster.record.id, user })
     const promised = () => store.heldGuests(cluster.record.id)
     const reader = { ...wayOf(person), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
-    const pve = createPveReader({ ...reader, shared })
+    const savedNetworks = async (name: string) =>
+      (await storedSavePoints(store, cluster.record.id)).findLast(({ point }) => point.name === name)?.networks ?? {}
+    const pve = createPveReader({ ...reader, shared, savedNetworks })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the person.
     const find = () => Promise.resolve(null)

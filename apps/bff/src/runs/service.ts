@@ -1,4 +1,4 @@
-import type { PlannedStep, RunPlan, RunReply, RunRow, StartWindow } from '@steward/contracts'
+import type { PlannedStep, RunPlan, RunReply, RunRow } from '@steward/contracts'
 import {
   chooseConfirm,
   chooseEnd,
@@ -10,6 +10,7 @@ import {
   isActive,
   isOver,
   type Json,
+  type PlannedStart,
   type RunRecord,
 } from '@steward/runbooks'
 import type { TicketAuth } from '@steward/pve-client'
@@ -36,6 +37,7 @@ export type Start = Wanted & {
   root?: TicketAuth
   planned?: { from: number; until: number } | undefined
 }
+type Later = Pick<PlannedStart, 'from' | 'until' | 'follows'>
 export type Part = StartedPart & { parent: number; shared: SharedGuests }
 export type Decision =
   | 'confirm'
@@ -54,6 +56,8 @@ export type RunService = {
   start(person: Person, start: Start): Promise<{ id: number }>
   /** Starts one part of a larger run, which is checked again but not shown. */
   startPart(person: Person, part: Part): Promise<{ id: number }>
+  /** Schedules the run that cleans up after another one, whose plan has announced it. null: nothing is left. */
+  schedule(person: Person, later: Wanted & { at: number; follows: number }): Promise<{ id: number } | null>
   list(viewer: Viewer): Promise<RunRow[]>
   read(viewer: Viewer, id: number): Promise<RunReply>
   decide(person: Person, id: number, what: Decision): Promise<void>
@@ -80,11 +84,11 @@ const afterWindowSec = 12 * 3600
 
 export function createRunService({ clock, store, executor, roots, sessions, makePlan }: Deps): RunService {
   /** Keeps the sign-in of the person who planned the run, or took it over, until it has ended. */
-  const keepSignIn = ({ id, cluster, user, elsewhere = {} }: RunRecord, { from, until }: StartWindow) =>
+  const keepSignIn = ({ id, cluster, user, elsewhere = {} }: RunRecord, { from, until, follows }: Later) =>
     sessions.keepFor(
       id,
       Object.entries({ ...elsewhere, [cluster]: user }).map(([there, name]) => ({ cluster: there, user: name })),
-      ((until ?? from) + afterWindowSec) * 1000,
+      ((until ?? from) + (follows === undefined ? afterWindowSec : farthestSec)) * 1000,
     )
 
   /** Reads again if another run has changed the objects during the reading. */
@@ -94,7 +98,7 @@ export function createRunService({ clock, store, executor, roots, sessions, make
     return other === null ? made : makePlan(person, wanted).catch(throwUnavailable)
   }
 
-  type From = { key: string; parent: number | null; root?: TicketAuth | undefined; planned?: Start['planned'] }
+  type From = { key: string; parent: number | null; root?: TicketAuth | undefined; planned?: Later | undefined }
   async function begin(person: Person, made: Made, { root, planned, ...from }: From): Promise<{ id: number }> {
     const at = seconds(clock)
     const { plan } = fromPlan(made)
@@ -186,6 +190,13 @@ export function createRunService({ clock, store, executor, roots, sessions, make
       if (executor.live(parent)?.cancelling)
         throw new AppError('run-blocked', 'The run that it belongs to was cancelled.')
       return begin(person, made, { key, parent })
+    },
+    async schedule(person, { at, follows, ...wanted }) {
+      const made = await planNow(person, wanted)
+      if (findRunbook(wanted.runbook)?.isNeedless?.(made.input, made.facts)) return null
+      // It has no latest start, and is planned again at its time, even if a check fails now.
+      const planned = { from: at, until: null, follows }
+      return begin(person, made, { key: `after:${follows}`, parent: null, planned })
     },
     async list(viewer) {
       const all = await store.list(viewer.cluster.record.id)

@@ -58,6 +58,7 @@ export async function toRow({ record, plan }: StoredRun, store: RunStore): Promi
       ).length,
     },
     planned: isScheduled(record) && record.planned ? { from: record.planned.from, until: record.planned.until } : null,
+    ...(record.planned?.follows !== undefined && { follows: record.planned.follows }),
     ...(againAt !== undefined && { againAt }),
   }
 }
@@ -107,7 +108,7 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
     ...(book && !book.parts && may.cancel && { cancels: effectOfCancelling(record, steps) }),
     log: await store.log(record.id),
     runs: await Promise.all(parts.map((part) => toRow(part, store))),
-    next: [...againOf(record, parts), ...(nextOf(record) ?? [])].map((next) => ({
+    next: [...againOf(record, parts), ...(nextOf(record) ?? []), ...wayBackOf(record)].map((next) => ({
       ...next,
       input: fillInput(next.input, (of) => heldOf(of).outputs ?? {}),
     })),
@@ -166,6 +167,15 @@ function nextOf(record: RunRecord) {
   // A process that holds the lock file would block the alternatives too.
   const otherwise = hasFailed && !told.has('engine.lock-file') ? book?.otherwise?.(record.input, record.facts) : []
   return [...litter, ...(otherwise ?? [])]
+}
+
+/** Not while the run may still write. */
+function wayBackOf(record: RunRecord): NextRun[] {
+  const isStill = isOver(record) || record.state === 'needs-attention'
+  const back = findRunbook(record.runbook)?.wayBack?.(record.input, record.facts)
+  // A person's command is not counted as a write.
+  const hasBegun = record.steps.some((step) => mayHaveChanged(step) || step.state === 'done')
+  return back && isStill && hasBegun ? [back] : []
 }
 
 /** The remains of a guest whose creation was interrupted: PVE keeps its lock, which blocks both a retry and the undo. */

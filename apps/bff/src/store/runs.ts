@@ -76,6 +76,10 @@ export type RunStore = {
 
 const Record = z.custom<RunRecord>((value) => typeof value === 'object' && value !== null && 'steps' in value)
 const Plan = z.custom<StoredPlan>((value) => typeof value === 'object' && value !== null && 'subject' in value)
+export const recordIn = (row: { id: number; record: string }): RunRecord => ({
+  ...Record.parse(JSON.parse(row.record)),
+  id: row.id,
+})
 const listed = 300
 const listedParts = 50
 
@@ -111,7 +115,7 @@ class Touched extends Error {
 export function runStore(database: Database): RunStore {
   type Row = { id: number; record: string; plan: string }
   const read = (row: Row): StoredRun => ({
-    record: { ...Record.parse(JSON.parse(row.record)), id: row.id },
+    record: recordIn(row),
     plan: Plan.parse(JSON.parse(row.plan)),
   })
   const select = () => database.selectFrom('runs').select(['id', 'record', 'plan'])

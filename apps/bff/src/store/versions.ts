@@ -1,13 +1,17 @@
 import {
   versionKinds,
+  type ObjectVersion,
   type SettingChange,
   type SettingsVersion,
   type VersionKind,
   type VersionSettings,
 } from '@steward/contracts'
-import { sql } from 'kysely'
+import type { RunRecord } from '@steward/runbooks'
+import { sql, type Selectable } from 'kysely'
 import { z } from 'zod'
 import type { Database } from './database.ts'
+import { recordIn } from './runs.ts'
+import type { Tables } from './schema.ts'
 
 /** An object whose settings are kept. */
 export type KeptSettings = {
@@ -33,11 +37,16 @@ export type VersionStore = {
   /** The newest first. */
   versions(id: number): Promise<SettingsVersion[]>
   /** Steward's own changes of an object (`guest/101`) in this time, the newest first. */
-  runsOn(
+  runsOn(cluster: string, subject: string, time: { after: number; until: number }): Promise<RunRecord[]>
+  /** The changes of these objects, or of all of a kind, the newest first. `before`: the id of a version. */
+  latest(
     cluster: string,
-    subject: string,
-    time: { after: number; until: number },
-  ): Promise<NonNullable<NewVersion['by']>[]>
+    objects: readonly { kind: VersionKind; subject?: string }[],
+    page: { before: number | undefined; most: number },
+  ): Promise<ObjectVersion[]>
+  setBy(version: number, by: SettingsVersion['by']): Promise<void>
+  /** When each object of a kind was last read, as far as it was saved. */
+  readTimes(cluster: string, kind: VersionKind): Promise<Map<string, number>>
   /** Saves when settings were last read that have not changed. */
   noteRead(cluster: string, kind: VersionKind, times: ReadonlyMap<string, number>): Promise<void>
   removeOlderThan(at: number): Promise<void>
@@ -45,7 +54,7 @@ export type VersionStore = {
 }
 
 /** A change that was started earlier has hardly written just now. */
-const longestRunSec = 300
+const longestRunSec = 3600
 const Kind = z.enum(versionKinds)
 const Settings = z.record(z.string(), z.string())
 const Changes = z.array(z.tuple([z.string(), z.string().nullable(), z.string().nullable()]))
@@ -53,6 +62,14 @@ const By = z.object({ user: z.string(), at: z.number(), run: z.number().nullable
 
 const toText = (changes: readonly SettingChange[]) =>
   JSON.stringify(changes.map(({ key, from, to }) => [key, from, to]))
+
+const toVersion = (row: Selectable<Tables['versions']>): SettingsVersion => ({
+  id: row.id,
+  at: row.at,
+  after: row.after,
+  by: By.parse(row.by === null ? null : JSON.parse(row.by)),
+  changes: Changes.parse(JSON.parse(row.changes)).map(([key, from, to]) => ({ key, from, to })),
+})
 
 const insert = (database: Database, { object, settings, at }: FirstSettings) =>
   database
@@ -121,25 +138,67 @@ export function versionStore(database: Database): VersionStore {
         .where('subject', '=', id)
         .orderBy('id', 'desc')
         .execute()
+      return rows.map(toVersion)
+    },
+    async latest(cluster, objects, { before, most }) {
+      const rows = await database
+        .selectFrom('versions')
+        .innerJoin('version_subjects as own', 'own.id', 'versions.subject')
+        .selectAll('versions')
+        .select(['own.kind', 'own.subject as name', 'own.settings'])
+        .where('own.cluster', '=', cluster)
+        .where('versions.id', '<', before ?? Number.MAX_SAFE_INTEGER)
+        .where((where) =>
+          where.or(
+            objects.map(({ kind, subject }) =>
+              where.and([
+                where('own.kind', '=', kind),
+                ...(subject === undefined ? [] : [where('own.subject', '=', subject)]),
+              ]),
+            ),
+          ),
+        )
+        // A former guest with the same VMID has its own versions.
+        .where(
+          sql<boolean>`not exists (select 1 from version_subjects later where later.cluster = own.cluster and later.kind = own.kind and later.subject = own.subject and later.id > own.id)`,
+        )
+        .orderBy('versions.id', 'desc')
+        .limit(most)
+        .execute()
       return rows.map((row) => ({
-        id: row.id,
-        at: row.at,
-        after: row.after,
-        by: By.parse(row.by === null ? null : JSON.parse(row.by)),
-        changes: Changes.parse(JSON.parse(row.changes)).map(([key, from, to]) => ({ key, from, to })),
+        ...toVersion(row),
+        kind: Kind.parse(row.kind),
+        subject: row.name,
+        settings: Settings.parse(JSON.parse(row.settings)),
       }))
+    },
+    async setBy(version, by) {
+      await database
+        .updateTable('versions')
+        .set({ by: by && JSON.stringify(by) })
+        .where('id', '=', version)
+        .execute()
+    },
+    async readTimes(cluster, kind) {
+      const rows = await database
+        .selectFrom('version_subjects')
+        .select(['subject', 'read_at'])
+        .where('cluster', '=', cluster)
+        .where('kind', '=', kind)
+        .execute()
+      return new Map(rows.map((row) => [row.subject, row.read_at]))
     },
     async runsOn(cluster, subject, { after, until }) {
       const rows = await database
         .selectFrom('runs')
-        .select(['id', 'user', 'started_at'])
+        .select(['id', 'record'])
         .where('cluster', '=', cluster)
         .where('subject', '=', subject)
         .where('started_at', '>=', after - longestRunSec)
         .where('started_at', '<=', until)
         .orderBy('id', 'desc')
         .execute()
-      return rows.map(({ id, user, started_at: at }) => ({ user, at, run: id }))
+      return rows.map(recordIn)
     },
     async noteRead(cluster, kind, times) {
       if (times.size === 0) return

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { settingsBefore, type SettingsVersion, type VersionSettings } from '@steward/contracts'
 import SQLite from 'better-sqlite3'
@@ -19,8 +19,10 @@ export async function writeVersionFiles(dataDir: string, folder: string): Promis
     const objects = await store.all()
     for (const { id, cluster, kind, subject, ...kept } of objects) {
       const versions = await store.versions(id)
-      const path = join(folder, fileName(cluster), kind, fileName(subject))
-      write(`${path}.conf`, toFile(kept.settings))
+      const path = join(folder, fileName(cluster), kind, fileName(subject.replace(/\.conf$/, '')))
+      // Only the former versions of a removed object remain.
+      if (Object.keys(kept.settings).length === 0) rmSync(`${path}.conf`, { force: true })
+      else write(`${path}.conf`, toFile(kept.settings))
       for (const version of versions)
         write(
           join(path, `until ${timeIn(version.at)}.conf`),

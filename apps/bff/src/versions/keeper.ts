@@ -1,18 +1,23 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { SettingsVersion, TaskRow, VersionKind, VersionSettings } from '@steward/contracts'
-import type { Read } from '@steward/diagnostics'
+import type { TaskRow, VersionKind, VersionSettings } from '@steward/contracts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { Log } from '../log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { changesConfig } from '../readers/config-round.ts'
-import type { FactName } from '../readers/facts.ts'
-import type { FirstSettings, VersionStore } from '../store/versions.ts'
-import { changesBetween, isAnotherGuest, sources } from './settings.ts'
+import { whole } from '../readers/fact-store.ts'
+import type { FirstSettings, Versioned, VersionStore } from '../store/versions.ts'
+import { changesBetween, isAnotherGuest, withoutSpellings } from './settings.ts'
+import { sources, type Found, type Reading, type Source } from './sources.ts'
+import { runSubjectOf, tasksOn, whoMade } from './who.ts'
+
+/** One object, or without `subject` all of a kind. */
+export type Objects = { kind: VersionKind; subject?: string }
 
 export type VersionKeeper = {
   /** Stores settings that have changed since the last round. */
   round(): Promise<void>
+  /** Reads these settings now, unless they were read within the given time, and stores what has changed. */
+  refresh(cluster: Cluster, objects: readonly Objects[], withinSec: number): Promise<void>
   /** Saves when the present settings were last read: later changes were made after that. */
   close(): Promise<void>
   sweep(): Promise<void>
@@ -21,10 +26,10 @@ export type VersionKeeper = {
 type Deps = { clock: Clock; log: Log; store: VersionStore; clusters: () => readonly Cluster[] }
 
 type Known = {
-  /** The version of each fact's part whose readings were all compared. */
-  parts: Map<FactName, number>
-  /** By fact and guest or node: the reading that was compared last. */
-  compared: Map<FactName, Map<string, Read<unknown>>>
+  /** The version of each kind's readings that was compared completely. */
+  parts: Map<VersionKind, unknown>
+  /** By kind and guest or node: the reading that was compared last. */
+  compared: Map<VersionKind, Map<string, Reading>>
   /** By VMID or node: when the last task on it had started then, by PVE's clock. */
   taskAt: Map<string, number>
 }
@@ -34,6 +39,8 @@ const mostPerRound = 2000
 const saveMs = 3600_000
 const sweepMs = 24 * 3600_000
 const keptSec = 366 * 86_400
+/** A node needs seconds to list its packages. */
+const packagesWithinSec = 300
 
 export function createVersionKeeper({ clock, log, store, clusters }: Deps): VersionKeeper {
   const known = new Map<string, Known>()
@@ -48,88 +55,96 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     return held
   }
 
-  async function compare(cluster: Cluster, poller: ClusterPoller) {
+  async function compare(cluster: Cluster, poller: ClusterPoller, source: Source) {
     const { parts, compared, taskAt } = knownOf(cluster)
-    const { facts } = poller.gathered()
-    let left = mostPerRound
-    for (const { kind, fact, settings } of sources) {
-      const part = facts[fact]
-      const { version } = part
-      if (parts.get(fact) === version) continue
-      const done = compared.get(fact) ?? new Map<string, Read<unknown>>()
-      compared.set(fact, done)
-      const firsts: FirstSettings[] = []
-      const taken: [string, Read<unknown>][] = []
-      for (const [target, read] of part.read) {
-        const last = done.get(target)
-        if (last === read) continue
-        if (left <= 0) break
-        const found = settings(read.value, target)
-        if (found === null) continue
-        const tasks = tasksOn(kind, target, poller)
-        // Most readings find what was there before.
-        if (!last || !isDeepStrictEqual(settings(last.value, target), found)) {
-          left -= found.length
-          const former = last ? { readAt: last.readAt, taskAt: taskAt.get(target) ?? 0 } : null
-          for (const [subject, now] of found)
-            await keep(cluster, { kind, subject, now, readAt: read.readAt, former, tasks }, firsts)
-        }
-        taken.push([target, read])
-        if (tasks.length > 0) taskAt.set(target, Math.max(...tasks.map(({ startedAt }) => startedAt)))
+    const { kind } = source
+    const { version, read: readings } = source.part(poller)
+    if (parts.get(kind) === version) return
+    const done = compared.get(kind) ?? new Map<string, Reading>()
+    compared.set(kind, done)
+    const news = [...readings].filter(([target, read]) => done.get(target) !== read)
+    const taken = new Map<string, Reading>()
+    const firsts: FirstSettings[] = []
+    for (const [target, read] of news.slice(0, mostPerRound)) {
+      const found = source.settings(read.value, target)
+      if (found === null) continue
+      const last = done.get(target)
+      const tasks = tasksOn(kind, target, poller.picture().tasks)
+      // Most readings find what was there before.
+      if (!last || !isDeepStrictEqual(source.settings(last.value, target), found)) {
+        const former = last ? { readAt: last.readAt, taskAt: taskAt.get(target) ?? 0 } : null
+        const seen = { cluster: cluster.record.id, kind, readAt: read.readAt, former, tasks }
+        if (source.isList) firsts.push(...(await keepList(seen, found)))
+        else for (const [subject, now] of found) firsts.push(...(await keep(seen, subject, now)))
       }
-      await store.beginAll(firsts)
-      for (const [target, read] of taken) done.set(target, read)
-      if (left <= 0) return
-      for (const target of done.keys()) if (!part.read.has(target)) done.delete(target)
-      parts.set(fact, version)
+      taken.set(target, read)
+      if (tasks.length > 0) taskAt.set(target, Math.max(...tasks.map(({ startedAt }) => startedAt)))
     }
+    await store.beginAll(firsts)
+    for (const [target, read] of taken) done.set(target, read)
+    for (const target of done.keys()) if (!readings.has(target)) done.delete(target)
+    if (news.length <= mostPerRound) parts.set(kind, version)
   }
 
-  type Reading = {
-    kind: VersionKind
-    subject: string
-    now: VersionSettings
+  type Seen = Omit<Versioned, 'subject'> & {
     readAt: number
     /** The reading before it, unless this process has just started. */
     former: { readAt: number; taskAt: number } | null
     tasks: readonly TaskRow[]
   }
 
-  /** Stores a change. An object that is new is added to `firsts`, which are stored together. */
-  async function keep(cluster: Cluster, reading: Reading, firsts: FirstSettings[]) {
-    const { kind, subject, now, readAt, former, tasks } = reading
-    const object = { cluster: cluster.record.id, kind, subject }
-    const before = await store.find(object)
-    if (!before || (kind === 'guest' && isAnotherGuest(before.settings, now))) {
-      firsts.push({ object, settings: now, at: readAt })
-      return
+  /** An object that appears in a known list was added, and one that is missing was removed: both are changes. */
+  async function keepList(seen: Seen, found: Found): Promise<FirstSettings[]> {
+    const { cluster, kind, former } = seen
+    const stored = await store.readTimes(cluster, kind)
+    const knownAt = former?.readAt ?? (stored.size > 0 ? Math.max(...stored.values()) : null)
+    const firsts: FirstSettings[] = []
+    for (const subject of new Set([...found.keys(), ...stored.keys()])) {
+      if (knownAt !== null && !stored.has(subject)) await store.begin({ cluster, kind, subject }, {}, knownAt)
+      firsts.push(...(await keep(seen, subject, found.get(subject) ?? {})))
     }
-    const changes = changesBetween(before.settings, now)
-    if (changes.length === 0) return
+    return firsts
+  }
+
+  /** Stores a change. The first settings of an object are returned instead, to be stored with those of others. */
+  async function keep(seen: Seen, subject: string, now: VersionSettings): Promise<FirstSettings[]> {
+    const { cluster, kind, readAt, former } = seen
+    const object = { cluster, kind, subject }
+    const before = await store.find(object)
+    if (!before || (kind === 'guest' && isAnotherGuest(before.settings, now)))
+      return [{ object, settings: now, at: readAt }]
+    const changes = withoutSpellings(kind, changesBetween(before.settings, now))
+    if (changes.length === 0) return []
     const after = Math.min(readAt, Math.max(before.readAt, former?.readAt ?? 0))
-    const news = tasks.filter(({ startedAt, endedAt }) =>
+    const tasks = seen.tasks.filter(({ startedAt, endedAt }) =>
       former ? startedAt > former.taskAt : (endedAt ?? readAt) >= after && startedAt <= readAt,
     )
-    const about = kind === 'guest' ? `guest/${subject}` : kind === 'network' ? `node/${subject}` : null
-    const runs = about === null ? [] : await store.runsOn(object.cluster, about, { after, until: readAt })
-    await store.add(before.id, now, { at: readAt, after, by: whoIn(news, runs), changes })
+    const runs = await store.runsOn(cluster, runSubjectOf(kind, subject), { after, until: readAt })
+    const change = { at: readAt, after, changes }
+    await store.add(before.id, now, { ...change, by: whoMade(kind, change, { tasks, runs }) })
+    return []
   }
 
   async function save() {
     savedMs = clock.now()
     for (const [cluster, { compared }] of known)
-      for (const { kind, fact, settings } of sources) {
+      for (const source of sources) {
         const times = new Map<string, number>()
-        for (const [target, { value, readAt }] of compared.get(fact) ?? [])
-          for (const [subject] of settings(value, target) ?? []) times.set(subject, readAt)
-        await store.noteRead(cluster, kind, times)
+        for (const [target, { value, readAt }] of compared.get(source.kind) ?? [])
+          for (const subject of source.settings(value, target)?.keys() ?? []) times.set(subject, readAt)
+        await store.noteRead(cluster, source.kind, times)
       }
+  }
+
+  const pollerOf = (cluster: Cluster) => {
+    const poller = cluster.sharedPoller()
+    return poller?.facts().connection.state === 'connected' ? poller : null
   }
 
   async function work() {
     for (const cluster of clusters()) {
-      const poller = cluster.sharedPoller()
-      if (poller && cluster.connection().state.state === 'connected') await compare(cluster, poller)
+      const poller = pollerOf(cluster)
+      if (poller) for (const source of sources) await compare(cluster, poller, source)
     }
     const present = new Set(clusters().map(({ record: { id } }) => id))
     for (const id of known.keys()) if (!present.has(id)) known.delete(id)
@@ -137,8 +152,9 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
   }
 
   const settled = () => atWork ?? Promise.resolve()
-  return {
+  const keeper: VersionKeeper = {
     round() {
+      if (isClosed) return settled()
       atWork ??= work()
         // Nothing is lost: the next round finds the same difference.
         .catch((error: unknown) => log.error({ err: error }, 'the versions of settings could not be written'))
@@ -146,6 +162,18 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
           atWork = null
         })
       return atWork
+    },
+    async refresh(cluster, objects, withinSec) {
+      const wanted = objects.flatMap(({ kind, subject }) => {
+        const { round = null, isList } = sources.find((source) => source.kind === kind) ?? {}
+        const target = isList || kind === 'options' ? whole : subject
+        const within = kind === 'packages' && withinSec > 0 ? packagesWithinSec : withinSec
+        return round === null ? [] : [{ round, target, withinMs: within * 1000 }]
+      })
+      await pollerOf(cluster)?.readNow(wanted)
+      // A round that has already begun may have passed these settings.
+      await settled()
+      await keeper.round()
     },
     async close() {
       if (isClosed) return
@@ -159,25 +187,5 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
       await store.removeOlderThan(seconds(clock) - keptSec)
     },
   }
-}
-
-/** The tasks that may have changed its settings. */
-function tasksOn(kind: VersionKind, id: string, poller: ClusterPoller): TaskRow[] {
-  if (kind !== 'guest' && kind !== 'network') return []
-  return [...poller.picture().tasks.values()].filter(({ type, node, subject }) =>
-    kind === 'guest'
-      ? subject === id && changesConfig.test(type)
-      : node === id && type === 'srvreload' && subject === 'networking',
-  )
-}
-
-type By = SettingsVersion['by']
-
-/** null unless a single person was active. */
-function whoIn(tasks: readonly TaskRow[], runs: readonly NonNullable<By>[]): By {
-  const others = tasks
-    .toSorted((a, b) => b.startedAt - a.startedAt)
-    .map(({ user, startedAt, endedAt }) => ({ user, at: endedAt ?? startedAt, run: null }))
-  const [first] = [...runs, ...others]
-  return first && [...runs, ...others].every(({ user }) => user === first.user) ? first : null
+  return keeper
 }

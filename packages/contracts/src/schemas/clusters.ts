@@ -17,10 +17,13 @@ import type {
   WorldFile,
 } from '../index.ts'
 import { historyKinds } from '../history.ts'
-import { versionKinds } from '../versions.ts'
+import { versionGroupNames, versionKinds, type VersionList } from '../versions.ts'
 import { cluster, guestParams, nodeParams, nothing, reply, type Routes } from './fields.ts'
 
 /** Live data and history of a cluster. */
+/** `1`: PVE is asked for the present settings first. */
+const fresh = z.literal('1').optional()
+
 export const clusters = {
   readCluster: { params: cluster, response: reply<ClusterFacts>() },
   listGuests: { params: cluster, response: reply<CollectionReply<GuestRow>>() },
@@ -45,10 +48,26 @@ export const clusters = {
     query: z.object({ days: z.coerce.number().int().min(1).max(31) }),
     response: reply<Changes>(),
   },
-  /** The settings of an object, and how they have changed. `id`: VMID, node, storage, HA resource, job or user. */
+  /** The changes of all settings that the user may see, fifty at a time. */
+  listVersions: {
+    params: cluster,
+    query: z.object({
+      /** Only those that can cause a problem of `guest/101`, `node/pve1`, `storage/nas` or the `cluster`. */
+      about: z
+        .string()
+        .regex(/^(cluster|(guest|node|storage)\/[^/]{1,200})$/)
+        .optional(),
+      group: z.enum(versionGroupNames).optional(),
+      /** The `id` of the last version of the page before. */
+      before: z.coerce.number().int().min(1).optional(),
+      fresh,
+    }),
+    response: reply<VersionList>(),
+  },
+  /** The settings of an object, and how they have changed. `id`: its name in PVE, such as a VMID, or a path for `acl`. */
   readVersions: {
     params: cluster.extend({ kind: z.enum(versionKinds) }),
-    query: z.object({ id: z.string().min(1).max(200) }),
+    query: z.object({ id: z.string().min(1).max(200), fresh }),
     /** null: Steward has not read any yet. */
     response: reply<SettingsVersions | null>(),
   },

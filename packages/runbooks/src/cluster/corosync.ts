@@ -66,6 +66,13 @@ export const corosyncEdit = defineRunbook<Wanted, Facts>({
       ? aloneSteps(input.members, facts.alone, changeOf(input, facts, facts.alone.version))
       : [writeStep(input, facts), onlineStep(facts)],
   impact: () => ({ downtime: 'none', data: 'none', says: say('corosync.costs') }),
+  // No node can return by itself: all need the former text with a higher version, even without quorum.
+  wayBack: (_, { members }) =>
+    members && {
+      runbook: 'corosync-edit',
+      input: { members: members.map(({ name, votes, links }) => ({ name, votes, links })) },
+      title: say('put-back.title-corosync'),
+    },
   confirm: () => 'corosync.conf',
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
 })

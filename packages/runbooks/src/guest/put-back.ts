@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { parseDisk, parseProperty } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { formerLines } from '../put-back/former.ts'
 import { say } from '../say.ts'
 import { configBook, readChange, type ConfigFacts } from './config.ts'
 import { noChange, sameValue, type Change, type Lines } from './config-change.ts'
@@ -9,16 +10,7 @@ import { isDrive, rightFor } from './config-keys.ts'
 import { isDriveOption } from './drive-line.ts'
 import { titleParams, Vmid } from './facts.ts'
 
-/** Lines of a configuration by their keys; null: not set. */
-const Former = z.record(z.string().regex(/^[a-z][a-z0-9_-]{0,40}$/), z.string().max(8000).nullable())
-
-const Input = z.object({
-  vmid: Vmid,
-  /** The former lines. */
-  lines: Former.refine((lines) => Object.keys(lines).length > 0),
-  /** The lines that replaced them: other present lines mean that they have changed again since. */
-  replaced: Former.default({}),
-})
+const Input = z.object({ vmid: Vmid, ...formerLines(/^[a-z][a-z0-9_-]{0,40}$/) })
 type Wanted = z.infer<typeof Input>
 type Facts = ConfigFacts & {
   /** Keys that cannot be put back: no run may set them, or the disk is another one now. */

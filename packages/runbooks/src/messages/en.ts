@@ -17,6 +17,7 @@ import { node } from './en/node.ts'
 import { notify } from './en/notify.ts'
 import { power } from './en/power.ts'
 import { imported } from './en/import.ts'
+import { putBack } from './en/put-back.ts'
 import { repair } from './en/repair.ts'
 import { savePointTexts } from './en/save-point.ts'
 import { storage } from './en/storage.ts'
@@ -40,6 +41,7 @@ export const en = {
     ...fixes,
     ...network,
     ...node,
+    ...putBack,
     ...repair,
     ...exported,
     ...imported,

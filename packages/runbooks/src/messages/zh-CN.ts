@@ -17,6 +17,7 @@ import { node } from './zh-CN/node.ts'
 import { notify } from './zh-CN/notify.ts'
 import { power } from './zh-CN/power.ts'
 import { imported } from './zh-CN/import.ts'
+import { putBack } from './zh-CN/put-back.ts'
 import { repair } from './zh-CN/repair.ts'
 import { savePointTexts } from './zh-CN/save-point.ts'
 import { storage } from './zh-CN/storage.ts'
@@ -39,6 +40,7 @@ export const zhCN = {
     ...fixes,
     ...network,
     ...node,
+    ...putBack,
     ...repair,
     ...exported,
     ...imported,

@@ -55,7 +55,7 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 
-const editable = new Set(['bridge', 'bond', 'vlan', 'eth'])
+export const isEditable = (type: string): boolean => ['bridge', 'bond', 'vlan', 'eth'].includes(type)
 
 /** The interface after the change; settings that are left out are kept. */
 function wantedOf({ node: _node, name, ports, mode, vlanAware, ...rest }: Wanted, facts: NetworkFacts): Settings {
@@ -84,7 +84,7 @@ export const networkEdit = defineRunbook<Wanted, NetworkFacts>({
     const to = wantedOf(input, facts)
     if (!facts.online) return [onlineCheck(node, facts)]
     if (now === null) return [block('name', say('network.missing', { name }))]
-    if (!editable.has(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
+    if (!isEditable(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
     return [
       onlineCheck(node, facts),
       // PVE would replace DHCP by "manual", and the address would be lost.
@@ -130,10 +130,10 @@ export const networkRemove = defineRunbook<Removing, NetworkFacts>({
   next: ({ node }) => applyNext(node),
 })
 
-function removeChecks({ name }: Removing, facts: NetworkFacts): RunCheck[] {
+export function removeChecks({ name }: Removing, facts: NetworkFacts): RunCheck[] {
   const now = findInterface(name, facts)
   if (now === null) return [block('name', say('network.missing', { name }))]
-  if (!editable.has(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
+  if (!isEditable(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
   const users = usersOf(name, facts.interfaces).map((one) => one.name)
   const guests = facts.guests[name] ?? []
   return [
@@ -151,7 +151,7 @@ function removeChecks({ name }: Removing, facts: NetworkFacts): RunCheck[] {
 export const someOf = (names: readonly string[]): string =>
   names.length > 8 ? `${names.slice(0, 8).join(', ')} …` : names.join(', ')
 
-function removeStep({ node, name }: Removing, facts: NetworkFacts): Step {
+export function removeStep({ node, name }: Removing, facts: NetworkFacts): Step {
   const now = findInterface(name, facts)
   const back = { node, name, type: now?.type ?? 'eth', from: null, to: now?.settings ?? {} }
   return {

@@ -1,3 +1,4 @@
+import type { KeptSettings } from '@steward/pve-format'
 import type { NodeNow } from './node.ts'
 
 /** One of PVE's own backup jobs. */
@@ -89,4 +90,10 @@ export type ClusterReader = {
   /** null when the person may not read it. */
   shutdownPolicy(): Promise<ShutdownPolicy | null>
   ownSettings(): Promise<OwnSettings>
+  /** The settings of one object, as its versions have them; null when it does not exist. `acl`: `id` is a path. */
+  kept(kind: 'storage' | 'ha' | 'job' | 'acl', id: string): Promise<KeptSettings | null>
+  /** All users, roles and `@groups`. */
+  accessNames(): Promise<readonly string[]>
+  /** The settings of each node's network when this save point was made; none if another installation made it. */
+  savedNetworks(name: string): Promise<Readonly<Record<string, KeptSettings>>>
 }

@@ -7,6 +7,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
 import { judgeEach, leftOutOf, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
 import { savePointOf } from './mark.ts'
+import { changedNetworks, networkCheck, putBackOf, type ChangedNetwork } from './networks.ts'
 import { SavePointInput } from './remove.ts'
 
 type Input = z.infer<typeof SavePointInput>
@@ -19,7 +20,14 @@ type Able = {
   newer: readonly string[]
   changed: readonly string[]
 }
-type Facts = { label: string | null; at: number | null; able: readonly Able[]; leftOut: readonly LeftOut[] }
+type Facts = {
+  label: string | null
+  at: number | null
+  able: readonly Able[]
+  leftOut: readonly LeftOut[]
+  /** Absent in older records. */
+  networks?: readonly ChangedNetwork[]
+}
 
 /** Rolls all guests of a save point back to it, and starts those that are running now. */
 export const savePointReturn = defineRunbook<Input, Facts>({
@@ -41,6 +49,7 @@ export const savePointReturn = defineRunbook<Input, Facts>({
         }),
       ),
       leftOut: leftOutOf(judged),
+      networks: await changedNetworks(name, pve),
     }
   },
   title: ({ name }, { label }) => say('savepoint.title-return', { label: label ?? name }),
@@ -54,6 +63,8 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   }),
   needs: () => [],
   confirm: (_, { label }) => label,
+  next: (_, { networks = [] }) => networks.map(putBackOf),
+  otherwise: (_, { networks = [] }) => networks.map(putBackOf),
 })
 
 async function judge(vmid: number, name: string, pve: PveReader) {
@@ -95,12 +106,13 @@ const notRestored =
 const changedSince = (then: ConfigValues, now: ConfigValues): string[] =>
   Object.keys({ ...then, ...now }).filter((key) => !notRestored.test(key) && then[key] !== now[key])
 
-function checksOf(_: Input, { able, leftOut }: Facts): RunCheck[] {
+function checksOf(_: Input, { able, leftOut, networks = [] }: Facts): RunCheck[] {
   return [
     able.length === 0
       ? block('able', say('savepoint.none-there'))
       : ok('able', say('savepoint.returns', { count: able.length })),
     ...sayLeftOut(leftOut),
+    ...networks.map(networkCheck),
     ...able.flatMap((one) => warnOf(one.vmid, lossesOf(one))),
   ]
 }

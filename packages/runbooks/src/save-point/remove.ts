@@ -14,7 +14,13 @@ export const SavePointInput = z.object({
 })
 type Input = z.infer<typeof SavePointInput>
 
-type Facts = { label: string | null; vmids: readonly number[]; leftOut: readonly LeftOut[] }
+type Facts = {
+  label: string | null
+  vmids: readonly number[]
+  leftOut: readonly LeftOut[]
+  /** Guests that have its snapshot, but cannot be changed now. Absent in older records. */
+  later?: readonly number[]
+}
 
 /** Removes the snapshots of one save point, and no others. */
 export const savePointRemove = defineRunbook<Input, Facts>({
@@ -29,7 +35,7 @@ export const savePointRemove = defineRunbook<Input, Facts>({
       const own = facts.snapshots.find((one) => one.name === name)
       const point = own ? savePointOf(own) : null
       return {
-        found: { point, isThere: own !== undefined },
+        found: { point },
         checks:
           own && !point
             ? [block('foreign', say('savepoint.foreign', { snapshot: name }))]
@@ -40,14 +46,17 @@ export const savePointRemove = defineRunbook<Input, Facts>({
       label: judged.flatMap(({ found }) => found?.point?.label ?? [])[0] ?? null,
       vmids: judged.flatMap(({ vmid, reasons }) => (reasons.length === 0 ? [vmid] : [])),
       leftOut: leftOutOf(judged),
+      later: judged.flatMap(({ vmid, found, reasons }) => (found?.point && reasons.length > 0 ? [vmid] : [])),
     }
   },
   title: ({ name }, { label }) => say('savepoint.title-remove', { label: label ?? name }),
-  checks: (_, { vmids, leftOut }) => [
+  checks: (_, { vmids, leftOut, later = [] }) => [
     vmids.length === 0
       ? block('able', say('savepoint.none-there'))
       : ok('able', say('savepoint.removed-from', { count: vmids.length })),
-    ...sayLeftOut(leftOut),
+    ...leftOut.flatMap((one) =>
+      sayLeftOut([one]).map((check) => (later.includes(one.vmid) ? { ...check, passes: true as const } : check)),
+    ),
   ],
   steps: () => [],
   parts: ({ name }, { vmids }) => ({
@@ -57,4 +66,5 @@ export const savePointRemove = defineRunbook<Input, Facts>({
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: say('snapshot.delete-costs') }),
   needs: () => [],
+  isNeedless: (_, { vmids, later = [] }) => vmids.length + later.length === 0,
 })

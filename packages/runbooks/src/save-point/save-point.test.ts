@@ -3,7 +3,7 @@ import type { StorageNow } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
 import { guest } from '../guest/testing.ts'
 import { descriptionOf, momentIn, nameAt, savePointOf } from './mark.ts'
-import { createRoomChecks } from './room.ts'
+import { addUp, claimChecks, createRoomChecks } from './room.ts'
 
 const at = Date.UTC(2026, 11, 24, 18, 45, 12) / 1000
 
@@ -37,17 +37,18 @@ const storage = (kind: string, filled: number | null): StorageNow => ({
 async function roomOn(kind: string, filled: number | null, metadata: Record<string, number> = { store: 0.2 }) {
   const checks = createRoomChecks(
     readerWith({
-      guest: { disks: async () => [{ key: 'scsi0', volid: 'store:vm-101-disk-0', cdrom: false }] },
+      guest: { config: async () => ({ values: { scsi0: 'store:vm-101-disk-0,size=8G' }, pending: {}, digest: '' }) },
       storage: { on: async () => [storage(kind, filled)], thinMetadata: async () => metadata },
     }),
   )
-  return (await checks(guest)).map(({ level, says }) => [level, says.key, says.params?.['free']])
+  return (await checks(guest)).checks.map(({ level, says }) => [level, says.key, says.params?.['free']])
 }
 
-test('a thin pool or a storage of files with little free space refuses a snapshot, and says how little', async () => {
+test('a storage with little free space refuses a snapshot, and says how little', async () => {
   expect(await roomOn('lvmthin', 0.5)).toEqual([])
   expect(await roomOn('lvmthin', 0.88)).toEqual([['block', 'savepoint.full', 12]])
   expect(await roomOn('nfs', 0.97)).toEqual([['block', 'savepoint.full', 3]])
+  expect(await roomOn('zfspool', 0.9)).toEqual([['block', 'savepoint.full', 10]])
   expect(await roomOn('dir', 0.85)).toEqual([])
   expect(await roomOn('lvmthin', 0.5, { store: 0.91 })).toEqual([['block', 'savepoint.metadata-full', 9]])
 })
@@ -55,4 +56,15 @@ test('a thin pool or a storage of files with little free space refuses a snapsho
 test('what could not be read is a warning, never a pass', async () => {
   expect(await roomOn('lvmthin', 0.5, {})).toEqual([['warning', 'savepoint.metadata-unknown', undefined]])
   expect(await roomOn('nfs', null)).toEqual([['warning', 'savepoint.room-unknown', undefined]])
+})
+
+test('the disks of all guests on a storage are counted against its free space, on each node by itself', () => {
+  const gib = 1024 ** 3
+  const claim = (name: string, place: string | null) => ({ storage: name, place, bytes: 32 * gib, free: 50 * gib })
+  const claims = addUp([claim('nas', null), claim('local', 'ash'), claim('nas', null), claim('local', 'elm')])
+  expect(claimChecks(claims).map(({ level, says }) => [level, says.params])).toEqual([
+    ['warning', { storage: 'nas', most: '64 GiB', free: '50 GiB' }],
+    ['ok', { storage: 'local (ash)', most: '32 GiB', free: '50 GiB' }],
+    ['ok', { storage: 'local (elm)', most: '32 GiB', free: '50 GiB' }],
+  ])
 })

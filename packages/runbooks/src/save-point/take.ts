@@ -3,10 +3,11 @@ import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { guests, number, text } from '../fields.ts'
 import { checksToTake, readToTake, type SnapshotFacts } from '../guest/snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { say } from '../say.ts'
+import { momentOf, say } from '../say.ts'
 import { judgeEach, leftOutOf, remarks, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
 import { daySec, descriptionOf, momentIn, nameAt, type SavePoint } from './mark.ts'
-import { createRoomChecks } from './room.ts'
+import { markNetworks, type Networks } from './networks.ts'
+import { addUp, claimChecks, createRoomChecks, type Claim } from './room.ts'
 
 export const mostGuests = 200
 
@@ -33,6 +34,9 @@ type Facts = {
   name: string
   able: readonly { vmid: number; facts: SnapshotFacts; notes: readonly Remark[] }[]
   leftOut: readonly LeftOut[]
+  /** Absent in records of earlier releases, whose save points are not removed by themselves. */
+  claims?: readonly Claim[]
+  networks?: Networks
 }
 
 /** The name contains the moment, so a plan that was read for longer gets a new one. */
@@ -52,29 +56,42 @@ export const savePoint = defineRunbook<Input, Facts>({
     const roomFor = createRoomChecks(pve)
     const judged = await judgeEach(vmids, async (vmid) => {
       const facts = await readToTake({ vmid, ...plain }, pve)
-      const room = facts.guest ? await roomFor(facts.guest) : []
-      return { found: { facts, room }, checks: [...checksToTake(plain, facts), ...room] }
+      const room = facts.guest ? await roomFor(facts.guest) : { checks: [], claims: [] }
+      return { found: { facts, room }, checks: [...checksToTake(plain, facts), ...room.checks] }
     })
     const taken = new Set(judged.flatMap(({ found }) => found?.facts.snapshots.map((one) => one.name) ?? []))
+    const saved = judged.flatMap(({ found, reasons }) => (found && reasons.length === 0 ? [found] : []))
     return {
       name: chooseName(name, taken, pve),
       able: judged.flatMap(({ vmid, found, reasons }) =>
         // Its other snapshots are left out of the record, because there may be many.
         found && reasons.length === 0
-          ? [{ vmid, facts: { ...found.facts, snapshots: [] }, notes: remarks(found.room, 'warning') }]
+          ? [{ vmid, facts: { ...found.facts, snapshots: [] }, notes: remarks(found.room.checks, 'warning') }]
           : [],
       ),
       leftOut: leftOutOf(judged),
+      claims: addUp(saved.flatMap(({ room }) => room.claims)),
+      networks: await markNetworks(
+        saved.flatMap(({ facts }) => facts.guest?.node ?? []),
+        pve,
+      ),
     }
   },
   settled: (input, { name }) => ({ ...input, label: input.label.trim(), name }),
   title: ({ label }) => say('savepoint.title', { label: label.trim() }),
-  checks: (_, { able, leftOut }) => [
+  checks: (input, { name, able, leftOut, claims = [], networks = {} }) => [
     able.length === 0
       ? block('able', say('savepoint.none-able'))
       : ok('able', say('savepoint.able', { count: able.length })),
     ...sayLeftOut(leftOut),
     ...able.flatMap(({ vmid, notes }) => warnOf(vmid, notes)),
+    ...claimChecks(claims),
+    ...(Object.keys(networks).length > 0
+      ? [ok('networks', say('savepoint.networks', { nodes: Object.keys(networks).join(', ') }))]
+      : []),
+    ...(able.length > 0
+      ? [ok('expires', say('savepoint.expires', { moment: momentOf(pointOf(input, name).until) }))]
+      : []),
   ],
   steps: () => [],
   parts: (input, { name, able }) => ({
@@ -96,23 +113,38 @@ export const savePoint = defineRunbook<Input, Facts>({
   needs: () => [],
   next: (_, { name, able }) => backAndRemove(name, able),
   otherwise: (_, { name, able }) => backAndRemove(name, able),
+  cleanUp: (input, { name, able, claims }) =>
+    claims
+      ? {
+          runbook: 'save-point-remove',
+          input: { name, vmids: able.map(({ vmid }) => vmid) },
+          at: pointOf(input, name).until,
+        }
+      : null,
 })
 
 const StoredFacts = z.object({
   name: z.string(),
   able: z.array(z.object({ vmid: z.number() })),
   leftOut: z.array(z.object({ vmid: z.number() })),
+  claims: z.array(z.object({ storage: z.string() })).default([]),
+  networks: z.record(z.string(), z.record(z.string(), z.string())).default({}),
 })
 /** A stored save point, with all guests that were chosen for it. */
 export function readSavePoint(record: {
   input: unknown
   facts: unknown
-}): { point: SavePoint; vmids: number[] } | null {
+}): { point: SavePoint; vmids: number[]; storages: string[]; networks: Networks } | null {
   const input = Input.safeParse(record.input).data
   const facts = StoredFacts.safeParse(record.facts).data
   if (!input || !facts) return null
-  const { name, able, leftOut } = facts
-  return { point: pointOf(input, name), vmids: [...able, ...leftOut].map(({ vmid }) => vmid) }
+  const { name, able, leftOut, claims, networks } = facts
+  return {
+    point: pointOf(input, name),
+    vmids: [...able, ...leftOut].map(({ vmid }) => vmid),
+    storages: [...new Set(claims.map(({ storage }) => storage))],
+    networks,
+  }
 }
 
 function pointOf({ label, keepDays }: Pick<Input, 'label' | 'keepDays'>, name: string): SavePoint {

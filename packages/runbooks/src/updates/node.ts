@@ -27,6 +27,11 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateFacts>({
     const stops = passengers.some(({ guest, target }) => target === null || guest.kind === 'lxc')
     return { downtime: stops ? 'restart' : 'maybe', data: 'none', says: say('update.costs') }
   },
+  // PVE does not migrate all local disks that have snapshots, so a save point could make such a guest stay.
+  saves: (_, { passengers }) =>
+    passengers.flatMap(({ guest, target, allowed }) =>
+      target === null || allowed?.localDisks.length === 0 ? [guest.vmid] : [],
+    ),
   confirm: ({ node }) => node,
   needs: ({ node }, { passengers }) => [
     { path: `/nodes/${node}`, privilege: 'Sys.Modify' },

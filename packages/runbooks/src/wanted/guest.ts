@@ -43,6 +43,7 @@ export const guestWanted = defineRunbook<Wanted, WantedFacts>({
   checks: (_, facts) => [...configChecks(facts).filter(({ id }) => id !== 'same'), ...differenceChecks(facts)],
   steps: (_, facts) => stepsOf(facts),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  saves: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
   needs: (input, facts) => [...book.needs(input, facts), ...placesNeeded(input, facts)],
 })
 

@@ -29,8 +29,24 @@ const corosyncConf = (version: number, members: readonly Linked[]) =>
     '}\n',
   ].join('\n')
 
-/** The cluster: membership, quorum and lost nodes. */
+const putBack = (input: Case['input']): Case => ({ runbook: 'settings-put-back', scenario: 'healthy', input })
+
+/** The cluster: its settings, membership, quorum and lost nodes. */
 export const clusterCases: readonly Case[] = [
+  ...(
+    [
+      { kind: 'storage', id: 'nas', lines: { content: 'backup,images,iso', nodes: 'ash,beech' } },
+      { kind: 'job', id: 'backup-nightly', lines: { all: null, vmid: '101,102', schedule: '03:00' } },
+      { kind: 'job', id: 'backup-nightly', lines: { schedule: null, storage: null } },
+      { kind: 'job', id: 'weekly', lines: { schedule: 'sun 01:00', storage: 'nas', all: '1', enabled: '0' } },
+      { kind: 'ha', id: 'vm:101', lines: { type: 'vm', state: 'started', comment: 'home' } },
+    ] as const
+  ).map(putBack),
+  {
+    runbook: 'access-put-back',
+    scenario: 'home-lab',
+    input: { path: '/vms', lines: { 'lena@sso': 'PVEAuditor (propagate=0), PVEVMUser' } },
+  },
   { runbook: 'cluster-create', scenario: 'joinable', input: { name: 'home', link0: '192.168.1.11' } },
   {
     runbook: 'cluster-join',

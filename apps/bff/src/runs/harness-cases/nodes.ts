@@ -47,6 +47,15 @@ export const nodeCases: readonly Case[] = [
     refusesTwice: 'network.file-changed',
   },
   {
+    runbook: 'network-put-back',
+    scenario: 'healthy',
+    input: {
+      node: 'ash',
+      lines: { 'vmbr0.comments': 'house', 'vmbr1.type': null, 'vmbr2.type': 'bridge', 'vmbr2.autostart': '1' },
+    },
+    prepare: [{ type: 'network-stage', node: 'ash', iface: 'vmbr1', set: { type: 'bridge', autostart: 1 } }],
+  },
+  {
     runbook: 'network-discard',
     scenario: 'healthy',
     input: { node: 'ash' },

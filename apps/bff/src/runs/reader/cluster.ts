@@ -1,5 +1,6 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
 import { readBackupJobs, readMembership, readNotifications, readQdevice, readSharedVersion } from './cluster-reads.ts'
+import { readAccessNames, readKept } from './kept-settings.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
 import { readOwnSettings } from './own-settings.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
@@ -7,11 +8,11 @@ import { readUsedAddresses } from './used-addresses.ts'
 import type { VmidReads } from './vmids.ts'
 
 type Quorum = ReturnType<ReaderView['facts']>['quorum']
-type Parts = { entry: PveReader['entry']; vmids: VmidReads }
+type Parts = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedNetworks'>
 
 export const clusterReader = (
   { api, asked, clusterView, picture, unread }: Look,
-  { entry, vmids }: Parts,
+  { entry, vmids, savedNetworks }: Parts,
 ): ClusterReader => ({
   nodes: async () =>
     [...((await unread()) ?? picture()).nodes.values()].map((node) => ({
@@ -50,6 +51,9 @@ export const clusterReader = (
   notifications: () => asked(() => readNotifications(api())),
   shutdownPolicy: () => asked(() => readShutdownPolicy(api())),
   ownSettings: () => asked(() => readOwnSettings(api())),
+  kept: (kind, id) => asked(() => readKept(api(), kind, id)),
+  accessNames: () => asked(() => readAccessNames(api())),
+  savedNetworks,
 })
 
 /** Judged from the views of all nodes. In a split each side has its own answer, so the asked node's counts. */

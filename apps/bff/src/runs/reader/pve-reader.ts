@@ -30,6 +30,7 @@ export function createPveReader({
   outside,
   trustFor = () => null,
   promised = () => Promise.resolve(new Set()),
+  savedNetworks = () => Promise.resolve({}),
 }: LookDeps): PveReader {
   const asked: Look['asked'] = async (read) => {
     try {
@@ -58,7 +59,7 @@ export function createPveReader({
   const vmids = vmidReads({ api, clusterView, promised })
 
   return {
-    cluster: clusterReader(look, { entry, vmids }),
+    cluster: clusterReader(look, { entry, vmids, savedNetworks }),
     guest: guestReader(look, { onGuest, backups, starts, vmids }),
     node: nodeReader(look, { onGuest, shell, starts }),
     storage: storageReader(look, { backups, starts }),

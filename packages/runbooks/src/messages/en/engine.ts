@@ -36,6 +36,7 @@ export const engine = {
   'planned.signed-out': 'Not started: the login session of {{user}} has ended',
   'planned.refused': 'Not started: {{words}}',
   'planned.missing': 'Not started: {{privilege}} on {{path}} is missing',
+  'planned.needless': 'Not started: nothing is left to remove',
   'planned.changed': 'Not started: the plan has changed',
   'planned.problems_one': 'Not started: {{count}} new critical problem',
   'planned.problems_other': 'Not started: {{count}} new critical problems',

@@ -115,11 +115,6 @@ export const everyday = {
   'rename.kept-windows': 'The computer name in Windows does not change',
   'rename.container': 'From the next start the hostname is {{host}}',
   'config.undo': 'Restores the previous values',
-  'put-back.title': 'Put back settings of {{name}}',
-  'put-back.changed-since': 'Changed again since then: {{keys}}',
-  'put-back.left': 'Cannot be put back: {{keys}}',
-  'put-back.none':
-    'None of these can be put back: {{keys}}. Disks that were removed or replaced are restored from a backup.',
   'disk.title': 'Resize {{disk}} of {{name}} to {{gib}} GiB',
   'disk.step': 'Resize disk',
   'disk.missing': '{{disk}} not found, or its size is unknown',

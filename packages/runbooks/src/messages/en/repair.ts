@@ -207,7 +207,7 @@ export const repair = {
   'corosync.step': 'Write /etc/pve/corosync.conf',
   'corosync.by-hand': 'Enter the changes below in the copy, then put it in place as root on any node',
   'corosync.not-yet': 'The cluster does not use the new file yet',
-  'corosync.undo': 'The former file is /etc/pve/corosync.conf.bak. Restore it with a higher config_version.',
+  'corosync.undo': 'The former settings need a higher config_version. Steward offers that change afterwards.',
   'corosync.changed': 'corosync.conf was changed since the plan was made, so nothing was done',
   'corosync.heard': 'Check that all nodes are still online',
   'corosync.lost': 'Offline since the change: {{nodes}}',

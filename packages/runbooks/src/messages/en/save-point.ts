@@ -6,7 +6,7 @@ export const savePointTexts = {
   'savepoint.label-rule': 'Enter a name on one line, at most {{max}} long',
   'savepoint.guests': 'Guests',
   'savepoint.days': 'Keep for days',
-  'savepoint.days-why': 'Then marked as expired under Changes, where you can remove the snapshots',
+  'savepoint.days-why': 'Then Steward removes its snapshots',
   'savepoint.title': 'Save point: {{label}}',
   'savepoint.title-return': 'Bring back “{{label}}”',
   'savepoint.title-remove': 'Remove save point “{{label}}”',
@@ -18,6 +18,13 @@ export const savePointTexts = {
   'savepoint.costs': 'Data that changes from now on uses more space until the save point is removed',
   'savepoint.full':
     'Storage {{storage}} has only {{free}} % free. A snapshot could fill it, so at least {{least}} % are needed.',
+  'savepoint.fits': 'Storage {{storage}}: the snapshots take {{most}} at most, {{free}} is free',
+  'savepoint.may-fill':
+    'Storage {{storage}} has {{free}} free. The snapshots take up to {{most}} if the guests rewrite their disks.',
+  'savepoint.networks': 'The network settings of {{nodes}} are noted too',
+  'savepoint.network-changed':
+    'The network of {{node}} has changed since then: {{names}}. Put it back first if the guests need it.',
+  'savepoint.expires': 'Removed automatically on {{moment}}. You stay signed in for that change only.',
   'savepoint.room-unknown': 'Free space of storage {{storage}} could not be checked',
   'savepoint.metadata-full':
     'The thin pool of storage {{storage}} has only {{free}} % of its metadata free. A snapshot could fill it, so at least {{least}} % are needed.',

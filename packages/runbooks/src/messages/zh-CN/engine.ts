@@ -32,6 +32,7 @@ export const engine = translationOf<typeof english>()({
   'planned.signed-out': '未开始：{{user}} 的登录会话已结束',
   'planned.refused': '未开始：{{words}}',
   'planned.missing': '未开始：缺少 {{path}} 上的 {{privilege}}',
+  'planned.needless': '未开始：已没有需要删除的内容',
   'planned.changed': '未开始：执行计划已变化',
   'planned.problems_other': '未开始：新增 {{count}} 个严重问题',
   'engine.kept': '可撤销的步骤均已撤销，标出的步骤无法撤销。',

@@ -176,7 +176,7 @@ export const repair = translationOf<typeof english>()({
   'corosync.step': '写入 /etc/pve/corosync.conf',
   'corosync.by-hand': '在副本中输入下列更改，然后以 root 身份在任一节点上替换原文件',
   'corosync.not-yet': '集群尚未采用新文件',
-  'corosync.undo': '原文件为 /etc/pve/corosync.conf.bak，请提高 config_version 后恢复。',
+  'corosync.undo': '改回之前的设置需要更高的 config_version。完成后 Steward 会提供该操作。',
   'corosync.changed': '制定执行计划后 corosync.conf 已被更改，因此未执行任何操作',
   'corosync.heard': '检查所有节点是否仍在线',
   'corosync.lost': '更改后离线：{{nodes}}',

@@ -1,0 +1,28 @@
+import { PveError } from '@steward/pve-client'
+import { noRightRetryMs } from './backoff.ts'
+import { noteRead, whole, type FactPart } from './fact-store.ts'
+import type { VersionedLists } from './gathered.ts'
+import { targetsOf, type Round } from './round.ts'
+
+const hour = 3600
+
+const listRound = (name: keyof VersionedLists): Round => ({
+  id: name,
+  part: 'diagnosis',
+  everySec: { watched: hour, idle: hour },
+  refusedRetryMs: noRightRetryMs * 15,
+  last: true,
+  targets: () => targetsOf([whole]),
+  async read(_, { api, signal, gathered, nowSec }) {
+    const part: FactPart = gathered.versioned[name]
+    const reply = await api.call(name, {}, { signal }).catch((error: unknown) => {
+      // PVE 8 has no HA rules.
+      if (error instanceof PveError && error.kind === 'not-in-this-version') return null
+      throw error
+    })
+    if (reply) noteRead(part, whole, { value: reply.data, readAt: nowSec(), call: name })
+  },
+})
+
+/** Lists that no rule needs. They are read for their versions: rarely, and when a person looks at these. */
+export const versionRounds: readonly Round[] = (['acl', 'roles', 'groups', 'haRules'] as const).map(listRound)

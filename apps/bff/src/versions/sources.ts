@@ -1,0 +1,174 @@
+import type { VersionKind, VersionSettings } from '@steward/contracts'
+import type { GuestConfig } from '@steward/diagnostics'
+import { aclByPath, settingsById, settingsIn } from '@steward/pve-format'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { whole } from '../readers/fact-store.ts'
+import { guestSettings } from './settings.ts'
+
+export type Reading<Value = unknown> = { value: Value; readAt: number }
+/** `version` is another one after each reading. */
+type Part<Value> = { version: unknown; read: ReadonlyMap<string, Reading<Value>> }
+export type Found = ReadonlyMap<string, VersionSettings>
+
+export type Source<Value = unknown> = {
+  kind: VersionKind
+  /** The round that reads it again; null if only the poller decides that. */
+  round: string | null
+  /** One reading has all objects of its kind, so that it also shows which were added and removed. */
+  isList: boolean
+  part(poller: ClusterPoller): Part<Value>
+  /** The settings in a reading, by their objects. `target`: the guest or node that was read. null: not valid yet. */
+  settings(value: Value, target: string): Found | null
+}
+
+/** Lets each source keep the type of its readings, while all are in one list. */
+const source = <Value>(given: Source<Value>): Source => given
+const one = (subject: string, settings: VersionSettings): Found => new Map([[subject, settings]])
+const factsOf = (poller: ClusterPoller) => poller.gathered().facts
+
+/** The settings whose versions are kept. Guests come last: thousands of them take several rounds at first. */
+export const sources: readonly Source[] = [
+  source({
+    kind: 'network',
+    round: 'nodeNetwork',
+    isList: false,
+    part: (poller) => factsOf(poller).nodeNetwork,
+    // While changes are pending, PVE lists the settings that they would lead to.
+    settings: ({ interfaces, changes }, node) =>
+      changes === null
+        ? one(node, Object.assign({}, ...interfaces.map((row) => named(row.iface, settingsIn(row, ofState)))))
+        : null,
+  }),
+  source({
+    kind: 'packages',
+    round: 'nodePackages',
+    isList: false,
+    part: (poller) => factsOf(poller).nodePackages,
+    settings: (rows, node) =>
+      one(
+        node,
+        Object.fromEntries(
+          rows.flatMap(({ Package, OldVersion, Version }) => {
+            const installed = OldVersion ?? Version
+            return installed === undefined ? [] : [[Package, installed]]
+          }),
+        ),
+      ),
+  }),
+  source({
+    kind: 'storage',
+    round: 'storageConfig',
+    isList: true,
+    part: (poller) => factsOf(poller).storageConfig,
+    settings: (rows) => settingsById(rows, 'storage'),
+  }),
+  source({
+    kind: 'ha',
+    round: 'haResources',
+    isList: true,
+    part: (poller) => factsOf(poller).haResources,
+    settings: (rows) => settingsById(rows, 'sid'),
+  }),
+  source({
+    kind: 'ha-rule',
+    round: 'haRules',
+    isList: true,
+    part: (poller) => poller.gathered().versioned.haRules,
+    settings: (rows) => new Map(rows.map((row) => [row.rule, settingsIn(row, /^(rule|digest|order|errors)$/)])),
+  }),
+  source({
+    kind: 'job',
+    round: 'backupJobs',
+    isList: true,
+    part: (poller) => factsOf(poller).backupJobs,
+    settings: (rows) => settingsById(rows, 'id'),
+  }),
+  source({
+    kind: 'user',
+    round: 'users',
+    isList: true,
+    part: (poller) => factsOf(poller).users,
+    settings: (rows) =>
+      settingsById(
+        rows.map(({ userid, enable = 1, expire }) => ({ userid, enable, expire })),
+        'userid',
+      ),
+  }),
+  source({
+    kind: 'group',
+    round: 'groups',
+    isList: true,
+    part: (poller) => poller.gathered().versioned.groups,
+    settings: (rows) =>
+      settingsById(
+        rows.map(({ groupid, users }) => ({ groupid, users })),
+        'groupid',
+      ),
+  }),
+  source({
+    kind: 'role',
+    round: 'roles',
+    isList: true,
+    part: (poller) => poller.gathered().versioned.roles,
+    // PVE's own roles only change with its packages.
+    settings: (rows) =>
+      settingsById(
+        rows.flatMap(({ roleid, privs, special }) => (special ? [] : [{ roleid, privs }])),
+        'roleid',
+      ),
+  }),
+  source({
+    kind: 'acl',
+    round: 'acl',
+    isList: true,
+    part: (poller) => poller.gathered().versioned.acl,
+    settings: aclByPath,
+  }),
+  source({
+    kind: 'options',
+    round: 'clusterOptions',
+    isList: false,
+    part: (poller) => factsOf(poller).clusterOptions,
+    // PVE adds the tags that the asking account may use.
+    settings: (options) => one('datacenter.cfg', settingsIn(options, /^(digest|allowed-tags)$/)),
+  }),
+  source({
+    kind: 'corosync',
+    round: null,
+    isList: false,
+    part(poller) {
+      const { configNodes: value } = poller.readings()
+      const readAt = poller.facts().parts.find(({ part }) => part === 'configNodes')?.readAt ?? null
+      return { version: value, read: new Map(value && readAt !== null ? [[whole, { value, readAt }]] : []) }
+    },
+    settings: (rows) =>
+      rows.length === 0
+        ? null
+        : one(
+            'corosync.conf',
+            Object.assign({}, ...rows.map((row) => named(row.node, settingsIn(row, /^(node|name)$/)))),
+          ),
+  }),
+  source({
+    kind: 'guest',
+    round: 'guestConfigs',
+    isList: false,
+    part: (poller) => factsOf(poller).guestConfigs,
+    settings: (config, vmid) => one(vmid, guestSettings(atNextStart(config))),
+  }),
+]
+
+/** A change of a running guest may wait for its next start, and is made all the same. */
+function atNextStart({ values, pending }: GuestConfig): Record<string, string> {
+  const next = new Map(Object.entries(values))
+  for (const row of pending)
+    if (row.pending !== undefined) next.set(row.key, row.pending)
+    else next.delete(row.key)
+  return Object.fromEntries(next)
+}
+
+/** The state of an interface, which a node reports beside its settings. */
+const ofState = /^(iface|active|exists|priority|families|altnames)$/
+
+const named = (name: string, settings: VersionSettings): VersionSettings =>
+  Object.fromEntries(Object.entries(settings).map(([key, value]) => [`${name}.${key}`, value]))

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest'
+import { withoutSpellings } from './settings.ts'
+import { whoInLog } from './who.ts'
+
+const entry = (user: string, time: number, msg: string) => ({
+  uid: '1',
+  node: 'pve1',
+  tag: 'qm',
+  pri: 6,
+  user,
+  time,
+  msg,
+})
+const change = (...keys: string[]) => ({
+  after: 1000,
+  at: 2000,
+  changes: keys.map((key) => ({ key, from: 'a', to: key === 'tags' ? null : 'b' })),
+})
+
+test('the log names the last person who has set the changed settings of this VM', () => {
+  const log = [
+    entry('lena@pve', 1100, 'update VM 101: -net0 virtio,bridge=vmbr2'),
+    entry('mia@pve', 1200, 'update VM 101: -digest 1f -net0 virtio,bridge=vmbr1'),
+    entry('root@pam', 1300, 'update VM 101: -delete onboot,tags -memory 2048'),
+    entry('jo@pve', 1400, 'update VM 1011: -net0 virtio'),
+    entry('jo@pve', 2005, 'update VM 101: -net0 virtio'),
+  ]
+  expect(whoInLog(log, '101', change('net0'))).toEqual({ user: 'mia@pve', at: 1200, run: null })
+  expect(whoInLog(log, '101', change('tags', 'memory'))).toMatchObject({ user: 'root@pam' })
+  expect(whoInLog(log, '101', change('net0', 'memory'))).toBeNull()
+  expect(whoInLog(log, '101', change('cores'))).toBeUndefined()
+})
+
+test('stored changes that were only another order of a list are not shown', () => {
+  const content = { key: 'content', from: 'iso,images', to: 'images,iso' }
+  const disabled = { key: 'disable', from: null, to: '1' }
+  expect(withoutSpellings('storage', [content, disabled])).toEqual([disabled])
+})

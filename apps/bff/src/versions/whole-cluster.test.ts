@@ -1,0 +1,141 @@
+import type { ObjectVersion, VersionKind } from '@steward/contracts'
+import type { RawCall } from '@steward/pve-client'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
+import { callAsRoot, eventually } from '../testing/steward.ts'
+
+let world: RunWorld
+beforeAll(async () => {
+  world = await openWorld('home-lab', 20, ['--quiet'])
+  await eventually(async () => {
+    await list()
+    const known = await Promise.all([read('acl', '/vms'), read('guest', '103'), read('network', 'alder')])
+    return !known.includes(null)
+  }, 'the first versions')
+})
+afterAll(() => world.end())
+
+const job = 'backup-5f1c2a90-3d1e'
+const byHand = (method: RawCall['method'], path: string, args: Record<string, string> = {}) =>
+  callAsRoot(world.simulator, { method, path, args })
+const read = (kind: VersionKind, id: string) =>
+  world.root.call('readVersions', { params: { cluster, kind }, query: { id } })
+
+/** Far less time passes than until the next regular reading. */
+async function list(about?: string, browser = world.root) {
+  world.steward.clock.jump(31)
+  await world.simulator.advance(31)
+  return (await browser.call('listVersions', { params, query: { fresh: '1', ...(about && { about }) } })).versions
+}
+async function newest(kind: VersionKind, subject: string): Promise<ObjectVersion> {
+  const found = (await list()).find((one) => one.kind === kind && one.subject === subject)
+  if (!found) throw new Error(`no version of ${kind} ${subject}`)
+  return found
+}
+const former = ({ changes }: ObjectVersion) => ({
+  lines: Object.fromEntries(changes.map(({ key, from }) => [key, from])),
+  replaced: Object.fromEntries(changes.map(({ key, to }) => [key, to])),
+})
+async function succeeds(runbook: string, input: object, more?: object) {
+  const run = await world.run(runbook, input, more)
+  expect(run.state, JSON.stringify(run)).toBe('succeeded')
+  return run
+}
+
+test('reading the same settings again and again makes no version', async () => {
+  for (let times = 0; times < 4; times += 1) expect(await list()).toEqual([])
+})
+
+test('a change without a task is found when a person looks, with its name from the log', async () => {
+  await byHand('PUT', '/nodes/birch/qemu/103/config', { onboot: '0' })
+  // Steward's own change of something else is not taken for the cause.
+  await succeeds('guest-snapshot', { vmid: 103, name: 'unrelated' })
+  const [version] = await list('guest/103')
+  expect(version).toMatchObject({ kind: 'guest', subject: '103', by: { user: 'root@pam', run: null } })
+  expect(version?.changes).toEqual([{ key: 'onboot', from: '1', to: '0' }])
+  expect((await read('guest', '103'))?.versions[0]?.by).toEqual(version?.by)
+})
+
+test('a storage is named among the causes of its guests, and is put back', async () => {
+  await byHand('PUT', '/storage/nas', { content: 'iso', nodes: 'alder' })
+  const version = await newest('storage', 'nas')
+  expect(await list('guest/105')).toContainEqual(version)
+  expect(await list('guest/103')).not.toContainEqual(version)
+  const run = await succeeds('settings-put-back', { kind: 'storage', id: 'nas', ...former(version) })
+  const after = await newest('storage', 'nas')
+  expect(after.by).toMatchObject({ run: run.id })
+  expect(former(after).replaced).toEqual(former(version).lines)
+})
+
+test('a removed backup job is a change, and is added again as it was', async () => {
+  const before = (await read('job', job))?.settings
+  await byHand('DELETE', `/cluster/backup/${job}`)
+  const version = await newest('job', job)
+  expect(version.settings).toEqual({})
+  await succeeds('settings-put-back', { kind: 'job', id: job, ...former(version) })
+  expect((await newest('job', job)).settings).toEqual(before)
+})
+
+test('a script of a job is never put back, whatever a link asks for', async () => {
+  const plan = await world.plan('settings-put-back', { kind: 'job', id: job, lines: { script: '/tmp/mine.sh' } })
+  expect(plan).toMatchObject({ blocked: true, steps: [] })
+})
+
+test('a new HA resource is a change of its guest, and is removed again', async () => {
+  await byHand('POST', '/cluster/ha/resources', { sid: 'vm:103', state: 'started' })
+  const version = await newest('ha', 'vm:103')
+  expect(await list('guest/103')).toContainEqual(version)
+  await succeeds('settings-put-back', { kind: 'ha', id: 'vm:103', ...former(version) })
+  expect((await newest('ha', 'vm:103')).settings).toEqual({})
+})
+
+test('permissions are kept, and are put back after a typed confirmation', async () => {
+  await byHand('PUT', '/access/acl', { path: '/vms', users: 'lena@sso', roles: 'PVEVMAdmin', delete: '1' })
+  await byHand('PUT', '/access/acl', { path: '/vms', users: 'lena@sso', roles: 'PVEVMUser', propagate: '0' })
+  const version = await newest('acl', '/vms')
+  expect(version.changes).toEqual([
+    { key: 'lena@sso', from: 'PVEAuditor, PVEVMAdmin', to: 'PVEAuditor, PVEVMUser (propagate=0)' },
+  ])
+  const input = { path: '/vms', ...former(version) }
+  await expect(world.start('access-put-back', input)).rejects.toThrow(/to confirm/)
+  await succeeds('access-put-back', input, { confirm: '/vms' })
+  expect((await newest('acl', '/vms')).settings['lena@sso']).toBe('PVEAuditor, PVEVMAdmin')
+})
+
+test('a save point names a network that has changed, and it is put back with a removed bridge', async () => {
+  const apply = () => succeeds('network-apply', { node: 'alder' }, { confirm: 'alder' })
+  await succeeds('network-bridge', { node: 'alder', name: 'vmbr7', cidr: '10.7.0.1/24' })
+  await apply()
+  const saved = (await world.plan('save-point', { label: 'before', vmids: [101] })).input as { name: string }
+  await succeeds('save-point', saved)
+  const before = (await newest('network', 'alder')).settings
+  await byHand('DELETE', '/nodes/alder/network/vmbr7')
+  await byHand('POST', '/nodes/alder/network', { iface: 'vmbr8', type: 'bridge', autostart: '1' })
+  await apply()
+
+  const { checks } = await world.plan('save-point-return', { name: saved.name, vmids: [101] })
+  const { says, instead } = checks.find(({ id }) => id === 'network-alder') ?? {}
+  expect(says?.params).toEqual({ node: 'alder', names: 'vmbr7, vmbr8' })
+  // The versions lead to the same calls, although they also have the settings that PVE derives.
+  const fromVersions = await world.plan('network-put-back', {
+    node: 'alder',
+    ...former(await newest('network', 'alder')),
+  })
+  expect(fromVersions.checks.filter(({ level }) => level !== 'ok')).toEqual([])
+  expect((await world.plan('network-put-back', instead?.input)).steps).toEqual(fromVersions.steps)
+  const run = await succeeds('network-put-back', Object(instead?.input))
+  expect(run.next.map(({ runbook }) => runbook)).toEqual(['network-apply'])
+  await apply()
+  expect((await newest('network', 'alder')).settings).toEqual(before)
+})
+
+test('a person sees the changes of their own guests only', async () => {
+  await byHand('PUT', '/nodes/cedar/qemu/105/config', { onboot: '0' })
+  await list()
+  const mia = world.steward.browser()
+  await mia.signIn(cluster, 'mia@pve')
+  const seen = (await list(undefined, mia)).map(({ kind, subject }) => `${kind} ${subject}`)
+  expect(seen).toContain('guest 105')
+  expect(seen.filter((one) => !/^guest 105$/.test(one))).toEqual([])
+  expect(await list('guest/103', mia)).toEqual([])
+})

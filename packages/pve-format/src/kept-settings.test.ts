@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import { aclByPath, inOneSpelling, rolesIn, settingsById, settingsIn } from './kept-settings.ts'
+
+test('the order in which PVE happens to print a list is no difference', () => {
+  const one = { storage: 'nas', content: 'iso,backup,images', nodes: 'pve2,pve1', digest: 'a' }
+  const other = { nodes: 'pve1,pve2', content: 'images,iso,backup', storage: 'nas', digest: 'b' }
+  const settings = { content: 'backup,images,iso', nodes: 'pve1,pve2' }
+  expect(settingsById([one], 'storage')).toEqual(new Map([['nas', settings]]))
+  expect(settingsById([other], 'storage')).toEqual(new Map([['nas', settings]]))
+})
+
+test('a value with parts is written as PVE accepts it, however it was read or stored', () => {
+  const spellings = [
+    { 'keep-weekly': '4', 'keep-daily': 7 },
+    '{"keep-weekly":"4","keep-daily":"7"}',
+    'keep-weekly=4,keep-daily=7',
+  ]
+  for (const value of spellings) expect(inOneSpelling('prune-backups', value)).toBe('keep-daily=7,keep-weekly=4')
+  expect(inOneSpelling('comment', '{"half')).toBe('{"half')
+  expect(inOneSpelling('vmid', '105,101')).toBe('105,101')
+})
+
+test('passwords are left out, also among free options', () => {
+  const kept = (row: Record<string, unknown>) => Object.keys(settingsIn(row, /^$/))
+  expect(kept({ password: 'a', 'encryption-key': 'b', options: 'vers=3,password=c', username: 'd' })).toEqual([
+    'username',
+  ])
+  expect(kept({ options: ['wpa-ssid home', 'wpa-psk horse'] })).toEqual([])
+  expect(kept({ http_proxy: 'http://lena:horse@proxy:3128/' })).toEqual([])
+  expect(kept({ http_proxy: 'http://proxy:3128/', options: 'vers=4.2' })).toEqual(['http_proxy', 'options'])
+})
+
+test('the access list names the roles of each holder on each path', () => {
+  const acl = aclByPath([
+    { path: '/vms', type: 'user', ugid: 'mia@pve', roleid: 'PVEVMUser', propagate: 0 },
+    { path: '/vms', type: 'user', ugid: 'mia@pve', roleid: 'PVEAuditor', propagate: 1 },
+    { path: '/', type: 'group', ugid: 'admins', roleid: 'Administrator' },
+  ])
+  expect(Object.fromEntries(acl)).toEqual({
+    '/vms': { 'mia@pve': 'PVEAuditor, PVEVMUser (propagate=0)' },
+    '/': { '@admins': 'Administrator' },
+  })
+  expect(Object.fromEntries(rolesIn(acl.get('/vms')?.['mia@pve'] ?? null))).toEqual({
+    PVEAuditor: true,
+    PVEVMUser: false,
+  })
+})

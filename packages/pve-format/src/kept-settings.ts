@@ -1,0 +1,75 @@
+/** An object's settings by PVE's own names, each as the text that PVE's calls accept. An absent key is not set. */
+export type KeptSettings = Readonly<Record<string, string>>
+type Row = Readonly<Record<string, unknown>>
+
+/** Passwords, keys and tokens are never kept. SSH keys are public, but name people. */
+const secretKey = /pass(word|wd|phrase)?$|secret|token|(^|[-_])keys?$|keyring|^sshkeys$|^env/i
+const privateKey = /-----BEGIN [A-Z ]*PRIVATE KEY/
+/** Settings that take free options: QEMU's arguments, those of a mount or of an interface, the address of a proxy. */
+const freeOptions = /(^|\.)(args|options6?|http_proxy)$/
+const secretOption = /(pass(word|wd|phrase)?|secret|token|psk)\s*[=:\s]|:\/\/[^/\s]*:[^/\s]*@/i
+
+export const isSecretSetting = (key: string, line: string): boolean =>
+  secretKey.test(key) || privateKey.test(line) || (freeOptions.test(key) && secretOption.test(line))
+
+/** PVE keeps these lists as hashes, and prints them in another order each time (pve-storage: src/PVE/Storage/Plugin.pm). */
+const unordered = new Set(['content', 'content-dirs', 'nodes', 'users', 'privs', 'prune-backups', 'resources'])
+
+/** One spelling for values that mean the same. Earlier releases kept a value with parts as JSON. */
+export function inOneSpelling(key: string, value: unknown): string {
+  const parts = typeof value === 'string' ? partsInJson(value) : value
+  if (typeof parts === 'object' && parts !== null && !Array.isArray(parts))
+    return Object.entries(parts)
+      .map(([name, part]) => `${name}=${inOneSpelling(name, part)}`)
+      .toSorted()
+      .join(',')
+  const line = typeof value === 'string' ? value.trim() : JSON.stringify(value)
+  return unordered.has(key) ? line.split(',').toSorted().join(',') : line
+}
+
+function partsInJson(line: string): unknown {
+  try {
+    return line.startsWith('{"') ? JSON.parse(line) : null
+  } catch {
+    return null
+  }
+}
+
+/** The row's settings without secrets, and without the keys that `left` matches. */
+export const settingsIn = (row: Row, left: RegExp): KeptSettings =>
+  Object.fromEntries(
+    Object.entries(row).flatMap(([key, value]) => {
+      if (value === undefined || value === null || left.test(key)) return []
+      const line = inOneSpelling(key, value)
+      return line === '' || isSecretSetting(key, line) ? [] : [[key, line]]
+    }),
+  )
+
+/** The objects of one of PVE's lists, by their names. */
+export const settingsById = (rows: readonly Row[], id: string): Map<string, KeptSettings> => {
+  const left = new RegExp(`^(${id}|digest|next-run)$`)
+  return new Map(rows.map((row) => [String(row[id]), settingsIn(row, left)]))
+}
+
+type AclRow = { path: string; type: string; ugid: string; roleid: string; propagate?: number | undefined }
+const onlyHere = ' (propagate=0)'
+
+/** The access list by path: each user, token and `@group` with its roles, such as `PVEAuditor, PVEVMUser`. */
+export function aclByPath(rows: readonly AclRow[]): Map<string, KeptSettings> {
+  const holderOf = ({ type, ugid }: AclRow) => (type === 'group' ? `@${ugid}` : ugid)
+  const printRoles = (own: readonly AclRow[]) =>
+    own
+      .map(({ roleid, propagate }) => `${roleid}${propagate === 0 ? onlyHere : ''}`)
+      .toSorted()
+      .join(', ')
+  return new Map(
+    [...Map.groupBy(rows, ({ path }) => path)].map(([path, own]) => [
+      path,
+      Object.fromEntries([...Map.groupBy(own, holderOf)].map(([holder, roles]) => [holder, printRoles(roles)])),
+    ]),
+  )
+}
+
+/** The roles in a line of `aclByPath`, each with whether it is inherited. */
+export const rolesIn = (line: string | null): Map<string, boolean> =>
+  new Map((line?.split(', ') ?? []).map((role) => [role.replace(onlyHere, ''), !role.endsWith(onlyHere)]))

@@ -1,0 +1,28 @@
+/** Former settings of guests, networks, storages, HA resources, jobs and permissions. */
+export const putBack = {
+  'put-back.title': 'Put back settings of {{name}}',
+  'put-back.title-storage': 'Put back settings of storage {{id}}',
+  'put-back.title-ha': 'Put back HA resource {{id}}',
+  'put-back.title-job': 'Put back backup job {{id}}',
+  'put-back.title-acl': 'Put back permissions on {{id}}',
+  'put-back.title-network': 'Put back the network of {{node}}',
+  'put-back.title-corosync': 'Put back the former corosync.conf',
+  'put-back.changed-since': 'Changed again since then: {{keys}}',
+  'put-back.left': 'Cannot be put back: {{keys}}',
+  'put-back.none':
+    'None of these can be put back: {{keys}}. Disks that were removed or replaced are restored from a backup.',
+  'put-back.same': 'The former settings are already in use',
+  'put-back.gone': '{{id}} no longer exists',
+  'put-back.storage-gone': 'Storage {{id}} no longer exists. Add it in PVE, with the settings under Versions.',
+  'put-back.step': 'Save the former settings of {{id}}',
+  'put-back.step-add': 'Add {{id}} again',
+  'put-back.step-remove': 'Remove {{id}}, which did not exist then',
+  'put-back.step-grant': 'Give {{holder}} the role {{role}}',
+  'put-back.step-withdraw': 'Remove the role {{role}} from {{holder}}',
+  'put-back.changed': '{{id}} was changed since the plan was made, so nothing was done',
+  'put-back.not-saved': 'PVE does not show the requested settings of {{id}}',
+  'put-back.undo': 'Return {{id}} to its present settings',
+  'put-back.ha-costs': 'HA keeps the guest in the request state {{state}}',
+  'put-back.acl-costs': 'The permissions apply at once, also to users who are signed in',
+  'put-back.acl-own': 'You, or Steward’s API token, may lose permissions through {{names}}',
+} as const

@@ -1,0 +1,37 @@
+import type { RunCheck } from '@steward/contracts'
+import type { KeptSettings } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, warn } from '../define-runbook.ts'
+import { say } from '../say.ts'
+
+/** Settings by their keys; null: not set. */
+export type Lines = Readonly<Record<string, string | null>>
+
+/** The input that all runs share which put settings back. */
+export const formerLines = (key: RegExp) => {
+  const lines = z.record(z.string().regex(key), z.string().max(8000).nullable())
+  return {
+    /** The former lines. */
+    lines: lines.refine((given) => Object.keys(given).length > 0),
+    /** The lines that replaced them: other present lines mean that they have changed again since. */
+    replaced: lines.default({}),
+  }
+}
+
+export const withLines = (settings: KeptSettings, lines: Lines): KeptSettings =>
+  Object.fromEntries(
+    Object.entries({ ...settings, ...lines }).filter((entry): entry is [string, string] => entry[1] !== null),
+  )
+
+/** The keys whose present value is neither the former one nor the one that replaced it. */
+export function changedSince({ lines, replaced }: { lines: Lines; replaced: Lines }, now: KeptSettings): RunCheck[] {
+  const keys = Object.keys(replaced).filter((key) => ![replaced[key], lines[key]].includes(now[key] ?? null))
+  return keys.length === 0 ? [] : [warn('since', say('put-back.changed-since', { keys: keys.join(', ') }))]
+}
+
+/** `left`: keys that no call can put back. `hasWork`: others remain. */
+export function leftChecks(left: readonly string[], hasWork: boolean): RunCheck[] {
+  const says = say('put-back.left', { keys: left.join(', ') })
+  if (hasWork) return left.length === 0 ? [] : [warn('left', says)]
+  return [left.length === 0 ? block('same', say('put-back.same')) : block('left', says)]
+}

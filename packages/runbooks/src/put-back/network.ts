@@ -1,0 +1,145 @@
+import type { RunCheck } from '@steward/contracts'
+import { interfaceSettings, readInterface, type Interface, type KeptSettings } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, type Step } from '../define-runbook.ts'
+import { node as nodeField } from '../fields.ts'
+import { isEditable, removeChecks, removeStep } from '../network/change.ts'
+import {
+  applyNext,
+  connectionCheck,
+  findInterface,
+  networkNeeds,
+  onlineCheck,
+  readNetwork,
+  saveStep,
+  settingsChecks,
+  type NetworkFacts,
+} from '../network/facts.ts'
+import { say } from '../say.ts'
+import { changedSince, formerLines, leftChecks, withLines, type Lines } from './former.ts'
+
+/** Keys are an interface with a setting, such as `vmbr0.cidr`. */
+const Input = z.object({ node: nodeField(), ...formerLines(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })
+type Wanted = z.infer<typeof Input>
+/** null: the interface does not exist. */
+type Change = { name: string; from: Interface | null; to: Interface | null }
+
+/** Gives a node's interfaces their former settings. Like all network changes, they stay pending until they are applied. */
+export const networkPutBack = defineRunbook<Wanted, NetworkFacts>({
+  id: 'network-put-back',
+  rights: [{ privilege: 'Sys.Modify' }],
+  input: Input,
+  subject: ({ node }) => ({ kind: 'node', id: node }),
+  read: ({ node }, pve) => readNetwork(node, pve),
+  title: ({ node }) => say('put-back.title-network', { node }),
+  checks: (input, facts) => [onlineCheck(input.node, facts), ...(facts.online ? checksOf(input, facts) : [])],
+  steps: (input, facts) => changesOf(input.lines, facts).map((change) => step(input.node, change, facts)),
+  impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
+  needs: ({ node }) => networkNeeds(node),
+  first: ({ node }) => networkNeeds(node),
+  next: ({ node }) => applyNext(node),
+})
+
+/** The settings of all interfaces, with the keys of this runbook's input. */
+export const linesOfNetwork = (interfaces: readonly Interface[]): KeptSettings =>
+  Object.fromEntries(
+    interfaces.flatMap(({ name, type, settings }) =>
+      Object.entries({ type, ...settings }).map(([key, value]) => [`${name}.${key}`, value]),
+    ),
+  )
+
+/** The name may have a dot itself: `eno1.100.cidr`. */
+const nameIn = (key: string) => key.slice(0, key.lastIndexOf('.'))
+const settingIn = (key: string) => key.slice(key.lastIndexOf('.') + 1)
+export const interfacesIn = (lines: Lines): string[] => [...new Set(Object.keys(lines).map(nameIn))]
+
+const isSent = (key: string) => settingIn(key) === 'type' || interfaceSettings.includes(settingIn(key))
+/** PVE derives these from the others, or gives them to each new bridge and bond. */
+const derived = /^(address6?|netmask6?|bridge_stp|bridge_fd|bond_miimon)$/
+const isDerived = (key: string, line: string | null) =>
+  derived.test(settingIn(key)) || (/^method6?$/.test(settingIn(key)) && line !== 'dhcp' && line !== 'auto')
+
+function changeOf(name: string, lines: Lines, facts: NetworkFacts): Change | null {
+  const from = findInterface(name, facts)
+  const own = Object.entries(lines).flatMap(([key, line]) => (nameIn(key) === name ? [[settingIn(key), line]] : []))
+  const { type, ...settings } = withLines(
+    { ...from?.settings, ...(from && { type: from.type }) },
+    Object.fromEntries(own),
+  )
+  const to = type === undefined ? null : readInterface({ ...settings, iface: name, type })
+  // Network cards come and go with the hardware, and PVE's API cannot change the type of an interface.
+  const types = [...new Set([from?.type, to?.type])]
+  const isPossible =
+    from && to ? types.length === 1 && isEditable(to.type) : /^(bridge|bond|vlan)$/.test(types.join(''))
+  return isPossible ? { name, from, to } : null
+}
+
+const isSame = ({ from, to }: Change) => JSON.stringify(from?.settings) === JSON.stringify(to?.settings)
+const layers = ['eth', 'bond', 'vlan', 'bridge']
+const losesSomething = ({ from, to }: Change) =>
+  from !== null &&
+  (from.ports.some((port) => !to?.ports.includes(port)) ||
+    ['cidr', 'gateway', 'cidr6', 'gateway6'].some((key) => key in from.settings && !to?.settings[key]))
+
+/** PVE refuses a port or a gateway that another interface still has, and a port that does not exist yet. */
+function turnOf(change: Change): number {
+  const layer = layers.indexOf((change.to ?? change.from)?.type ?? '')
+  return change.to === null ? -20 - layer : losesSomething(change) && !gainsNewPort(change) ? -10 - layer : layer
+}
+const gainsNewPort = ({ from, to }: Change) => to?.ports.some((port) => !from?.ports.includes(port)) ?? false
+
+const changesOf = (lines: Lines, facts: NetworkFacts): Change[] =>
+  interfacesIn(lines)
+    .flatMap((name) => changeOf(name, lines, facts) ?? [])
+    .filter((change) => !isSame(change))
+    .toSorted((a, b) => turnOf(a) - turnOf(b))
+
+function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCheck[] {
+  const changes = changesOf(lines, facts)
+  const now = linesOfNetwork(facts.interfaces)
+  const left = Object.entries(lines).flatMap(([key, line]) => {
+    const change = changeOf(nameIn(key), lines, facts)
+    if (change?.to === null || isDerived(key, line)) return []
+    return isSent(key) && (change !== null || (now[key] ?? null) === line) ? [] : [key]
+  })
+  const sent = Object.fromEntries(Object.entries(replaced).filter(([key]) => isSent(key)))
+  const names = changes.map(({ name }) => name)
+  return [
+    ...changedSince({ lines, replaced: sent }, now),
+    ...leftChecks(left, changes.length > 0),
+    ...inTurn(node, changes, facts),
+    ...connectionCheck(node, names, facts),
+  ]
+}
+
+/** Each change is judged by the interfaces that those before it have left, as PVE does. */
+function inTurn(node: string, changes: readonly Change[], facts: NetworkFacts): RunCheck[] {
+  let { interfaces } = facts
+  const checks = changes.flatMap(({ name, from, to }) => {
+    const then = { ...facts, interfaces }
+    interfaces = [...interfaces.filter((one) => one.name !== name), ...(to ? [to] : [])]
+    const own = to
+      ? settingsChecks({ name, type: to.type, to: to.settings }, then)
+      : // A bridge may name a port that is gone until its own turn comes.
+        removeChecks(
+          { node, name },
+          { ...then, interfaces: then.interfaces.filter((one) => one.name === name || !isChanged(one)) },
+        )
+    // PVE would replace DHCP by "manual", and the address would be lost.
+    const losesDhcp = from?.automatic && to && to.settings['cidr'] === undefined
+    return [...own, ...(losesDhcp ? [block('dhcp', say('network.dhcp', { name }))] : [])].map((check) =>
+      check.id === 'pending' ? check : { ...check, id: `${check.id}-${name}` },
+    )
+  })
+  function isChanged(one: Interface) {
+    return changes.some(({ name }) => name === one.name)
+  }
+  return [...new Map(checks.map((check) => [check.id, check])).values()]
+}
+
+const step = (node: string, { name, from, to }: Change, facts: NetworkFacts): Step => ({
+  ...(to
+    ? saveStep({ node, name, type: to.type, from: from?.settings ?? null, to: to.settings })
+    : removeStep({ node, name }, facts)),
+  id: name,
+})

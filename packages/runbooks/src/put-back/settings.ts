@@ -1,0 +1,144 @@
+import { existsBy, type RunCheck } from '@steward/contracts'
+import { inOneSpelling, type KeptSettings } from '@steward/pve-format'
+import * as z from 'zod'
+import type { PveAct } from '../acts.ts'
+import { block, defineRunbook, type Step } from '../define-runbook.ts'
+import { quorum } from '../guest/checks.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { call } from '../template/calls.ts'
+import { changedSince, formerLines, leftChecks, withLines } from './former.ts'
+import { lists, type List } from './lists.ts'
+
+const Input = z.object({
+  kind: z.enum(['storage', 'ha', 'job']),
+  id: z.string().regex(/^[A-Za-z0-9][\w.:-]{0,100}$/),
+  ...formerLines(/^[a-z][\w-]{0,40}$/),
+})
+type Wanted = z.infer<typeof Input>
+/** The settings of an object; null: it does not exist. */
+type State = KeptSettings | null
+type Facts = {
+  now: State
+  quorate: boolean | null
+  /** The guest of an HA resource: null if it is gone. */
+  guest?: { haState: string | null } | null
+  /** The storage that a job would use, if it accepts no backups. */
+  unusable?: string
+}
+
+/** Gives a storage, an HA resource or a backup job its former settings. The last two are also added or removed again. */
+export const settingsPutBack = defineRunbook<Wanted, Facts>({
+  id: 'settings-put-back',
+  input: Input,
+  subject: ({ kind, id }) => (kind === 'storage' ? { kind, id } : { kind: 'cluster', id: `${kind} ${id}` }),
+  async read(input, pve) {
+    const { kind, id } = input
+    const facts = { now: await pve.cluster.kept(kind, id), quorate: await pve.cluster.quorate() }
+    if (kind === 'ha') {
+      const guest = await pve.guest.find(Number(id.split(':')[1]))
+      return { ...facts, guest: guest && { haState: guest.ha.state } }
+    }
+    const storage = kind === 'job' ? formerOf(input, facts.now)?.['storage'] : undefined
+    const isUsable = storage === undefined || (await pve.storage.content(storage))?.includes('backup')
+    return isUsable ? facts : { ...facts, unusable: storage }
+  },
+  title: ({ kind, id }) => say(`put-back.title-${kind}`, { id }),
+  checks: checksOf,
+  steps: (input, { now }) => [step(input, { from: now, to: formerOf(input, now) })],
+  impact: (input, { now }) => ({
+    downtime: input.kind === 'ha' && stateOf(now) !== stateOf(formerOf(input, now)) ? 'maybe' : 'none',
+    data: 'prune-backups' in input.lines ? 'old-backups' : 'none',
+    says:
+      input.kind === 'ha' && formerOf(input, now)
+        ? say('put-back.ha-costs', { state: stateOf(formerOf(input, now)) })
+        : null,
+  }),
+  needs: (input, { now }) => lists[input.kind].needs([now, formerOf(input, now)].filter((one) => one !== null)),
+})
+
+const stateOf = (settings: State) => (settings === null ? '' : (settings['state'] ?? lists.ha.defaults.state))
+const listOf = ({ kind }: Wanted): List => lists[kind]
+const wasAdded = ({ kind, lines }: Wanted) => lines[existsBy[kind]] === null
+const wasRemoved = ({ kind, lines }: Wanted) => typeof lines[existsBy[kind]] === 'string'
+
+/** The object as it will be, with the settings that can be put back. */
+function formerOf(input: Wanted, now: State): State {
+  const { keys, add } = listOf(input)
+  if (wasAdded(input)) return add ? null : now
+  const lines = Object.entries(input.lines).filter(([key]) => keys.has(key))
+  return withLines(now ?? {}, Object.fromEntries(lines))
+}
+
+const valueIn = ({ defaults }: List, settings: State, key: string) =>
+  inOneSpelling(key, settings?.[key] ?? defaults[key] ?? '')
+
+/** The keys that a call would change. */
+const differing = (list: List, from: State, to: State): string[] =>
+  [...list.keys].filter((key) => valueIn(list, from, key) !== valueIn(list, to, key))
+
+const isSame = (list: List, from: State, to: State): boolean =>
+  (from === null) === (to === null) && differing(list, from, to).length === 0
+
+function checksOf(input: Wanted, facts: Facts): RunCheck[] {
+  const { id, lines } = input
+  const { now, guest, unusable } = facts
+  const list = listOf(input)
+  if (now === null && !wasAdded(input) && !(wasRemoved(input) && list.add))
+    return [block('gone', say(list.add ? 'put-back.gone' : 'put-back.storage-gone', { id }))]
+  const former = formerOf(input, now)
+  const left = Object.keys(lines).filter(
+    (key) => former !== null && key !== 'type' && !list.keys.has(key) && (now?.[key] ?? null) !== lines[key],
+  )
+  return [
+    quorum(facts),
+    ...(now === null ? [] : changedSince(input, now)),
+    ...leftChecks(left, !isSame(list, now, former)),
+    ...(guest === null && former !== null ? [block('guest', say('check.guest-missing'))] : []),
+    // PVE only accepts "disabled" then (pve-ha-manager: src/PVE/API2/HA/Resources.pm, check_service_state).
+    ...(guest?.haState === 'error' && former !== null ? [block('ha', say('check.ha-error'))] : []),
+    ...(unusable === undefined ? [] : [block('storage', say('backup.no-content', { storage: unusable }))]),
+  ]
+}
+
+type Change = { from: State; to: State }
+
+function write(input: Wanted, { from, to }: Change): PveAct {
+  const { id } = input
+  const list = listOf(input)
+  if (to === null) return call('DELETE', list.pathOf(id), { node: null })
+  const keys = from === null ? Object.keys(to).filter((key) => list.keys.has(key)) : differing(list, from, to)
+  // PVE refuses to delete some settings that have a default, such as whether a job is enabled.
+  const valueOf = (key: string) => to[key] ?? (key === 'enabled' ? list.defaults[key] : undefined)
+  const set = Object.fromEntries(keys.flatMap((key) => (valueOf(key) === undefined ? [] : [[key, valueOf(key) ?? '']])))
+  const gone = keys.filter((key) => !(key in set))
+  if (from === null && list.add)
+    return call('POST', list.add.path, { node: null, parameters: { [list.add.idKey]: id, ...set } })
+  return call('PUT', list.pathOf(id), {
+    node: null,
+    parameters: { ...set, ...(gone.length > 0 && { delete: gone.join(',') }) },
+  })
+}
+
+function step(input: Wanted, { from, to }: Change): Step {
+  const { kind, id } = input
+  const list = listOf(input)
+  const now = (pve: PveReader) => pve.cluster.kept(kind, id)
+  const isAs = (wanted: State) => async (pve: PveReader) =>
+    isSame(list, await now(pve), wanted) ? null : say('put-back.not-saved', { id })
+  return {
+    id: 'write',
+    title: say(from === null ? 'put-back.step-add' : to === null ? 'put-back.step-remove' : 'put-back.step', { id }),
+    act: write(input, { from, to }),
+    change: differing(list, from, to).map((key) => ({ what: key, from: from?.[key] ?? null, to: to?.[key] ?? null })),
+    already: async (pve) => isSame(list, await now(pve), to),
+    guard: async (pve) => (isSame(list, await now(pve), from) ? null : say('put-back.changed', { id })),
+    verify: isAs(to),
+    undo: {
+      says: say('put-back.undo', { id }),
+      act: () => write(input, { from: to, to: from }),
+      verify: isAs(from),
+      over: { now: async (pve) => ({ ...(await now(pve)) }), wrote: to ?? {}, back: () => from ?? {} },
+    },
+  }
+}

@@ -1,0 +1,56 @@
+import type { RunCheck } from '@steward/contracts'
+import type { KeptSettings } from '@steward/pve-format'
+import { warn, type NextRun } from '../define-runbook.ts'
+import { readNetwork } from '../network/facts.ts'
+import type { Lines } from '../put-back/former.ts'
+import { interfacesIn, linesOfNetwork } from '../put-back/network.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+
+/** The settings of each node's network. */
+export type Networks = Readonly<Record<string, KeptSettings>>
+/** The input of the run that puts a node's network back. */
+export type ChangedNetwork = { node: string; lines: Lines; replaced: Lines }
+
+/**
+ * Only for a person who may change the network: PVE hides bridges from others. While changes are pending, PVE lists the
+ * settings that they would lead to, so such a node is not marked.
+ */
+async function inUseOn(node: string, pve: PveReader): Promise<KeptSettings | null> {
+  if (!pve.may(`/nodes/${node}`, 'Sys.Modify')) return null
+  const { online, changes, interfaces } = await readNetwork(node, pve)
+  return online && changes === null ? linesOfNetwork(interfaces) : null
+}
+
+export async function markNetworks(nodes: readonly string[], pve: PveReader): Promise<Networks> {
+  const read = await Promise.all(
+    [...new Set(nodes)].toSorted().map(async (node) => ({ node, settings: await inUseOn(node, pve) })),
+  )
+  return Object.fromEntries(read.flatMap(({ node, settings }) => (settings ? [[node, settings]] : [])))
+}
+
+/** The networks that are no longer as the save point has marked them. */
+export async function changedNetworks(name: string, pve: PveReader): Promise<ChangedNetwork[]> {
+  const marked = await pve.cluster.savedNetworks(name)
+  return Object.entries(await markNetworks(Object.keys(marked), pve)).flatMap(([node, now]) => {
+    const then = marked[node] ?? {}
+    const keys = Object.keys({ ...then, ...now }).filter((key) => then[key] !== now[key])
+    const linesOf = (settings: KeptSettings) => Object.fromEntries(keys.map((key) => [key, settings[key] ?? null]))
+    return keys.length === 0 ? [] : [{ node, lines: linesOf(then), replaced: linesOf(now) }]
+  })
+}
+
+/** A network is a change of its own: applying it can cut off its node, and needs a person's confirmation. */
+export const putBackOf = (input: ChangedNetwork): NextRun => ({
+  runbook: 'network-put-back',
+  input,
+  title: say('put-back.title-network', { node: input.node }),
+})
+
+export const networkCheck = (input: ChangedNetwork): RunCheck => ({
+  ...warn(
+    `network-${input.node}`,
+    say('savepoint.network-changed', { node: input.node, names: interfacesIn(input.lines).join(', ') }),
+  ),
+  instead: { runbook: 'network-put-back', input },
+})
