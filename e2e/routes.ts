@@ -14,6 +14,8 @@ export const routes = [
   '/c/{cluster}/cluster',
   '/c/{cluster}/quorum',
   '/c/{cluster}/history',
+  '/c/{cluster}/versions',
+  '/c/{cluster}/versions/acl?id=/',
   '/c/{cluster}/versions/guest?id={guest}',
   '/c/{cluster}/versions/node?id={node}',
   '/c/{cluster}/versions/storage?id=local',

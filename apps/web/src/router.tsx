@@ -121,6 +121,12 @@ const clusterPages = [
   clusterPage('cluster', () => import('./pages/cluster/ClusterPage.tsx'), 'ClusterPage'),
   clusterPage('quorum', () => import('./pages/quorum/QuorumPage.tsx'), 'QuorumPage'),
   clusterPage('history', () => import('./pages/history/HistoryPage.tsx'), 'HistoryPage', search.historySearch),
+  clusterPage(
+    'versions',
+    () => import('./pages/versions/AllVersionsPage.tsx'),
+    'AllVersionsPage',
+    search.versionsSearch,
+  ),
   clusterPage('versions/$of', () => import('./pages/versions/VersionsPage.tsx'), 'VersionsPage', search.versionsSearch),
   clusterPage('health', () => import('./pages/health/HealthPage.tsx'), 'HealthPage'),
   clusterPage('updates', () => import('./pages/updates/UpdatesPage.tsx'), 'UpdatesPage'),

@@ -61,6 +61,7 @@ export function usePlaces(): Place[] {
           ]
         : []),
       page('history', t('palette:history'), 'clock', paths.history(cluster)),
+      page('versions', t('node:versions'), 'clock', paths.allVersions(cluster)),
       page('health', t('health:title'), 'pc', paths.health(cluster)),
       page('updates', t('updates:title'), 'paper', paths.updates(cluster)),
       ...(administers

@@ -1,3 +1,4 @@
+import type { VersionKind } from '@steward/contracts'
 import type { planSearch } from './search.ts'
 
 type PlanSearch = ReturnType<typeof planSearch>
@@ -24,7 +25,8 @@ export const paths = {
   quorum: (cluster: string) => ({ to: '/c/$cluster/quorum', params: { cluster } }) as const,
   history: (cluster: string) => ({ to: '/c/$cluster/history', params: { cluster } }) as const,
   /** Former settings. `id`: VMID, node or storage. */
-  versions: (cluster: string, of: 'guest' | 'node' | 'storage', id: string, part?: 'network' | 'packages') =>
+  allVersions: (cluster: string) => ({ to: '/c/$cluster/versions', params: { cluster } }) as const,
+  versions: (cluster: string, of: VersionKind | 'node', id: string, part?: 'network' | 'packages') =>
     ({ to: '/c/$cluster/versions/$of', params: { cluster, of }, search: { id, ...(part && { part }) } }) as const,
   activity: (cluster: string) => ({ to: '/c/$cluster/activity', params: { cluster } }) as const,
   task: (cluster: string, upid: string) => ({ to: '/c/$cluster/activity/$upid', params: { cluster, upid } }) as const,

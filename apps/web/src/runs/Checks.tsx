@@ -52,17 +52,26 @@ export function Checks({ checks, able }: Props) {
   )
 }
 
+const acts = new Map<string, 'rescue' | 'stop' | 'put-back'>([
+  ['guest-rescue', 'rescue'],
+  ['guest-power', 'stop'],
+  ['network-put-back', 'put-back'],
+])
+
 /** The run that does it where this one cannot; of many guests for all that this is said of. */
 function Instead({ wanted, of }: { wanted: Wanted; of: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const act = wanted.runbook === 'guest-rescue' ? 'rescue' : wanted.runbook === 'guest-power' ? 'stop' : null
+  const act = acts.get(wanted.runbook) ?? null
   if (act === null) return null
   return (
     <span className="block pt-1">
       <ButtonLink
         size="small"
-        {...paths.planRun(cluster, of.length > 0 ? manySearch(act, of.map(Number)) : toSearch(wanted))}
+        {...paths.planRun(
+          cluster,
+          of.length > 0 && act !== 'put-back' ? manySearch(act, of.map(Number)) : toSearch(wanted),
+        )}
       >
         {t(`run:act-${act}`)}
         <Icon name="arrow" size={14} />

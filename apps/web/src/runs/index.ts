@@ -48,3 +48,5 @@ export {
   type WithWord,
 } from './wanted.ts'
 export { noRoot, RootFields, type RootGiven, toRoot } from './RootFields.tsx'
+export { SavePoints, SavePointsOn } from './SavePoints.tsx'
+export { PlanDialog } from './PlanDialog.tsx'

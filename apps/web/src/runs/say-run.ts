@@ -1,5 +1,6 @@
 import type { Blank, PlannedText, Said } from '@steward/contracts'
-import { separateNames } from '@steward/messages'
+import { separateNames, type Locale } from '@steward/messages'
+import { formatClock, formatDay } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
 import { cleanText } from '../ui/index.ts'
 
@@ -16,6 +17,13 @@ const longestWords = 300
 export const repeatsWords = ({ problem, words }: { problem: Said | null; words: string | null }): boolean =>
   words !== null && words.length <= longestWords && problem?.params?.['words'] === words.trim()
 
+/** The server names moments in UTC, because it does not know the user's time zone. null for any other text. */
+function ownTime(value: string, locale: Locale): string | null {
+  const [, day, time] = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d) UTC$/.exec(value) ?? []
+  const at = Date.parse(`${day}T${time}Z`) / 1000
+  return Number.isNaN(at) ? null : `${formatDay(at, locale)} ${formatClock(at)}`
+}
+
 /** A text of a runbook. Names and PVE's words in it are cleaned: they are hostile input. */
 export function sayRun(t: T, { key, params = {} }: Said): string {
   const locale = localeOf(t)
@@ -23,7 +31,8 @@ export function sayRun(t: T, { key, params = {} }: Said): string {
     Object.entries(params).map(([name, value]) => [
       name,
       typeof value === 'string'
-        ? separateNames(cleanText(value, name === 'words' ? longestWords : 80).plain, locale)
+        ? (ownTime(value, locale) ??
+          separateNames(cleanText(value, name === 'words' ? longestWords : 80).plain, locale))
         : value,
     ]),
   )

@@ -1,5 +1,5 @@
-import type { SettingsVersion, VersionSettings } from '@steward/contracts'
-import { useSession } from '../api/index.ts'
+import type { ObjectVersion } from '@steward/contracts'
+import { useAdministers, useSession } from '../api/index.ts'
 import { useClusterId, useGuests } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -8,21 +8,22 @@ import { ButtonLink } from '../ui/index.ts'
 import { putBackInput } from './put-back-input.ts'
 import { sayWhat } from './say-changed.ts'
 
-type Props = { guest: string; version: SettingsVersion; settings: VersionSettings }
-
-/** Opens the plan that gives a guest its former settings again. */
-export function PutBack({ guest, version, settings }: Props) {
+/** Opens the plan that gives an object its former settings again. */
+export function PutBack({ version }: { version: ObjectVersion }) {
   const t = useT()
   const cluster = useClusterId()
   const offered = useOffered()
+  const administers = useAdministers(cluster)
   const signedIn = useSession()?.session?.mode === 'signed-in'
-  const row = useGuests().rows.find(({ id }) => id === guest)
-  const wanted = row && putBackInput(row.vmid, version, settings)
+  const guests = useGuests().rows
+  const { kind, subject } = version
+  const isPossible = kind === 'guest' ? guests.some(({ id }) => id === subject) : administers
+  const wanted = isPossible && putBackInput(version)
   if (!wanted || !signedIn || !offered.has(wanted.runbook)) return null
   return (
     <ButtonLink
       size="small"
-      aria-label={t('versions:putBackOf', { keys: sayWhat(version, 'guest', t) })}
+      aria-label={t('versions:putBackOf', { keys: sayWhat(version, kind, t) })}
       {...paths.planRun(cluster, toSearch(wanted))}
     >
       {t('versions:putBack')}

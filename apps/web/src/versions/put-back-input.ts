@@ -1,14 +1,60 @@
-import type { SettingsVersion, VersionSettings } from '@steward/contracts'
+import { cameOrWent, type ObjectVersion } from '@steward/contracts'
 import { toSearch, type Wanted } from '../runs/index.ts'
 
 /** An address holds no more. Chinese notes are nine times as long there. */
 const longestInput = 12_000
 
-/** The run that gives a guest the settings from before a change. null: they are in use, or too long for a plan's address. */
-export function putBackInput(vmid: number, { changes }: SettingsVersion, now: VersionSettings): Wanted | null {
-  if (changes.every(({ key, from }) => (now[key] ?? null) === from)) return null
+type Version = Pick<ObjectVersion, 'kind' | 'subject' | 'changes' | 'settings'>
+
+/**
+ * The run that gives an object the settings from before a change. null: they are in use, no run can put them back, or
+ * they are too long for a plan's address.
+ */
+export function putBackInput(version: Version): Wanted | null {
+  const { changes, settings } = version
+  if (changes.every(({ key, from }) => (settings[key] ?? null) === from)) return null
+  const wanted = runFor(version)
+  return wanted && encodeURIComponent(toSearch(wanted).input ?? '').length <= longestInput ? wanted : null
+}
+
+function runFor({ kind, subject, changes, settings }: Version): Wanted | null {
   const lines = Object.fromEntries(changes.map(({ key, from }) => [key, from]))
-  const replaced = Object.fromEntries(changes.map(({ key, to }) => [key, to]))
-  const wanted = { runbook: 'guest-put-back', input: { vmid, lines, replaced } }
-  return encodeURIComponent(toSearch(wanted).input ?? '').length <= longestInput ? wanted : null
+  const former = { lines, replaced: Object.fromEntries(changes.map(({ key, to }) => [key, to])) }
+  const ofList = { runbook: 'settings-put-back', input: { kind, id: subject, ...former } }
+  const isGone = Object.keys(settings).length === 0
+  switch (kind) {
+    case 'guest':
+      return { runbook: 'guest-put-back', input: { vmid: Number(subject), ...former } }
+    case 'network':
+      return { runbook: 'network-put-back', input: { node: subject, ...former } }
+    case 'acl':
+      return { runbook: 'access-put-back', input: { path: subject, ...former } }
+    case 'ha':
+    case 'job':
+      return isGone && cameOrWent(kind, changes) !== 'removed' ? null : ofList
+    // A storage may need a password, which is not kept.
+    case 'storage':
+      return isGone || cameOrWent(kind, changes) ? null : ofList
+    // Members come and go by their own wizards.
+    case 'corosync':
+      return changes.some(({ key }) => key.endsWith('.nodeid'))
+        ? null
+        : { runbook: 'corosync-edit', input: { members: membersIn({ ...settings, ...lines }) } }
+    default:
+      return null
+  }
+}
+
+function membersIn(lines: Readonly<Record<string, string | null>>) {
+  const names = Object.keys(lines).flatMap((key) => /^(.+)\.nodeid$/.exec(key)?.[1] ?? [])
+  return names.map((name) => ({
+    name,
+    votes: Number(lines[`${name}.quorum_votes`] ?? 1),
+    links: Object.fromEntries(
+      [0, 1, 2, 3, 4, 5, 6, 7].flatMap((link) => {
+        const address = lines[`${name}.ring${link}_addr`]
+        return address ? [[link, address]] : []
+      }),
+    ),
+  }))
 }

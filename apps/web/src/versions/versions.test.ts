@@ -1,4 +1,4 @@
-import type { SettingsVersion } from '@steward/contracts'
+import type { SettingChange, SettingsVersion, VersionKind, VersionSettings } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { loadVersionTexts } from '../messages/index.ts'
 import { loadTexts } from '../messages/load-texts.ts'
@@ -71,12 +71,44 @@ test('only changes that may have been made before a problem are named with it', 
   expect(found({ after: since - 9000, at: since - 8000 })).toBe(0)
 })
 
+const back = (kind: VersionKind, subject: string, changes: SettingChange[], settings: VersionSettings) =>
+  putBackInput({ kind, subject, changes, settings })
+
 test('former settings are put back once, and say what had replaced them', () => {
-  expect(putBackInput(103, version(), { memory: '4096' })).toEqual({
+  const { changes } = version()
+  expect(back('guest', '103', changes, { memory: '4096' })).toEqual({
     runbook: 'guest-put-back',
     input: { vmid: 103, lines: { memory: '2048' }, replaced: { memory: '4096' } },
   })
-  expect(putBackInput(103, version(), { memory: '2048' })).toBeNull()
-  const notes = [{ key: 'description', from: '笔'.repeat(4000), to: null }]
-  expect(putBackInput(103, version({ changes: notes }), {})).toBeNull()
+  expect(back('guest', '103', changes, { memory: '2048' })).toBeNull()
+  expect(back('guest', '103', [{ key: 'description', from: '笔'.repeat(4000), to: null }], {})).toBeNull()
+})
+
+test('a removed job comes back with the change that removed it, a removed storage not at all', () => {
+  expect(back('job', 'nightly', [{ key: 'schedule', from: '02:00', to: null }], {})?.runbook).toBe('settings-put-back')
+  expect(back('job', 'nightly', [{ key: 'schedule', from: '01:00', to: '02:00' }], {})).toBeNull()
+  expect(back('storage', 'nas', [{ key: 'type', from: 'nfs', to: null }], {})).toBeNull()
+  expect(back('packages', 'alder', [{ key: 'corosync', from: '1', to: '2' }], { corosync: '2' })).toBeNull()
+})
+
+test('corosync.conf is put back for all members at once', () => {
+  const settings = {
+    'ash.nodeid': '1',
+    'ash.quorum_votes': '2',
+    'ash.ring0_addr': '10.0.0.1',
+    'elm.nodeid': '2',
+    'elm.ring0_addr': '10.0.0.9',
+    'elm.ring1_addr': '10.1.0.2',
+  }
+  const changes = [
+    { key: 'elm.ring0_addr', from: '10.0.0.2', to: '10.0.0.9' },
+    { key: 'elm.ring1_addr', from: null, to: '10.1.0.2' },
+  ]
+  expect(back('corosync', 'corosync.conf', changes, settings)?.input).toEqual({
+    members: [
+      { name: 'ash', votes: 2, links: { 0: '10.0.0.1' } },
+      { name: 'elm', votes: 1, links: { 0: '10.0.0.2' } },
+    ],
+  })
+  expect(back('corosync', 'corosync.conf', [{ key: 'elm.nodeid', from: null, to: '2' }], settings)).toBeNull()
 })

@@ -17,6 +17,8 @@ export const about = {
   news2: 'The first problems of a cluster are shown within seconds',
   news3: 'Any number of tabs can be open at the same time',
   news4: 'After an update you can go back, with the data from before',
+  news5: 'A problem names the settings that were changed before it, and puts them back',
+  news6: 'A save point takes snapshots of several guests, and removes them after some days',
   updateHow: 'Update',
   'updateWith-clone':
     'In the directory of the repository. Steward copies its data first, and continues running changes after the restart.',

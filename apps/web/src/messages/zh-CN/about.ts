@@ -20,6 +20,8 @@ export const about = translationOf<typeof english>()({
   news2: '集群的首批问题在几秒内显示',
   news3: '可以同时打开任意数量的标签页',
   news4: '更新后可以回退，并恢复更新前的数据',
+  news5: '问题会列出此前更改过的设置，并可将其还原',
+  news6: '还原点可同时为多台客户机创建快照，数天后自动删除',
   updateHow: '更新',
   'updateWith-clone': '在仓库目录中执行。Steward 会先备份自己的数据，重启后继续执行未完成的更改。',
   'updateWith-debian': '使用新的软件包，以 root 执行。Steward 会先备份自己的数据，重启后继续执行未完成的更改。',

@@ -5,7 +5,7 @@ import { useNow } from '../../api/index.ts'
 import { CodeLine, Section } from '../../ui/index.ts'
 
 /** The changes of this release that users notice. */
-const news = ['about:news1', 'about:news2', 'about:news3', 'about:news4'] as const
+const news = ['about:news5', 'about:news6', 'about:news1', 'about:news2', 'about:news3', 'about:news4'] as const
 
 /** The version, what is new in it, and the commands of this installation for the next one and the one before. */
 export function UpdateSection({ facts }: { facts: AboutFacts }) {

@@ -21,9 +21,9 @@ import {
 } from '../../ui/index.ts'
 import { paths } from '../../routes/index.ts'
 import { OfferLinks, FixLink, runName, useOffered } from '../../runs/index.ts'
-import { ChangedBefore } from '../../versions/index.ts'
 import { BackupLinks } from './BackupLinks.tsx'
 import { cutAt } from './cut-at.ts'
+import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
 import { FindingFrame } from './FindingFrame.tsx'
 import { FindingNotes } from './FindingNotes.tsx'
@@ -219,7 +219,7 @@ function Opened({ row }: { row: FindingRow }) {
         <b className="font-medium">{t('findings:cost')}</b>{' '}
         <span className="text-ink-2">{sayRule(t, row.rule, 'cost', row.params)}</span>
       </p>
-      <Before row={row} />
+      <FindingCauses row={row} />
       <Card look="next">
         <p className="text-sm font-medium">{t('findings:next')}</p>
         <p className="font-medium">{guideTitle(t, row)}</p>
@@ -255,17 +255,6 @@ function Opened({ row }: { row: FindingRow }) {
       <FindingNotes row={row} />
     </div>
   )
-}
-
-/** Changes of settings shortly before the problem. */
-function Before({ row: { subject, params, since } }: { row: FindingRow }) {
-  const [first = ''] = subject.id.split('/')
-  const { kind } = subject
-  if (kind === 'guest' || kind === 'node') return <ChangedBefore of={kind} id={first} since={since} />
-  const { storage } = params
-  return kind === 'storage' && typeof storage === 'string' ? (
-    <ChangedBefore of="storage" id={storage} since={since} />
-  ) : null
 }
 
 /** Its old storage may be why it could not be restored, so the form lets another one be chosen. */

@@ -5,8 +5,8 @@ import { ErrorNotice, useClusterId } from '../../facts/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { loadHistoryTexts, useSpeech, useT } from '../../messages/index.ts'
 import { ProblemLine } from '../../past/index.ts'
-import { useAddress } from '../../routes/index.ts'
-import { LateTexts, Loading, PageHead, RuleTexts, Section, Segmented } from '../../ui/index.ts'
+import { paths, useAddress } from '../../routes/index.ts'
+import { ButtonLink, LateTexts, Loading, PageHead, RuleTexts, Section, Segmented } from '../../ui/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 import { StorageGrowth } from './StorageGrowth.tsx'
 
@@ -45,7 +45,15 @@ function Loaded() {
         title={t('history:title')}
         lead={changes.data && t('history:lead', { time: formatMoment(changes.data.since, locale, now) })}
         aside={
-          <Segmented label={t('history:span')} value={period} options={options} onChange={(days) => change({ days })} />
+          <span className="inline-flex flex-wrap gap-2">
+            <ButtonLink {...paths.allVersions(cluster)}>{t('node:versions')}</ButtonLink>
+            <Segmented
+              label={t('history:span')}
+              value={period}
+              options={options}
+              onChange={(days) => change({ days })}
+            />
+          </span>
         }
       />
       {changes.error ? (

@@ -32,6 +32,7 @@ import {
 } from '../../runs/index.ts'
 import { ExportPart } from './ExportPart.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
+import { SaveFirst } from './SaveFirst.tsx'
 import { StartedAlready } from './StartedAlready.tsx'
 import { useStartedHere } from './started-here.ts'
 
@@ -136,6 +137,7 @@ function Shown({ view, plan, wanted, onBack }: Props) {
           {plan.impact.data === 'lost' && plan.subject.kind === 'guest' && (
             <BackupFirst vmid={plan.subject.id} restores={plan.runbook === 'guest-restore'} />
           )}
+          {plan.saves && <SaveFirst vmids={plan.saves} title={title} onSaved={view.again} />}
           {plan.runbook === 'many' && <PerNode />}
           {big.has(plan.runbook) && <TryOnCopy />}
           {plan.runbook === 'guest-rollback' && <StartAfter wanted={wanted} />}

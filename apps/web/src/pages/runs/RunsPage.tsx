@@ -2,11 +2,10 @@ import type { RunRow } from '@steward/contracts'
 import { lazy, Suspense, useState } from 'react'
 import { ErrorNotice, useCluster, useClusterId } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Empty, Loading, PageHead, RunTexts, Section } from '../../ui/index.ts'
-import { toPiles, useRuns } from '../../runs/index.ts'
+import { Button, ButtonLink, Empty, Loading, PageHead, RunTexts, Section } from '../../ui/index.ts'
+import { SavePoints, toPiles, useRuns } from '../../runs/index.ts'
 import { RunList } from './RunList.tsx'
-import { SavePoints } from './SavePoints.tsx'
-import { useAddress } from '../../routes/index.ts'
+import { paths, useAddress } from '../../routes/index.ts'
 import { useAdministers, useSession } from '../../api/index.ts'
 
 export function RunsPage() {
@@ -19,10 +18,20 @@ export function RunsPage() {
 
 function Runs() {
   const t = useT()
+  const cluster = useClusterId()
   const { rows, isLoading, error, again } = useRuns()
   return (
     <>
-      <PageHead title={t('run:title')} lead={t('run:lead')} aside={<FreezePart />} />
+      <PageHead
+        title={t('run:title')}
+        lead={t('run:lead')}
+        aside={
+          <span className="inline-flex flex-wrap gap-2">
+            <ButtonLink {...paths.allVersions(cluster)}>{t('node:versions')}</ButtonLink>
+            <FreezePart />
+          </span>
+        }
+      />
       {error ? (
         <ErrorNotice error={error} onAgain={again} />
       ) : isLoading ? (

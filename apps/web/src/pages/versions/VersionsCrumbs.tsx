@@ -4,13 +4,23 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Crumbs, Icon } from '../../ui/index.ts'
 
-type Props = { of: 'guest' | 'node' | 'storage'; id: string; name: string }
+type Props = { of: string; id: string; name: string }
 
-/** Back to the guest, node or storage. */
+export const hasPage = (of: string) => of === 'guest' || of === 'node' || of === 'storage'
+
+/** Back to the guest, node or storage, or else to the versions of everything. */
 export function VersionsCrumbs({ of, id, name }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const storage = useStorages().rows.find((row) => row.storage === id)
+  if (!hasPage(of))
+    return (
+      <Crumbs label={t('node:versions')}>
+        <Link {...paths.allVersions(cluster)}>{t('node:versions')}</Link>
+        <Icon name="right" size={12} />
+        <span>{name}</span>
+      </Crumbs>
+    )
   const lists = {
     guest: <Link {...paths.guests(cluster)}>{t('guests:title')}</Link>,
     node: <Link {...paths.nodes(cluster)}>{t('nodes:title')}</Link>,

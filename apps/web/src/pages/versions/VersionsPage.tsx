@@ -1,22 +1,23 @@
-import type { SettingsVersions, VersionKind } from '@steward/contracts'
+import { versionKinds, type SettingsVersions, type VersionKind } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { q, toApiError, useNow } from '../../api/index.ts'
-import { ErrorNotice, guestName, useClusterId, useGuests } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../facts/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { Missing } from '../../shell/index.ts'
 import { Empty, inSentence, LateTexts, Loading, PageHead, Section, Segmented } from '../../ui/index.ts'
+import { useObjects } from '../../versions/index.ts'
 import { ChangeEntries } from './ChangeEntries.tsx'
 import { Compare } from './Compare.tsx'
-import { VersionsCrumbs } from './VersionsCrumbs.tsx'
+import { hasPage, VersionsCrumbs } from './VersionsCrumbs.tsx'
 
-const subjects = ['guest', 'node', 'storage'] as const
+const subjects = ['node', ...versionKinds] as const
 type Subject = (typeof subjects)[number]
 const nodeParts = ['network', 'packages'] as const
 
-/** The changed settings of a guest, node or storage, and their former values. */
+/** The changed settings of one object, and their former values. */
 export function VersionsPage() {
   const given = useParams({ strict: false }).of
   const of = subjects.find((subject) => subject === given)
@@ -37,16 +38,16 @@ function Loaded({ of, id }: { of: Subject; id: string }) {
   const part = nodeParts.find((one) => one === search.part) ?? 'network'
   const kind = of === 'node' ? part : of
   const found = useQuery({
-    ...q('readVersions', { params: { cluster, kind }, query: { id } }),
+    ...q('readVersions', { params: { cluster, kind }, query: { id, fresh: '1' } }),
     refetchInterval: 10_000,
   })
-  const guest = useGuests().rows.find((row) => row.id === id)
-  const name = inSentence(of === 'guest' && guest ? guestName(guest) : id, 63)
+  const named = useObjects().nameOf({ kind, subject: id })
+  const name = of === 'node' || of === 'storage' ? inSentence(id, 63) : named
   return (
     <>
       <VersionsCrumbs of={of} id={id} name={name} />
       <PageHead
-        title={t('versions:of', { name })}
+        title={hasPage(of) ? t('versions:of', { name }) : name}
         lead={found.data && t('versions:since', { time: formatMoment(found.data.since, locale, now) })}
         aside={
           of === 'node' && (

@@ -70,7 +70,7 @@ function Answer({ reply, guest }: { reply: StuckReply; guest: GuestRow }) {
         </h3>
         <p className="text-sm text-ink-2">{sayStuck(t, `more-${reply.verdict}`, params)}</p>
       </div>
-      <ChangedBefore of="guest" id={guest.id} since={failingSince(tasks, guest.id)} />
+      <ChangedBefore about={`guest/${guest.id}`} since={failingSince(tasks, guest.id)} />
       <StuckChain stations={reply.stations} />
       {reply.missing.length > 0 && (
         <p className="text-sm text-ink-2">

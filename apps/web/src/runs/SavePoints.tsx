@@ -1,12 +1,15 @@
 import type { SavedGuest, SavePointRow } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { api, toApiError, useNow, useSession } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
-import { formatMoment } from '../../format/index.ts'
-import { useSpeech, useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
-import { isOver, toSearch, useOffered, useRuns } from '../../runs/index.ts'
-import { ButtonLink, Entries, Entry, Quote, Section, State } from '../../ui/index.ts'
+import { Link } from '@tanstack/react-router'
+import { api, toApiError, useNow, useSession } from '../api/index.ts'
+import { ErrorNotice, useClusterId } from '../facts/index.ts'
+import { formatMoment } from '../format/index.ts'
+import { useSpeech, useT } from '../messages/index.ts'
+import { paths } from '../routes/index.ts'
+import { ButtonLink, Entries, Entry, Quote, RunTexts, Section, State } from '../ui/index.ts'
+import { isOver } from './run-states.ts'
+import { useOffered, useRuns } from './use-runs.ts'
+import { toSearch } from './wanted.ts'
 
 /** Read again when one was made, used or removed. */
 function useSavePoints() {
@@ -41,10 +44,37 @@ export function SavePoints() {
   )
 }
 
+/** Those whose snapshots take space on a storage. */
+export function SavePointsOn({ storage }: { storage: string }) {
+  const rows = useSavePoints().data?.filter(({ storages }) => storages.includes(storage)) ?? []
+  return (
+    rows.length > 0 && (
+      <RunTexts>
+        <TakingSpace rows={rows} />
+      </RunTexts>
+    )
+  )
+}
+
+function TakingSpace({ rows }: { rows: readonly SavePointRow[] }) {
+  return (
+    <div className="grid gap-2">
+      <p className="text-sm font-medium">{useT()('run:savePointsOn')}</p>
+      <Entries>
+        {rows.map((row) => (
+          <SavePoint key={row.name} row={row} />
+        ))}
+      </Entries>
+    </div>
+  )
+}
+
 function SavePoint({ row }: { row: SavePointRow }) {
   const { t, locale } = useSpeech()
   const now = useNow()
   const { label, at, until, guests, missing, unread } = row
+  const cluster = useClusterId()
+  const removal = useRuns().rows.find((run) => run.follows !== undefined && run.subject.id === row.name && !isOver(run))
   const isExpired = until <= now
   return (
     <Entry aside={guests.length > 0 && <Acts row={row} />}>
@@ -53,7 +83,15 @@ function SavePoint({ row }: { row: SavePointRow }) {
       </p>
       <p className="text-sm text-ink-2">
         {t('run:savePointOf', { count: guests.length, time: formatMoment(at, locale) })}
-        {!isExpired && <> · {t('run:savePointUntil', { time: formatMoment(until, locale) })}</>}
+        {!isExpired && ' · '}
+        {!isExpired &&
+          (removal ? (
+            <Link {...paths.run(cluster, removal.id)} className="link">
+              {t('run:savePointRemoved', { time: formatMoment(until, locale) })}
+            </Link>
+          ) : (
+            t('run:savePointUntil', { time: formatMoment(until, locale) })
+          ))}
       </p>
       {isExpired && (
         <State mark="warn" tone="warn" wrap>

@@ -1,0 +1,50 @@
+import { useEffect, useState } from 'react'
+import { useT } from '../../messages/index.ts'
+import { isOver, PlanDialog, RunResult, useOffered, useRunHere } from '../../runs/index.ts'
+import { Button } from '../../ui/index.ts'
+
+/** `title`: of the change that comes next. `onSaved`: its plan was read before the snapshots, and is outdated. */
+type Props = { vmids: readonly number[]; title: string; onSaved: () => void }
+
+/** The limits of a save point. */
+const longestLabel = 60
+const mostGuests = 200
+
+/** Before a larger change: a save point of its guests, without leaving its plan. */
+export function SaveFirst({ vmids, title, onSaved }: Props) {
+  const t = useT()
+  const offered = useOffered()
+  const here = useRunHere()
+  const [isAsked, setAsked] = useState(false)
+  const hasEnded = here.run !== null && isOver(here.run)
+  useEffect(() => {
+    if (hasEnded) onSaved()
+    // oxlint-disable-next-line react/exhaustive-deps -- once for each save point
+  }, [hasEnded])
+  if (!offered.has('save-point') || vmids.length > mostGuests) return null
+  if (here.run)
+    return (
+      <p className="text-sm">
+        {t('run:saveFirstDone')} <RunResult run={here.run} here={here} short />
+      </p>
+    )
+  const label = t('run:saveFirstLabel', { title }).slice(0, longestLabel).toWellFormed()
+  return (
+    <div>
+      <Button icon="clock" wrap onClick={() => setAsked(true)}>
+        {t('run:saveFirst', { count: vmids.length })}
+      </Button>
+      {isAsked && (
+        <PlanDialog
+          wanted={{ runbook: 'save-point', input: { label, vmids } }}
+          title={t('run:act-save-point')}
+          onClose={() => setAsked(false)}
+          onStarted={(id) => {
+            setAsked(false)
+            here.follow(id)
+          }}
+        />
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,88 @@
+import { versionGroupNames, type VersionGroup } from '@steward/contracts'
+import { useInfiniteQuery } from '@tanstack/react-query'
+import { api, toApiError } from '../../api/index.ts'
+import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { loadVersionTexts, useT } from '../../messages/index.ts'
+import { useAddress } from '../../routes/index.ts'
+import { Button, Empty, Entries, LateTexts, Loading, PageHead, Section, SelectField } from '../../ui/index.ts'
+import { VersionEntry } from '../../versions/index.ts'
+
+/** The changed settings of the whole cluster, the newest first. */
+export const AllVersionsPage = () => (
+  <LateTexts load={loadVersionTexts} fallback={<Loading rows={6} />}>
+    <Loaded />
+  </LateTexts>
+)
+
+function useVersions(group: VersionGroup | undefined) {
+  const cluster = useClusterId()
+  return useInfiniteQuery({
+    queryKey: ['listVersions', cluster, group],
+    queryFn: ({ pageParam: before, signal }) =>
+      api.listVersions(
+        { params: { cluster }, query: { ...(group && { group }), ...(before === 0 ? { fresh: '1' } : { before }) } },
+        signal,
+      ),
+    initialPageParam: 0,
+    getNextPageParam: ({ versions, more }) => (more ? versions.at(-1)?.id : undefined),
+    staleTime: 0,
+  })
+}
+
+function Loaded() {
+  const t = useT()
+  const { search, change } = useAddress()
+  const group = versionGroupNames.find((name) => name === search.part)
+  const found = useVersions(group)
+  const versions = found.data?.pages.flatMap((page) => page.versions)
+  return (
+    <>
+      <PageHead
+        title={t('versions:title')}
+        lead={t('versions:lead')}
+        aside={
+          <Button look="quiet" icon="restart" busy={found.isRefetching} onClick={() => void found.refetch()}>
+            {t('versions:refresh')}
+          </Button>
+        }
+      />
+      <div className="w-56 pb-4">
+        <SelectField
+          label={t('versions:part')}
+          value={group ?? ''}
+          onChange={({ target }) => change({ part: target.value || undefined })}
+        >
+          <option value="">{t('versions:group-all')}</option>
+          {versionGroupNames.map((name) => (
+            <option key={name} value={name}>
+              {t(`versions:group-${name}`)}
+            </option>
+          ))}
+        </SelectField>
+      </div>
+      {found.error && <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />}
+      {versions === undefined ? (
+        !found.error && <Loading rows={6} />
+      ) : versions.length === 0 ? (
+        <Empty title={t('versions:none')}>{t('versions:notReadWhy')}</Empty>
+      ) : (
+        <Section label={t('versions:changes')} small={t('versions:small')}>
+          <div className="grid justify-items-stretch gap-3">
+            <Entries>
+              {versions.map((version) => (
+                <VersionEntry key={version.id} version={version} named atMost={4} />
+              ))}
+            </Entries>
+            {found.hasNextPage && (
+              <div>
+                <Button busy={found.isFetchingNextPage} onClick={() => void found.fetchNextPage()}>
+                  {t('more')}
+                </Button>
+              </div>
+            )}
+          </div>
+        </Section>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,53 @@
+import { useQuery } from '@tanstack/react-query'
+import { q, useNow } from '../api/index.ts'
+import { useClusterId } from '../facts/index.ts'
+import { loadVersionTexts, useT } from '../messages/index.ts'
+import { Disclosure, Entries, LateTexts } from '../ui/index.ts'
+import { changesBefore } from './changes-before.ts'
+import { VersionEntry } from './VersionEntry.tsx'
+
+type Props = {
+  /** `guest/101`, `node/pve1`, `storage/nas` or `cluster`. */
+  about: string
+  /** When the trouble began. null: unknown, so the latest changes are shown. */
+  since: number | null
+}
+
+export const Causes = (props: Props) => (
+  <LateTexts load={loadVersionTexts} fallback={null}>
+    <Found {...props} />
+  </LateTexts>
+)
+
+/** A change in the evening often shows with the next start or backup, in the night or the morning. */
+const oneDay = 86_400
+const shownAtMost = 3
+
+function Found({ about, since }: Props) {
+  const t = useT()
+  const now = useNow()
+  const { data } = useQuery({
+    ...q('listVersions', { params: { cluster: useClusterId() }, query: { about, fresh: '1' } }),
+    staleTime: 0,
+  })
+  const entries = changesBefore(data?.versions ?? [], since ?? now, oneDay).map((version) => (
+    <VersionEntry
+      key={version.id}
+      version={version}
+      named={`${version.kind}/${version.subject}` !== about}
+      atMost={3}
+    />
+  ))
+  if (entries.length === 0) return null
+  return (
+    <div className="grid gap-2">
+      <p className="text-sm font-medium">{t(since === null ? 'versions:changedLately' : 'versions:changedBefore')}</p>
+      <Entries>{entries.slice(0, shownAtMost)}</Entries>
+      {entries.length > shownAtMost && (
+        <Disclosure summary={t('versions:more', { count: entries.length - shownAtMost })}>
+          <Entries>{entries.slice(shownAtMost)}</Entries>
+        </Disclosure>
+      )}
+    </div>
+  )
+}
