@@ -42,3 +42,21 @@ test('one press before tinkering, one press back', async ({ page, signIn, simula
   await expect(page.getByRole('heading', { name: 'Finished' })).toBeVisible()
   await expect(list).toHaveCount(0)
 })
+
+test('the plan of a larger change offers a save point, which then waits for its removal', async ({ page, signIn }) => {
+  await signIn(page)
+  await page.waitForURL('**/c/**')
+  const input = JSON.stringify({ guests: { 101: { onboot: false }, 102: { onboot: false } } })
+  await page.goto(`/c/home-lab/runs/new?runbook=guests-wanted&input=${encodeURIComponent(input)}`)
+  await page.getByRole('button', { name: 'Save point of 2 guests first' }).click()
+  const dialog = page.getByRole('dialog')
+  await expect(dialog.getByText(/^Removed automatically on /)).toBeVisible()
+  await dialog.getByRole('button', { name: /^Save point: before: / }).click()
+  await expect(page.getByRole('status').filter({ hasText: 'done' })).toBeVisible({ timeout: 60_000 })
+  await page.getByRole('button', { name: /2 guests/ }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/2 guests.*: done$/, { timeout: 60_000 })
+
+  await page.goto('/c/home-lab/runs')
+  await page.getByRole('link', { name: /^will be removed / }).click()
+  await expect(page.getByRole('button', { name: 'Start now' })).toBeVisible()
+})

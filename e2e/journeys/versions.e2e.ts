@@ -1,4 +1,5 @@
 import { changeByHand } from '../by-hand.ts'
+import { isNotTooWide, seriousFindings } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
 test('a network card that was changed by hand is named with its versions and with the problem, and put back', async ({
@@ -40,4 +41,28 @@ test('a network card that was changed by hand is named with its versions and wit
   await page.goto('/c/home-lab/versions/guest?id=103')
   await expect(changes).toContainText(/net0 bridge\s*vmbr9 → vmbr0/, { timeout: 120_000 })
   await expect(changes.getByRole('link', { name: /^R-/ })).toBeVisible()
+})
+
+test('a backup job that was disabled by hand is found among the versions of the cluster, and put back', async ({
+  page,
+  signIn,
+  simulator,
+}) => {
+  test.slow()
+  await signIn(page)
+  await page.goto('/c/home-lab/versions/job?id=backup-5f1c2a90-3d1e')
+  await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
+  await changeByHand(simulator, { method: 'PUT', path: '/cluster/backup/backup-5f1c2a90-3d1e', args: { enabled: '0' } })
+  await expect(page.getByRole('region', { name: 'Changes' })).toContainText(/enabled\s*1 → 0/, { timeout: 60_000 })
+
+  await page.goto('/c/home-lab/runs')
+  await page.getByRole('link', { name: 'Versions' }).click()
+  await page.getByLabel('Settings', { exact: true }).selectOption('HA, jobs and cluster')
+  await expect(page.getByRole('link', { name: /^Backup job backup-5f1c2a90/ })).toBeVisible()
+  await page.setViewportSize({ width: 390, height: 844 })
+  expect(await isNotTooWide(page)).toBe(true)
+  expect(await seriousFindings(page)).toEqual([])
+  await page.getByRole('link', { name: 'Put back: enabled' }).click()
+  await page.getByRole('button', { name: /^Put back backup job/ }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Put back backup job .*: done$/)
 })

@@ -4,6 +4,7 @@
  * list is complete.
  */
 export const innerChecks: Readonly<Record<string, string>> = {
+  'DELETE /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, delete_job',
   'DELETE /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, delete',
   'DELETE /cluster/config/nodes/{node}': 'pve-cluster: src/PVE/API2/ClusterConfig.pm, delnode',
   'DELETE /cluster/replication/{id}': 'pve-manager: PVE/API2/ReplicationConfig.pm, delete',

@@ -11,7 +11,6 @@ const listRound = (name: keyof VersionedLists): Round => ({
   part: 'diagnosis',
   everySec: { watched: hour, idle: hour },
   refusedRetryMs: noRightRetryMs * 15,
-  last: true,
   targets: () => targetsOf([whole]),
   async read(_, { api, signal, gathered, nowSec }) {
     const part: FactPart = gathered.versioned[name]

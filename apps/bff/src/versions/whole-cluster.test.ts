@@ -2,7 +2,7 @@ import type { ObjectVersion, VersionKind } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
-import { callAsRoot, eventually } from '../testing/steward.ts'
+import { callAsRoot, eventually, guestsOf } from '../testing/steward.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -130,12 +130,11 @@ test('a save point names a network that has changed, and it is put back with a r
 })
 
 test('a person sees the changes of their own guests only', async () => {
-  await byHand('PUT', '/nodes/cedar/qemu/105/config', { onboot: '0' })
-  await list()
   const mia = world.steward.browser()
   await mia.signIn(cluster, 'mia@pve')
-  const seen = (await list(undefined, mia)).map(({ kind, subject }) => `${kind} ${subject}`)
-  expect(seen).toContain('guest 105')
-  expect(seen.filter((one) => !/^guest 105$/.test(one))).toEqual([])
+  const [own] = await guestsOf(mia, cluster)
+  await byHand('PUT', `/nodes/${own?.node}/${own?.kind}/${own?.id}/config`, { onboot: '0' })
+  expect((await list()).length).toBeGreaterThan(5)
+  expect(await list(undefined, mia)).toMatchObject([{ kind: 'guest', subject: own?.id }])
   expect(await list('guest/103', mia)).toEqual([])
 })
