@@ -50,10 +50,11 @@ export default defineConfig({
             },
             {
               name: 'base',
-              test: /[\\/]src[\\/](ui|messages|routes|api|facts|shell)[\\/](Button|Icon|LocaleProvider|Mark|Quote|PageHead|Failed|cx|load-texts|clean-text|paths|query|use-session|clock|newest-facts|cluster-context|PageBroken)\.tsx?$/,
+              test: /[\\/]src[\\/](ui|messages|routes|api|facts|shell)[\\/](Button|Icon|LocaleProvider|Mark|Quote|PageHead|Failed|cx|load-texts|clean-text|paths|query|use-session|clock|newest-facts|cluster-context|PageBroken|search|RootLayout|read-session|HatchPattern|last-place|KnownCluster|read-ahead)\.tsx?$|web[\\/]src[\\/]router\.tsx$/,
             },
             // Modules of most pages are in one file: dozens of requests for half a KiB each would take longer.
-            { name: 'parts', test: /[\\/](apps[\\/]web[\\/]src|packages)[\\/]/, minShareCount: 10 },
+            // A dialog would bring 21 KiB of its library to every page.
+            { name: 'parts', test: /[\\/](apps[\\/]web[\\/]src|packages)[\\/](?!.*Dialog)/, minShareCount: 10 },
           ],
         },
       },
