@@ -20,11 +20,15 @@ export function changesBetween(before: VersionSettings, now: VersionSettings): S
   })
 }
 
-/** The first release with versions took another order in PVE's lists for a change, and stored it. */
+/**
+ * The first release with versions took another order in PVE's lists for a change, and missed passwords in some options.
+ * Neither is a change when its settings are compared with today's.
+ */
 export function withoutSpellings(kind: VersionKind, changes: readonly SettingChange[]): SettingChange[] {
-  if (kind === 'guest') return [...changes]
   return changes.flatMap(({ key, ...given }) => {
-    const [from = null, to = null] = [given.from, given.to].map((line) => line && inOneSpelling(key, line))
+    const [from = null, to = null] = [given.from, given.to].map((line) =>
+      line === null || isSecretSetting(key, line) ? null : kind === 'guest' ? line : inOneSpelling(key, line),
+    )
     return from === to ? [] : [{ key, from, to }]
   })
 }
