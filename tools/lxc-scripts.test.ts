@@ -22,6 +22,7 @@ case "$*" in
   *hostname*) echo '169.254.3.4 192.0.2.5 fe80::1' ;;
   *journalctl*) echo '      ABCD-EFGH-2345' ;;
   *dpkg-query*) echo 0.1 ;;
+  *'steward restore') [ -z "\${NO_COPY:-}" ] ;;
 esac`,
 }
 
@@ -56,6 +57,7 @@ test('install.sh takes the free number and the largest storage, and prints addre
 test.each([
   ['a number that is taken', 'install.sh', [], { CTID: '151' }, 'the number 151 is taken'],
   ['a template that does not exist', 'install.sh', ['none.tar.zst'], {}, 'there is no file none.tar.zst'],
+  ['an address without its network', 'install.sh', [], { ADDRESS: '192.0.2.5' }, 'ADDRESS=192.0.2.5/24'],
   ['a container that does not run', 'update.sh', ['150', 'steward_1.deb'], {}, 'container 150 does not run'],
   ['a package that does not exist', 'update.sh', ['151', 'none.deb'], {}, 'name the new package'],
 ])('%s changes nothing', (_what, script, args, env, reason) => {
@@ -68,4 +70,17 @@ test('update.sh installs the package in the container, and waits until Steward r
   const { status, stdout, calls } = run('update.sh', ['151', 'steward_1.deb'])
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('Steward 0.1 runs') })
   expect(calls).toMatch(/push 151 steward_1\.deb [^]*dpkg --install [^]*health-check\.mjs/)
+})
+
+test('going back restores the data with the later version, before the package is replaced', () => {
+  const { status, calls } = run('update.sh', ['--back', '151', 'steward_1.deb'])
+  expect(status).toBe(0)
+  expect(calls).toMatch(/systemctl stop steward[^]*steward restore[^]*dpkg --install [^]*systemctl start steward/)
+})
+
+test('without a copy from before an update, Steward is started again and nothing is installed', () => {
+  const { status, stderr, calls } = run('update.sh', ['--back', '151', 'steward_1.deb'], { NO_COPY: '1' })
+  expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('runs again') })
+  expect(calls).toContain('systemctl start steward')
+  expect(calls).not.toContain('dpkg --install')
 })

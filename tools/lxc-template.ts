@@ -9,6 +9,9 @@ import { aptGet } from './apt-get.ts'
  * it updates the one that is there, for which the package is enough.
  */
 const root = join(import.meta.dirname, '..')
+/** The variables of install.sh. Without `NAME`: Windows' Linux sets it to the computer's own name. */
+const choices = ['CTID', 'STORAGE', 'BRIDGE', 'ADDRESS', 'MEMORY', 'DISK']
+const quoted = (word: string) => `'${word.replaceAll("'", String.raw`'\''`)}'`
 const isRoot = process.getuid?.() === 0
 
 const { values, positionals } = parseArgs({ options: { update: { type: 'boolean' } }, allowPositionals: true })
@@ -56,7 +59,10 @@ function makeTemplate(): string {
 /** Sends the file with the scripts into a folder of the node, and runs one there: one connection, one password. */
 function runOnNode(address: string, script: string) {
   const files = [file, ...['install.sh', 'update.sh'].map((name) => join(root, 'deploy/lxc', name))]
-  const there = `mkdir -p steward && tar -xf - -C steward && sh steward/${script} 'steward/${basename(file)}'`
+  const chosen = choices
+    .flatMap((name) => (process.env[name] ? [`${name}=${quoted(process.env[name])} `] : []))
+    .join('')
+  const there = `mkdir -p steward && tar -xf - -C steward && ${chosen}sh steward/${script} 'steward/${basename(file)}'`
   const send = 'node=$1 there=$2 && shift 2 && tar -cf - "$@" | ssh -- "$node" "$there"'
   const packed = files.flatMap((path) => ['-C', dirname(path), basename(path)])
   const { status } = spawnSync('sh', ['-c', send, 'sh', address, there, ...packed], { stdio: 'inherit' })

@@ -33,6 +33,11 @@ fi
 [ -f "$template" ] || fail "there is no file $template."
 template=$(readlink -f "$template")
 
+case ${ADDRESS:-dhcp} in
+  dhcp | */[0-9]*) ;;
+  *) fail "ADDRESS needs the length of its network, and a gateway: ADDRESS=$ADDRESS/24,gw=…" ;;
+esac
+
 id=${CTID:-$(pvesh get /cluster/nextid)}
 if pct status "$id" > /dev/null 2>&1 || qm status "$id" > /dev/null 2>&1; then fail "the number $id is taken."; fi
 
@@ -53,20 +58,23 @@ pct create "$id" "$template" --hostname "${NAME:-steward}" --ostype debian --unp
 pct start "$id"
 
 inside() { pct exec "$id" -- "$@" 2> /dev/null; }
-address='' code='' waited=0
-while [ $waited -lt 90 ]; do
+echo 'Waiting for Steward and its address …'
+address='' code='' begin=$(date +%s)
+while :; do
   [ -n "$address" ] || address=$(inside hostname -I | tr ' ' '\n' | grep -m 1 -vE '^(fe80:|169\.254\.|$)' || true)
-  code=$(inside journalctl -u steward -o cat --no-pager | grep -oE '[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}' | tail -n 1 || true)
-  if [ -n "$address" ] && [ -n "$code" ]; then break; fi
+  [ -n "$code" ] || code=$(inside journalctl -u steward -o cat --no-pager | grep -oE '[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}' | tail -n 1 || true)
+  waited=$(($(date +%s) - begin))
+  # A DHCP server answers within seconds.
+  if [ -n "$code" ] && { [ -n "$address" ] || [ $waited -ge 30 ]; } || [ $waited -ge 120 ]; then break; fi
   sleep 1
-  waited=$((waited + 1))
 done
 
 if [ -z "$code" ]; then
   fail "the container runs, but Steward has not started. See: pct exec $id -- journalctl -u steward"
 fi
 if [ -z "$address" ]; then
-  echo "The container has no address yet: no DHCP server has answered on $bridge. Give it one under Network, and restart it."
+  echo "No DHCP server has answered on $bridge. Give the container an address:"
+  echo "  pct set $id --net0 name=eth0,bridge=$bridge,ip=192.168.1.20/24,gw=192.168.1.1"
   address=ITS-ADDRESS
 fi
 case $address in *:*) address="[$address]" ;; esac

@@ -1,9 +1,10 @@
 #!/bin/sh
 # Updates Steward in its container on this Proxmox VE node. Run it as root on the node:
 #
-#   sh update.sh [CTID] steward_….deb
+#   sh update.sh [--back] [CTID] steward_….deb
 #
-# Without a number, it takes the container with the tag "steward".
+# Without a number, it takes the container with the tag "steward". With --back, the package is the one before, and the
+# data from before the update is restored for it.
 set -eu
 
 fail() {
@@ -14,8 +15,10 @@ fail() {
 [ "$(id -u)" = 0 ] || fail 'run it as root.'
 command -v pct > /dev/null || fail 'this is no Proxmox VE node: there is no pct.'
 
+back=''
+if [ "${1:-}" = --back ]; then back=yes && shift; fi
 case ${1:-} in
-  '' | *[!0-9]*) id=$(grep -lsE '^tags: (.*;)?steward(;|$)' /etc/pve/local/lxc/*.conf | head -n 1 | xargs -r basename -s .conf) ;;
+  '' | *[!0-9]*) id=${CTID:-$(grep -lsE '^tags: (.*;)?steward(;|$)' /etc/pve/local/lxc/*.conf | head -n 1 | xargs -r basename -s .conf)} ;;
   *) id=$1 && shift ;;
 esac
 package=${1:-}
@@ -26,8 +29,17 @@ pct status "$id" | grep -q running || fail "container $id does not run. Start it
 before=$(pct exec "$id" -- dpkg-query -W -f '${Version}' steward)
 pct push "$id" "$package" /root/steward.deb
 trap 'pct exec "$id" -- rm -f /root/steward.deb' EXIT
+if [ -n "$back" ]; then
+  # Only the later version knows which copy of the data is the one before it.
+  pct exec "$id" -- systemctl stop steward
+  if ! pct exec "$id" -- steward restore; then
+    pct exec "$id" -- systemctl start steward
+    fail "nothing was changed, and version $before runs again."
+  fi
+fi
 echo "Updating container $id from $before …"
 pct exec "$id" -- dpkg --install /root/steward.deb > /dev/null
+[ -z "$back" ] || pct exec "$id" -- systemctl start steward
 after=$(pct exec "$id" -- dpkg-query -W -f '${Version}' steward)
 
 waited=0
