@@ -67,6 +67,7 @@ function choresOf(parts: Parts): Chore[] {
     { everyMs: second, quietMs, work: () => Promise.all(registry.all().map(learn)) },
     // Runs that wait for PVE, a sign-in or the end of a pause check again.
     { everyMs: 4 * second, quietMs, work: () => runs.executor.wake() },
+    { everyMs: 21 * second, quietMs: 4 * quietMs, work: () => Promise.all(registry.all().map((one) => one.recheck())) },
     { everyMs: 30 * second, work: () => runs.plannedTrouble.look() },
     { everyMs: 30 * second, quietMs: 4 * quietMs, work: () => runs.cleanUps.look() },
     { everyMs: 30 * second, quietMs: 4 * quietMs, work: () => versionKeeper.round() },

@@ -12,6 +12,7 @@ import type { RunRecord } from '@steward/runbooks'
 import { accessFilterOf, fullAccess, type AccessFilter } from '../access/visibility.ts'
 import type { Clock } from '../clock.ts'
 import { isAllowedAddress } from '../connections/allowed-addresses.ts'
+import { readingsBehind } from '../diagnosis/recheck.ts'
 import type { Hub } from '../live/hub.ts'
 import { createRunNews } from '../live/run-news.ts'
 import type { Log } from '../log.ts'
@@ -92,6 +93,8 @@ export type Cluster = {
   apply(record: StoredConnection): Promise<void>
   /** Reads everything soon, after a change to data that is read rarely. */
   wake(): void
+  /** While a page is open: reads the data behind open problems again, so that a fixed one goes away. */
+  recheck(): Promise<void>
   /** Set while all writes to it are stopped. */
   readonly freeze: Freeze | null
   changeFreeze(freeze: Freeze | null): Promise<void>
@@ -273,6 +276,11 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     wake() {
       for (const poller of pollers.all()) poller.wake()
+    },
+    async recheck() {
+      const shared = pollers.shared()
+      if (shared?.facts().connection.state !== 'connected' || hub.watching(sharedPrefix) === 0) return
+      await shared.readNow(readingsBehind(pollers.diagnosisOf(shared).findings().values()))
     },
     get freeze() {
       // A freeze ends by itself at its time.

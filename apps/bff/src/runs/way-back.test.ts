@@ -60,3 +60,27 @@ test('a start that fails makes Steward read the settings, and is not taken for t
   // The next regular reading is a quarter of an hour later.
   expect(waitedSec).toBeLessThan(600)
 })
+
+test('a problem that is fixed in PVE goes away within minutes while a page is open', async () => {
+  const set = (disable: string) =>
+    callAsRoot(world.simulator, { method: 'PUT', path: '/storage/nas', args: { disable } })
+  const url = await world.steward.app.listen({ host: '127.0.0.1', port: 0 })
+  const page = await fetch(`${url}/api/clusters/${cluster}/live`, { headers: { cookie: world.root.cookie() } })
+  let waitedSec = 0
+  const until = (isOpen: boolean) =>
+    eventually(async () => {
+      world.steward.clock.jump(5)
+      await world.simulator.advance(5)
+      waitedSec += 5
+      const { rows } = await world.root.call('listFindings', { params: { cluster } })
+      return rows.some(({ rule, state }) => rule === 'storage-disabled-in-use' && state === 'open') === isOpen
+    }, 'the problem')
+  await set('1')
+  await until(true)
+  await set('0')
+  waitedSec = 0
+  await until(false)
+  await page.body?.cancel()
+  // The next regular reading is ten minutes after the last one.
+  expect(waitedSec).toBeLessThan(300)
+})

@@ -1,0 +1,42 @@
+import type { FindingRow } from '@steward/contracts'
+import { rules } from '@steward/diagnostics'
+import { whole } from '../readers/fact-store.ts'
+import { factNames, facts, type Base } from '../readers/facts.ts'
+import type { OutOfTurn } from '../readers/round-schedule.ts'
+
+const withinMs = 60_000
+/** A cluster with many problems must not get many more requests. */
+const mostReadings = 4
+
+/** The data of each rule that is read rarely, but costs PVE little. */
+const rareOf = new Map(
+  rules.map(({ id, needs }) => [
+    id,
+    factNames.filter((name) => {
+      const { everySec, slow }: Base = facts[name]
+      return needs.some((need) => need === name) && everySec * 1000 > withinMs && !slow
+    }),
+  ]),
+)
+
+/**
+ * The readings behind the gravest open problems. A person who has a page open and fixes one in PVE expects it to go away,
+ * but most settings are read only a few times an hour.
+ */
+export function readingsBehind(findings: Iterable<FindingRow>): OutOfTurn[] {
+  const open = [...findings].filter(
+    ({ state, severity, snooze, onPurpose }) => state === 'open' && severity !== 'notice' && !snooze && !onPurpose,
+  )
+  const readings = open
+    .toSorted(
+      (a, b) => Number(b.severity === 'critical') - Number(a.severity === 'critical') || b.firstSeenAt - a.firstSeenAt,
+    )
+    .flatMap(({ rule, subject }) =>
+      (rareOf.get(rule) ?? []).flatMap((round) => {
+        const { per } = facts[round]
+        const target = per === 'cluster' ? whole : per === subject.kind ? subject.id.split('/')[0] : undefined
+        return target === undefined ? [] : [[`${round} ${target}`, { round, target, withinMs }] as const]
+      }),
+    )
+  return [...new Map(readings).values()].slice(0, mostReadings)
+}
