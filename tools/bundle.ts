@@ -1,10 +1,10 @@
-import { spawnSync } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'vite'
 import { asciiCode } from './ascii-code.ts'
 import './build-web.ts'
 import { rebuild } from './made-of.ts'
+import { readRelease } from './release.ts'
 
 /**
  * Makes dist/steward: one folder with everything that runs. All packages are made of it, and `start` and `demo` use it.
@@ -35,7 +35,7 @@ const unused = ['@fastify/ajv-compiler', '@fastify/fast-json-stringify-compiler'
 
 await rebuild(folder, sources, async (digest) => {
   rmSync(folder, { recursive: true, force: true })
-  await bundle(join(folder, 'lib'), { hash: digest.slice(0, 12), committedAt: committedAt() })
+  await bundle(join(folder, 'lib'), { hash: digest.slice(0, 12), ...commit() })
   for (const [from, to] of [
     ['steward.mjs', 'steward.mjs'],
     ['apps/web/dist/web.db', 'lib/web.db'],
@@ -54,12 +54,16 @@ await rebuild(folder, sources, async (digest) => {
 })
 
 /** Null: this is no clone, but a package of the sources. */
-function committedAt(): number | null {
-  const { stdout } = spawnSync('git', ['log', '-1', '--format=%ct'], { cwd: root, encoding: 'utf8' })
-  return Number(stdout) || null
+function commit(): { committedAt: number | null; stamp: string | null } {
+  try {
+    const { epoch, stamp } = readRelease()
+    return { committedAt: Number(epoch), stamp }
+  } catch {
+    return { committedAt: null, stamp: null }
+  }
 }
 
-async function bundle(outDir: string, identity: { hash: string; committedAt: number | null }) {
+async function bundle(outDir: string, identity: { hash: string } & ReturnType<typeof commit>) {
   await build({
     configFile: false,
     root,

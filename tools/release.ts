@@ -8,6 +8,8 @@ const root = join(import.meta.dirname, '..')
 export function readRelease(): { version: string; stamp: string; epoch: string } {
   const { version }: { version: string } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
   const time = ['log', '-1', '--date=format:%Y%m%d%H%M%S', '--format=%cd %ct']
-  const [stamp = '', epoch = ''] = execFileSync('git', time, { cwd: root, encoding: 'utf8' }).trim().split(' ')
+  const [stamp = '', epoch = ''] = execFileSync('git', time, { cwd: root, encoding: 'utf8', stdio: 'pipe' })
+    .trim()
+    .split(' ')
   return { version, stamp, epoch }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { kindOf, listenOf } from './installation.ts'
+import { commandsOf, kindOf, listenOf } from './installation.ts'
 
 const files = (texts: Readonly<Record<string, string>>) => ({
   has: (path: string) => path in texts,
@@ -29,4 +29,20 @@ test.each([
 ] as const)('%s is opened to other devices in its own way', (kind, file, line, demo) => {
   expect(listenOf(kind, false)).toEqual({ file, line })
   expect(listenOf(kind, true)).toEqual({ file: null, line: demo })
+})
+
+test('the commands for an update repeat the settings of this server', () => {
+  const started = { dataDir: '/srv/my data', host: '0.0.0.0', port: 9000 }
+  const start = "/opt/lab/steward --data-dir '/srv/my data' --host 0.0.0.0 --port 9000"
+  const unpack = 'tar -xzf steward-….tar.gz --strip-components 1 -C /opt/lab'
+  expect(commandsOf('archive', started, '/opt/lab')).toEqual({
+    update: [unpack, start],
+    back: ["/opt/lab/steward restore --data-dir '/srv/my data'", unpack, start],
+  })
+  expect(commandsOf('npm', { dataDir: '/d', host: '127.0.0.1', port: 8088 }).update[1]).toBe('steward --data-dir /d')
+})
+
+test('a container on Proxmox VE is updated and goes back by the script on its node', () => {
+  const { update, back } = commandsOf('lxc', { dataDir: '/var/lib/steward', host: '0.0.0.0', port: 8088 })
+  for (const line of [...update, ...back]) expect(line).toMatch(/^sh \/root\/steward\/update\.sh /)
 })

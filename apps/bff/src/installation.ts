@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import type { Installation } from '@steward/contracts'
+import { shellWord } from '@steward/runbooks'
+import type { Config } from './config.ts'
 
 /** How this Steward was installed, and with which commands it is updated and goes back. */
 const folder = import.meta.filename.endsWith('.js')
@@ -25,39 +27,62 @@ export function kindOf(program: string, files: Files = realFiles): Installation[
   return files.has('/data/options.json') ? 'home-assistant' : 'container'
 }
 
-/** An ellipsis stands for a name that only the user knows. */
-const commands: Readonly<Record<Installation['kind'], Pick<Installation, 'update' | 'back'>>> = {
-  clone: {
-    update: ['git pull', 'npx -y pnpm@12 start'],
-    back: ['npx -y pnpm@12 restore', 'git checkout …', 'npx -y pnpm@12 start'],
-  },
-  debian: {
-    update: ['apt install ./steward_….deb'],
-    back: ['systemctl stop steward', 'steward restore', 'apt install --allow-downgrades ./steward_….deb'],
-  },
-  lxc: {
-    update: ['sh update.sh steward_….deb'],
-    back: ['systemctl stop steward', 'steward restore', 'dpkg --install ./steward_….deb'],
-  },
-  container: {
-    update: ['git pull', 'docker compose up -d --build'],
-    back: [
-      'docker compose stop',
-      'docker compose run --rm steward steward restore',
-      'git checkout …',
-      'docker compose up -d --build',
-    ],
-  },
-  // Home Assistant does both on its own pages.
-  'home-assistant': { update: [], back: [] },
-  npm: {
-    update: ['npm install -g ./steward-….tgz', 'steward'],
-    back: ['steward restore', 'npm install -g ./steward-….tgz', 'steward'],
-  },
-  archive: {
-    update: ['tar -xzf steward-….tar.gz', './steward/steward'],
-    back: ['./steward/steward restore', 'tar -xzf steward-….tar.gz', './steward/steward'],
-  },
+/** The settings with which a person has started this server. */
+export type Started = Pick<Config, 'dataDir' | 'host' | 'port'>
+
+/** The folder to which `package:lxc` copies the scripts. */
+const updateOnNode = 'sh /root/steward/update.sh'
+
+/**
+ * An ellipsis stands for a name that only the user knows. Commands that start Steward repeat its settings: without them
+ * it would come up empty, or restore the data of another installation.
+ */
+export function commandsOf(
+  kind: Installation['kind'],
+  { dataDir, host, port }: Started,
+  program = folder,
+): Pick<Installation, 'update' | 'back'> {
+  const data = `--data-dir ${shellWord(dataDir)}`
+  const settings = [
+    data,
+    ...(host === '127.0.0.1' ? [] : [`--host ${host}`]),
+    ...(port === 8088 ? [] : [`--port ${port}`]),
+  ]
+  const byHand = (start: string, restore: string, ...install: [update: string, back: string]) => ({
+    update: [install[0], [start, ...settings].join(' ')],
+    back: [`${restore} ${data}`, install[1], [start, ...settings].join(' ')],
+  })
+  switch (kind) {
+    case 'clone':
+      return byHand('npx -y pnpm@12 start', 'npx -y pnpm@12 restore', 'git pull', 'git checkout …')
+    case 'npm':
+      return byHand('steward', 'steward restore', 'npm install -g ./steward-….tgz', 'npm install -g ./steward-….tgz')
+    case 'archive': {
+      const command = shellWord(join(program, 'steward'))
+      const unpack = `tar -xzf steward-….tar.gz --strip-components 1 -C ${shellWord(program)}`
+      return byHand(command, `${command} restore`, unpack, unpack)
+    }
+    case 'debian':
+      return {
+        update: ['apt install ./steward_….deb'],
+        back: ['systemctl stop steward', 'steward restore', 'apt install --allow-downgrades ./steward_….deb'],
+      }
+    case 'lxc':
+      return { update: [`${updateOnNode} steward_….deb`], back: [`${updateOnNode} --back steward_….deb`] }
+    case 'container':
+      return {
+        update: ['git pull', 'docker compose up -d --build'],
+        back: [
+          'docker compose stop',
+          'docker compose run --rm steward steward restore',
+          'git checkout …',
+          'docker compose up -d --build',
+        ],
+      }
+    // Home Assistant does both on its own pages.
+    case 'home-assistant':
+      return { update: [], back: [] }
+  }
 }
 
 /** A demo is always started by its command, also where Steward itself is a service. */
@@ -82,18 +107,19 @@ export function listenOf(kind: Installation['kind'], isDemo: boolean): Installat
 }
 
 const kind = kindOf(folder)
-export const installationOf = (isDemo: boolean): Installation => ({
+export const installationOf = (isDemo: boolean, started: Started): Installation => ({
   kind,
-  ...commands[kind],
+  // A demo keeps no data.
+  ...(isDemo ? { update: [], back: [] } : commandsOf(kind, started)),
   listen: listenOf(kind, isDemo),
 })
 
 /** The command that restores a backup; the name of the file has to be added. Empty: there is no shell for it. */
 export function restoreCommand(dataDir: string): string {
-  const data = `--data-dir ${dataDir}`
+  const data = `--data-dir ${shellWord(dataDir)}`
   switch (kind) {
     case 'clone':
-      return `STEWARD_DATA_DIR=${dataDir} npx -y pnpm@12 restore`
+      return `npx -y pnpm@12 restore ${data}`
     case 'debian':
     case 'lxc':
       return 'steward restore'
@@ -104,6 +130,6 @@ export function restoreCommand(dataDir: string): string {
     case 'npm':
       return `steward restore ${data}`
     case 'archive':
-      return `${join(folder, 'steward')} restore ${data}`
+      return `${shellWord(join(folder, 'steward'))} restore ${data}`
   }
 }

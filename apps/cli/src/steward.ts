@@ -17,8 +17,11 @@ async function run(command: string, args: readonly string[]): Promise<void> {
       return (await import('./restore.ts')).restore(args)
     case 'versions':
       return (await import('./versions.ts')).versions(args)
-    case 'version':
-      return console.log((await import('../../bff/src/version.ts')).version)
+    case 'version': {
+      const { version, build } = await import('../../bff/src/version.ts')
+      // Scripts get the version alone, as they always have.
+      return console.log(process.stdout.isTTY && build?.stamp ? `${version}+${build.stamp}` : version)
+    }
     default:
       throw new WrongUse(`There is no command "${command}". See steward --help.`)
   }

@@ -1,6 +1,8 @@
 /** Steward's own resources and settings. */
 export type AboutFacts = {
   version: string
+  /** Tells builds of one version apart, as in the names of packages: `0.1.0+BUILD`. null: unknown. */
+  build: string | null
   /** The time of the last change in this version; null: unknown. */
   committedAt: number | null
   installation: Installation

@@ -10,14 +10,14 @@ import type { Releases } from '../outside/releases.ts'
 import type { SettingsNotes } from '../store/settings-notes.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
-import { installationOf, restoreCommand } from '../installation.ts'
+import { installationOf, restoreCommand, type Started } from '../installation.ts'
 import { build, version } from '../version.ts'
 
 type Deps = {
   requestAuth: RequestAuth
   backups: OwnBackups
   releases: Releases
-  dataDir: string
+  config: Started
   isDemo: boolean
   note: SettingsNotes
 }
@@ -26,10 +26,12 @@ export function aboutHandlers({
   requestAuth,
   backups,
   releases,
-  dataDir,
+  config,
   isDemo,
   note,
 }: Deps): Pick<Handlers, 'readAbout' | 'saveReleaseFeed' | 'makeBackup'> {
+  const { dataDir } = config
+  const sizeOf = (file: string) => statSync(join(dataDir, file), { throwIfNoEntry: false })?.size ?? 0
   const startedAt = Math.floor(Date.now() / 1000 - process.uptime())
   let last = { at: performance.now(), used: process.cpuUsage() }
   let cpu = 0
@@ -48,13 +50,14 @@ export function aboutHandlers({
       const { bavail, bsize } = await statfs(dataDir)
       return {
         version,
+        build: build?.stamp ?? null,
         committedAt: build?.committedAt ?? null,
-        installation: installationOf(isDemo),
+        installation: installationOf(isDemo, config),
         node: process.versions.node,
         startedAt,
         cpu: load(),
         memoryBytes: process.memoryUsage.rss(),
-        databaseBytes: statSync(join(dataDir, 'steward.db')).size,
+        databaseBytes: sizeOf('steward.db') + sizeOf('steward.db-wal'),
         freeBytes: bavail * bsize,
         dataDir,
         restore: restoreCommand(dataDir),

@@ -92,7 +92,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...sessionHandlers({ ...parts, openId: createOpenId(parts), addressOf: ownAddress }),
     ...connectionHandlers({ ...parts, runs: runs.store, isDemo: demo !== null }),
     ...pictureHandlers(parts),
-    ...aboutHandlers({ ...parts, dataDir: config.dataDir, isDemo: demo !== null }),
+    ...aboutHandlers({ ...parts, isDemo: demo !== null }),
     ...historyHandlers({ ...parts, store: history }),
     ...versionHandlers(parts),
     ...findingHandlers(parts),

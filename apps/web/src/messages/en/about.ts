@@ -33,7 +33,10 @@ export const about = {
   'updateWith-npm':
     'With the new package. Steward copies its data first, and continues running changes after the restart.',
   'updateWith-archive':
-    'Beside the directory of Steward, with the new archive. Steward copies its data first, and continues running changes after the restart.',
+    'With the new archive. Steward copies its data first, and continues running changes after the restart.',
+  updateDemo: 'This is a demo. An installed Steward shows the commands for its updates here.',
+  endFirst: 'End Steward first, then run:',
+  onNode: 'On the Proxmox VE node, with the package before:',
   backHow: 'Go back',
   'backWith-home-assistant': 'Restore the backup that Home Assistant made of Steward before the update',
   backWhat:
@@ -81,7 +84,8 @@ export const about = {
   keyMove: 'move between controls',
   keyClose: 'close dialogs and menus',
   safe: 'Security',
-  safe1: 'Passwords are sent to PVE and not stored. Login sessions are kept in memory only.',
-  safe2: 'The API token is read-only. Changes use the account of the user who makes them.',
+  safe1:
+    'Passwords are sent to PVE and not stored. Login sessions are kept in memory, and stored encrypted only for a scheduled change.',
+  safe2: 'Steward only reads with its API token. Changes use the account of the user who makes them.',
   safe3: 'Data is sent only to your clusters and to the notification targets that you set up',
 } as const

@@ -12,7 +12,7 @@ export const errors = {
   'too-many-sessions': 'Too many sessions for this account. Sign out on another device first.',
   'setup-required': 'Steward is not set up yet',
   'setup-done': 'Steward is already set up. Sign in instead.',
-  'setup-code-wrong': 'Wrong code. It is shown in the terminal in which Steward runs.',
+  'setup-code-wrong': 'Wrong code. It is in Steward’s terminal or log.',
   'terminal-code-wrong': 'The code is wrong, used or expired. Create a new one in the terminal.',
   'sign-in-refused': 'Sign-in refused: wrong user name, password or realm, or the account is disabled',
   'second-factor-refused': 'Two-factor code refused. PVE delays the next attempt.',

@@ -34,7 +34,7 @@ export const permissions = {
   'about-tasks': 'tasks started by other users',
   'about-pools': 'members of resource pools',
   'about-agent': 'IP addresses and OS information of guests',
-  'about-updates': 'available updates of nodes',
+  'about-updates': 'available updates of nodes; this permission also allows changing their settings',
   'about-journal': 'system log of nodes',
   'about-network': 'bridges, bonds and ports',
 } as const satisfies Record<FeatureId | `about-${FeatureId}` | `state-${FeatureCheck['state']}`, string> &

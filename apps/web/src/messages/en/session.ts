@@ -13,6 +13,7 @@ export const session = {
   openIdAddress: 'Redirect address (redirect URI) to allow at the OpenID provider',
   realmsUnread: 'Could not load the realms, showing the defaults',
   newsAdded: 'Connection to {{address}} added by {{by}}, {{time}}',
+  newsSetUp: 'the set-up',
   newsMoved: 'Address changed to {{address}} by {{by}}, {{time}}',
   newsCertificate: 'New certificate of {{address}} confirmed by {{by}}, {{time}}',
   replaced: 'Signed out here: this account signed in on too many other devices',

@@ -4,7 +4,8 @@ export const setup = {
   addTitle: 'Add a cluster',
   step: 'Step {{at}} of {{all}}',
   codeTitle: 'Set-up code',
-  codeLead: 'Steward shows a code in its terminal when it starts. It confirms that you have access to this server.',
+  codeLead:
+    'The installation has printed a code, which is also in Steward’s terminal or log. It confirms that you have access to this server.',
   code: 'Set-up code',
   codeGo: 'Continue',
   addressTitle: 'Node address',

@@ -31,8 +31,10 @@ export const about = translationOf<typeof english>()({
   'updateWith-home-assistant':
     '在 Home Assistant 的应用商店中更新。Steward 会先备份自己的数据，重启后继续执行未完成的更改。',
   'updateWith-npm': '使用新的软件包。Steward 会先备份自己的数据，重启后继续执行未完成的更改。',
-  'updateWith-archive':
-    '使用新的压缩包，在 Steward 目录旁执行。Steward 会先备份自己的数据，重启后继续执行未完成的更改。',
+  'updateWith-archive': '使用新的压缩包。Steward 会先备份自己的数据，重启后继续执行未完成的更改。',
+  updateDemo: '这是演示。安装后的 Steward 会在此显示更新命令。',
+  endFirst: '请先退出 Steward，然后运行：',
+  onNode: '使用上一版本的软件包，在 Proxmox VE 节点上运行：',
   backHow: '回退',
   'backWith-home-assistant': '还原 Home Assistant 在更新前为 Steward 创建的备份',
   backWhat: '回到上一版本，并恢复更新前的数据。Steward 会列出此后的更改，并将其保存在文件中。',
@@ -75,7 +77,7 @@ export const about = translationOf<typeof english>()({
   keyMove: '在控件之间移动',
   keyClose: '关闭对话框和菜单',
   safe: '安全',
-  safe1: '密码只发送给 PVE，不会保存。登录会话仅存于内存。',
-  safe2: 'API 令牌为只读。更改使用操作者本人的账户。',
+  safe1: '密码只发送给 PVE，不会保存。登录会话存于内存，仅在有计划操作时加密保存。',
+  safe2: 'Steward 只用 API 令牌读取。更改使用操作者本人的账户。',
   safe3: '数据只发送到你的集群和你设置的通知目标',
 })

@@ -13,7 +13,7 @@ export const errors = translationOf<typeof english>()({
   'too-many-sessions': '该账户的登录过多，请先在其他设备上退出。',
   'setup-required': 'Steward 尚未设置',
   'setup-done': 'Steward 已完成设置，请直接登录。',
-  'setup-code-wrong': '代码错误，请查看运行 Steward 的终端。',
+  'setup-code-wrong': '代码错误，请查看 Steward 的终端或日志。',
   'terminal-code-wrong': '代码错误、已使用或已过期，请在终端重新生成。',
   'sign-in-refused': '登录被拒绝：用户名、密码或领域错误，或账户已禁用',
   'second-factor-refused': '两步验证未通过。PVE 会延迟下一次尝试。',

@@ -35,7 +35,7 @@ export const permissions = translationOf<typeof english>()({
   'about-tasks': '其他用户启动的任务',
   'about-pools': '资源池的成员',
   'about-agent': '客户机的 IP 地址和系统信息',
-  'about-updates': '节点的可用更新',
+  'about-updates': '节点的可用更新；该权限也允许更改节点设置',
   'about-journal': '节点的系统日志',
   'about-network': '网桥、Bond 和端口',
 })

@@ -16,6 +16,7 @@ export const session = translationOf<typeof english>()({
   openIdAddress: '需要在 OpenID 提供方允许的重定向地址（redirect URI）',
   realmsUnread: '无法加载领域列表，显示默认领域',
   newsAdded: '{{by}} 于 {{time}} 添加了到 {{address}} 的连接',
+  newsSetUp: '初始设置',
   newsMoved: '{{by}} 于 {{time}} 将地址改为 {{address}}',
   newsCertificate: '{{by}} 于 {{time}} 确认了 {{address}} 的新证书',
   replaced: '已在此处退出登录：该账户在太多其他设备上登录',

@@ -7,7 +7,7 @@ export const setup = translationOf<typeof english>()({
   addTitle: '添加集群',
   step: '第 {{at}} 步，共 {{all}} 步',
   codeTitle: '设置代码',
-  codeLead: 'Steward 启动时会在终端显示代码，用于确认你有权访问此服务器。',
+  codeLead: '安装时已显示代码，也可在 Steward 的终端或日志中找到。它用于确认你有权访问此服务器。',
   code: '设置代码',
   codeGo: '继续',
   addressTitle: '节点地址',

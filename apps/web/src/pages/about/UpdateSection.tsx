@@ -11,15 +11,22 @@ const news = ['about:news5', 'about:news6', 'about:news1', 'about:news2', 'about
 export function UpdateSection({ facts }: { facts: AboutFacts }) {
   const { t, locale } = useSpeech()
   const now = useNow()
-  const { version, committedAt, installation } = facts
+  const { version, build, committedAt, installation } = facts
   const { kind, update, back } = installation
+  const isDemo = update.length === 0 && kind !== 'home-assistant'
   const backWhat = t(kind === 'home-assistant' ? 'about:backWith-home-assistant' : 'about:backWhat')
+  const first =
+    kind === 'clone' || kind === 'npm' || kind === 'archive'
+      ? t('about:endFirst')
+      : kind === 'lxc'
+        ? t('about:onNode')
+        : null
   return (
     <Section label={t('about:updates')}>
       <div className="grid max-w-[68ch] content-start gap-5">
         <div className="grid gap-2">
           <p>
-            {t('about:versionOf', { version })}
+            {t('about:versionOf', { version: build === null ? version : `${version}+${build}` })}
             {committedAt !== null && <span className="text-ink-2"> {formatDay(committedAt, locale, now)}</span>}
           </p>
           <ul className="grid list-disc gap-1 ps-5">
@@ -28,18 +35,32 @@ export function UpdateSection({ facts }: { facts: AboutFacts }) {
             ))}
           </ul>
         </div>
-        <Commands title={t('about:updateHow')} lead={t(`about:updateWith-${kind}`)} lines={update} />
-        <Commands title={t('about:backHow')} lead={backWhat} lines={back} />
+        {isDemo ? (
+          <p>{t('about:updateDemo')}</p>
+        ) : (
+          <>
+            <Commands
+              title={t('about:updateHow')}
+              lead={t(`about:updateWith-${kind}`)}
+              first={kind === 'lxc' ? null : first}
+              lines={update}
+            />
+            <Commands title={t('about:backHow')} lead={backWhat} first={first} lines={back} />
+          </>
+        )}
       </div>
     </Section>
   )
 }
 
-function Commands({ title, lead, lines }: { title: string; lead: string; lines: readonly string[] }) {
+type CommandsProps = { title: string; lead: string; first: string | null; lines: readonly string[] }
+
+function Commands({ title, lead, first, lines }: CommandsProps) {
   return (
     <div>
       <h3 className="font-semibold">{title}</h3>
       <p>{lead}</p>
+      {first !== null && <p>{first}</p>}
       {lines.map((line) => (
         <CodeLine key={line} command={line} />
       ))}

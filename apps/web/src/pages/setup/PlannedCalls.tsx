@@ -33,7 +33,7 @@ export function PlannedCalls({ calls, results }: Props) {
               </code>
             </p>
             <CodeLine command={call.command} />
-            {result?.message && (
+            {result?.message && result.outcome !== 'already-there' && (
               <p className="mt-2 text-ink-2">
                 <Quote text={result.message} max={300} mono />
               </p>

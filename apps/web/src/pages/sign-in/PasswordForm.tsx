@@ -78,7 +78,8 @@ export function PasswordForm({ clusters, cluster: first, filled, from, onDone, o
 function News({ of: news }: { of: ConnectionNews | null }) {
   const { t, locale } = useSpeech()
   if (!news) return null
-  const values = { by: news.by, address: news.address, time: formatMoment(news.at, locale) }
+  const by = news.by === 'set-up' ? t('session:newsSetUp') : news.by
+  const values = { by, address: news.address, time: formatMoment(news.at, locale) }
   return <Notice tone="warn">{t(newsTexts[news.what], values)}</Notice>
 }
 

@@ -29,7 +29,7 @@ export const guidesCluster = {
     'Connect the nodes by a second network with its own card and switch, not shared with storage traffic.\nCheck the current links:\n$ corosync-cfgtool -s\nEdit a copy of /etc/pve/corosync.conf: add ring1_addr for every node and a second interface block, and increase config_version by one.\n$ cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new\n$ mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf\nIf the nodes have only one network card, ignore this problem.',
   'add-addresses.title': 'Add node addresses in Steward',
   'add-addresses.steps':
-    'Add the missing node addresses to this cluster in Settings, Clusters.\nPVE reports addresses only for nodes that were online since its start. They appear automatically after that.',
+    'Add the missing node addresses to this cluster in Settings, Clusters. For steward diagnose, add one --url for each node.\nPVE reports addresses only for nodes that were online since its start. They appear automatically after that.',
   'wait-for-join.title': 'Wait until the cluster has changed',
   'wait-for-join.steps':
     'Wait until the task has ended, usually within one minute.\nThe certificate of the new node changes. Compare its fingerprint before you confirm it.\nThen check the members:\n$ pvecm status',

@@ -31,7 +31,7 @@ export const guidesCluster = translationOf<typeof english>()({
     '通过独立的网卡和交换机为节点连接第二个网络，不要与存储流量共用。\n检查现有链路：\n$ corosync-cfgtool -s\n编辑 /etc/pve/corosync.conf 的副本：为每个节点添加 ring1_addr 和第二个 interface 段，并将 config_version 加 1。\n$ cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new\n$ mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf\n如果节点只有一块网卡，可忽略此问题。',
   'add-addresses.title': '在 Steward 中添加节点地址',
   'add-addresses.steps':
-    '在 Steward 的 设置 → 集群 中，为该集群添加缺少的节点地址。\nPVE 只提供启动后曾在线的节点的地址，之后会自动显示。',
+    '在 Steward 的 设置 → 集群 中，为该集群添加缺少的节点地址。使用 steward diagnose 时，为每个节点添加一个 --url。\nPVE 只提供启动后曾在线的节点的地址，之后会自动显示。',
   'wait-for-join.title': '等待集群变更完成',
   'wait-for-join.steps':
     '等待任务结束，通常在一分钟内。\n新节点的证书会变更，确认前请核对指纹。\n然后检查成员：\n$ pvecm status',
