@@ -205,6 +205,11 @@ describe('guests', () => {
     }
     const blind = read({ resources, tasks: [stop] })
     expect([...blind.guests.values()].map((row) => row.offOnPurpose)).toEqual([null, 'template', 'stopped-by-person'])
+    // A rollback without memory does not start it.
+    const rollback = { ...stop, upid: 'UPID:y', type: 'qmrollback', starttime: 3, endtime: 4 }
+    expect(read({ resources, tasks: [stop, rollback] }, blind).guests.get('102')?.offOnPurpose).toBe(
+      'stopped-by-person',
+    )
     const swept = read(
       { resources, guestConfigs: new Map([['100', { startsAtBoot: false, address: null, readAt: 1 }]]) },
       blind,

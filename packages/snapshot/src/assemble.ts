@@ -113,7 +113,9 @@ export function assemble(
   const managed = new Set(
     resources.flatMap((raw) => (raw.hastate !== undefined && raw.vmid !== undefined ? [String(raw.vmid)] : [])),
   )
-  const stoppedByPerson = followStops(before.memory.stoppedByPerson, listed.values(), managed)
+  const stoppedByPerson = followStops(before.memory.stoppedByPerson, listed.values(), managed, (guest) =>
+    resources.some(({ vmid, status }) => status === 'stopped' && String(vmid) === guest),
+  )
   const steady = rests && steadyNodes(before.nodes, nodes.rows)
   const guests = toGuests(resources, {
     now: readings.now,

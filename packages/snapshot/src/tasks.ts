@@ -97,6 +97,7 @@ export function followStops(
   before: ReadonlySet<string>,
   tasks: Iterable<TaskRow>,
   haManaged: ReadonlySet<string>,
+  isOff: (guest: string) => boolean = () => false,
 ): Set<string> {
   const latest = new Map<string, TaskRow>()
   for (const task of tasks) {
@@ -106,6 +107,8 @@ export function followStops(
   }
   const stopped = new Set(before)
   for (const [guest, task] of latest) {
+    // A rollback only starts a guest if the snapshot has its memory.
+    if (task.type === 'qmrollback' && isOff(guest)) continue
     const byPerson =
       stops.has(task.type) &&
       (task.state === 'ok' || task.state === 'warnings') &&
