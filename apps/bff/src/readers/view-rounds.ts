@@ -120,7 +120,12 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
   if (lost && noticed(gathered.hung)) noteFailure('silent')
   // A node that accepts connections, or was silent before, is reported as silent before PVE has an answer for it.
   const before = gathered.answers.get(node)?.unreachable ? ({ unreachable: true } as const) : {}
-  const silent = lost || again ? setTimeout(() => noteFailure('silent', before), silentAfterMs) : undefined
+  const noteSilent = () => {
+    const isNews = gathered.answers.get(node)?.notAsked !== 'silent'
+    noteFailure('silent', before)
+    if (isNews) context.showNow?.()
+  }
+  const silent = lost || again ? setTimeout(noteSilent, silentAfterMs) : undefined
   try {
     const status = await api.call('clusterStatus', {}, options)
     const ha =
