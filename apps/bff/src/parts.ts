@@ -241,17 +241,30 @@ function followRuns({ log, runs, registry, service, versionKeeper }: Followed) {
   const takeIn = async (run: RunRecord) => {
     for (const joined of joinedBy(run)) await service.takeIn(run.cluster, joined, run)
   }
+  const progressOf = new WeakMap<RunRecord, string>()
+  function readSettings(run: RunRecord) {
+    const cluster = registry.find(run.cluster)
+    const read = async () => {
+      const objects = changedBy(run)
+      if (cluster && objects.length > 0) await versionKeeper.refresh(cluster, objects, 0)
+    }
+    read().catch((error: unknown) =>
+      log.warn({ err: error, run: run.id }, 'the settings of a change could not be read'),
+    )
+  }
+  runs.executor.onBegin(readSettings)
   runs.executor.onSettled((run) => {
     // Scheduled runs are woken every few seconds, for days.
     if (run.pausedFor === 'time') return
-    const cluster = registry.find(run.cluster)
-    // Many changes have no task, and their problems would stay until the next regular reading.
-    if (cluster && changedBy(run).length > 0) void versionKeeper.refresh(cluster, changedBy(run), 0)
+    // A run that waits is woken every few seconds, but has only written something new if a step has moved on.
+    const progress = run.steps.map(({ state }) => state).join()
+    if (progressOf.get(run) !== progress && run.steps.some(({ intent }) => intent)) readSettings(run)
+    progressOf.set(run, progress)
     runs.removedGuests.note()
     runs.plannedTrouble.look().catch((error: unknown) => {
       log.error({ err: error }, 'planned changes could not be checked')
     })
-    if (changesMembership(run)) cluster?.wake()
+    if (changesMembership(run)) registry.find(run.cluster)?.wake()
     takeIn(run).catch((error: unknown) => {
       log.warn({ err: error, run: run.id }, 'the connection of a node that has joined could not be taken in')
     })

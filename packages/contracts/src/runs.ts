@@ -189,6 +189,8 @@ export type RunRow = {
   planned: StartWindow | null
   /** Steward has scheduled it to clean up after this run. Absent otherwise. */
   follows?: number
+  /** A timer undoes it at this time unless a person confirms it (Unix seconds). Absent otherwise. */
+  returnsAt?: number
   /** It waits for a locked file, and tries again at this time (Unix seconds). Absent otherwise. */
   againAt?: number
 }

@@ -107,6 +107,10 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       gathered,
       ...reachable(transport),
       mainEndpoint: parts.of('status').via,
+      showNow() {
+        lists.noteNews({ of: 'picture', canWait: false })
+        endPauses()
+      },
     }),
     onRead({ id, part }) {
       Object.assign(parts.of(part), { readAt: nowSec(), error: null, failures: 0 })

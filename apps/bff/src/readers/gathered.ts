@@ -4,8 +4,10 @@ import type { PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigFacts, NodeAnswer } from '@steward/snapshot'
 import { createFactStore, emptyPart, type FactPart, type FactStore } from './fact-store.ts'
 
-/** Lists that are only read for their versions, by their calls. */
-export type VersionedLists = { readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules']: FactPart<CallReply<Name>> }
+/** Lists that are read for their versions, by their calls. */
+export type VersionedLists = {
+  readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules' | 'clusterConfigNodes']: FactPart<CallReply<Name>>
+}
 
 /** Readings that are made node by node or guest by guest. */
 export type Gathered = {
@@ -38,7 +40,13 @@ export type Gathered = {
 
 export const nothingGathered = (): Gathered => ({
   facts: createFactStore(),
-  versioned: { acl: emptyPart(), roles: emptyPart(), groups: emptyPart(), haRules: emptyPart() },
+  versioned: {
+    acl: emptyPart(),
+    roles: emptyPart(),
+    groups: emptyPart(),
+    haRules: emptyPart(),
+    clusterConfigNodes: emptyPart(),
+  },
   agentEnabled: new Set(),
   nodeDetails: new Map(),
   detailsReadAt: new Map(),

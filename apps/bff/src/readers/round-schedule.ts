@@ -157,7 +157,16 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     })
   const nextDue = { quick: queueOf('quick'), slow: queueOf('slow') }
 
-  async function read(turn: Turn) {
+  /** The readings that are on their way, by round and target. */
+  const atWork = new Map<string, Promise<void>>()
+  function read(turn: Turn): Promise<void> {
+    const key = keyOf(turn)
+    const work = readTarget(turn).finally(() => atWork.get(key) === work && atWork.delete(key))
+    atWork.set(key, work)
+    return work
+  }
+
+  async function readTarget(turn: Turn) {
     const { round, target } = turn
     const every = everyMs(intervalsOf(round))
     const now = context()
@@ -189,9 +198,6 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     }
   }
 
-  /** By round and target. */
-  const outOfTurn = new Map<string, Promise<void>>()
-
   async function readNow(wanted: readonly OutOfTurn[]) {
     const now = context()
     const turns = wanted.flatMap(({ round: id, target, withinMs }) => {
@@ -199,23 +205,18 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       // Thousands of guests are only read in their turn.
       const named =
         target === undefined ? (all.length <= fewGuests ? all : []) : all.filter((one) => one.target.id === target)
-      return named.filter((turn) => {
-        const entry = entryOf(turn)
-        if (entry === null || outOfTurn.has(keyOf(turn))) return true
-        // A target that fails keeps its back-off, and one that hangs gets no second call.
-        return entry.failures === 0 && entry.readAtMs !== null && clock.now() - entry.readAtMs >= withinMs
-      })
+      return named.map((turn) => ({ turn, withinMs }))
     })
-    const lanes = Map.groupBy(turns, ({ round, target }) => `${nodeOf(target.id, now)} ${round.slow}`)
+    const lanes = Map.groupBy(turns, ({ turn }) => `${nodeOf(turn.target.id, now)} ${turn.round.slow}`)
     const all = [...lanes.values()].map(async (lane) => {
-      for (const turn of lane) {
+      for (const { turn, withinMs } of lane) {
         const key = keyOf(turn)
-        if (!outOfTurn.has(key))
-          outOfTurn.set(
-            key,
-            read(turn).finally(() => outOfTurn.delete(key)),
-          )
-        await outOfTurn.get(key)
+        // An answer that is on its way may be older than the change that is looked for.
+        await atWork.get(key)
+        const { failures = 0, readAtMs = 0 } = entryOf(turn) ?? {}
+        // A target that fails keeps its back-off.
+        const isWanted = failures === 0 && readAtMs !== null && clock.now() - readAtMs >= withinMs
+        await (atWork.get(key) ?? (isWanted && !now.signal.aborted ? read(turn) : undefined))
       }
     })
     const waits = new AbortController()
@@ -242,20 +243,20 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       .filter(({ urgent }) => urgent)
       .map((round) => {
         /** By target and reason: a node that falls silent is asked again while the last request still hangs. */
-        const atWork = new Map<string, Promise<void>>()
+        const asked = new Map<string, Promise<void>>()
         return async () => {
           if (!deps.isConnected()) return
           const { signal } = context()
           for (const turn of turnsOf(round, context())) {
             const question = `${turn.target.id} ${turn.target.due}`
-            if (atWork.has(question) || dueAt(turn) > clock.now()) continue
-            atWork.set(
+            if (asked.has(question) || dueAt(turn) > clock.now()) continue
+            asked.set(
               question,
-              read(turn).finally(() => atWork.delete(question)),
+              read(turn).finally(() => asked.delete(question)),
             )
           }
           // A target that hangs for 20 s delays only itself.
-          if (atWork.size > 0) await Promise.race([Promise.all(atWork.values()), clock.sleep(urgentTurnMs, signal)])
+          if (asked.size > 0) await Promise.race([Promise.all(asked.values()), clock.sleep(urgentTurnMs, signal)])
         }
       }),
     hurry,

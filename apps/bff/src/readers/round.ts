@@ -26,6 +26,8 @@ export type RoundContext = {
   reaches: (node: string, reach: Reach) => Promise<boolean>
   /** Nodes that were removed from the cluster and whose address is still known. */
   removed: readonly string[]
+  /** Asks for a new picture at once, for news that arrives while a reading still waits for its answer. */
+  showNow?: () => void
   /** The endpoint that answered the cluster-wide calls: its own view is already known. */
   mainEndpoint: string | null
 }

@@ -23,5 +23,7 @@ const listRound = (name: keyof VersionedLists): Round => ({
   },
 })
 
-/** Lists that no rule needs. They are read for their versions: rarely, and when a person looks at these. */
-export const versionRounds: readonly Round[] = (['acl', 'roles', 'groups', 'haRules'] as const).map(listRound)
+/** Lists that are read for their versions: rarely, when a person looks at these, and around a change. */
+export const versionRounds: readonly Round[] = (
+  ['acl', 'roles', 'groups', 'haRules', 'clusterConfigNodes'] as const
+).map(listRound)

@@ -70,6 +70,8 @@ test('a wrong bridge cuts the node off until it takes itself back', async () => 
   await stage({ bridge_ports: '' })
   const { id } = await start()
   await eventually(async () => (await world.read(id)).pausedFor === 'pve', 'the node to be away')
+  const away = await world.read(id)
+  expect(away.returnsAt).toBeGreaterThanOrEqual(away.startedAt + 90)
   await timerEnds()
   expect(await world.settled(id)).toMatchObject({ state: 'undone', problem: { key: 'network.returned' } })
   expect(await network()).toEqual(before)

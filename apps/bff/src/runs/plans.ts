@@ -134,9 +134,12 @@ export function createPlanner({
     const shell = shellReads({ channel, cluster: cluster.record.id, user })
     const promised = () => store.heldGuests(cluster.record.id)
     const reader = { ...wayOf(person), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
-    const savedNetworks = async (name: string) =>
-      (await storedSavePoints(store, cluster.record.id)).findLast(({ point }) => point.name === name)?.networks ?? {}
-    const pve = createPveReader({ ...reader, shared, savedNetworks })
+    const savedWith = async (name: string) =>
+      (await storedSavePoints(store, cluster.record.id)).findLast(({ point }) => point.name === name) ?? {
+        networks: {},
+        running: [],
+      }
+    const pve = createPveReader({ ...reader, shared, savedWith })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the person.
     const find = () => Promise.resolve(null)

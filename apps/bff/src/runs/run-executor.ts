@@ -72,6 +72,8 @@ export type RunExecutor = {
   live(id: number): RunRecord | null
   /** Checks every waiting run again: a person has signed in, a pause has ended, or PVE may be back. */
   wake(): void
+  /** Called before a run's first step. */
+  onBegin(listen: (record: RunRecord) => void): void
   onSettled(listen: (record: RunRecord) => void): void
   stop(): Promise<void>
 }
@@ -90,6 +92,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   const { clock, store } = deps
   const held = new Map<number, Held>()
   const listeners: ((record: RunRecord) => void)[] = []
+  const beginListeners: typeof listeners = []
   const watch = createTaskWatch(clock)
   const wire = createWireLog(deps)
   const followerOf = createFollowers(clock)
@@ -111,6 +114,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       })
       return isOver(record) ? auditEnd(record, plan) : undefined
     }
+    if (record.steps.every(({ state }) => state === 'waiting')) for (const listen of beginListeners) listen(record)
     const secrets = await deps.secrets.open(record.input)
     do {
       entry.again = null
@@ -273,6 +277,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       for (const { record, plan } of held.values())
         if (record.state === 'paused' || record.state === 'running') go(record, plan, 'woken')
     },
+    onBegin: (listen) => void beginListeners.push(listen),
     onSettled: (listen) => void listeners.push(listen),
     async stop() {
       stopping = true

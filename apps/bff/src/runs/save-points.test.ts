@@ -70,6 +70,21 @@ test('all guests return to that moment, and those that ran are started again', a
   expect(await namesOn(102)).toEqual(['of-a-person'])
 })
 
+test('a guest that was stopped since is started, and notes by hand are not ascribed to the rollback', async () => {
+  const { name } = await save([105])
+  await world.run('guest-power', { vmid: 105, action: 'stop' }, { confirm: 'nextcloud' })
+  await world.simulator.event('guest-set', { vmid: 105, config: { description: 'by hand' } })
+  const input = { name, vmids: [105] }
+  expect((await world.plan('save-point-return', input)).checks.map(({ id }) => id)).toContain('105/starts')
+  await world.run('save-point-return', input, { confirm: label })
+  expect((await guestOf(105)).state).toBe('running')
+  const version = await eventually(async () => {
+    const found = await world.root.call('readVersions', { params: { ...params, kind: 'guest' }, query: { id: '105' } })
+    return found?.versions.find(({ changes }) => changes.some(({ key }) => key === 'description'))
+  }, 'the notes to be read')
+  expect(version.by).toBeNull()
+})
+
 test('a snapshot that a person has given such a name is never rolled back to or removed', async () => {
   const name = 'steward-20260101-120000'
   await world.run('guest-snapshot', { vmid: 103, name, description: 'mine' })

@@ -59,8 +59,18 @@ export async function toRow({ record, plan }: StoredRun, store: RunStore): Promi
     },
     planned: isScheduled(record) && record.planned ? { from: record.planned.from, until: record.planned.until } : null,
     ...(record.planned?.follows !== undefined && { follows: record.planned.follows }),
+    ...timerOf(record),
     ...(againAt !== undefined && { againAt }),
   }
+}
+
+/** Also while the node cannot be reached, when the question has not been asked yet. */
+function timerOf(record: RunRecord): Pick<RunRow, 'returnsAt'> {
+  if (record.state !== 'running' && record.state !== 'paused') return {}
+  const isDone = (id: string) => record.steps.some((step) => step.id === id && step.state === 'done')
+  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
+  const asks = steps.find(({ id, asks: one }) => one && isDone(one.since) && !isDone(id))?.asks
+  return asks ? { returnsAt: askedUntil(asks, record) } : {}
 }
 
 /** The command may belong to a step or to its undo. */

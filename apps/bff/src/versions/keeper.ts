@@ -27,7 +27,7 @@ type Deps = { clock: Clock; log: Log; store: VersionStore; clusters: () => reado
 
 type Known = {
   /** The version of each kind's readings that was compared completely. */
-  parts: Map<VersionKind, unknown>
+  parts: Map<VersionKind, number>
   /** By kind and guest or node: the reading that was compared last. */
   compared: Map<VersionKind, Map<string, Reading>>
   /** By VMID or node: when the last task on it had started then, by PVE's clock. */
@@ -121,7 +121,8 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     )
     const runs = await store.runsOn(cluster, runSubjectOf(kind, subject), { after, until: readAt })
     const change = { at: readAt, after, changes }
-    await store.add(before.id, now, { ...change, by: whoMade(kind, change, { tasks, runs }) })
+    const last = runs.length > 0 ? ((await store.versions(before.id))[0]?.by ?? null) : null
+    await store.add(before.id, now, { ...change, by: whoMade(kind, change, { tasks, runs, last }) })
     return []
   }
 
@@ -165,10 +166,10 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     },
     async refresh(cluster, objects, withinSec) {
       const wanted = objects.flatMap(({ kind, subject }) => {
-        const { round = null, isList } = sources.find((source) => source.kind === kind) ?? {}
-        const target = isList || kind === 'options' ? whole : subject
+        const { round, isList } = sources.find((source) => source.kind === kind) ?? {}
+        const target = isList || kind === 'options' || kind === 'corosync' ? whole : subject
         const within = kind === 'packages' && withinSec > 0 ? packagesWithinSec : withinSec
-        return round === null ? [] : [{ round, target, withinMs: within * 1000 }]
+        return round === undefined ? [] : [{ round, target, withinMs: within * 1000 }]
       })
       await pollerOf(cluster)?.readNow(wanted)
       // A round that has already begun may have passed these settings.

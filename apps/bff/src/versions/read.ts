@@ -28,7 +28,7 @@ const pageSize = 50
 /** A person who sees few objects gets a shorter page, instead of a search through the whole year. */
 const mostSearched = 2000
 const oneWithinSec = 3
-const allWithinSec = 30
+const allWithinSec = 5
 /** PVE's log is a ring of some hundred entries. */
 const logEntries = 1000
 const logLastsSec = 7 * 86_400

@@ -1,8 +1,9 @@
 import { versionKinds, type VersionKind } from '@steward/contracts'
 import { parseDisks } from '@steward/pve-format'
-import { findRunbook, isOver, type RunRecord } from '@steward/runbooks'
+import { findRunbook, knownTo, type RunRecord } from '@steward/runbooks'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import type { Objects } from './keeper.ts'
+import { runSubjectOf, writes } from './who.ts'
 
 const all = (...kinds: VersionKind[]): Objects[] => kinds.map((kind) => ({ kind }))
 const ofNode = (node: string): Objects[] => [
@@ -30,10 +31,19 @@ export function relatedTo(about: string | undefined, poller: ClusterPoller): Obj
   ]
 }
 
-/** The settings that a run has written without a task, which would make Steward read them anyway. */
+/**
+ * The settings that a run writes. They are read before and after it: many calls have no task that would make Steward
+ * read them, and a version should not mix the run's change with another person's.
+ */
 export function changedBy(run: RunRecord): Objects[] {
-  const isUnseen = run.steps.some(({ intent, upid }) => intent?.act.kind === 'pve' && upid === null)
-  const subject = isOver(run) && isUnseen ? findRunbook(run.runbook)?.subject(run.input) : undefined
-  if (subject?.kind === 'guest' || subject?.kind === 'storage') return [{ kind: subject.kind, subject: subject.id }]
-  return all(...versionKinds.filter((kind) => subject?.id.startsWith(`${kind} `)))
+  const book = findRunbook(run.runbook)
+  if (!book) return []
+  const { kind: of, id } = book.subject(run.input)
+  const acts = book.steps(run.input, run.facts, knownTo(run)).flatMap(({ act }) => act ?? [])
+  return versionKinds.flatMap((kind) => {
+    const subject = of === 'cluster' ? id.slice(kind.length + 1) : id
+    // While changes of a network are pending, the settings in use cannot be read, so the first edit counts too.
+    const isWritten = kind === 'network' ? run.runbook.startsWith('network-') : acts.some((act) => writes(act, kind))
+    return runSubjectOf(kind, subject) === `${of}/${id}` && isWritten ? [{ kind, subject }] : []
+  })
 }

@@ -2,18 +2,17 @@ import type { VersionKind, VersionSettings } from '@steward/contracts'
 import type { GuestConfig } from '@steward/diagnostics'
 import { aclByPath, settingsById, settingsIn } from '@steward/pve-format'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { whole } from '../readers/fact-store.ts'
 import { guestSettings } from './settings.ts'
 
 export type Reading<Value = unknown> = { value: Value; readAt: number }
-/** `version` is another one after each reading. */
-type Part<Value> = { version: unknown; read: ReadonlyMap<string, Reading<Value>> }
+/** `version` counts the readings. */
+type Part<Value> = { version: number; read: ReadonlyMap<string, Reading<Value>> }
 export type Found = ReadonlyMap<string, VersionSettings>
 
 export type Source<Value = unknown> = {
   kind: VersionKind
-  /** The round that reads it again; null if only the poller decides that. */
-  round: string | null
+  /** The round that reads it. */
+  round: string
   /** One reading has all objects of its kind, so that it also shows which were added and removed. */
   isList: boolean
   part(poller: ClusterPoller): Part<Value>
@@ -134,13 +133,9 @@ export const sources: readonly Source[] = [
   }),
   source({
     kind: 'corosync',
-    round: null,
+    round: 'clusterConfigNodes',
     isList: false,
-    part(poller) {
-      const { configNodes: value } = poller.readings()
-      const readAt = poller.facts().parts.find(({ part }) => part === 'configNodes')?.readAt ?? null
-      return { version: value, read: new Map(value && readAt !== null ? [[whole, { value, readAt }]] : []) }
-    },
+    part: (poller) => poller.gathered().versioned.clusterConfigNodes,
     settings: (rows) =>
       rows.length === 0
         ? null

@@ -1,6 +1,7 @@
 import type { SettingChange, SettingsVersion, TaskRow, VersionKind } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
-import type { Intent, RunRecord } from '@steward/runbooks'
+import { inOneSpelling } from '@steward/pve-format'
+import type { Act, Intent, PveAct, RunRecord } from '@steward/runbooks'
 import { changesConfig } from '../readers/config-round.ts'
 
 type By = SettingsVersion['by']
@@ -27,42 +28,75 @@ export const runSubjectOf = (kind: VersionKind, id: string): string =>
         ? 'cluster/membership'
         : `cluster/${kind} ${id}`
 
-/** Whether this call writes one of the changed settings. A start that failed because of the change is not its cause. */
-function writes({ act }: Intent, kind: VersionKind, changes: readonly SettingChange[]): boolean {
-  if (act.kind !== 'pve')
-    return act.kind === 'shell' && act.command.name.startsWith(kind === 'network' ? 'interfaces' : kind)
-  const path = [act.path].flat().findLast((part) => typeof part === 'string') ?? ''
+const endOf = ({ path }: PveAct) => [path].flat().findLast((part) => typeof part === 'string') ?? ''
+const movesDisks = /\/(resize|move_disk|move_volume|template|migrate)$/
+
+/** Whether the call can change settings of this kind at all. */
+export function writes(act: Act, kind: VersionKind): boolean {
+  if (act.kind === 'person') return kind === 'corosync'
+  if (act.kind === 'shell') return act.command.name.startsWith(kind === 'network' ? 'interfaces-return' : kind)
+  const path = endOf(act)
+  if (kind === 'guest') return /\/(config|rollback)$/.test(path) || movesDisks.test(path)
   if (kind === 'network') return path.endsWith('/network') && act.method === 'PUT'
-  if (kind === 'storage') return path.startsWith('/storage/')
-  if (kind !== 'guest') return kind !== 'packages'
-  if (!path.endsWith('/config')) return /\/(resize|move_disk|move_volume|rollback|template|migrate)$/.test(path)
-  const removed = act.parameters['delete']
-  const keys = [...Object.keys(act.parameters), ...(typeof removed === 'string' ? removed.split(',') : [])]
-  return changes.some(({ key }) => keys.includes(key))
+  return kind === 'storage' ? path.startsWith('/storage/') : kind !== 'packages'
 }
 
-function byRun({ id, steps }: RunRecord, kind: VersionKind, { after, at, changes }: Change): NonNullable<By>[] {
-  const sent = steps.flatMap(({ intent, back, endedAt }) => [
+/** PVE changes these lines of a guest along with others. */
+const followsOthers = /^(unused\d+|boot|meta|template|parent)$/
+
+/** Whether such a call accounts for this changed setting. */
+function explains(act: Act, kind: VersionKind, { key, from, to }: SettingChange): boolean {
+  if (act.kind !== 'pve' || kind === 'network' || kind === 'corosync') return true
+  const { method, parameters } = act
+  const removed = typeof parameters['delete'] === 'string' ? parameters['delete'].split(',') : []
+  const sent = parameters[key]
+  if (kind === 'guest') {
+    // A rollback keeps the notes.
+    if (endOf(act).endsWith('/rollback')) return key !== 'description'
+    if (movesDisks.test(endOf(act))) return followsOthers.test(key) || [from, to].some((line) => line?.includes(':'))
+    return to === null ? removed.includes(key) : sent !== undefined
+  }
+  if (kind === 'acl')
+    return key.replace(/^@/, '') === (parameters['users'] ?? parameters['groups'] ?? parameters['tokens'])
+  if (method !== 'PUT') return method === 'POST' ? from === null : to === null
+  return to === null ? removed.includes(key) : typeof sent === 'string' && inOneSpelling(key, sent) === to
+}
+
+type Witnesses = {
+  tasks: readonly TaskRow[]
+  runs: readonly RunRecord[]
+  /** The person and the call that the change before this one was ascribed to: a call is the cause of one change only. */
+  last: By
+}
+
+function callsOf({ id, steps }: RunRecord, kind: VersionKind, { after, at }: Change, last: By) {
+  const sent = steps.flatMap(({ intent, back, endedAt }): Intent[] => [
     ...(intent && (endedAt ?? at) >= after ? [intent] : []),
     ...(back && back.intent.at >= after ? [back.intent] : []),
   ])
-  const last = sent.findLast((intent) => intent.at <= at && writes(intent, kind, changes))
-  return last ? [{ user: last.user, at: last.at, run: id }] : []
+  return sent
+    .filter((intent) => intent.at <= at && writes(intent.act, kind) && !(last?.run === id && intent.at <= last.at))
+    .map((intent) => ({ ...intent, run: id }))
 }
 
-type Witnesses = { tasks: readonly TaskRow[]; runs: readonly RunRecord[] }
-
-/** The person behind a change, by Steward's own changes and PVE's tasks; null unless a single person was active. */
-export function whoMade(kind: VersionKind, change: Change, { tasks, runs }: Witnesses): By {
-  const all = [
-    ...runs.flatMap((run) => byRun(run, kind, change)),
-    ...tasks
-      .toSorted((a, b) => b.startedAt - a.startedAt)
-      .map(({ user, startedAt, endedAt }) => ({ user, at: endedAt ?? startedAt, run: null })),
-  ]
-  return onlyOne(all)
+/**
+ * The person behind a change, by Steward's own calls and PVE's tasks. null unless a single person was active, and
+ * accounts for all of it: another one may have left no trace.
+ */
+export function whoMade(kind: VersionKind, change: Change, { tasks, runs, last }: Witnesses): By {
+  const calls = runs.flatMap((run) => callsOf(run, kind, change, last))
+  const own = new Set(runs.flatMap(({ steps }) => steps.flatMap(({ upid, back }) => [upid, back?.upid])))
+  const others = tasks
+    .filter(({ id }) => !own.has(id))
+    .map(({ user, startedAt, endedAt }) => ({ user, at: endedAt ?? startedAt, run: null }))
+  const causes = calls.filter(({ act }) => change.changes.some((one) => explains(act, kind, one)))
+  const isExplained = (one: SettingChange) =>
+    causes.some(({ act }) => explains(act, kind, one)) || (kind === 'guest' && followsOthers.test(one.key))
+  if (others.length === 0 && !change.changes.every(isExplained)) return null
+  return onlyOne([...newestFirst(causes.map(({ user, at, run }) => ({ user, at, run }))), ...newestFirst(others)])
 }
 
+const newestFirst = (all: readonly NonNullable<By>[]) => all.toSorted((a, b) => b.at - a.at)
 const onlyOne = ([first, ...others]: readonly NonNullable<By>[]): By =>
   first && others.every(({ user }) => user === first.user) ? first : null
 
@@ -83,7 +117,5 @@ export function whoInLog(log: CallReply<'clusterLog'>, vmid: string, { after, at
   const inTurn = [...entries.filter(({ time }) => time >= after && time <= at), ...entries]
   const last = changes.flatMap((change) => inTurn.find(({ msg }) => sets(msg, change)) ?? [])
   if (last.length === 0) return undefined
-  return onlyOne(
-    last.toSorted((a, b) => b.time - a.time).map(({ user = '?', time }) => ({ user, at: time, run: null })),
-  )
+  return onlyOne(newestFirst(last.map(({ user = '?', time }) => ({ user, at: time, run: null }))))
 }

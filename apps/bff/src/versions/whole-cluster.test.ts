@@ -67,6 +67,26 @@ test('a storage is named among the causes of its guests, and is put back', async
   expect(former(after).replaced).toEqual(former(version).lines)
 })
 
+test('a change by hand right after one of Steward is not ascribed to it, and both are kept', async () => {
+  const run = await succeeds('settings-put-back', { kind: 'job', id: job, lines: { comment: 'by Steward' } })
+  await eventually(async () => (await read('job', job))?.versions.length === 1, 'the change to be read')
+  await byHand('PUT', `/cluster/backup/${job}`, { comment: 'by hand' })
+  await list()
+  expect((await read('job', job))?.versions.map(({ by, changes }) => [by?.run, changes[0]?.to])).toEqual([
+    [undefined, 'by hand'],
+    [run.id, 'by Steward'],
+  ])
+})
+
+test('only a shorter retention warns of deleted backups', async () => {
+  const warnings = async (rules: string) =>
+    (await world.plan('settings-put-back', { kind: 'job', id: job, lines: { 'prune-backups': rules } })).checks
+      .filter(({ level }) => level !== 'ok')
+      .map(({ id }) => id)
+  expect(await warnings('keep-daily=7')).toEqual(['retention'])
+  expect(await warnings('keep-daily=14,keep-weekly=4')).toEqual([])
+})
+
 test('a removed backup job is a change, and is added again as it was', async () => {
   const before = (await read('job', job))?.settings
   await byHand('DELETE', `/cluster/backup/${job}`)

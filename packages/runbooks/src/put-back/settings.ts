@@ -1,8 +1,8 @@
 import { existsBy, type RunCheck } from '@steward/contracts'
-import { inOneSpelling, type KeptSettings } from '@steward/pve-format'
+import { backupLimit, inOneSpelling, readKeep, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
-import { block, defineRunbook, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
 import { quorum } from '../guest/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -43,12 +43,16 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
     const isUsable = storage === undefined || (await pve.storage.content(storage))?.includes('backup')
     return isUsable ? facts : { ...facts, unusable: storage }
   },
-  title: ({ kind, id }) => say(`put-back.title-${kind}`, { id }),
+  title: (input) =>
+    say(
+      wasAdded(input) && input.kind !== 'storage' ? `put-back.remove-${input.kind}` : `put-back.title-${input.kind}`,
+      { id: input.id },
+    ),
   checks: checksOf,
   steps: (input, { now }) => [step(input, { from: now, to: formerOf(input, now) })],
   impact: (input, { now }) => ({
     downtime: input.kind === 'ha' && stateOf(now) !== stateOf(formerOf(input, now)) ? 'maybe' : 'none',
-    data: 'prune-backups' in input.lines ? 'old-backups' : 'none',
+    data: 'none',
     says:
       input.kind === 'ha' && formerOf(input, now)
         ? say('put-back.ha-costs', { state: stateOf(formerOf(input, now)) })
@@ -80,6 +84,13 @@ const differing = (list: List, from: State, to: State): string[] =>
 const isSame = (list: List, from: State, to: State): boolean =>
   (from === null) === (to === null) && differing(list, from, to).length === 0
 
+function keepsLess(now: KeptSettings, former: KeptSettings): boolean {
+  const [present, then] = [readKeep(now['prune-backups']), readKeep(former['prune-backups'])]
+  // Without rules, all backups are kept.
+  const isLess = ([rule, count]: [string, number]) => (then[rule] ?? 0) < count
+  return backupLimit(then) > 0 && (backupLimit(present) === 0 || Object.entries(present).some(isLess))
+}
+
 function checksOf(input: Wanted, facts: Facts): RunCheck[] {
   const { id, lines } = input
   const { now, guest, unusable } = facts
@@ -97,6 +108,9 @@ function checksOf(input: Wanted, facts: Facts): RunCheck[] {
     ...(guest === null && former !== null ? [block('guest', say('check.guest-missing'))] : []),
     // PVE only accepts "disabled" then (pve-ha-manager: src/PVE/API2/HA/Resources.pm, check_service_state).
     ...(guest?.haState === 'error' && former !== null ? [block('ha', say('check.ha-error'))] : []),
+    ...(now && former && keepsLess(now, former)
+      ? [warn('retention', say('put-back.keeps-less', { rules: former['prune-backups'] ?? '' }))]
+      : []),
     ...(unusable === undefined ? [] : [block('storage', say('backup.no-content', { storage: unusable }))]),
   ]
 }

@@ -58,6 +58,9 @@ export type VmidRange = { lower: number; upper: number }
 export type OwnSettings = Readonly<Record<OwnSettingsKind, readonly string[]>>
 export type OwnSettingsKind = 'users' | 'groups' | 'roles' | 'permissions' | 'pools' | 'jobs'
 
+/** `networks`: the settings of each node's network. `running`: VMIDs. */
+export type SavedWith = { networks: Readonly<Record<string, KeptSettings>>; running: readonly number[] }
+
 export type ClusterReader = {
   nodes(): Promise<readonly NodeNow[]>
   /** Whether changes are possible, optionally as one node sees it; null when unknown. */
@@ -94,6 +97,6 @@ export type ClusterReader = {
   kept(kind: 'storage' | 'ha' | 'job' | 'acl', id: string): Promise<KeptSettings | null>
   /** All users, roles and `@groups`. */
   accessNames(): Promise<readonly string[]>
-  /** The settings of each node's network when this save point was made; none if another installation made it. */
-  savedNetworks(name: string): Promise<Readonly<Record<string, KeptSettings>>>
+  /** The notes of a save point beside its snapshots; empty if another installation made it. */
+  savedWith(name: string): Promise<SavedWith>
 }

@@ -17,6 +17,8 @@ type Able = {
   vmid: number
   facts: SnapshotFacts
   runs: boolean
+  /** It was running at the save point. Absent in older records. */
+  ran?: boolean
   newer: readonly string[]
   changed: readonly string[]
 }
@@ -29,7 +31,7 @@ type Facts = {
   networks?: readonly ChangedNetwork[]
 }
 
-/** Rolls all guests of a save point back to it, and starts those that are running now. */
+/** Rolls all guests of a save point back to it, and starts those that were running then or are running now. */
 export const savePointReturn = defineRunbook<Input, Facts>({
   id: 'save-point-return',
   rights: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
@@ -38,6 +40,7 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve) {
     const judged = await judgeEach(vmids, (vmid) => judge(vmid, name, pve))
+    const { networks, running } = await pve.cluster.savedWith(name)
     const points = judged.flatMap(({ found }) => found?.point ?? [])
     return {
       label: points[0]?.label ?? null,
@@ -45,11 +48,13 @@ export const savePointReturn = defineRunbook<Input, Facts>({
       able: await Promise.all(
         judged.flatMap(({ vmid, found, reasons }) => {
           const guest = found?.facts.guest
-          return guest && reasons.length === 0 ? [withChanges({ vmid, guest, name, ...found }, pve)] : []
+          return guest && reasons.length === 0
+            ? [withChanges({ vmid, guest, name, ran: running.includes(vmid), ...found }, pve)]
+            : []
         }),
       ),
       leftOut: leftOutOf(judged),
-      networks: await changedNetworks(name, pve),
+      networks: await changedNetworks(networks, pve),
     }
   },
   title: ({ name }, { label }) => say('savepoint.title-return', { label: label ?? name }),
@@ -87,16 +92,23 @@ async function judge(vmid: number, name: string, pve: PveReader) {
   }
 }
 
-type Found = { vmid: number; guest: GuestNow; name: string; facts: SnapshotFacts; newer: readonly string[] }
+type Found = {
+  vmid: number
+  ran: boolean
+  guest: GuestNow
+  name: string
+  facts: SnapshotFacts
+  newer: readonly string[]
+}
 
-async function withChanges({ vmid, guest, name, facts, newer }: Found, pve: PveReader): Promise<Able> {
+async function withChanges({ vmid, guest, name, facts, newer, ran }: Found, pve: PveReader): Promise<Able> {
   const [{ values, pending }, then] = await Promise.all([
     pve.guest.config(guest),
     pve.guest.snapshotConfig(guest, name),
   ])
   // A rollback also discards changes that wait for a restart.
   const changed = [...new Set([...changedSince(then, values), ...Object.keys(pending)])].toSorted()
-  return { vmid, facts, runs: guest.status === 'running', newer, changed }
+  return { vmid, facts, runs: guest.status === 'running', ran, newer, changed }
 }
 
 /** PVE keeps these at a rollback, or sets them itself (pve-guest-common: src/PVE/AbstractConfig.pm). */
@@ -117,15 +129,16 @@ function checksOf(_: Input, { able, leftOut, networks = [] }: Facts): RunCheck[]
   ]
 }
 
-const lossesOf = ({ newer, changed, runs }: Able): Remark[] => [
+const lossesOf = ({ newer, changed, runs, ran }: Able): Remark[] => [
   ...(runs ? [{ id: 'runs', says: say('savepoint.restarts') }] : []),
+  ...(ran && !runs ? [{ id: 'starts', says: say('savepoint.starts') }] : []),
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),
   ...(changed.length > 0
     ? [{ id: 'settings', says: say('savepoint.settings-return', { settings: changed.join(', ') }) }]
     : []),
 ]
 
-function partsFor(name: string, { vmid, facts, runs, newer }: Able): Part[] {
+function partsFor(name: string, { vmid, facts, runs, ran = false, newer }: Able): Part[] {
   // The newest first: some storages merge a removed snapshot into the next one.
   const removed = newer.toSorted().toReversed()
   const idOf = (snapshot: string) => `${vmid}/${snapshot}`
@@ -139,7 +152,7 @@ function partsFor(name: string, { vmid, facts, runs, newer }: Able): Part[] {
     {
       id: String(vmid),
       runbook: 'guest-rollback',
-      input: { vmid, name, start: runs },
+      input: { vmid, name, start: runs || ran },
       after: removed.slice(-1).map(idOf),
       forecast: facts,
     },

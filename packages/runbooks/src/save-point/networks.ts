@@ -30,8 +30,7 @@ export async function markNetworks(nodes: readonly string[], pve: PveReader): Pr
 }
 
 /** The networks that are no longer as the save point has marked them. */
-export async function changedNetworks(name: string, pve: PveReader): Promise<ChangedNetwork[]> {
-  const marked = await pve.cluster.savedNetworks(name)
+export async function changedNetworks(marked: Networks, pve: PveReader): Promise<ChangedNetwork[]> {
   return Object.entries(await markNetworks(Object.keys(marked), pve)).flatMap(([node, now]) => {
     const then = marked[node] ?? {}
     const keys = Object.keys({ ...then, ...now }).filter((key) => then[key] !== now[key])

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { guests, number, text } from '../fields.ts'
 import { checksToTake, readToTake, type SnapshotFacts } from '../guest/snapshot.ts'
-import type { PveReader } from '../pve-reader.ts'
+import type { PveReader, SavedWith } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
 import { judgeEach, leftOutOf, remarks, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
 import { daySec, descriptionOf, momentIn, nameAt, type SavePoint } from './mark.ts'
@@ -125,7 +125,9 @@ export const savePoint = defineRunbook<Input, Facts>({
 
 const StoredFacts = z.object({
   name: z.string(),
-  able: z.array(z.object({ vmid: z.number() })),
+  able: z.array(
+    z.object({ vmid: z.number(), facts: z.object({ guest: z.object({ status: z.string() }).nullable() }) }),
+  ),
   leftOut: z.array(z.object({ vmid: z.number() })),
   claims: z.array(z.object({ storage: z.string() })).default([]),
   networks: z.record(z.string(), z.record(z.string(), z.string())).default({}),
@@ -134,7 +136,7 @@ const StoredFacts = z.object({
 export function readSavePoint(record: {
   input: unknown
   facts: unknown
-}): { point: SavePoint; vmids: number[]; storages: string[]; networks: Networks } | null {
+}): ({ point: SavePoint; vmids: number[]; storages: string[] } & SavedWith) | null {
   const input = Input.safeParse(record.input).data
   const facts = StoredFacts.safeParse(record.facts).data
   if (!input || !facts) return null
@@ -144,6 +146,7 @@ export function readSavePoint(record: {
     vmids: [...able, ...leftOut].map(({ vmid }) => vmid),
     storages: [...new Set(claims.map(({ storage }) => storage))],
     networks,
+    running: able.flatMap(({ vmid, facts: { guest } }) => (guest?.status === 'running' ? [vmid] : [])),
   }
 }
 

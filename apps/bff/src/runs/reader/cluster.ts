@@ -8,11 +8,11 @@ import { readUsedAddresses } from './used-addresses.ts'
 import type { VmidReads } from './vmids.ts'
 
 type Quorum = ReturnType<ReaderView['facts']>['quorum']
-type Parts = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedNetworks'>
+type Parts = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith'>
 
 export const clusterReader = (
   { api, asked, clusterView, picture, unread }: Look,
-  { entry, vmids, savedNetworks }: Parts,
+  { entry, vmids, savedWith }: Parts,
 ): ClusterReader => ({
   nodes: async () =>
     [...((await unread()) ?? picture()).nodes.values()].map((node) => ({
@@ -53,7 +53,7 @@ export const clusterReader = (
   ownSettings: () => asked(() => readOwnSettings(api())),
   kept: (kind, id) => asked(() => readKept(api(), kind, id)),
   accessNames: () => asked(() => readAccessNames(api())),
-  savedNetworks,
+  savedWith,
 })
 
 /** Judged from the views of all nodes. In a split each side has its own answer, so the asked node's counts. */

@@ -34,7 +34,7 @@ export type LookDeps = {
   trustFor?: PveReader['trustFor']
   /** VMIDs that other runs are about to use. */
   promised?: () => Promise<ReadonlySet<string>>
-  savedNetworks?: PveReader['cluster']['savedNetworks']
+  savedWith?: PveReader['cluster']['savedWith']
 }
 
 /** Shared by the parts of the reader. */

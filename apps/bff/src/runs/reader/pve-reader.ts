@@ -30,7 +30,7 @@ export function createPveReader({
   outside,
   trustFor = () => null,
   promised = () => Promise.resolve(new Set()),
-  savedNetworks = () => Promise.resolve({}),
+  savedWith = () => Promise.resolve({ networks: {}, running: [] }),
 }: LookDeps): PveReader {
   const asked: Look['asked'] = async (read) => {
     try {
@@ -59,7 +59,7 @@ export function createPveReader({
   const vmids = vmidReads({ api, clusterView, promised })
 
   return {
-    cluster: clusterReader(look, { entry, vmids, savedNetworks }),
+    cluster: clusterReader(look, { entry, vmids, savedWith }),
     guest: guestReader(look, { onGuest, backups, starts, vmids }),
     node: nodeReader(look, { onGuest, shell, starts }),
     storage: storageReader(look, { backups, starts }),

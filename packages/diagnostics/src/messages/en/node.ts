@@ -9,7 +9,7 @@ export const node = {
     'Guests on {{node}}: {{guests}}, running before: {{wanted}}. None can start on another node: their disks are on {{node}}.',
   'node-offline.detail_unread':
     'Guests on {{node}}: {{guests}}, running before: {{wanted}}. Where their disks are is unknown: Steward has not reached the node since its own start.',
-  'node-offline.cost': 'Guests on this node are stopped, and the cluster tolerates one failure less',
+  'node-offline.cost': 'Guests on this node are stopped or cut off, and the cluster tolerates one failure less',
   'node-statistics-stalled.title': 'pvestatd not updating',
   'node-statistics-stalled.says': '{{node}}: pvestatd is not updating',
   'node-statistics-stalled.detail':

@@ -11,7 +11,7 @@ export const node = translationOf<typeof english>()({
     '{{node}} 上有 {{guests}} 台客户机，其中 {{wanted}} 台原本在运行。磁盘都在 {{node}} 上，无法在其他节点启动。',
   'node-offline.detail_unread':
     '{{node}} 上有 {{guests}} 台客户机，其中 {{wanted}} 台原本在运行。Steward 启动后尚未能读取其磁盘信息。',
-  'node-offline.cost': '该节点上的客户机已停止，集群可承受的故障少一次',
+  'node-offline.cost': '该节点上的客户机已停止或无法连接，集群可承受的故障少一次',
   'node-statistics-stalled.title': 'pvestatd 停止更新',
   'node-statistics-stalled.says': '{{node}} 的 pvestatd 停止更新',
   'node-statistics-stalled.detail': '{{node}} 已 {{minutes}} 分钟未更新。pvestatd 已停止，或在等待不可用的存储。',

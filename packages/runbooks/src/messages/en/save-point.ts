@@ -33,13 +33,14 @@ export const savePointTexts = {
   'savepoint.unfinished': 'The snapshot is incomplete',
   'savepoint.self': 'Steward runs in this guest. Roll it back on its own page.',
   'savepoint.none-there': 'None of these guests can be changed: their snapshots were removed, or a check failed',
-  'savepoint.removed-from_one': 'Removed from {{count}} guest. Other snapshots are kept.',
-  'savepoint.removed-from_other': 'Removed from {{count}} guests. Other snapshots are kept.',
+  'savepoint.removed-from_one': 'Will be removed from {{count}} guest. Other snapshots are kept.',
+  'savepoint.removed-from_other': 'Will be removed from {{count}} guests. Other snapshots are kept.',
   'savepoint.returns_one': '{{count}} guest returns to the save point',
   'savepoint.returns_other': '{{count}} guests return to the save point',
   'savepoint.restarts': 'Running now: stopped for the rollback and started again',
+  'savepoint.starts': 'Was running at the save point, and will be started',
   'savepoint.newer-removed':
     'Later save points are removed, because the storage can only roll back to the newest: {{snapshots}}',
-  'savepoint.settings-return': 'Changed since then and returned to the former values: {{settings}}',
+  'savepoint.settings-return': 'Changed since then, and will be set back: {{settings}}',
   'savepoint.return-costs': 'Everything that these guests have written since {{moment}} is lost',
 } as const

@@ -34,6 +34,7 @@ export const savePointTexts = translationOf<typeof english>()({
   'savepoint.removed-from_other': '从 {{count}} 台客户机删除，其他快照予以保留。',
   'savepoint.returns_other': '{{count}} 台客户机将回到还原点',
   'savepoint.restarts': '正在运行：回滚时停止，之后重新启动',
+  'savepoint.starts': '创建还原点时正在运行，将被启动',
   'savepoint.newer-removed': '存储只能回滚到最新的快照，因此将删除较新的还原点：{{snapshots}}',
   'savepoint.settings-return': '此后更改过、将恢复原值的设置：{{settings}}',
   'savepoint.return-costs': '这些客户机自 {{moment}} 以来写入的所有数据都会丢失',
