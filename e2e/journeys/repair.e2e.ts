@@ -92,7 +92,7 @@ test.describe('a removed node has left guests', () => {
     await mail.getByRole('link', { name: 'Remove', exact: true }).click()
     await expect(headline(page)).toHaveText('Remove old-mail (301)')
     await expect(page.getByText('nas:301/vm-301-disk-0.qcow2 is destroyed')).toBeVisible()
-    await page.getByLabel('Type walnut old-mail to confirm').fill('walnut old-mail')
+    await page.getByLabel('Type “walnut old-mail” to confirm').fill('walnut old-mail')
     await page.getByRole('button', { name: 'Remove old-mail' }).click()
     await expect(headline(page)).toHaveText(/^Run one command on \w+ to continue$/)
     const target = /on (\w+) to/.exec((await headline(page).textContent()) ?? '')?.[1]

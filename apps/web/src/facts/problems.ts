@@ -16,8 +16,10 @@ export type Problem = {
 export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] {
   const roots = rows.filter(({ under }) => under === null).toSorted(worstFirst)
   const groups = Map.groupBy(roots, (row) => `${row.rule} ${shownState(row, now)}`)
-  return [...groups].flatMap(([id, members]) => {
+  return [...groups.values()].flatMap((members) => {
     const [first] = members
+    // The same id when it is confirmed, so that a problem stays open on the page.
+    const id = first?.id ?? ''
     return first
       ? [{ id, rule: first.rule, severity: first.severity, state: shownState(first, now), rows: members }]
       : []

@@ -5,6 +5,7 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { Button, Dialog, Loading, Notice } from '../ui/index.ts'
 import { Checks } from './Checks.tsx'
+import { ableIn } from './group-checks.ts'
 import { Impact, PlanNotes } from './PlanNotes.tsx'
 import { sayRun } from './say-run.ts'
 import { StartBar } from './StartBar.tsx'
@@ -45,7 +46,7 @@ function Facts({ plan, wanted }: { plan: RunPlan; wanted: Wanted }) {
   const cluster = useClusterId()
   return (
     <div className="grid content-start gap-4">
-      <Checks checks={plan.checks} />
+      <Checks checks={plan.checks} {...ableIn(plan)} />
       <Impact impact={plan.impact} />
       <PlanNotes plan={plan} />
       {plan.steps.map((step) => (

@@ -31,9 +31,12 @@ function useSavePoints() {
 export function SavePoints() {
   const t = useT()
   const { data = [], error, refetch } = useSavePoints()
-  if (data.length === 0 && !error) return null
+  const isSignedOut = useSession()?.session?.mode !== 'signed-in'
+  const hasAny = useRuns().rows.some(({ runbook }) => runbook === 'save-point')
+  if (data.length === 0 && !error && !(isSignedOut && hasAny)) return null
   return (
     <Section label={t('run:savePoints')}>
+      {isSignedOut && <p className="text-sm text-ink-2">{t('run:savePointsSignIn')}</p>}
       {error && <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />}
       <Entries>
         {data.map((row) => (

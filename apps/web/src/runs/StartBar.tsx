@@ -48,7 +48,7 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
         <div className="max-w-88">
           {plan.declares !== null && <p className="pb-2 font-medium">{sayRun(t, plan.declares)}</p>}
           <TextField
-            label={t('run:confirm', { text: plan.confirm })}
+            label={t('run:confirm', { text: quoted(plan.confirm) })}
             value={typed}
             mono
             spellCheck={false}
@@ -98,6 +98,9 @@ const needsPresence = ({ steps, declares }: RunPlan): boolean =>
 const toPlanned = ({ from, until }: Times) =>
   from !== null && until !== null && until > Math.max(from, serverNow()) ? { from, until } : null
 
+/** Several words would run into the sentence around them. */
+const quoted = (text: string) => (text.includes(' ') ? `“${text}”` : text)
+
 type Now = { typed: string; root: RootGiven; frozen: boolean; signedIn: boolean }
 
 /** A short reason why the run cannot start. The details are above. */
@@ -108,7 +111,7 @@ function whyNot(plan: RunPlan, { typed, root, frozen, signedIn }: Now, t: T): st
   if (plan.missing.length > 0 && plan.blocked) return t('run:missingOff')
   if (plan.blocked) return t('run:blockedOff')
   if (plan.busyWith !== null) return t('run:busy')
-  if (plan.confirm !== null && typed.trim() !== plan.confirm) return t('run:confirmOff', { text: plan.confirm })
+  if (plan.confirm !== null && typed.trim() !== plan.confirm) return t('run:confirmOff', { text: quoted(plan.confirm) })
   if (plan.needsRoot && root.password === '') return t('run:rootOff')
   return null
 }

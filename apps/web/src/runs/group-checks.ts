@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunCheck, RunPlan } from '@steward/contracts'
 
 export type CheckLine = Omit<RunCheck, 'id'> & { key: string; of: string[]; leftOut: boolean }
 
@@ -22,3 +22,7 @@ export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<stri
     (a, b) => weight[a.level] - weight[b.level] || Number(b.leftOut) - Number(a.leftOut),
   )
 }
+
+/** The guests that a plan changes, if it goes on without those that it cannot change. */
+export const ableIn = ({ runbook, steps }: RunPlan): { able?: ReadonlySet<string> } =>
+  runbook === 'many' || runbook.startsWith('save-point') ? { able: new Set(steps.map(({ id }) => id)) } : {}

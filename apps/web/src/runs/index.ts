@@ -50,3 +50,4 @@ export {
 export { noRoot, RootFields, type RootGiven, toRoot } from './RootFields.tsx'
 export { SavePoints, SavePointsOn } from './SavePoints.tsx'
 export { PlanDialog } from './PlanDialog.tsx'
+export { ableIn } from './group-checks.ts'

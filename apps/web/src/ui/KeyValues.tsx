@@ -9,7 +9,7 @@ export function KeyValues({ rows }: { rows: readonly { label: string; value: Rea
         return (
           // oxlint-disable-next-line react/no-array-index-key -- two may have the same label; they keep their places
           <Fragment key={index}>
-            <dt className={`${cell} pe-4 text-ink-3`}>{label}</dt>
+            <dt className={`${cell} pe-4 wrap-anywhere text-ink-3`}>{label}</dt>
             <dd className={`${cell} min-w-0 wrap-anywhere`}>{value}</dd>
             <dd className={`${cell} max-w-104 ps-4 text-end font-mono text-xs wrap-anywhere text-ink-3 max-sm:hidden`}>
               {raw}

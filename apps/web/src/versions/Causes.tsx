@@ -1,9 +1,9 @@
-import { useQuery } from '@tanstack/react-query'
 import { q, useNow } from '../api/index.ts'
 import { useClusterId } from '../facts/index.ts'
 import { loadVersionTexts, useT } from '../messages/index.ts'
 import { Disclosure, Entries, LateTexts } from '../ui/index.ts'
 import { changesBefore } from './changes-before.ts'
+import { useFresh } from './use-fresh.ts'
 import { VersionEntry } from './VersionEntry.tsx'
 
 type Props = {
@@ -26,10 +26,8 @@ const shownAtMost = 3
 function Found({ about, since }: Props) {
   const t = useT()
   const now = useNow()
-  const { data } = useQuery({
-    ...q('listVersions', { params: { cluster: useClusterId() }, query: { about, fresh: '1' } }),
-    staleTime: 0,
-  })
+  const cluster = useClusterId()
+  const { data } = useFresh((fresh) => q('listVersions', { params: { cluster }, query: { about, ...fresh } }))
   const entries = changesBefore(data?.versions ?? [], since ?? now, oneDay).map((version) => (
     <VersionEntry
       key={version.id}

@@ -1,4 +1,4 @@
-import type { ObjectVersion } from '@steward/contracts'
+import { cameOrWent, type ObjectVersion } from '@steward/contracts'
 import { useAdministers, useSession } from '../api/index.ts'
 import { useClusterId, useGuests } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
@@ -20,13 +20,14 @@ export function PutBack({ version }: { version: ObjectVersion }) {
   const isPossible = kind === 'guest' ? guests.some(({ id }) => id === subject) : administers
   const wanted = isPossible && putBackInput(version)
   if (!wanted || !signedIn || !offered.has(wanted.runbook)) return null
+  const removes = cameOrWent(kind, version.changes) === 'added'
   return (
     <ButtonLink
       size="small"
-      aria-label={t('versions:putBackOf', { keys: sayWhat(version, kind, t) })}
+      aria-label={removes ? undefined : t('versions:putBackOf', { keys: sayWhat(version, kind, t) })}
       {...paths.planRun(cluster, toSearch(wanted))}
     >
-      {t('versions:putBack')}
+      {t(removes ? 'versions:remove' : 'versions:putBack')}
     </ButtonLink>
   )
 }

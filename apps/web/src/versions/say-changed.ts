@@ -21,7 +21,10 @@ const namedAtMost = 3
 /** The names of the changed settings, or how many packages. */
 export function sayWhat({ changes }: Pick<SettingsVersion, 'changes'>, kind: VersionKind, t: T): string {
   if (kind === 'packages' && changes.length > 1) return t('versions:packagesOf', { count: changes.length })
-  const names = [...new Set(shownChanges(changes).map(({ what }) => what.split(' ')[0] ?? what))]
+  const keys = shownChanges(changes).map(({ what }) => what.split(' ')[0] ?? what)
+  // The lines below name the settings of an interface.
+  const names = [...new Set(kind === 'network' ? keys.map((key) => key.replace(/\.[^.]+$/, '')) : keys)]
   const shown = names.slice(0, namedAtMost).map((name) => inSentence(name, 60))
-  return `${shown.join(t('comma'))}${names.length > namedAtMost ? ' …' : ''}`
+  const all = `${shown.join(t('comma'))}${names.length > namedAtMost ? ' …' : ''}`
+  return kind === 'acl' ? t('versions:rolesOf', { names: all }) : all
 }

@@ -59,6 +59,9 @@ export const findings = {
   restoreFailed: 'Try the failed backup again: {{time}}',
   backupsUnread: 'Could not read the backups on {{storages}}',
   restoreRemoved: 'Restore {{name}}',
+  networkApplied: 'Network changes were applied on {{node}} at {{time}}, and may have cut it off.',
+  networkReturns:
+    'Network changes were applied on {{node}} at {{time}}. Wait: it restores its previous network at {{until}}, and its guests may still be running.',
   openRun: 'Open {{run}}',
   backupJobNew: 'Create backup job',
   next: 'How to fix',

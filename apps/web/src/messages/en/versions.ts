@@ -31,6 +31,8 @@ export const versions = {
   changedLately: 'Changed recently',
   changed: '{{what}} changed {{time}}',
   changedBy: '{{user}} changed {{what}} {{time}}',
+  rolesOf: 'roles of {{names}}',
+  remove: 'Remove again',
   added: 'Added {{time}}',
   addedBy: 'Added by {{user}} {{time}}',
   removed: 'Removed {{time}}',

@@ -59,6 +59,9 @@ export const findings = translationOf<typeof english>()({
   restoreFailed: '重试失败的备份：{{time}}',
   backupsUnread: '无法读取 {{storages}} 上的备份',
   restoreRemoved: '还原 {{name}}',
+  networkApplied: '{{time}} 在 {{node}} 上应用了网络更改，可能因此断开。',
+  networkReturns:
+    '{{time}} 在 {{node}} 上应用了网络更改。请等待：节点将于 {{until}} 恢复之前的网络，其客户机可能仍在运行。',
   openRun: '打开 {{run}}',
   backupJobNew: '创建备份作业',
   next: '解决方法',

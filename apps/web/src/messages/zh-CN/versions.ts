@@ -34,6 +34,8 @@ export const versions = translationOf<typeof english>()({
   changedLately: '近期更改',
   changed: '{{time}} 更改：{{what}}',
   changedBy: '{{user}} 于 {{time}} 更改了 {{what}}',
+  rolesOf: '{{names}} 的角色',
+  remove: '删除',
   added: '{{time}} 添加',
   addedBy: '{{user}} 于 {{time}} 添加',
   removed: '{{time}} 删除',

@@ -27,6 +27,7 @@ import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
 import { FindingFrame } from './FindingFrame.tsx'
 import { FindingNotes } from './FindingNotes.tsx'
+import { NetworkApplied } from './NetworkApplied.tsx'
 
 type Props = { row: FindingRow; all: readonly FindingRow[]; /** The address names it. */ marked?: boolean }
 
@@ -56,6 +57,9 @@ export function FindingItem({ row, all, marked = false }: Props) {
         </span>
       }
     >
+      {row.subject.kind === 'node' && row.severity === 'critical' && row.resolvedAt === null && (
+        <NetworkApplied node={row.subject.id.split('/')[0] ?? ''} />
+      )}
       {folded.length > 0 && <Folded rows={folded} />}
       {open && (
         <HelpTexts rows={4}>

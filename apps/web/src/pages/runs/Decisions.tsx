@@ -36,6 +36,7 @@ export function HeadDecisions({ run }: { run: RunReply }) {
   const t = useT()
   const submit = useDecide(run)
   const works = run.state === 'running'
+  const isAhead = run.planned !== null
   // Once it has ended, there is nothing left to be cancelled.
   const cancels = run.cancelling && (works || run.state === 'paused')
   if (!run.may.cancel && !cancels) return null
@@ -49,19 +50,21 @@ export function HeadDecisions({ run }: { run: RunReply }) {
       )}
       <Button busy={submit.busy} off={cancels ? leads : null} onClick={() => submit.run('cancel')}>
         {t(
-          run.children
-            ? 'run:cancelMany'
-            : !works
-              ? 'run:cancelNow'
-              : run.cancels?.ends
-                ? 'run:cancelAtOnce'
-                : 'run:cancel',
+          isAhead && run.follows !== undefined
+            ? 'run:savePointKeep'
+            : run.children && !isAhead
+              ? 'run:cancelMany'
+              : !works
+                ? 'run:cancelNow'
+                : run.cancels?.ends
+                  ? 'run:cancelAtOnce'
+                  : 'run:cancel',
         )}
       </Button>
       {run.cancels && !cancels && (
         <p className="w-full text-xs whitespace-pre-line text-ink-3">{whatCancels(run.cancels, t)}</p>
       )}
-      {run.children && !cancels && <p className="w-full text-xs text-ink-3">{leads}</p>}
+      {run.children && !isAhead && !cancels && <p className="w-full text-xs text-ink-3">{leads}</p>}
       <FormError error={submit.error} />
     </div>
   )

@@ -18,6 +18,7 @@ import {
 } from '../../ui/index.ts'
 import { paths, useAddress } from '../../routes/index.ts'
 import {
+  ableIn,
   Checks,
   Impact,
   planKind,
@@ -125,10 +126,7 @@ function Shown({ view, plan, wanted, onBack }: Props) {
       </PageHead>
       {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
       <Section label={t('run:checks')} heavy>
-        <Checks
-          checks={plan.checks}
-          {...(plan.runbook === 'many' ? { able: new Set(plan.steps.map(({ id }) => id)) } : {})}
-        />
+        <Checks checks={plan.checks} {...ableIn(plan)} />
       </Section>
       <Section label={t('run:impact')}>
         <div className="grid content-start gap-4">

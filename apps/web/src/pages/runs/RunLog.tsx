@@ -46,6 +46,7 @@ const said = [
   'paused-freeze',
   'paused-pve',
   'paused-person',
+  'paused-confirmation',
   'paused-busy',
   'paused-time',
   'picked-up',

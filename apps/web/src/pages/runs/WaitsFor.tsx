@@ -6,7 +6,7 @@ import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { currentStep, sayRun, StepCall } from '../../runs/index.ts'
 import { ButtonLink, CodeLine, Quote, Section, State } from '../../ui/index.ts'
-import { ownPlace, q, useAdministers, useMayOpen, useSession } from '../../api/index.ts'
+import { ownPlace, q, useAdministers, useMayOpen, useNow, useSession } from '../../api/index.ts'
 import { Confirm } from './Confirm.tsx'
 import { RootForm } from './RootForm.tsx'
 import { freezeWords } from './run-head.ts'
@@ -26,7 +26,7 @@ export function WaitsFor({ run }: { run: RunReply }) {
     case 'freeze':
       return <Frozen />
     case 'pve':
-      return <Away />
+      return <Away returnsAt={run.returnsAt} />
     case 'busy':
     case 'time':
     case null:
@@ -129,14 +129,19 @@ function Frozen() {
   )
 }
 
-function Away() {
+function Away({ returnsAt }: { returnsAt: number | undefined }) {
   const t = useT()
+  const left = Math.ceil((returnsAt ?? 0) - useNow())
   const connection = useCluster().facts?.connection
   return (
     <Section label={t('run:state-paused')} heavy>
       <div className="grid content-start gap-2">
         <State mark="busy" wrap>
-          {t('run:awayWhy')}
+          {returnsAt === undefined
+            ? t('run:awayWhy')
+            : left > 0
+              ? t('run:awayReturns', { count: left })
+              : t('run:awayReturned')}
         </State>
         {connection?.state === 'away' && (
           <p className="text-sm">

@@ -1,6 +1,6 @@
 import { versionGroupNames, type VersionGroup } from '@steward/contracts'
-import { useInfiniteQuery } from '@tanstack/react-query'
-import { api, toApiError } from '../../api/index.ts'
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
+import { api, q, toApiError } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../facts/index.ts'
 import { loadVersionTexts, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
@@ -31,17 +31,23 @@ function useVersions(group: VersionGroup | undefined) {
 
 function Loaded() {
   const t = useT()
+  const cluster = useClusterId()
   const { search, change } = useAddress()
   const group = versionGroupNames.find((name) => name === search.part)
   const found = useVersions(group)
-  const versions = found.data?.pages.flatMap((page) => page.versions)
+  // Reading everything again takes seconds while a node does not answer.
+  const stored = useQuery({
+    ...q('listVersions', { params: { cluster }, query: group ? { group } : {} }),
+    staleTime: 0,
+  })
+  const versions = found.data?.pages.flatMap((page) => page.versions) ?? stored.data?.versions
   return (
     <>
       <PageHead
         title={t('versions:title')}
         lead={t('versions:lead')}
         aside={
-          <Button look="quiet" icon="restart" busy={found.isRefetching} onClick={() => void found.refetch()}>
+          <Button look="quiet" icon="restart" busy={found.isFetching} onClick={() => void found.refetch()}>
             {t('versions:refresh')}
           </Button>
         }

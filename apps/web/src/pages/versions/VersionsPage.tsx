@@ -1,5 +1,4 @@
 import { versionKinds, type SettingsVersions, type VersionKind } from '@steward/contracts'
-import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { q, toApiError, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../facts/index.ts'
@@ -8,7 +7,7 @@ import { loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { Missing } from '../../shell/index.ts'
 import { Empty, inSentence, LateTexts, Loading, PageHead, Section, Segmented } from '../../ui/index.ts'
-import { useObjects } from '../../versions/index.ts'
+import { useFresh, useObjects } from '../../versions/index.ts'
 import { ChangeEntries } from './ChangeEntries.tsx'
 import { Compare } from './Compare.tsx'
 import { hasPage, VersionsCrumbs } from './VersionsCrumbs.tsx'
@@ -37,10 +36,7 @@ function Loaded({ of, id }: { of: Subject; id: string }) {
   const { search, change } = useAddress()
   const part = nodeParts.find((one) => one === search.part) ?? 'network'
   const kind = of === 'node' ? part : of
-  const found = useQuery({
-    ...q('readVersions', { params: { cluster, kind }, query: { id, fresh: '1' } }),
-    refetchInterval: 10_000,
-  })
+  const found = useFresh((fresh) => q('readVersions', { params: { cluster, kind }, query: { id, ...fresh } }), 10_000)
   const named = useObjects().nameOf({ kind, subject: id })
   const name = of === 'node' || of === 'storage' ? inSentence(id, 63) : named
   return (

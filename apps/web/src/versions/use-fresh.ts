@@ -1,0 +1,14 @@
+import { type QueryKey, useQuery, type UseQueryOptions } from '@tanstack/react-query'
+
+/**
+ * Versions as PVE has them now. That takes seconds while a node does not answer, so the stored ones are shown until
+ * then. `ask`: the query with or without `fresh`.
+ */
+export function useFresh<Data, Key extends QueryKey>(
+  ask: (fresh: { fresh?: '1' }) => UseQueryOptions<Data, Error, Data, Key>,
+  refetchInterval?: number,
+) {
+  const stored = useQuery({ ...ask({}), staleTime: 0, refetchOnWindowFocus: false })
+  const fresh = useQuery({ ...ask({ fresh: '1' }), staleTime: 0, refetchInterval: refetchInterval ?? false })
+  return { ...fresh, data: fresh.data === undefined ? stored.data : fresh.data }
+}
