@@ -55,6 +55,11 @@ export default defineConfig({
             // Modules of most pages are in one file: dozens of requests for half a KiB each would take longer.
             // A dialog would bring 21 KiB of its library to every page.
             { name: 'parts', test: /[\\/](apps[\\/]web[\\/]src|packages)[\\/](?!.*Dialog)/, minShareCount: 10 },
+            // Small modules that the overview shares with a few pages: each file's imports would be larger than its code.
+            {
+              name: 'lists',
+              test: /web[\\/]src[\\/].*[\\/](storage-room|guest-counts|task-guests|state-word|own-findings|problems|FindingMark|FindingFrame|OwnTasksNote|RunsNow|Readouts)\.tsx?$/,
+            },
           ],
         },
       },
