@@ -1,7 +1,7 @@
-import type { ClusterFacts } from '@steward/contracts'
 import { atMost, type Benchmark } from '../figure.ts'
 import { processorSec, residentMib } from '../process-load.ts'
-import { startSteward, type RunningSteward } from '../steward-process.ts'
+import { startSteward } from '../steward-process.ts'
+import { untilLookedAt } from '../until-looked-at.ts'
 import { withWorld } from '../world.ts'
 import { launch, signedIn } from './web.ts'
 
@@ -29,23 +29,6 @@ const quiet = (figure: string, scenario: string, bound: number): Benchmark => ({
 
 export const quietSmall = quiet('cpu.quiet-15', 'home-lab', 0.1)
 export const quietLarge = quiet('cpu.quiet-5000', 'large', 2)
-
-/** Until the overview no longer says that it is checking. The session that asked is ended then. */
-async function untilLookedAt(steward: RunningSteward) {
-  const { url } = steward
-  const headers = { cookie: await steward.cookie(), 'x-steward': '1' }
-  for (;;) {
-    const response = await fetch(`${url}/api/clusters/cluster`, { headers })
-    if (!response.ok) throw new Error(`the cluster could not be read: ${response.status} ${await response.text()}`)
-    // The route's own type; `readCluster` in the contracts.
-    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-    const { judgement } = (await response.json()) as ClusterFacts
-    if (judgement.complete) break
-    await wait(2000)
-  }
-  const left = await fetch(`${url}/api/session/sign-out`, { method: 'POST', headers })
-  if (!left.ok) throw new Error(`sign-out: ${left.status} ${await left.text()}`)
-}
 
 /** The memory of a small installation: one browser shows the overview of a home lab, a minute after the start. */
 export const memorySmall: Benchmark = {

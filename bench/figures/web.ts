@@ -5,6 +5,7 @@ import { chromium, type Browser } from '@playwright/test'
 import { findBrowser } from '../../e2e/find-browser.ts'
 import { atMost, median, type Benchmark } from '../figure.ts'
 import { root, startSteward } from '../steward-process.ts'
+import { untilLookedAt } from '../until-looked-at.ts'
 import { withWorld } from '../world.ts'
 
 const dist = join(root, 'apps/web/dist')
@@ -132,6 +133,8 @@ const listTimes = (scenario: string, args: readonly string[]) =>
     scenario,
     async (simulator) => {
       const steward = await startSteward(simulator)
+      // The first look at 5,000 guests keeps the server and the simulator busy, and has a figure of its own.
+      await untilLookedAt(steward)
       const browser = await launch()
       const times: number[] = []
       try {

@@ -1,0 +1,20 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import type { ClusterFacts } from '@steward/contracts'
+import type { RunningSteward } from './steward-process.ts'
+
+/** Until the overview no longer says that it is checking. The session that asked is ended then. */
+export async function untilLookedAt(steward: RunningSteward) {
+  const { url } = steward
+  const headers = { cookie: await steward.cookie(), 'x-steward': '1' }
+  for (;;) {
+    const response = await fetch(`${url}/api/clusters/cluster`, { headers })
+    if (!response.ok) throw new Error(`the cluster could not be read: ${response.status} ${await response.text()}`)
+    // The route's own type; `readCluster` in the contracts.
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+    const { judgement } = (await response.json()) as ClusterFacts
+    if (judgement.complete) break
+    await wait(2000)
+  }
+  const left = await fetch(`${url}/api/session/sign-out`, { method: 'POST', headers })
+  if (!left.ok) throw new Error(`sign-out: ${left.status} ${await left.text()}`)
+}
