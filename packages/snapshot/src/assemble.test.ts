@@ -215,6 +215,10 @@ describe('guests', () => {
       blind,
     )
     expect(swept.guests.get('100')?.offOnPurpose).toBe('not-started-at-boot')
+    // A person wanted it to run.
+    const start = { ...stop, upid: 'UPID:z', id: '100', type: 'qmstart', status: "bridge 'vmbr9' does not exist" }
+    const guestConfigs = new Map([['100', { startsAtBoot: false, address: null, readAt: 1 }]])
+    expect(read({ resources, guestConfigs, tasks: [start] }, swept).guests.get('100')?.offOnPurpose).toBeNull()
   })
 
   test('are off while their process only exists for a backup', () => {

@@ -16,7 +16,7 @@ import type {
   PveTask,
 } from '@steward/pve-format'
 import { toStorages } from './storages.ts'
-import { followStops, toTasks, withFailures } from './tasks.ts'
+import { failedStarts, followStops, toTasks, withFailures } from './tasks.ts'
 import type { Picture } from './picture.ts'
 
 /** The latest results of all readers; null for a part that was never read. */
@@ -116,6 +116,7 @@ export function assemble(
   const stoppedByPerson = followStops(before.memory.stoppedByPerson, listed.values(), managed, (guest) =>
     resources.some(({ vmid, status }) => status === 'stopped' && String(vmid) === guest),
   )
+  const failedToStart = failedStarts(tasks.values())
   const steady = rests && steadyNodes(before.nodes, nodes.rows)
   const guests = toGuests(resources, {
     now: readings.now,
@@ -125,12 +126,14 @@ export function assemble(
     configs: readings.guestConfigs,
     agentAddresses: readings.agentAddresses,
     stoppedByPerson,
+    failedToStart,
     lostWithNode: before.memory.lostWithNode,
     presence,
     rests: (raw, { id, node }) =>
       rests?.(raw) === true &&
       steady?.has(node) === true &&
-      stoppedByPerson.has(id) === before.memory.stoppedByPerson.has(id),
+      stoppedByPerson.has(id) === before.memory.stoppedByPerson.has(id) &&
+      failedToStart.has(id) === (before.memory.failedToStart?.has(id) ?? false),
   })
   const { quorum, firstAt: loweredAt } = doubtLowered(
     judgeQuorum({
@@ -154,6 +157,7 @@ export function assemble(
       guests: guests.motion,
       nodes: nodes.motion,
       stoppedByPerson,
+      failedToStart,
       presence,
       lostWithNode: guests.lost,
       viewer,

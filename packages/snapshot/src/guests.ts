@@ -18,6 +18,8 @@ export type GuestContext = {
   agentAddresses: ReadonlyMap<string, GuestAddress>
   /** Guests whose last power task was a stop or shutdown that a person requested. */
   stoppedByPerson: ReadonlySet<string>
+  /** Guests whose last power task was a start that failed. */
+  failedToStart: ReadonlySet<string>
   /** Guests that were running when their node failed, and have not run since. */
   lostWithNode: ReadonlySet<string>
   presence: ReadonlyMap<string, Presence>
@@ -197,7 +199,7 @@ function addressOf(id: string, { configs, agentAddresses }: GuestContext): Guest
 function purposeOf(id: string, template: boolean, context: GuestContext): OffOnPurpose | null {
   if (template) return 'template'
   if (context.stoppedByPerson.has(id)) return 'stopped-by-person'
-  if (context.lostWithNode.has(id)) return null
+  if (context.lostWithNode.has(id) || context.failedToStart.has(id)) return null
   const config = context.configs.get(id)
   return config && !config.startsAtBoot ? 'not-started-at-boot' : null
 }

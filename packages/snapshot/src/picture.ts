@@ -13,6 +13,7 @@ export type Picture = {
     guests: ReadonlyMap<string, Motion>
     nodes: ReadonlyMap<string, Motion>
     stoppedByPerson: ReadonlySet<string>
+    failedToStart?: ReadonlySet<string>
     presence: ReadonlyMap<string, Presence>
     /** Guests that were running when their node failed, and have not run since. */
     lostWithNode: ReadonlySet<string>

@@ -86,6 +86,23 @@ export function taskState(task: { endtime?: number | undefined; status?: string 
 const stops = new Set(['qmstop', 'qmshutdown', 'vzstop', 'vzshutdown', 'qmsuspend'])
 const starts = new Set(['qmstart', 'vzstart', 'qmreboot', 'vzreboot', 'hastart', 'qmresume', 'qmrestore', 'qmrollback'])
 
+function lastPowerTasks(tasks: Iterable<TaskRow>): Map<string, TaskRow> {
+  const latest = new Map<string, TaskRow>()
+  for (const task of tasks) {
+    if (!/^\d+$/.test(task.subject) || !(stops.has(task.type) || starts.has(task.type))) continue
+    const held = latest.get(task.subject)
+    if (!held || task.startedAt > held.startedAt) latest.set(task.subject, task)
+  }
+  return latest
+}
+
+/** Guests whose latest power task in this list is a start that failed. */
+export function failedStarts(tasks: Iterable<TaskRow>): ReadonlySet<string> {
+  const last = [...lastPowerTasks(tasks).values()]
+  const failed = last.filter(({ type, state }) => state === 'failed' && (type === 'qmstart' || type === 'vzstart'))
+  return new Set(failed.map(({ subject }) => subject))
+}
+
 /** Guests that were stopped by their latest power task in this list. */
 export const stoppedIn = (tasks: Iterable<TaskRow>): ReadonlySet<string> => followStops(new Set(), tasks, new Set())
 
@@ -99,14 +116,8 @@ export function followStops(
   haManaged: ReadonlySet<string>,
   isOff: (guest: string) => boolean = () => false,
 ): Set<string> {
-  const latest = new Map<string, TaskRow>()
-  for (const task of tasks) {
-    if (!/^\d+$/.test(task.subject) || !(stops.has(task.type) || starts.has(task.type))) continue
-    const held = latest.get(task.subject)
-    if (!held || task.startedAt > held.startedAt) latest.set(task.subject, task)
-  }
   const stopped = new Set(before)
-  for (const [guest, task] of latest) {
+  for (const [guest, task] of lastPowerTasks(tasks)) {
     // A rollback only starts a guest if the snapshot has its memory.
     if (task.type === 'qmrollback' && isOff(guest)) continue
     const byPerson =

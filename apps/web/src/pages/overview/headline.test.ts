@@ -58,6 +58,7 @@ test('a problem that waits to be confirmed is named at once, without an alarm', 
     worst: 'warn',
     problem: { rule: 'storage-filling' },
   })
+  expect(headline(facts(), [row('node-cpu-high', { state: 'pending' })], 10).key).toBe('well')
   // A notice can wait.
   expect(headline(facts(), [row('cpu-kvm64', { state: 'pending', severity: 'notice' })], 10).key).toBe('well')
 })

@@ -53,6 +53,9 @@ const say = (key: Headline['key'], worst: Headline['worst'], params: Params = {}
   problem: null,
 })
 
+/** Every start and backup causes these for a moment, so they are only news once they have lasted. */
+const peaks = new Set(['node-cpu-high', 'node-iowait-high'])
+
 type Known = { findings: readonly FindingRow[] | null; now: number; isStale: boolean }
 
 /**
@@ -79,8 +82,8 @@ export function headlineOf(cluster: ClusterFacts, { findings, now, isStale }: Kn
       : say('mixed', worst, { count: grave.length })
   }
   if (connection.state === 'connecting') return say('connecting', 'unknown')
-  const [unconfirmed] = pending
-  if (unconfirmed) return { ...say('one', 'unknown', { count: pending.length - 1 }), problem: unconfirmed }
+  const [unconfirmed, ...others] = pending.filter(({ rule }) => !peaks.has(rule))
+  if (unconfirmed) return { ...say('one', 'unknown', { count: others.length }), problem: unconfirmed }
   if (!judgement.complete) return say('so-far', 'unknown')
   if (judgement.unchecked.length > 0) return say('partly', 'unknown', { count: judgement.unchecked.length })
   if (isStale) return say('stale', 'unknown')
