@@ -73,7 +73,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
       // Most readings find what was there before.
       if (!last || !isDeepStrictEqual(source.settings(last.value, target), found)) {
         const former = last ? { readAt: last.readAt, taskAt: taskAt.get(target) ?? 0 } : null
-        const seen = { cluster: cluster.record.id, kind, readAt: read.readAt, former, tasks }
+        const seen = { cluster: cluster.record.id, kind, readAt: read.readAt, former, tasks, poller }
         if (source.isList) firsts.push(...(await keepList(seen, found)))
         else for (const [subject, now] of found) firsts.push(...(await keep(seen, subject, now)))
       }
@@ -91,6 +91,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     /** The reading before it, unless this process has just started. */
     former: { readAt: number; taskAt: number } | null
     tasks: readonly TaskRow[]
+    poller: ClusterPoller
   }
 
   /** An object that appears in a known list was added, and one that is missing was removed: both are changes. */
@@ -111,10 +112,12 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     const { cluster, kind, readAt, former } = seen
     const object = { cluster, kind, subject }
     const before = await store.find(object)
-    if (!before || (kind === 'guest' && isAnotherGuest(before.settings, now)))
-      return [{ object, settings: now, at: readAt }]
+    const first = [{ object, settings: now, at: readAt }]
+    if (!before) return first
     const changes = withoutSpellings(kind, changesBetween(before.settings, now))
     if (changes.length === 0) return []
+    if (kind === 'guest' && isAnotherGuest(before.settings, now, removedAt(subject, seen.poller) >= before.since))
+      return first
     const after = Math.min(readAt, Math.max(before.readAt, former?.readAt ?? 0))
     const tasks = seen.tasks.filter(({ startedAt, endedAt }) =>
       former ? startedAt > former.taskAt : (endedAt ?? readAt) >= after && startedAt <= readAt,
@@ -189,4 +192,12 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     },
   }
   return keeper
+}
+
+/** When a task last removed a guest with this VMID; 0: none in PVE's list of recent tasks. */
+function removedAt(vmid: string, poller: ClusterPoller): number {
+  const removals = [...poller.picture().tasks.values()].filter(
+    ({ type, subject, state }) => subject === vmid && /^(qm|vz)destroy$/.test(type) && state !== 'failed',
+  )
+  return Math.max(0, ...removals.map(({ startedAt }) => startedAt))
 }

@@ -30,6 +30,17 @@ test('a container with a new MAC address keeps its versions, a new guest with it
   expect(isAnotherGuest(before, { hostname: 'web', net0 })).toBe(true)
 })
 
+test('a guest that follows a removed one is another, unless it is its backup', () => {
+  const before = { hostname: 'dns', rootfs: 'local:1', net0: 'name=eth0,hwaddr=BC:24:11:00:00:01' }
+  expect(isAnotherGuest(before, { ...before, net0: 'name=eth0,hwaddr=BC:24:11:00:00:02' }, true)).toBe(true)
+  expect(isAnotherGuest(before, { hostname: 'web', rootfs: 'local:1' }, true)).toBe(true)
+  expect(isAnotherGuest(before, { ...before, rootfs: 'nas:1' }, true)).toBe(false)
+})
+
+test('a container never continues the versions of a VM, even if nothing tells them apart', () => {
+  expect(isAnotherGuest({ name: 'dns', memory: '32' }, { hostname: 'dns', rootfs: 'local:1' })).toBe(true)
+})
+
 test('only what differs is a change', () => {
   expect(changesBetween({ a: '1', b: '2', c: '3' }, { a: '1', b: '4', d: '5' })).toEqual([
     { key: 'b', from: '2', to: '4' },

@@ -7,9 +7,16 @@ const moving = /^(digest|lock|parent|vmgenid|snaptime|snapstate|running.*)$/
 export const guestSettings = (values: Readonly<Record<string, string>>): VersionSettings =>
   Object.fromEntries(Object.entries(values).filter(([key, line]) => !moving.test(key) && !isSecretSetting(key, line)))
 
-/** VMIDs are used again. A container has no identity but its MAC addresses, which may change: then its name decides. */
-export const isAnotherGuest = (before: VersionSettings, now: VersionSettings): boolean =>
-  isSameGuest(before, now) === false && nameIn(before) !== nameIn(now)
+/**
+ * VMIDs are used again. A container has no identity but its MAC addresses, which may change: then its name decides.
+ * `wasRemoved`: a task has removed the guest since, so that only its own backup can be the same one.
+ */
+export function isAnotherGuest(before: VersionSettings, now: VersionSettings, wasRemoved = false): boolean {
+  if (isContainer(before) !== isContainer(now)) return true
+  const isSame = isSameGuest(before, now)
+  return wasRemoved ? isSame !== true : isSame === false && nameIn(before) !== nameIn(now)
+}
+const isContainer = ({ rootfs }: VersionSettings) => rootfs !== undefined
 const nameIn = ({ name, hostname }: VersionSettings) => name ?? hostname
 
 export function changesBetween(before: VersionSettings, now: VersionSettings): SettingChange[] {

@@ -149,9 +149,13 @@ export const sources: readonly Source[] = [
     round: 'guestConfigs',
     isList: false,
     part: (poller) => factsOf(poller).guestConfigs,
-    settings: (config, vmid) => one(vmid, guestSettings(atNextStart(config))),
+    settings: (config, vmid) =>
+      isUnfinished.test(config.values['lock'] ?? '') ? null : one(vmid, guestSettings(atNextStart(config))),
   }),
 ]
+
+/** The locks of a guest that is being made or removed: its configuration is only a part then. */
+const isUnfinished = /^(create|clone|destroyed)$/
 
 /** A change of a running guest may wait for its next start, and is made all the same. */
 function atNextStart({ values, pending }: GuestConfig): Record<string, string> {
