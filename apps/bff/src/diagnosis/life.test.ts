@@ -154,6 +154,13 @@ test('a repeated reading keeps the same row object', () => {
   expect(only(again)).toBe(only(open))
 })
 
+test('a problem that returns has the time of its new reading', () => {
+  const open = step(step(nothing, 1000, found(judged())), 1100, found(judged()))
+  const resolved = step(step(open, 1200, ok), 1300, ok)
+  const evidence = [{ what: 'x', value: '1', call: 'GET /x', readAt: 1399 }]
+  expect(only(step(resolved, 1400, found(judged('alder', { evidence }))))?.evidence).toEqual(evidence)
+})
+
 test('switching off a rule removes its findings', () => {
   const open = step(step(nothing, 1000, found(judged())), 1100, found(judged()))
   expect(step(open, 1200, [{ rule: 'test-rule', state: 'off' }]).rows.size).toBe(0)

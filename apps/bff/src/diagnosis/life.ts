@@ -97,7 +97,7 @@ function seen(finding: Judged, held: FindingRow | undefined, step: Step): Findin
     severity: finding.severity,
     subject: finding.subject,
     params: sameJson(held?.params, finding.params) && held ? held.params : { ...finding.params },
-    evidence: keepEvidence(held?.evidence, finding.evidence),
+    evidence: keepEvidence(again ? undefined : held?.evidence, finding.evidence),
     fix: rule?.fix ?? '',
     state: confirmedAt === null ? 'pending' : 'open',
     under: under.get(finding.id) ?? null,

@@ -9,6 +9,7 @@ export const networkChangesPending = defineRule({
   needs: ['nodes', 'nodeNetwork'],
   // The settings may still be being edited.
   confirmSec: 900,
+  atOnce: true,
   fix: 'apply-network',
   check: ({ nodes, nodeNetwork }) =>
     readOnline(nodeNetwork, nodes).flatMap(({ node, part }) => {

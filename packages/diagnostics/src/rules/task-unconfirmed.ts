@@ -8,6 +8,7 @@ export const taskUnconfirmed = defineRule({
   severity: 'notice',
   needs: ['tasks'],
   confirmSec: 60,
+  atOnce: true,
   fix: 'bring-node-back',
   check: ({ tasks }) =>
     tasks.value
