@@ -22,6 +22,7 @@ case "$*" in
   *hostname*) echo '169.254.3.4 192.0.2.5 fe80::1' ;;
   *journalctl*) echo '      ABCD-EFGH-2345' ;;
   *dpkg-query*) echo 0.1 ;;
+  *dpkg-deb*) [ -z "\${DAMAGED:-}" ] && echo steward ;;
   *'steward restore') [ -z "\${NO_COPY:-}" ] ;;
 esac`,
 }
@@ -83,4 +84,10 @@ test('without a copy from before an update, Steward is started again and nothing
   expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('runs again') })
   expect(calls).toContain('systemctl start steward')
   expect(calls).not.toContain('dpkg --install')
+})
+
+test('a damaged package is refused before the data is restored', () => {
+  const { status, stderr, calls } = run('update.sh', ['--back', '151', 'steward_1.deb'], { DAMAGED: '1' })
+  expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('is damaged') })
+  expect(calls).not.toMatch(/systemctl|steward restore|dpkg --install/)
 })

@@ -29,6 +29,9 @@ pct status "$id" | grep -q running || fail "container $id does not run. Start it
 before=$(pct exec "$id" -- dpkg-query -W -f '${Version}' steward)
 pct push "$id" "$package" /root/steward.deb
 trap 'pct exec "$id" -- rm -f /root/steward.deb' EXIT
+# Before any data is touched: a download that was cut short only fails when it is unpacked.
+name=$(pct exec "$id" -- sh -c 'dpkg-deb --fsys-tarfile "$0" > /dev/null && dpkg-deb --field "$0" Package' /root/steward.deb) || name=''
+[ "$name" = steward ] || fail "$package is damaged, or no package of Steward. Nothing was changed."
 if [ -n "$back" ]; then
   # Only the later version knows which copy of the data is the one before it.
   pct exec "$id" -- systemctl stop steward
@@ -37,7 +40,7 @@ if [ -n "$back" ]; then
     fail "nothing was changed, and version $before runs again."
   fi
 fi
-echo "Updating container $id from $before …"
+echo "Replacing version $before in container $id …"
 pct exec "$id" -- dpkg --install /root/steward.deb > /dev/null
 [ -z "$back" ] || pct exec "$id" -- systemctl start steward
 after=$(pct exec "$id" -- dpkg-query -W -f '${Version}' steward)
