@@ -28,6 +28,7 @@ import { FindingEvidence } from './FindingEvidence.tsx'
 import { FindingFrame } from './FindingFrame.tsx'
 import { FindingNotes } from './FindingNotes.tsx'
 import { NetworkApplied } from './NetworkApplied.tsx'
+import { isNodeGone } from './use-network-change.ts'
 
 type Props = { row: FindingRow; all: readonly FindingRow[]; /** The address names it. */ marked?: boolean }
 
@@ -57,9 +58,7 @@ export function FindingItem({ row, all, marked = false }: Props) {
         </span>
       }
     >
-      {row.subject.kind === 'node' && row.severity === 'critical' && row.resolvedAt === null && (
-        <NetworkApplied node={row.subject.id.split('/')[0] ?? ''} />
-      )}
+      {isNodeGone(row) && <NetworkApplied node={row.subject.id.split('/')[0] ?? ''} />}
       {folded.length > 0 && <Folded rows={folded} />}
       {open && (
         <HelpTexts rows={4}>

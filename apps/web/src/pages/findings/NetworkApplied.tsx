@@ -4,8 +4,9 @@ import { useClusterId } from '../../facts/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runName, useRuns } from '../../runs/index.ts'
+import { runName } from '../../runs/index.ts'
 import { inSentence, Notice } from '../../ui/index.ts'
+import { useNetworkChange } from './use-network-change.ts'
 
 /** The node needs a moment to reload its network and to join the cluster again. */
 const returnsWithinSec = 60
@@ -15,10 +16,7 @@ export function NetworkApplied({ node }: { node: string }) {
   const t = useT()
   const cluster = useClusterId()
   const now = useNow()
-  const run = useRuns().rows.find(
-    ({ runbook, subject, endedAt, planned }) =>
-      runbook === 'network-apply' && subject.id === node && endedAt === null && planned === null,
-  )
+  const run = useNetworkChange(node)
   if (!run) return null
   const { returnsAt = 0 } = run
   const words = { node: inSentence(node), time: formatClock(run.startedAt), until: formatClock(returnsAt, true) }

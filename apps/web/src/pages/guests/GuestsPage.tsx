@@ -47,11 +47,11 @@ function NewGuest() {
 /** More would not fit into an address; the form then offers all guests. */
 const savedAtMost = 200
 
-/** For all guests that the list shows now: one tag, one node, or everything. */
-function SavePointLink({ shown }: { shown: readonly GuestRow[] }) {
+/** For the selected guests, or else all that the list shows now: one tag, one node, or everything. */
+function SavePointLink({ shown, picked }: { shown: readonly GuestRow[]; picked: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const ids = shown.flatMap(({ id, template }) => (template ? [] : [id]))
+  const ids = picked.length > 0 ? picked : shown.flatMap(({ id, template }) => (template ? [] : [id]))
   const chosen = ids.length > 0 && ids.length <= savedAtMost ? { vmid: ids.join(',') } : {}
   return (
     <ButtonLink icon="clock" {...paths.askRun(cluster, { runbook: 'save-point', ...chosen })}>
@@ -78,7 +78,7 @@ export function GuestsPage() {
         aside={
           signedIn && (offered.has('save-point') || offered.has('vm-create')) ? (
             <span className="inline-flex flex-wrap gap-2">
-              {offered.has('save-point') && !isEmpty && <SavePointLink shown={rows} />}
+              {offered.has('save-point') && !isEmpty && <SavePointLink shown={rows} picked={picks.chosen} />}
               {offered.has('vm-create') && <NewGuest />}
             </span>
           ) : undefined
