@@ -210,6 +210,8 @@ describe('guests', () => {
     expect(read({ resources, tasks: [stop, rollback] }, blind).guests.get('102')?.offOnPurpose).toBe(
       'stopped-by-person',
     )
+    const created = { ...rollback, type: 'qmcreate' }
+    expect(read({ resources, tasks: [stop, created] }, blind).guests.get('102')?.offOnPurpose).toBeNull()
     const swept = read(
       { resources, guestConfigs: new Map([['100', { startsAtBoot: false, address: null, readAt: 1 }]]) },
       blind,

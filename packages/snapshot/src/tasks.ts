@@ -86,10 +86,13 @@ export function taskState(task: { endtime?: number | undefined; status?: string 
 const stops = new Set(['qmstop', 'qmshutdown', 'vzstop', 'vzshutdown', 'qmsuspend'])
 const starts = new Set(['qmstart', 'vzstart', 'qmreboot', 'vzreboot', 'hastart', 'qmresume', 'qmrestore', 'qmrollback'])
 
+/** A new guest may have the VMID of one that was stopped and removed. */
+const creations = new Set(['qmcreate', 'vzcreate'])
+
 function lastPowerTasks(tasks: Iterable<TaskRow>): Map<string, TaskRow> {
   const latest = new Map<string, TaskRow>()
   for (const task of tasks) {
-    if (!/^\d+$/.test(task.subject) || !(stops.has(task.type) || starts.has(task.type))) continue
+    if (!/^\d+$/.test(task.subject) || ![stops, starts, creations].some((types) => types.has(task.type))) continue
     const held = latest.get(task.subject)
     if (!held || task.startedAt > held.startedAt) latest.set(task.subject, task)
   }
