@@ -1,10 +1,11 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { versionKinds } from '@steward/contracts'
 import { openDatabase } from '../../apps/bff/src/store/database.ts'
 import { versionStore } from '../../apps/bff/src/store/versions.ts'
 import { changesBetween } from '../../apps/bff/src/versions/settings.ts'
-import { atMost, type Benchmark } from '../figure.ts'
+import { atMost, median, type Benchmark } from '../figure.ts'
 
 const guests = 5000
 const changes = 10
@@ -13,16 +14,40 @@ const yearSec = 365 * 86_400
 
 /** The store after a year in which each of 5,000 guests was changed ten times. */
 export const versions: Benchmark = {
-  figures: ['versions.size-mib'],
+  figures: ['versions.size-mib', 'versions.guest-ms', 'versions.list-ms'],
   async run() {
     const folder = mkdtempSync(join(tmpdir(), 'steward-bench-'))
     try {
       await fill(folder)
-      return [atMost('versions.size-mib', statSync(join(folder, 'steward.db')).size / 1024 ** 2, 200, 'MiB')]
+      const size = statSync(join(folder, 'steward.db')).size / 1024 ** 2
+      return [atMost('versions.size-mib', size, 200, 'MiB'), ...(await readingTimes(folder))]
     } finally {
       rmSync(folder, { recursive: true, force: true })
     }
   },
+}
+
+/** Reading the versions of one guest, and the latest changes of all. */
+async function readingTimes(folder: string) {
+  const database = await openDatabase(folder)
+  const store = versionStore(database)
+  const one: number[] = []
+  const all: number[] = []
+  for (let round = 0; round < 9; round += 1) {
+    const start = performance.now()
+    const kept = await store.find({ cluster: 'large', kind: 'guest', subject: String(100 + round * 500) })
+    if (!kept || (await store.versions(kept.id)).length !== changes) throw new Error('versions are missing')
+    const between = performance.now()
+    await store.latest(
+      'large',
+      versionKinds.map((kind) => ({ kind })),
+      { before: undefined, most: 200 },
+    )
+    one.push(between - start)
+    all.push(performance.now() - between)
+  }
+  await database.destroy()
+  return [atMost('versions.guest-ms', median(one), null, 'ms'), atMost('versions.list-ms', median(all), null, 'ms')]
 }
 
 async function fill(folder: string) {

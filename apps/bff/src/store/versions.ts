@@ -141,12 +141,14 @@ export function versionStore(database: Database): VersionStore {
       return rows.map(toVersion)
     },
     async latest(cluster, objects, { before, most }) {
+      // "+" keeps SQLite from the index. It would sort the versions of all guests otherwise, instead of taking the last.
+      const isAboutMost = objects.some(({ kind, subject }) => kind === 'guest' && subject === undefined)
       const rows = await database
         .selectFrom('versions')
         .innerJoin('version_subjects as own', 'own.id', 'versions.subject')
         .selectAll('versions')
         .select(['own.kind', 'own.subject as name', 'own.settings'])
-        .where('own.cluster', '=', cluster)
+        .where(isAboutMost ? sql`+own.cluster` : sql`own.cluster`, '=', cluster)
         .where('versions.id', '<', before ?? Number.MAX_SAFE_INTEGER)
         .where((where) =>
           where.or(
