@@ -33,6 +33,8 @@ export function usePlan(wanted: Wanted, onStarted: (id: number) => void) {
   const plan = query.data
   const [read, setRead] = useState<string | null>(null)
   if (plan && read === null) setRead(plan.hash)
+  /** A start in this time would be refused, if the plan that is still shown is outdated. */
+  const [isAskedAgain, setAskedAgain] = useState(false)
   const key = useRef<string | null>(null)
   /** The first press with this key, and the last one. */
   const [pressed, setPressed] = useState({ first: 0, last: 0 })
@@ -74,11 +76,14 @@ export function usePlan(wanted: Wanted, onStarted: (id: number) => void) {
     isLoading: query.isFetching && !plan,
     isReading: query.isFetching,
     error: plan === undefined && query.error ? toApiError(query.error) : null,
-    again: () => void query.refetch(),
+    again: () => {
+      setAskedAgain(true)
+      void query.refetch().finally(() => setAskedAgain(false))
+    },
     /** It is another plan than the one that was opened. */
     isOther: plan !== undefined && read !== null && plan.hash !== read,
     start: (given: Given) => submit.run(given),
-    busy: submit.busy,
+    busy: submit.busy || isAskedAgain,
     startError: submit.error,
     /** Steward was away when it was pressed, is back, and knows of no such run. */
     nothingStarted: began === 'nothing',
