@@ -9,6 +9,7 @@ test('a network card that was changed by hand is named with its versions and wit
 }) => {
   test.slow()
   await signIn(page)
+  await page.waitForURL('**/c/**')
   await page.goto('/c/home-lab/guests/103')
   await page.getByRole('link', { name: 'Versions' }).click()
   await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
@@ -50,6 +51,7 @@ test('a backup job that was disabled by hand is found among the versions of the 
 }) => {
   test.slow()
   await signIn(page)
+  await page.waitForURL('**/c/**')
   await page.goto('/c/home-lab/versions/job?id=backup-5f1c2a90-3d1e')
   await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
   await changeByHand(simulator, { method: 'PUT', path: '/cluster/backup/backup-5f1c2a90-3d1e', args: { enabled: '0' } })
