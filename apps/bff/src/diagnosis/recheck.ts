@@ -5,7 +5,7 @@ import { factNames, facts, type Base } from '../readers/facts.ts'
 import type { OutOfTurn } from '../readers/round-schedule.ts'
 
 const withinMs = 60_000
-/** A cluster with many problems must not get many more requests. */
+/** Caps the extra requests, however many problems are open. */
 const mostReadings = 4
 
 /** The data of each rule that is read rarely, but costs PVE little. */

@@ -27,7 +27,7 @@ type Deps = {
   onMostFailed(part: PartName, error: unknown): void
 }
 
-/** `target`: all of the round's if it is left out. `withinMs`: a reading that is so recent is good enough. */
+/** `target` defaults to all targets of the round. A reading newer than `withinMs` is reused. */
 export type OutOfTurn = { round: string; target?: string | undefined; withinMs: number }
 
 /** Decides which node, guest or storage is read next. Each function takes one step. */

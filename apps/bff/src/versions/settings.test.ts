@@ -37,7 +37,7 @@ test('a guest that follows a removed one is another, unless it is its backup', (
   expect(isAnotherGuest(before, { ...before, rootfs: 'nas:1' }, true)).toBe(false)
 })
 
-test('a container never continues the versions of a VM, even if nothing tells them apart', () => {
+test('a container never inherits the versions of a VM, even with the same name', () => {
   expect(isAnotherGuest({ name: 'dns', memory: '32' }, { hostname: 'dns', rootfs: 'local:1' })).toBe(true)
 })
 
