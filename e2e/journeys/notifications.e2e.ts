@@ -130,6 +130,8 @@ test.describe('a cluster that had problems before it was connected', () => {
     await page.goto('/settings/notifications/new')
     await page.getByLabel('Service', { exact: true }).selectOption('ntfy')
     await page.getByLabel('Topic').fill('home-lab')
+    // At night only the critical problem would be sent.
+    await page.getByLabel('Quiet hours').uncheck()
     await page.getByRole('button', { name: 'Save' }).click()
 
     const unsent = page.getByRole('region', { name: 'Problems not sent' })
