@@ -23,7 +23,7 @@ case "$*" in
   *journalctl*) echo '      ABCD-EFGH-2345' ;;
   *dpkg-query*) echo 0.1 ;;
   *dpkg-deb*) [ -z "\${DAMAGED:-}" ] && echo steward ;;
-  *'steward restore') [ -z "\${NO_COPY:-}" ] ;;
+  *'steward restore') [ -z "\${NO_COPY:-}" ] && echo 'Restored the data. Start Steward again.' ;;
 esac`,
 }
 
@@ -74,8 +74,9 @@ test('update.sh installs the package in the container, and waits until Steward r
 })
 
 test('going back restores the data with the later version, before the package is replaced', () => {
-  const { status, calls } = run('update.sh', ['--back', '151', 'steward_1.deb'])
+  const { status, stdout, calls } = run('update.sh', ['--back', '151', 'steward_1.deb'])
   expect(status).toBe(0)
+  expect(stdout).toMatch(/^Restored the data\.$/m)
   expect(calls).toMatch(/systemctl stop steward[^]*steward restore[^]*dpkg --install [^]*systemctl start steward/)
 })
 

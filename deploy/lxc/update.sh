@@ -31,14 +31,16 @@ pct push "$id" "$package" /root/steward.deb
 trap 'pct exec "$id" -- rm -f /root/steward.deb' EXIT
 # Before any data is touched: a download that was cut short only fails when it is unpacked.
 name=$(pct exec "$id" -- sh -c 'dpkg-deb --fsys-tarfile "$0" > /dev/null && dpkg-deb --field "$0" Package' /root/steward.deb) || name=''
-[ "$name" = steward ] || fail "$package is damaged, or no package of Steward. Nothing was changed."
+[ "$name" = steward ] || fail "$package is damaged, or not a Steward package. Nothing was changed."
 if [ -n "$back" ]; then
   # Only the later version knows which copy of the data is the one before it.
   pct exec "$id" -- systemctl stop steward
-  if ! pct exec "$id" -- steward restore; then
+  if ! restored=$(pct exec "$id" -- steward restore); then
     pct exec "$id" -- systemctl start steward
     fail "nothing was changed, and version $before runs again."
   fi
+  # This script starts it.
+  printf '%s\n' "$restored" | sed 's/ Start Steward again\.//'
 fi
 echo "Replacing version $before in container $id …"
 pct exec "$id" -- dpkg --install /root/steward.deb > /dev/null

@@ -11,7 +11,7 @@ import { expect, test } from 'vitest'
 import { readConfig } from './config.ts'
 import { openDatabase } from './store/database.ts'
 import { auditLog } from './store/audit.ts'
-import { migrations } from './store/schema.ts'
+import { migrations } from './store/migrations.ts'
 import { openSeal } from './store/seal.ts'
 import { listen } from './testing/listen.ts'
 

@@ -7,7 +7,7 @@ import { createLog } from './log.ts'
 import { openWebFiles } from './plugins/web-files.ts'
 import { openDatabase } from './store/database.ts'
 import { holdData } from './store/hold-data.ts'
-import { migrations } from './store/schema.ts'
+import { migrations } from './store/migrations.ts'
 import { openSeal } from './store/seal.ts'
 import { build } from './version.ts'
 

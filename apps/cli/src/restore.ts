@@ -4,6 +4,7 @@ import { safeText } from '../../bff/src/diagnosis/safe-text.ts'
 import { goBack } from '../../bff/src/store/go-back.ts'
 import { WrongBackup, type Place } from '../../bff/src/store/own-backup.ts'
 import { isInUse, putBack } from '../../bff/src/store/put-back.ts'
+import { build } from '../../bff/src/version.ts'
 import { readPassword } from './password.ts'
 import { applyOptions, backupOptions, readArguments, WrongUse } from './usage.ts'
 
@@ -34,7 +35,11 @@ const mostShown = 40
 const timeOf = (at: number) => new Date(at * 1000).toISOString().slice(0, 16).replace('T', ' ')
 
 function beforeUpdate(place: Place) {
-  const back = goBack(place)
+  const back = goBack(place, build?.hash)
+  if (back === 'unused') {
+    process.stdout.write('This version has not used the data, so it is still as it was before the update.\n')
+    return
+  }
   if (back === null)
     throw new WrongUse(
       `There is no copy from before an update in ${place.dataDir} that this release understands. To restore a backup: steward restore FILE`,

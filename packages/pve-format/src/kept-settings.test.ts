@@ -26,6 +26,10 @@ test('passwords are left out, also among free options', () => {
     'username',
   ])
   expect(kept({ options: ['wpa-ssid home', 'wpa-psk horse'] })).toEqual([])
+  expect(kept({ options: ['wireless-key s:horse'] })).toEqual([])
+  expect(kept({ options: ['post-up curl -u lena:horse https://dns.example.org'] })).toEqual([])
+  expect(kept({ args: '-object secret,id=s0,data=horse' })).toEqual([])
+  expect(kept({ args: '-cpu host,kvm=off -device virtio-keyboard-pci' })).toEqual(['args'])
   expect(kept({ http_proxy: 'http://lena:horse@proxy:3128/' })).toEqual([])
   expect(kept({ http_proxy: 'http://proxy:3128/', options: 'vers=4.2' })).toEqual(['http_proxy', 'options'])
 })

@@ -7,7 +7,8 @@ const secretKey = /pass(word|wd|phrase)?$|secret|token|(^|[-_])keys?$|keyring|^s
 const privateKey = /-----BEGIN [A-Z ]*PRIVATE KEY/
 /** Settings that take free options: QEMU's arguments, those of a mount or of an interface, the address of a proxy. */
 const freeOptions = /(^|\.)(args|options6?|http_proxy)$/
-const secretOption = /(pass(word|wd|phrase)?|secret|token|psk)\s*[=:\s]|:\/\/[^/\s]*:[^/\s]*@/i
+const secretOption =
+  /(pass(word|wd|phrase)?|secret|token|psk|\bkey\d?)\s*[=:,\s]|\s(-u|--user)[\s=]*[^\s:]+:|:\/\/[^/\s]*:[^/\s]*@/i
 
 export const isSecretSetting = (key: string, line: string): boolean =>
   secretKey.test(key) || privateKey.test(line) || (freeOptions.test(key) && secretOption.test(line))

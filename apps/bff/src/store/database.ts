@@ -6,8 +6,10 @@ import { Migrator, type Migration } from 'kysely/migration'
 import { ConfigError } from '../config.ts'
 import { copyForBuild, keepBuild, lastBuild } from './build-copies.ts'
 import { cleanDrafts } from './clean-drafts.ts'
+import { cleanVersions } from './clean-versions.ts'
+import { migrations } from './migrations.ts'
 import { keepPrivate, makePrivate } from './private-files.ts'
-import { migrations, type Tables } from './schema.ts'
+import type { Tables } from './schema.ts'
 
 export type Database = Kysely<Tables>
 
@@ -121,6 +123,7 @@ async function migrate({ database, sqlite, file, steps, build }: Store) {
     )
   cleanDrafts(sqlite)
   const pending = [...known].filter((name) => !applied.includes(name))
+  if (pending.length > 0) cleanVersions(sqlite)
   if (applied.length > 0 && pending.length > 0) await sqlite.backup(`${file}.before-${pending[0]}`)
   else if (applied.length > 0 && build !== null && lastBuild(sqlite) !== build) await copyForBuild(sqlite, file, build)
   const { error } = await migrator.migrateToLatest()

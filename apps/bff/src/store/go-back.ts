@@ -1,10 +1,11 @@
 import { copyFileSync, existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
+import { lastBuild } from './build-copies.ts'
 import { appliedMigrations } from './database.ts'
 import type { Place } from './own-backup.ts'
 import { replaceFile } from './put-back.ts'
-import { migrations } from './schema.ts'
+import { migrations } from './migrations.ts'
 
 export type WentBack = {
   /** When the copy was made, as a Unix time. */
@@ -17,21 +18,35 @@ export type WentBack = {
 
 /**
  * Puts back the newest copy from before an update that this release understands, and lists the actions since then. Null:
- * there is none.
+ * there is none. `build`: the installed one.
  */
-export function goBack(place: Place): WentBack | null {
+export function goBack(place: Place, build: string | null = null): WentBack | 'unused' | null {
   const file = join(place.dataDir, 'steward.db')
   const copies = readdirSync(place.dataDir)
     .filter((name) => name.startsWith('steward.db.before-') && !name.startsWith('steward.db.before-restore'))
     .map((name) => join(place.dataDir, name))
     .toSorted((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)
   const copy = copies.find(isUnderstood)
+  if (build !== null && isUnusedBy(build, file, copy)) return 'unused'
   if (copy === undefined) return null
   const lost = existsSync(file) ? doneSince(file, copy) : []
   const taken = `${copy}.taken`
   copyFileSync(copy, taken)
   const beside = replaceFile(taken, file, place)
   return { from: Math.floor(statSync(copy).mtimeMs / 1000), beside, lost }
+}
+
+/**
+ * A release that fails before it opens the data makes no copy. The newest copy is then from an earlier update, and
+ * restoring it would discard everything since that one.
+ */
+function isUnusedBy(build: string, file: string, copy: string | undefined): boolean {
+  if (!existsSync(file) || !isUnderstood(file)) return false
+  const stateOf = (sqlite: SQLite.Database) => ({ build: lastBuild(sqlite), steps: appliedMigrations(sqlite).length })
+  const [now, then] = [reading(file, stateOf), copy === undefined ? null : reading(copy, stateOf)]
+  const isHalfMigrated = then !== null && then.build === now.build && then.steps < now.steps
+  // The release before may be installed again already.
+  return now.build !== build && then?.build !== build && !isHalfMigrated
 }
 
 function isUnderstood(copy: string): boolean {

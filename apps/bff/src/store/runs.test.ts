@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDatabase, type Database } from './database.ts'
 import { freezeStore } from './freezes.ts'
 import { runStore, type NewRun } from './runs.ts'
-import { migrations } from './schema.ts'
+import { migrations } from './migrations.ts'
 
 let folder: string
 let database: Database

@@ -1,0 +1,38 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { changesBetween } from '../versions/settings.ts'
+import { writeVersionFiles } from '../versions/files.ts'
+import { openDatabase } from './database.ts'
+import { migrations } from './migrations.ts'
+import { versionStore } from './versions.ts'
+
+const object = { cluster: 'home', kind: 'storage', subject: 'nas' } as const
+const textIn = (folder: string) =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .flatMap((entry) => (entry.isFile() ? readFileSync(join(entry.parentPath, entry.name), 'latin1') : []))
+    .join('')
+
+test('a password that an earlier release has kept is in no file after the update, and all else stays', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'steward-secrets-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const old = await openDatabase(folder, Object.fromEntries(Object.entries(migrations).slice(0, 17)))
+  const first = { type: 'cifs', content: 'iso', options: 'vers=3,password=horse1' }
+  const second = { type: 'cifs', content: 'backup', options: 'vers=3,password=horse2' }
+  const id = await versionStore(old).begin(object, first, 100)
+  await versionStore(old).add(id, second, { at: 200, after: 190, by: null, changes: changesBetween(first, second) })
+  await old.destroy()
+  expect(textIn(folder)).toContain('horse1')
+
+  // The files can be written before the new release has started.
+  await writeVersionFiles(folder, join(folder, 'files'))
+  expect(textIn(join(folder, 'files'))).toContain('content: backup')
+
+  const database = await openDatabase(folder)
+  const store = versionStore(database)
+  expect((await store.find(object))?.settings).toEqual({ type: 'cifs', content: 'backup' })
+  expect(await store.versions(id)).toMatchObject([{ changes: [{ key: 'content', from: 'iso', to: 'backup' }] }])
+  expect(textIn(folder)).not.toContain('horse')
+  await database.destroy()
+})

@@ -1,0 +1,44 @@
+import { isSecretSetting } from '@steward/pve-format'
+import type SQLite from 'better-sqlite3'
+
+type Row = { id: number; text: string }
+type Change = [key: string, from: string | null, to: string | null]
+
+/**
+ * The first release with versions missed passwords among free options, such as those of a mount. This runs before the
+ * database is copied for a migration, so that the copy does not contain them either.
+ */
+export function cleanVersions(sqlite: SQLite.Database): void {
+  if (!sqlite.prepare("select 1 from sqlite_master where type = 'table' and name = 'versions'").get()) return
+  const cleaned = sqlite.transaction(
+    () => clean(sqlite, 'version_subjects', 'settings', ofSettings) + clean(sqlite, 'versions', 'changes', ofChanges),
+  )()
+  // Until then the log still contains the overwritten values.
+  if (cleaned > 0) sqlite.pragma('wal_checkpoint(TRUNCATE)')
+}
+
+function clean(sqlite: SQLite.Database, table: string, column: string, without: (text: string) => string): number {
+  const cleaned: Row[] = []
+  for (const { id, text } of sqlite.prepare<[], Row>(`select id, ${column} as text from ${table}`).iterate()) {
+    const rest = without(text)
+    if (rest !== text) cleaned.push({ id, text: rest })
+  }
+  const write = sqlite.prepare(`update ${table} set ${column} = :text where id = :id`)
+  for (const row of cleaned) write.run(row)
+  return cleaned.length
+}
+
+function ofSettings(text: string): string {
+  const lines = Object.entries<string>(JSON.parse(text))
+  return JSON.stringify(Object.fromEntries(lines.filter(([key, line]) => !isSecretSetting(key, line))))
+}
+
+function ofChanges(text: string): string {
+  const changes: Change[] = JSON.parse(text)
+  return JSON.stringify(
+    changes.flatMap(([key, ...lines]) => {
+      const [from, to] = lines.map((line) => (line !== null && isSecretSetting(key, line) ? null : line))
+      return from === to ? [] : [[key, from, to]]
+    }),
+  )
+}
