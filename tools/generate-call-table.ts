@@ -76,10 +76,21 @@ function propertiesOf(parameters: Obj): Obj {
     {},
     parameters.properties,
     ...list(parameters.allOf).map((part) => propertiesOf(obj(part))),
-    ...list(parameters.oneOf).map((part) => propertiesOf(obj(part))),
+    ofAnyType(list(parameters.oneOf).map((part) => propertiesOf(obj(part)))),
     typeof kind === 'string' ? { [kind]: parameters['type-property-schema'] } : {},
   )
 }
+
+/** A parameter that some type does not have cannot be required. */
+const ofAnyType = (types: readonly Obj[]): Obj =>
+  Object.fromEntries(
+    types.flatMap((own) =>
+      Object.entries(own).map(([name, source]) => [
+        name,
+        types.every((other) => name in other) ? source : { ...obj(source), optional: 1 },
+      ]),
+    ),
+  )
 
 const rows: string[] = []
 function visit(entry: Obj): void {

@@ -14,6 +14,7 @@ import type { World } from '../world/world.ts'
 import { checkCards } from './lxc.ts'
 import { configOf } from './config-qemu.ts'
 import { refuseRootOnly } from './power-qemu.ts'
+import { leaveRules } from './ha-resources.ts'
 
 const notStored = new Set([
   'archive',
@@ -312,6 +313,7 @@ function purge(call: Call, guest: Guest, worker: Worker): void {
   const service = world.services.get(sid)
   if (service) {
     service.deleted = true
+    leaveRules(world, sid)
     worker.log(`NOTE: removed ${lxc ? 'CT' : 'VM'} ${guest.vmid} from HA resource configuration.`)
   }
   world.replications = world.replications.filter((one) => one.guest !== guest.vmid)

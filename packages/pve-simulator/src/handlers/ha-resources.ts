@@ -90,8 +90,19 @@ function remove(call: Call): null {
   const service = serviceOf(call)
   needWritable(call)
   service.deleted = true
+  if (call.params['purge'] === undefined || call.flag('purge')) leaveRules(call.world, service.sid)
   call.world.touch()
   return null
+}
+
+/** A rule without resources is deleted. */
+export function leaveRules(world: Call['world'], sid: string): void {
+  world.haRules = world.haRules.flatMap((rule) => {
+    const others = String(rule['resources'])
+      .split(',')
+      .filter((one) => one !== sid)
+    return others.length === 0 ? [] : [{ ...rule, resources: others.join(',') }]
+  })
 }
 
 /** PVE accepts the request at once, even for an offline node. */
