@@ -13,11 +13,12 @@ export type Networks = Readonly<Record<string, KeptSettings>>
 export type ChangedNetwork = { node: string; lines: Lines; replaced: Lines }
 
 /**
- * Only for a person who may change the network: PVE hides bridges from others. While changes are pending, PVE lists the
+ * Only for a person who may change the network and see all bridges: a hidden one would count as removed. While changes are pending, PVE lists the
  * settings that they would lead to, so such a node is not marked.
  */
 async function inUseOn(node: string, pve: PveReader): Promise<KeptSettings | null> {
-  if (!pve.may(`/nodes/${node}`, 'Sys.Modify')) return null
+  const seesBridges = ['SDN.Audit', 'SDN.Use'].some((right) => pve.may('/sdn/zones/localnetwork', right))
+  if (!seesBridges || !pve.may(`/nodes/${node}`, 'Sys.Modify')) return null
   const { online, changes, interfaces } = await readNetwork(node, pve)
   return online && changes === null ? linesOfNetwork(interfaces) : null
 }

@@ -18,7 +18,7 @@ type Facts = {
   label: string | null
   vmids: readonly number[]
   leftOut: readonly LeftOut[]
-  /** Guests that have its snapshot, but cannot be changed now. Absent in older records. */
+  /** Guests that have its snapshot but cannot be changed now, or that cannot be read. Absent in older records. */
   later?: readonly number[]
 }
 
@@ -46,7 +46,7 @@ export const savePointRemove = defineRunbook<Input, Facts>({
       label: judged.flatMap(({ found }) => found?.point?.label ?? [])[0] ?? null,
       vmids: judged.flatMap(({ vmid, reasons }) => (reasons.length === 0 ? [vmid] : [])),
       leftOut: leftOutOf(judged),
-      later: judged.flatMap(({ vmid, found, reasons }) => (found?.point && reasons.length > 0 ? [vmid] : [])),
+      later: judged.flatMap(({ vmid, found, reasons }) => (found?.point !== null && reasons.length > 0 ? [vmid] : [])),
     }
   },
   title: ({ name }, { label }) => say('savepoint.title-remove', { label: label ?? name }),

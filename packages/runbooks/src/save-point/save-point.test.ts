@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest'
+import { ReadRefused } from '../engine/ports.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
 import { guest } from '../guest/testing.ts'
 import { descriptionOf, momentIn, nameAt, savePointOf } from './mark.ts'
+import { markNetworks } from './networks.ts'
+import { savePointRemove } from './remove.ts'
 import { addUp, claimChecks, createRoomChecks } from './room.ts'
 
 const at = Date.UTC(2026, 11, 24, 18, 45, 12) / 1000
@@ -67,4 +70,15 @@ test('the disks of all guests on a storage are counted against its free space, o
     ['ok', { storage: 'local (ash)', most: '32 GiB', free: '50 GiB' }],
     ['ok', { storage: 'local (elm)', most: '32 GiB', free: '50 GiB' }],
   ])
+})
+
+test('the network is not marked for a person from whom PVE hides bridges', async () => {
+  const pve = readerWith({ may: (_, privilege) => privilege === 'Sys.Modify' })
+  expect(await markNetworks(['alder'], pve)).toEqual({})
+})
+
+test('the removal is not dropped while a guest cannot be read', async () => {
+  const input = { name: nameAt(at), vmids: [101] }
+  const pve = readerWith({ guest: { find: () => Promise.reject(new ReadRefused('Permission check failed')) } })
+  expect(savePointRemove.isNeedless?.(input, await savePointRemove.read(input, pve))).toBe(false)
 })

@@ -42,5 +42,6 @@ export const savePointTexts = {
   'savepoint.newer-removed':
     'Later save points are removed, because the storage can only roll back to the newest: {{snapshots}}',
   'savepoint.settings-return': 'Changed since then, and will be set back: {{settings}}',
-  'savepoint.return-costs': 'Everything that these guests have written since {{moment}} is lost',
+  'savepoint.return-costs':
+    'Everything that these guests have written since {{moment}} is lost. Their notes stay as they are.',
 } as const

@@ -37,5 +37,5 @@ export const savePointTexts = translationOf<typeof english>()({
   'savepoint.starts': '创建还原点时正在运行，将被启动',
   'savepoint.newer-removed': '存储只能回滚到最新的快照，因此将删除较新的还原点：{{snapshots}}',
   'savepoint.settings-return': '此后更改过、将恢复原值的设置：{{settings}}',
-  'savepoint.return-costs': '这些客户机自 {{moment}} 以来写入的所有数据都会丢失',
+  'savepoint.return-costs': '这些客户机自 {{moment}} 以来写入的所有数据都会丢失。备注保持不变。',
 })
