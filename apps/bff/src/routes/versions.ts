@@ -13,8 +13,11 @@ export function versionHandlers(deps: Deps): Pick<Handlers, 'readVersions' | 'li
     const clusterView = await requestAuth.readingView(request, id)
     const cluster = registry.get(id)
     const { user = '', auth } = requestAuth.session(request)?.holders.get(id) ?? {}
-    const mayReadLog = may(cluster.userAccess.get(user)?.rights ?? {}, '/', 'Sys.Syslog')
-    return { cluster, clusterView, logReader: auth && mayReadLog ? cluster.api(auth) : null }
+    const rights = cluster.userAccess.get(user)?.rights
+    const mayReadLog = may(rights ?? {}, '/', 'Sys.Syslog')
+    // PVE always lists these paths, unless the person has no right there. So nothing is inherited from "/".
+    const seesAccess = !rights || ['/access', '/access/groups'].every((path) => 'Sys.Audit' in (rights[path] ?? {}))
+    return { cluster, clusterView, seesAccess, logReader: auth && mayReadLog ? cluster.api(auth) : null }
   }
   return {
     readVersions: async ({ params: { cluster, kind }, query: { id, fresh } }, { request }) =>

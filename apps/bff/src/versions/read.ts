@@ -19,11 +19,18 @@ import { withoutSpellings } from './settings.ts'
 import { whoInLog } from './who.ts'
 
 type Deps = { clock: Clock; store: VersionStore; keeper: Pick<VersionKeeper, 'refresh'> }
-/** `logReader`: the person's own connection, if they may read the cluster's log. Steward's token usually may not. */
-export type Asker = { cluster: Cluster; clusterView: ClusterView; logReader: PveApi | null }
+export type Asker = {
+  cluster: Cluster
+  clusterView: ClusterView
+  /** Whether PVE shows the person all users, groups and permissions. */
+  seesAccess: boolean
+  /** The person's own connection, if they may read the cluster's log. Steward's token usually may not. */
+  logReader: PveApi | null
+}
 /** `fresh`: PVE is asked first. Many changes have no task, so that the last reading may be long before them. */
 type Wanted = { fresh?: boolean | undefined }
 
+const ofAccess = new Set<VersionKind>(versionGroups.permissions)
 const pageSize = 50
 /** A person who sees few objects gets a shorter page, instead of a search through the whole year. */
 const mostSearched = 2000
@@ -105,10 +112,10 @@ function realChange<Version extends SettingsVersion>(kind: VersionKind, version:
 }
 
 /** Whether the person may see the settings of an object, or of all of a kind. */
-function sightOf({ cluster, clusterView: { view, poller } }: Asker): (objects: Objects) => boolean {
+function sightOf({ cluster, clusterView: { view, poller }, seesAccess }: Asker): (objects: Objects) => boolean {
   // A person's own reading is never filtered, but says nothing about what the token has read.
   const isShared = poller === cluster.sharedPoller()
-  if (isShared && view.access.key === 'all') return () => true
+  if (isShared && view.access.key === 'all') return ({ kind }) => seesAccess || !ofAccess.has(kind)
   const guests = new Set(view.rows('guests').map(({ id }) => id))
   const storages = new Set(view.rows('storages').map(({ storage }) => storage))
   return ({ kind, subject = '' }) => {

@@ -79,12 +79,17 @@ test('a change by hand right after one of Steward is not ascribed to it, and bot
 })
 
 test('only a shorter retention warns of deleted backups', async () => {
-  const warnings = async (rules: string) =>
+  const warnings = async (rules: string | null) =>
     (await world.plan('settings-put-back', { kind: 'job', id: job, lines: { 'prune-backups': rules } })).checks
       .filter(({ level }) => level !== 'ok')
       .map(({ id }) => id)
   expect(await warnings('keep-daily=7')).toEqual(['retention'])
   expect(await warnings('keep-daily=14,keep-weekly=4')).toEqual([])
+  // A job without rules has those of its storage.
+  await byHand('PUT', '/storage/nas', { 'prune-backups': 'keep-last=3' })
+  expect(await warnings(null)).toEqual(['retention'])
+  await byHand('PUT', '/storage/nas', { 'prune-backups': 'keep-all=1' })
+  expect(await warnings(null)).toEqual([])
 })
 
 test('a removed backup job is a change, and is added again as it was', async () => {
@@ -92,7 +97,9 @@ test('a removed backup job is a change, and is added again as it was', async () 
   await byHand('DELETE', `/cluster/backup/${job}`)
   const version = await newest('job', job)
   expect(version.settings).toEqual({})
-  await succeeds('settings-put-back', { kind: 'job', id: job, ...former(version) })
+  const input = { kind: 'job', id: job, ...former(version) }
+  expect((await world.plan('settings-put-back', input)).impact.data).toBe('old-backups')
+  await succeeds('settings-put-back', input)
   expect((await newest('job', job)).settings).toEqual(before)
 })
 
@@ -107,6 +114,18 @@ test('a new HA resource is a change of its guest, and is removed again', async (
   expect(await list('guest/103')).toContainEqual(version)
   await succeeds('settings-put-back', { kind: 'ha', id: 'vm:103', ...former(version) })
   expect((await newest('ha', 'vm:103')).settings).toEqual({})
+})
+
+test('the plan that removes an HA resource names its rules, and promises no undo', async () => {
+  await byHand('POST', '/cluster/ha/resources', { sid: 'vm:105', state: 'started' })
+  const rule = { rule: 'near-disk', type: 'node-affinity', resources: 'vm:105', nodes: 'alder' }
+  await byHand('POST', '/cluster/ha/rules', rule)
+  const input = { kind: 'ha', id: 'vm:105', ...former(await newest('ha', 'vm:105')) }
+  const { checks, steps } = await world.plan('settings-put-back', input)
+  expect(checks.find(({ id }) => id === 'rules')?.says.params).toEqual({ id: 'vm:105', rules: 'near-disk' })
+  expect(JSON.stringify(steps[0]?.undo)).toContain('put-back.undo-rules')
+  await succeeds('settings-put-back', input)
+  expect((await newest('ha-rule', 'near-disk')).settings).toEqual({})
 })
 
 test('permissions are kept, and are put back after a typed confirmation', async () => {
@@ -157,4 +176,17 @@ test('a person sees the changes of their own guests only', async () => {
   expect((await list()).length).toBeGreaterThan(5)
   expect(await list(undefined, mia)).toMatchObject([{ kind: 'guest', subject: own?.id }])
   expect(await list('guest/103', mia)).toEqual([])
+})
+
+test('an auditor who may not read the permissions does not get their versions', async () => {
+  const ofAuditor = async () => {
+    const auditor = world.steward.browser()
+    await auditor.signIn(cluster, 'auditor@pve')
+    return new Set((await list(undefined, auditor)).map(({ kind }) => kind))
+  }
+  expect(await ofAuditor()).toContain('acl')
+  await byHand('PUT', '/access/acl', { path: '/access', users: 'auditor@pve', roles: 'NoAccess' })
+  const kinds = await ofAuditor()
+  expect(kinds).toContain('job')
+  expect(kinds).not.toContain('acl')
 })

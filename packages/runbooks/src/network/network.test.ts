@@ -1,6 +1,7 @@
 import { readInterface, type NetworkInterface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import type { NetworkNow } from '../pve-reader.ts'
+import { linesOfNetwork, networkPutBack } from '../put-back/network.ts'
 import { knownTo } from '../record.ts'
 import { networkApply } from './apply.ts'
 import { networkEdit, networkRemove } from './change.ts'
@@ -123,4 +124,16 @@ test('a change that does not affect the connection to the node needs no typed co
   const now = network({ changes }, [...usual, { iface: 'vmbr1', type: 'bridge' }])
   expect(against(networkApply.checks({ node }, now))).toEqual([])
   expect(networkApply.confirm?.({ node }, now)).toBeNull()
+})
+
+test('an automatic address is not put back as none, and not lost without a word', () => {
+  const judge = (lines: Record<string, string | null>, rows = usual) =>
+    against(networkPutBack.checks({ node, lines, replaced: {} }, network({}, rows)))
+  const bridge = { iface: 'vmbr0', type: 'bridge', bridge_ports: 'enp2s0' }
+  const marked = linesOfNetwork([readInterface({ ...bridge, method: 'dhcp' })])
+  expect(judge({ ...marked, 'vmbr0.cidr': null, 'vmbr0.gateway': null })).toContain('block dhcp-vmbr0')
+  const comment = { 'vmbr0.comments': 'house' }
+  expect(judge(comment, [...usual.slice(0, 3), { ...bridge, method: 'dhcp' }])).toContain('block dhcp-vmbr0')
+  expect(judge(comment, [...usual.slice(0, 3), { ...bridge, method6: 'auto' }])).toContain('warning auto6-vmbr0')
+  expect(judge(comment).join()).not.toMatch(/dhcp|auto6/)
 })

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { interfaceSettings, readInterface, type Interface, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
 import { node as nodeField } from '../fields.ts'
 import { isEditable, removeChecks, removeStep } from '../network/change.ts'
 import {
@@ -43,9 +43,10 @@ export const networkPutBack = defineRunbook<Wanted, NetworkFacts>({
 /** The settings of all interfaces, with the keys of this runbook's input. */
 export const linesOfNetwork = (interfaces: readonly Interface[]): KeptSettings =>
   Object.fromEntries(
-    interfaces.flatMap(({ name, type, settings }) =>
-      Object.entries({ type, ...settings }).map(([key, value]) => [`${name}.${key}`, value]),
-    ),
+    interfaces.flatMap(({ name, type, settings, automatic, automatic6 }) => {
+      const methods = { ...(automatic && { method: 'dhcp' }), ...(automatic6 && { method6: 'auto' }) }
+      return Object.entries({ type, ...settings, ...methods }).map(([key, value]) => [`${name}.${key}`, value])
+    }),
   )
 
 /** The name may have a dot itself: `eno1.100.cidr`. */
@@ -108,14 +109,27 @@ function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCh
     ...changedSince({ lines, replaced: sent }, now),
     ...leftChecks(left, changes.length > 0),
     ...inTurn(node, changes, facts),
+    ...changes.flatMap((change) => automaticChecks(change, lines)),
     ...connectionCheck(node, names, facts),
+  ]
+}
+
+/** PVE saves each interface without a fixed address as "manual" (pve-manager: PVE/API2/Network.pm). */
+function automaticChecks({ name, from, to }: Change, lines: Lines): RunCheck[] {
+  if (to === null) return []
+  const dhcp = from?.automatic ? 'network.dhcp' : lines[`${name}.method`] === 'dhcp' && 'put-back.had-dhcp'
+  return [
+    ...(dhcp && to.settings['cidr'] === undefined ? [block(`dhcp-${name}`, say(dhcp, { name }))] : []),
+    ...(from?.automatic6 && to.settings['cidr6'] === undefined
+      ? [warn(`auto6-${name}`, say('network.automatic6', { name }))]
+      : []),
   ]
 }
 
 /** Each change is judged by the interfaces that those before it have left, as PVE does. */
 function inTurn(node: string, changes: readonly Change[], facts: NetworkFacts): RunCheck[] {
   let { interfaces } = facts
-  const checks = changes.flatMap(({ name, from, to }) => {
+  const checks = changes.flatMap(({ name, to }) => {
     const then = { ...facts, interfaces }
     interfaces = [...interfaces.filter((one) => one.name !== name), ...(to ? [to] : [])]
     const own = to
@@ -125,11 +139,7 @@ function inTurn(node: string, changes: readonly Change[], facts: NetworkFacts): 
           { node, name },
           { ...then, interfaces: then.interfaces.filter((one) => one.name === name || !isChanged(one)) },
         )
-    // PVE would replace DHCP by "manual", and the address would be lost.
-    const losesDhcp = from?.automatic && to && to.settings['cidr'] === undefined
-    return [...own, ...(losesDhcp ? [block('dhcp', say('network.dhcp', { name }))] : [])].map((check) =>
-      check.id === 'pending' ? check : { ...check, id: `${check.id}-${name}` },
-    )
+    return own.map((check) => (check.id === 'pending' ? check : { ...check, id: `${check.id}-${name}` }))
   })
   function isChanged(one: Interface) {
     return changes.some(({ name }) => name === one.name)

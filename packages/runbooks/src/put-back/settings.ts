@@ -1,5 +1,5 @@
 import { existsBy, type RunCheck } from '@steward/contracts'
-import { backupLimit, inOneSpelling, readKeep, type KeptSettings } from '@steward/pve-format'
+import { inOneSpelling, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
 import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
@@ -9,6 +9,7 @@ import { say } from '../say.ts'
 import { call } from '../template/calls.ts'
 import { changedSince, formerLines, leftChecks, withLines } from './former.ts'
 import { lists, type List } from './lists.ts'
+import { shorterRetention } from './retention.ts'
 
 const Input = z.object({
   kind: z.enum(['storage', 'ha', 'job']),
@@ -25,6 +26,10 @@ type Facts = {
   guest?: { haState: string | null } | null
   /** The storage that a job would use, if it accepts no backups. */
   unusable?: string
+  /** The former retention, if it would delete backups that are kept now. */
+  shorter?: string
+  /** The HA rules that name a resource which is to be removed. */
+  rules?: readonly string[]
 }
 
 /** Gives a storage, an HA resource or a backup job its former settings. The last two are also added or removed again. */
@@ -35,13 +40,16 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
   async read(input, pve) {
     const { kind, id } = input
     const facts = { now: await pve.cluster.kept(kind, id), quorate: await pve.cluster.quorate() }
+    const former = formerOf(input, facts.now)
     if (kind === 'ha') {
       const guest = await pve.guest.find(Number(id.split(':')[1]))
-      return { ...facts, guest: guest && { haState: guest.ha.state } }
+      const rules = former === null ? await pve.cluster.haRulesOf(id) : []
+      return { ...facts, guest: guest && { haState: guest.ha.state }, rules }
     }
-    const storage = kind === 'job' ? formerOf(input, facts.now)?.['storage'] : undefined
+    const storage = kind === 'job' ? former?.['storage'] : undefined
     const isUsable = storage === undefined || (await pve.storage.content(storage))?.includes('backup')
-    return isUsable ? facts : { ...facts, unusable: storage }
+    const shorter = await shorterRetention(kind, { now: facts.now, former }, pve)
+    return { ...facts, ...(!isUsable && { unusable: storage }), ...(shorter !== undefined && { shorter }) }
   },
   title: (input) =>
     say(
@@ -49,10 +57,15 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
       { id: input.id },
     ),
   checks: checksOf,
-  steps: (input, { now }) => [step(input, { from: now, to: formerOf(input, now) })],
-  impact: (input, { now }) => ({
+  steps: (input, { now, rules = [] }) => [
+    {
+      ...step(input, { from: now, to: formerOf(input, now) }),
+      ...(rules.length > 0 && { undo: { notPossible: say('put-back.undo-rules') } }),
+    },
+  ],
+  impact: (input, { now, shorter }) => ({
     downtime: input.kind === 'ha' && stateOf(now) !== stateOf(formerOf(input, now)) ? 'maybe' : 'none',
-    data: 'none',
+    data: shorter === undefined ? 'none' : 'old-backups',
     says:
       input.kind === 'ha' && formerOf(input, now)
         ? say('put-back.ha-costs', { state: stateOf(formerOf(input, now)) })
@@ -84,16 +97,9 @@ const differing = (list: List, from: State, to: State): string[] =>
 const isSame = (list: List, from: State, to: State): boolean =>
   (from === null) === (to === null) && differing(list, from, to).length === 0
 
-function keepsLess(now: KeptSettings, former: KeptSettings): boolean {
-  const [present, then] = [readKeep(now['prune-backups']), readKeep(former['prune-backups'])]
-  // Without rules, all backups are kept.
-  const isLess = ([rule, count]: [string, number]) => (then[rule] ?? 0) < count
-  return backupLimit(then) > 0 && (backupLimit(present) === 0 || Object.entries(present).some(isLess))
-}
-
 function checksOf(input: Wanted, facts: Facts): RunCheck[] {
   const { id, lines } = input
-  const { now, guest, unusable } = facts
+  const { now, guest, unusable, shorter, rules = [] } = facts
   const list = listOf(input)
   if (now === null && !wasAdded(input) && !(wasRemoved(input) && list.add))
     return [block('gone', say(list.add ? 'put-back.gone' : 'put-back.storage-gone', { id }))]
@@ -108,9 +114,9 @@ function checksOf(input: Wanted, facts: Facts): RunCheck[] {
     ...(guest === null && former !== null ? [block('guest', say('check.guest-missing'))] : []),
     // PVE only accepts "disabled" then (pve-ha-manager: src/PVE/API2/HA/Resources.pm, check_service_state).
     ...(guest?.haState === 'error' && former !== null ? [block('ha', say('check.ha-error'))] : []),
-    ...(now && former && keepsLess(now, former)
-      ? [warn('retention', say('put-back.keeps-less', { rules: former['prune-backups'] ?? '' }))]
-      : []),
+    ...(shorter === undefined ? [] : [warn('retention', say('put-back.keeps-less', { rules: shorter }))]),
+    // pve-ha-manager: src/PVE/HA/Config.pm, delete_service_from_config
+    ...(rules.length > 0 ? [warn('rules', say('put-back.leaves-rules', { id, rules: rules.join(', ') }))] : []),
     ...(unusable === undefined ? [] : [block('storage', say('backup.no-content', { storage: unusable }))]),
   ]
 }

@@ -95,6 +95,8 @@ export type ClusterReader = {
   ownSettings(): Promise<OwnSettings>
   /** The settings of one object, as its versions have them; null when it does not exist. `acl`: `id` is a path. */
   kept(kind: 'storage' | 'ha' | 'job' | 'acl', id: string): Promise<KeptSettings | null>
+  /** The HA rules that name a resource, such as `vm:101`. None before PVE 9. */
+  haRulesOf(sid: string): Promise<readonly string[]>
   /** All users, roles and `@groups`. */
   accessNames(): Promise<readonly string[]>
   /** The notes of a save point beside its snapshots; empty if another installation made it. */

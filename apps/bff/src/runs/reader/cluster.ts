@@ -1,6 +1,7 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
 import { readBackupJobs, readMembership, readNotifications, readQdevice, readSharedVersion } from './cluster-reads.ts'
 import { readAccessNames, readKept } from './kept-settings.ts'
+import { readHaRulesOf } from './mentions.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
 import { readOwnSettings } from './own-settings.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
@@ -52,6 +53,7 @@ export const clusterReader = (
   shutdownPolicy: () => asked(() => readShutdownPolicy(api())),
   ownSettings: () => asked(() => readOwnSettings(api())),
   kept: (kind, id) => asked(() => readKept(api(), kind, id)),
+  haRulesOf: (sid) => asked(() => readHaRulesOf(api(), sid)),
   accessNames: () => asked(() => readAccessNames(api())),
   savedWith,
 })

@@ -47,6 +47,11 @@ export async function readMentions(api: PveApi, node: string): Promise<NodeMenti
   }
 }
 
+export async function readHaRulesOf(api: PveApi, sid: string): Promise<string[]> {
+  const rules = await unlessOtherRelease(api.call('haRules', {}))
+  return rules.flatMap(({ rule, resources }) => (namesIn(resources).includes(sid) ? [rule] : [])).toSorted()
+}
+
 const byId = (a: { id: string }, b: { id: string }) => (a.id < b.id ? -1 : 1)
 
 /** HA has groups up to PVE 8 and rules since 9; the other call fails (docs/pve-behaviour.md §14.2). */

@@ -14,6 +14,11 @@ export const putBack = {
   'put-back.left': 'Cannot be put back: {{keys}}',
   'put-back.none':
     'None of these can be put back: {{keys}}. Disks that were removed or replaced are restored from a backup.',
+  'put-back.had-dhcp':
+    '{{name}} got its address by DHCP then, which PVE’s API cannot save. Edit /etc/network/interfaces on the node.',
+  'put-back.leaves-rules':
+    'PVE also takes {{id}} out of these HA rules, and deletes a rule without other guests: {{rules}}',
+  'put-back.undo-rules': 'The HA rules have to be set up again in PVE',
   'put-back.same': 'The former settings are already in use',
   'put-back.gone': '{{id}} no longer exists',
   'put-back.storage-gone': 'Storage {{id}} no longer exists. Add it in PVE, with the settings under Versions.',

@@ -15,6 +15,10 @@ export const putBack = translationOf<typeof english>()({
   'put-back.changed-since': '此后又有更改：{{keys}}',
   'put-back.left': '无法还原：{{keys}}',
   'put-back.none': '以下各项都无法还原：{{keys}}。已移除或更换的磁盘需从备份还原。',
+  'put-back.had-dhcp':
+    '{{name}} 当时通过 DHCP 获取地址，PVE 的 API 无法保存此设置。请在节点上编辑 /etc/network/interfaces。',
+  'put-back.leaves-rules': 'PVE 还会将 {{id}} 从以下 HA 规则中移除，并删除不再包含客户机的规则：{{rules}}',
+  'put-back.undo-rules': '需要在 PVE 中重新设置 HA 规则',
   'put-back.same': '当前设置已与之前相同',
   'put-back.gone': '{{id}} 已不存在',
   'put-back.storage-gone': '存储 {{id}} 已不存在。请按“设置版本”中的设置在 PVE 中重新添加。',
