@@ -8,6 +8,9 @@ process.env['OPENSSL_CONF'] = join(import.meta.dirname, '../tools/test-tls.cnf')
 
 const executablePath = findBrowser()
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
+/** Quiet hours, a board's night colours and the date in a time must not depend on when the tests run. */
+const hoursPastNoon = new Date().getUTCHours() - 12
+const zoneAtNoon = `Etc/GMT${hoursPastNoon < 0 ? '' : '+'}${hoursPastNoon}`
 
 export default defineConfig({
   testDir: 'journeys',
@@ -25,7 +28,7 @@ export default defineConfig({
   use: {
     trace: 'on-first-retry',
     locale: 'en-GB',
-    timezoneId: 'Europe/Zurich',
+    timezoneId: zoneAtNoon,
     reducedMotion: 'reduce',
     // It would fetch the whole app in each journey; journeys that go offline allow it.
     serviceWorkers: 'block',

@@ -37,6 +37,9 @@ async function weight(page: Page) {
   return { heap: of('JSHeapUsedSize'), nodes: of('Nodes'), listeners: of('JSEventListeners') }
 }
 
+// Its clock is its own.
+test.use({ timezoneId: 'Europe/Zurich' })
+
 test('a tablet shows its board for a week, tells each change, and grows no heavier', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await page.clock.install({ time: new Date('2026-12-01T00:00:00') })
