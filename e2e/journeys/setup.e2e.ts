@@ -50,7 +50,8 @@ test('first start: code, address, certificate, reading token, sign-in', async ({
   await expect(page.getByRole('heading', { name: /Permissions/ })).toBeVisible()
   await page.getByRole('button', { name: 'Sign in' }).click()
 
-  await page.getByLabel('User name').fill('root')
+  await expect(page.getByLabel('User name')).toHaveValue('root')
+  await expect(page.getByLabel('Password')).toHaveValue('')
   await page.getByLabel('Password').fill('steward-demo')
   await page.getByRole('button', { name: 'Sign in', exact: true }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/problem|No errors|Checking|unknown/)

@@ -5,7 +5,7 @@ import { api, q, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Loading, TextField } from '../../ui/index.ts'
-import { CredentialFields, type Credentials, splitUser, useChosenRealm } from '../sign-in/index.ts'
+import { CredentialFields, type Credentials, proposeUser, splitUser, useChosenRealm } from '../sign-in/index.ts'
 import { PlannedCalls } from './PlannedCalls.tsx'
 
 type Props = { cluster: string; onDone: (check: PermissionCheck | null) => void }
@@ -54,6 +54,7 @@ function AdminSignIn({ cluster, onReply }: { cluster: string; onReply: (reply: R
   const submit = useSubmit(async () => {
     const body = { ...splitUser(typed.username, realm), password: typed.password, ...(otp && { otp: otp.trim() }) }
     onReply(await api.makeReader({ params: { cluster }, body }))
+    proposeUser(cluster, body)
   })
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()

@@ -8,6 +8,7 @@ import { Button, Notice, SelectField } from '../../ui/index.ts'
 import { CredentialFields, type Credentials, useChosenRealm } from './CredentialFields.tsx'
 import type { Filled } from './DemoAccounts.tsx'
 import { OpenIdButtons } from './OpenId.tsx'
+import { proposedUser } from './proposed-user.ts'
 import { splitUser } from './split-user.ts'
 import type { Challenge } from './SecondFactorForm.tsx'
 
@@ -25,7 +26,9 @@ export function PasswordForm({ clusters, cluster: first, filled, from, onDone, o
   const t = useT()
   const [cluster, setCluster] = useState(first)
   const [typed, setTyped] = useState<Credentials>(
-    filled ? { username: filled.username, realm: filled.realm, password: filled.password } : none,
+    filled
+      ? { username: filled.username, realm: filled.realm, password: filled.password }
+      : { ...proposedUser(first), password: '' },
   )
   const realm = useChosenRealm(cluster, typed.realm)
   const submit = useSubmit(async () => {
@@ -82,8 +85,6 @@ function News({ of: news }: { of: ConnectionNews | null }) {
   const values = { by, address: news.address, time: formatMoment(news.at, locale) }
   return <Notice tone="warn">{t(newsTexts[news.what], values)}</Notice>
 }
-
-const none: Credentials = { username: '', realm: null, password: '' }
 
 /** PVE makes a refusal wait; after a second that wants a word. */
 function useLate(busy: boolean): boolean {
