@@ -9,7 +9,7 @@ import { Entry, inSentence } from '../ui/index.ts'
 import { ChangedLines } from './ChangedLines.tsx'
 import { useObjects } from './objects.ts'
 import { PutBack } from './PutBack.tsx'
-import { sayWhat, sayWhen } from './say-changed.ts'
+import { interfacesCameOrWent, sayWhat, sayWhen } from './say-changed.ts'
 
 /** `named`: the page is about another object, or about many. `atMost`: lines that are shown at once. */
 type Props = { version: ObjectVersion; named: boolean; atMost?: number }
@@ -21,7 +21,8 @@ export function VersionEntry({ version, named, atMost }: Props) {
   const now = useNow()
   const { nameOf, pageOf } = useObjects()
   const { kind, by, changes } = version
-  const did = cameOrWent(kind, changes)
+  const part = kind === 'network' && interfacesCameOrWent(changes)
+  const did = part ? (`${part}Part` as const) : (cameOrWent(kind, changes) ?? 'changed')
   const words = { what: sayWhat(version, kind, t), time: sayWhen(version, { t, locale, now }) }
   return (
     <Entry aside={<PutBack version={version} />}>
@@ -32,9 +33,7 @@ export function VersionEntry({ version, named, atMost }: Props) {
           </Link>
         )}
         <span className={named ? undefined : 'font-medium'}>
-          {by
-            ? t(`versions:${did ?? 'changed'}By`, { ...words, user: inSentence(by.user, 60) })
-            : t(`versions:${did ?? 'changed'}`, words)}
+          {by ? t(`versions:${did}By`, { ...words, user: inSentence(by.user, 60) }) : t(`versions:${did}`, words)}
         </span>
         {typeof by?.run === 'number' && (
           <Link {...paths.run(cluster, by.run)} className="link">

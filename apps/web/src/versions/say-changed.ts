@@ -1,4 +1,4 @@
-import type { SettingsVersion, VersionKind } from '@steward/contracts'
+import type { SettingChange, SettingsVersion, VersionKind } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
 import { formatClock, formatDay, formatMoment } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
@@ -23,8 +23,18 @@ export function sayWhat({ changes }: Pick<SettingsVersion, 'changes'>, kind: Ver
   if (kind === 'packages' && changes.length > 1) return t('versions:packagesOf', { count: changes.length })
   const keys = shownChanges(changes).map(({ what }) => what.split(' ')[0] ?? what)
   // The lines below name the settings of an interface.
-  const names = [...new Set(kind === 'network' ? keys.map((key) => key.replace(/\.[^.]+$/, '')) : keys)]
+  const names = [...new Set(kind === 'network' ? keys.map(interfaceOf) : keys)]
   const shown = names.slice(0, namedAtMost).map((name) => inSentence(name, 60))
   const all = `${shown.join(t('comma'))}${names.length > namedAtMost ? ' …' : ''}`
   return kind === 'acl' ? t('versions:rolesOf', { names: all }) : all
 }
+
+/** Whether a change of a network has only added interfaces, or only removed some. */
+export function interfacesCameOrWent(changes: readonly SettingChange[]): 'added' | 'removed' | null {
+  const typed = changes.filter(({ key }) => key.endsWith('.type'))
+  const names = new Set(typed.map(({ key }) => interfaceOf(key)))
+  if (typed.length === 0 || changes.some(({ key }) => !names.has(interfaceOf(key)))) return null
+  return typed.every(({ from }) => from === null) ? 'added' : typed.every(({ to }) => to === null) ? 'removed' : null
+}
+
+const interfaceOf = (key: string) => key.replace(/\.[^.]+$/, '')

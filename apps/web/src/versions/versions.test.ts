@@ -4,7 +4,7 @@ import { loadVersionTexts } from '../messages/index.ts'
 import { loadTexts } from '../messages/load-texts.ts'
 import { changesBefore } from './changes-before.ts'
 import { putBackInput } from './put-back-input.ts'
-import { sayWhat, sayWhen } from './say-changed.ts'
+import { interfacesCameOrWent, sayWhat, sayWhen } from './say-changed.ts'
 import { besideEachOther, shownChanges } from './shown-changes.ts'
 
 const evening = new Date(2026, 9, 20, 21, 10).getTime() / 1000
@@ -111,4 +111,16 @@ test('corosync.conf is put back for all members at once', () => {
     ],
   })
   expect(back('corosync', 'corosync.conf', [{ key: 'elm.nodeid', from: null, to: '2' }], settings)).toBeNull()
+})
+
+test('a bridge is added or removed only if nothing else has changed with it', () => {
+  const added = [
+    { key: 'vmbr9.autostart', from: null, to: '1' },
+    { key: 'vmbr9.type', from: null, to: 'bridge' },
+  ]
+  expect(interfacesCameOrWent(added)).toBe('added')
+  expect(interfacesCameOrWent(added.map(({ key, to }) => ({ key, from: to, to: null })))).toBe('removed')
+  expect(interfacesCameOrWent([...added, { key: 'vmbr0.mtu', from: null, to: '9000' }])).toBeNull()
+  expect(interfacesCameOrWent([...added, { key: 'vmbr8.type', from: 'bridge', to: null }])).toBeNull()
+  expect(interfacesCameOrWent([{ key: 'vmbr0.5.mtu', from: null, to: '9000' }])).toBeNull()
 })

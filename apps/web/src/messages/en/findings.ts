@@ -65,6 +65,7 @@ export const findings = {
   openRun: 'Open {{run}}',
   backupJobNew: 'Create backup job',
   next: 'How to fix',
+  nextIfAway: 'Only if it does not come back',
   evidence: 'Data used',
   unseen: 'Could not be checked, last result shown',
   snooze: 'Snooze',

@@ -65,6 +65,7 @@ export const findings = translationOf<typeof english>()({
   openRun: '打开 {{run}}',
   backupJobNew: '创建备份作业',
   next: '解决方法',
+  nextIfAway: '仅当节点未自行恢复时',
   evidence: '判断依据',
   unseen: '无法检查，显示上次结果',
   snooze: '暂时忽略',

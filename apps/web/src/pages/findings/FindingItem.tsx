@@ -28,7 +28,7 @@ import { FindingEvidence } from './FindingEvidence.tsx'
 import { FindingFrame } from './FindingFrame.tsx'
 import { FindingNotes } from './FindingNotes.tsx'
 import { NetworkApplied } from './NetworkApplied.tsx'
-import { isNodeGone } from './use-network-change.ts'
+import { isNodeGone, useNetworkChange } from './use-network-change.ts'
 
 type Props = { row: FindingRow; all: readonly FindingRow[]; /** The address names it. */ marked?: boolean }
 
@@ -58,7 +58,7 @@ export function FindingItem({ row, all, marked = false }: Props) {
         </span>
       }
     >
-      {isNodeGone(row) && <NetworkApplied node={row.subject.id.split('/')[0] ?? ''} />}
+      {isNodeGone(row) && <NetworkApplied row={row} />}
       {folded.length > 0 && <Folded rows={folded} />}
       {open && (
         <HelpTexts rows={4}>
@@ -214,6 +214,7 @@ function Recurred({ row }: { row: FindingRow }) {
 
 function Opened({ row }: { row: FindingRow }) {
   const t = useT()
+  const isReturning = useNetworkChange(row)?.isReturning
   return (
     <div className="mt-4 grid content-start gap-4">
       {row.unseenSince !== null && <Notice>{t('findings:unseen')}</Notice>}
@@ -224,7 +225,7 @@ function Opened({ row }: { row: FindingRow }) {
       </p>
       <FindingCauses row={row} />
       <Card look="next">
-        <p className="text-sm font-medium">{t('findings:next')}</p>
+        <p className="text-sm font-medium">{t(isReturning ? 'findings:nextIfAway' : 'findings:next')}</p>
         <p className="font-medium">{guideTitle(t, row)}</p>
         {row.subject.kind === 'guest' && row.resolvedAt === null && (
           <FixLink
