@@ -48,7 +48,7 @@ test('the plan of a larger change offers a save point, which then waits for its 
   await page.waitForURL('**/c/**')
   const input = JSON.stringify({ guests: { 101: { onboot: false }, 102: { onboot: false } } })
   await page.goto(`/c/home-lab/runs/new?runbook=guests-wanted&input=${encodeURIComponent(input)}`)
-  await page.getByRole('button', { name: 'Save point of 2 guests first' }).click()
+  await page.getByRole('button', { name: 'Create a save point for 2 guests first' }).click()
   const dialog = page.getByRole('dialog')
   await expect(dialog.getByText(/^Removed automatically on /)).toBeVisible()
   await dialog.getByRole('button', { name: /^Save point: before “/ }).click()

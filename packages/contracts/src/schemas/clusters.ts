@@ -20,10 +20,10 @@ import { historyKinds } from '../history.ts'
 import { versionGroupNames, versionKinds, type VersionList } from '../versions.ts'
 import { cluster, guestParams, nodeParams, nothing, reply, type Routes } from './fields.ts'
 
-/** Live data and history of a cluster. */
 /** `1`: PVE is asked for the present settings first. */
 const fresh = z.literal('1').optional()
 
+/** Live data and history of a cluster. */
 export const clusters = {
   readCluster: { params: cluster, response: reply<ClusterFacts>() },
   listGuests: { params: cluster, response: reply<CollectionReply<GuestRow>>() },

@@ -35,8 +35,8 @@ export const about = {
   'updateWith-archive':
     'With the new archive. Steward copies its data first, and continues running changes after the restart.',
   updateDemo: 'This is a demo. An installed Steward shows the commands for its updates here.',
-  endFirst: 'End Steward first, then run:',
-  onNode: 'On the Proxmox VE node, with the package before:',
+  endFirst: 'Stop Steward first, then run:',
+  onNode: 'On the Proxmox VE node, with the previous package:',
   backHow: 'Go back',
   'backWith-home-assistant': 'Restore the backup that Home Assistant made of Steward before the update',
   backWhat:
