@@ -1,0 +1,55 @@
+import type { PveResource } from '@steward/pve-format'
+import { assemble, emptyPicture, type Readings } from './assemble.ts'
+import type { Picture } from './picture.ts'
+
+export const guest = (vmid: number, values: Partial<PveResource> = {}): PveResource => ({
+  id: `qemu/${vmid}`,
+  type: 'qemu',
+  vmid,
+  node: 'alder',
+  name: `guest-${vmid}`,
+  status: 'running',
+  uptime: 100,
+  cpu: 0.03,
+  maxcpu: 2,
+  mem: 1e9,
+  maxmem: 4e9,
+  netin: 0,
+  netout: 0,
+  diskread: 0,
+  diskwrite: 0,
+  template: 0,
+  ...values,
+})
+export const node = (name: string, values: Partial<PveResource> = {}): PveResource => ({
+  id: `node/${name}`,
+  type: 'node',
+  node: name,
+  status: 'online',
+  uptime: 5000,
+  cpu: 0.1,
+  maxcpu: 8,
+  mem: 8e9,
+  maxmem: 32e9,
+  disk: 1e10,
+  maxdisk: 1e11,
+  ...values,
+})
+export const member = (name: string, online: 0 | 1) => ({ type: 'node', name, online, nodeid: 1, ip: '10.0.0.1' })
+export const cluster = { type: 'cluster', name: 'lab', quorate: 1 }
+
+const readings = (values: Partial<Readings>): Readings => ({
+  now: 10_000,
+  resources: [],
+  status: [cluster, member('alder', 1)],
+  tasks: [],
+  ha: null,
+  configNodes: null,
+  qdevice: null,
+  answers: [],
+  nodeDetails: new Map(),
+  guestConfigs: new Map(),
+  agentAddresses: new Map(),
+  ...values,
+})
+export const read = (values: Partial<Readings>, before: Picture = emptyPicture) => assemble(readings(values), before)
