@@ -126,12 +126,16 @@ async function migrate({ database, sqlite, file, steps, build }: Store) {
   if (pending.length > 0) cleanVersions(sqlite)
   if (applied.length > 0 && pending.length > 0) await sqlite.backup(`${file}.before-${pending[0]}`)
   else if (applied.length > 0 && build !== null && lastBuild(sqlite) !== build) await copyForBuild(sqlite, file, build)
+  // All or nothing: half-migrated data would be copied at the next start, and that copy taken for the way back.
+  sqlite.exec('begin')
   const { error } = await migrator.migrateToLatest()
+  if (!error && build !== null) keepBuild(sqlite, build)
+  // SQLite itself ends the transaction when the disk is full.
+  if (sqlite.inTransaction) sqlite.exec(error ? 'rollback' : 'commit')
   if (error)
     throw new ConfigError(
-      `The database ${file} could not be brought to this version (${error instanceof Error ? error.message : JSON.stringify(error)}). The backup beside it is untouched.`,
+      `The database ${file} could not be brought to this version (${error instanceof Error ? error.message : JSON.stringify(error)}). It is unchanged.`,
     )
-  if (build !== null) keepBuild(sqlite, build)
 }
 
 export function appliedMigrations(sqlite: SQLite.Database): string[] {

@@ -107,11 +107,13 @@ test('an update that never opened the data does not go back to the update before
   expect(settings()).toEqual(['first', 'third'])
 })
 
-test('an update that failed between two migrations goes back', async () => {
+test('an update that failed between two migrations has changed nothing, however often it was started', async () => {
   const earlier = Object.fromEntries(Object.entries(migrations).slice(0, -1))
   await use('one', 'first', earlier)
   const failing = { ...migrations, '9999-later': { up: () => Promise.reject(new Error('disk full')) } }
-  await expect(openDatabase(dataDir, failing, 'two')).rejects.toThrow('disk full')
-  expect(restore('two')?.lost).toEqual([])
+  for (let starts = 0; starts < 2; starts += 1)
+    await expect(openDatabase(dataDir, failing, 'two')).rejects.toThrow('disk full')
+  expect(goBack(place(), 'two')).toBe('unused')
   await use('one', 'second', earlier)
+  expect(settings()).toEqual(['first', 'second'])
 })

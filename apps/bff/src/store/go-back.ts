@@ -42,11 +42,9 @@ export function goBack(place: Place, build: string | null = null): WentBack | 'u
  */
 function isUnusedBy(build: string, file: string, copy: string | undefined): boolean {
   if (!existsSync(file) || !isUnderstood(file)) return false
-  const stateOf = (sqlite: SQLite.Database) => ({ build: lastBuild(sqlite), steps: appliedMigrations(sqlite).length })
-  const [now, then] = [reading(file, stateOf), copy === undefined ? null : reading(copy, stateOf)]
-  const isHalfMigrated = then !== null && then.build === now.build && then.steps < now.steps
+  if (reading(file, lastBuild) === build) return false
   // The release before may be installed again already.
-  return now.build !== build && then?.build !== build && !isHalfMigrated
+  return copy === undefined || reading(copy, lastBuild) !== build
 }
 
 function isUnderstood(copy: string): boolean {

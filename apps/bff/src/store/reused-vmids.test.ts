@@ -65,3 +65,22 @@ test('a container that got a new name, and later a new MAC address, keeps all it
   )
   expect(guest).toMatchObject({ id: formerId, since: 100, versions: [{ at: 300 }, { at: 200 }] })
 })
+
+test('a container that was read during its restore keeps its versions, without the empty one', async () => {
+  const [first, second] = [container('dns', '01'), container('dns', '01', '256')]
+  const same = (await updated(first, second, {}, second)).guest
+  expect(same).toMatchObject({ since: 100, versions: [{ at: 200 }] })
+  const older = (await updated(first, second, {}, first)).guest
+  expect(older.versions).toMatchObject([
+    { after: 290, at: 400, changes: [{ key: 'memory', from: '256', to: '512' }] },
+    { at: 200 },
+  ])
+})
+
+test('a VM that was read while it was cloned begins when it is complete', async () => {
+  const vm = (name: string, end: string) => ({ name, smbios1: `uuid=00000000-0000-4000-8000-00000000000${end}` })
+  const cloning = { description: 'qmclone temporary file' }
+  const { guest } = await updated(vm('a', '1'), cloning, vm('b', '2'))
+  expect(guest).toMatchObject({ since: 300, settings: vm('b', '2'), versions: [] })
+  expect((await updated(cloning, vm('b', '2'))).guest).toMatchObject({ since: 200, versions: [] })
+})
