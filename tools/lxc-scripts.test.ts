@@ -22,6 +22,7 @@ case "$*" in
   *hostname*) echo '169.254.3.4 192.0.2.5 fe80::1' ;;
   *journalctl*) echo '      ABCD-EFGH-2345' ;;
   *dpkg-query*) echo 0.1 ;;
+  *'tar --compare'*) [ -n "\${INSTALLED:-}" ] ;;
   *dpkg-deb*) [ -z "\${DAMAGED:-}" ] && echo steward ;;
   *'steward restore') [ -z "\${NO_COPY:-}" ] && echo 'Restored the data. Start Steward again.' ;;
 esac`,
@@ -78,6 +79,12 @@ test('going back restores the data with the later version, before the package is
   expect(status).toBe(0)
   expect(stdout).toMatch(/^Restored the data\.$/m)
   expect(calls).toMatch(/systemctl stop steward[^]*steward restore[^]*dpkg --install [^]*systemctl start steward/)
+})
+
+test('going back to the package that is installed restores nothing', () => {
+  const { status, stderr, calls } = run('update.sh', ['--back', '151', 'steward_1.deb'], { INSTALLED: '1' })
+  expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining('installed already') })
+  expect(calls).not.toMatch(/systemctl|steward restore|dpkg --install/)
 })
 
 test('without a copy from before an update, Steward is started again and nothing is installed', () => {

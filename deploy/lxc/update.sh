@@ -33,6 +33,10 @@ trap 'pct exec "$id" -- rm -f /root/steward.deb' EXIT
 name=$(pct exec "$id" -- sh -c 'dpkg-deb --fsys-tarfile "$0" > /dev/null && dpkg-deb --field "$0" Package' /root/steward.deb) || name=''
 [ "$name" = steward ] || fail "$package is damaged, or not a Steward package. Nothing was changed."
 if [ -n "$back" ]; then
+  # After an update that was not installed, the newest copy of the data is from the update before it.
+  if pct exec "$id" -- sh -c 'dpkg-deb --fsys-tarfile "$0" | tar --compare -C / ./usr/lib/steward > /dev/null 2>&1' /root/steward.deb; then
+    fail "$package is installed already. Nothing was changed. To restore only the data: pct exec $id -- steward restore"
+  fi
   # Only the later version knows which copy of the data is the one before it.
   pct exec "$id" -- systemctl stop steward
   if ! restored=$(pct exec "$id" -- steward restore); then
