@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { eventually } from '../testing/steward.ts'
+import { eventually, guestsOf } from '../testing/steward.ts'
 import { cluster, openWorld, params, type RunWorld } from './testing.ts'
 
 let world: RunWorld
@@ -73,6 +73,23 @@ test('it waits for a guest that is locked at that time', async () => {
   const ended = await world.settled(removal.id)
   expect(ended.checks).toContainEqual(expect.objectContaining({ id: '105/lock', level: 'warning' }))
   expect([await snapshotsOf(101), await snapshotsOf(105)]).toEqual([[], [name]])
+})
+
+test('a node that is off does not keep the snapshots on the others', async () => {
+  const { id, name } = await save([101, 105])
+  await world.settled(id)
+  const removal = await removalAfter(id)
+  const node = (await guestsOf(world.root, cluster)).find(({ vmid }) => vmid === 105)?.node
+  await world.simulator.event('node-power-off', { node })
+  await pass(31)
+  await world.root.signIn(cluster)
+  await eventually(async () => {
+    world.steward.clock.jump(5)
+    return (await snapshotsOf(101))?.length === 0
+  }, 'the snapshot on the other node to be removed')
+  const ended = await world.settled(removal.id)
+  expect(ended.checks).toContainEqual(expect.objectContaining({ id: '105/node', level: 'warning' }))
+  expect(await snapshotsOf(105)).toEqual([name])
 })
 
 test('a removal by hand ends the scheduled one, and cancelling that keeps the save point', async () => {

@@ -39,7 +39,7 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve) {
-    const judged = await judgeEach(vmids, (vmid) => judge(vmid, name, pve))
+    const judged = await judgeEach(vmids, pve, (vmid) => judge(vmid, name, pve))
     const { networks, running } = await pve.cluster.savedWith(name)
     const points = judged.flatMap(({ found }) => found?.point ?? [])
     return {

@@ -1,6 +1,7 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import { warn } from '../define-runbook.ts'
-import { ReadRefused } from '../engine/ports.ts'
+import { PveAway, ReadRefused } from '../engine/ports.ts'
+import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
 /** So many guests are read at the same time; each needs several requests. */
@@ -15,23 +16,36 @@ export type Judged<Found> = LeftOut & { found: Found | null }
 /** Reads each guest, and keeps the checks that prevent its change. `found`: null if the guest cannot be read. */
 export async function judgeEach<Found>(
   vmids: readonly number[],
+  pve: PveReader,
   judge: (vmid: number) => Promise<{ found: Found; checks: readonly RunCheck[] }>,
 ): Promise<Judged<Found>[]> {
   const waiting = [...new Set(vmids)].map((vmid, at) => ({ vmid, at }))
   const judged: Judged<Found>[] = []
+  let offline: Promise<Map<number, string>> | undefined
+  async function whyUnread(vmid: number, error: unknown): Promise<Remark> {
+    if (error instanceof ReadRefused) return { id: 'exists', says: say('check.guest-missing') }
+    // A node that is off must not hold up the guests of the others.
+    const node = error instanceof PveAway ? (await (offline ??= guestsOffline(pve))).get(vmid) : undefined
+    if (node === undefined) throw error
+    return { id: 'node', says: say('template.node-offline', { node }) }
+  }
   async function work() {
     for (let next = waiting.shift(); next; next = waiting.shift()) {
       const { vmid, at } = next
       judged[at] = await judge(vmid)
         .then(({ found, checks }) => ({ vmid, found, reasons: remarks(checks, 'block') }))
-        .catch((error: unknown) => {
-          if (!(error instanceof ReadRefused)) throw error
-          return { vmid, found: null, reasons: [{ id: 'exists', says: say('check.guest-missing') }] }
-        })
+        .catch(async (error: unknown) => ({ vmid, found: null, reasons: [await whyUnread(vmid, error)] }))
     }
   }
   await Promise.all(Array.from({ length: atOnce }, work))
   return judged
+}
+
+/** The node of each guest whose node is not online. */
+async function guestsOffline(pve: PveReader): Promise<Map<number, string>> {
+  const away = (await pve.cluster.nodes()).filter(({ online }) => !online)
+  const guests = await Promise.all(away.map(({ name }) => pve.node.filedGuests(name)))
+  return new Map(guests.flat().map(({ vmid, node }) => [vmid, node]))
 }
 
 /** One reason for each guest: the first explains most of the others, such as for a template. */

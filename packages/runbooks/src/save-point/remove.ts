@@ -30,7 +30,7 @@ export const savePointRemove = defineRunbook<Input, Facts>({
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   holds: (_, { vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve) {
-    const judged = await judgeEach(vmids, async (vmid) => {
+    const judged = await judgeEach(vmids, pve, async (vmid) => {
       const facts = await readSnapshots(vmid, pve)
       const own = facts.snapshots.find((one) => one.name === name)
       const point = own ? savePointOf(own) : null

@@ -54,7 +54,7 @@ export const savePoint = defineRunbook<Input, Facts>({
   holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ vmids, name }, pve) {
     const roomFor = createRoomChecks(pve)
-    const judged = await judgeEach(vmids, async (vmid) => {
+    const judged = await judgeEach(vmids, pve, async (vmid) => {
       const facts = await readToTake({ vmid, ...plain }, pve)
       const room = facts.guest ? await roomFor(facts.guest) : { checks: [], claims: [] }
       return { found: { facts, room }, checks: [...checksToTake(plain, facts), ...room.checks] }
