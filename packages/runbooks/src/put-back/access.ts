@@ -42,8 +42,10 @@ export const accessPutBack = defineRunbook<Wanted, Facts>({
   title: ({ path }) => say('put-back.title-acl', { id: path }),
   checks(input, facts) {
     const entries = entriesOf(input, facts.now)
-    const isOwn = ({ holder, role, to }: Entry) =>
-      (holder === facts.user || /^@|!/.test(holder)) && (to === null) !== (role === 'NoAccess')
+    // A first entry on a path replaces the roles from groups and from above (pve-access-control: src/PVE/AccessControl.pm).
+    const takesAway = ({ holder, role, to }: Entry) =>
+      (to === null) !== (role === 'NoAccess') || (to !== null && !(holder in facts.now))
+    const isOwn = (entry: Entry) => (entry.holder === facts.user || /^@|!/.test(entry.holder)) && takesAway(entry)
     const losing = [...new Set(entries.filter(isOwn).map(({ holder }) => holder))]
     return [
       quorum(facts),
