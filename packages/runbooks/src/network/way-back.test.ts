@@ -3,6 +3,7 @@ import type { ShellCommand } from '../channel/commands.ts'
 import { readerWith } from '../reader/testing.ts'
 import { knownTo } from '../record.ts'
 import { networkApply } from './apply.ts'
+import { keepStep } from './way-back.ts'
 
 const node = 'alder'
 const digest = 'a'.repeat(64)
@@ -48,4 +49,15 @@ test('an earlier script on the node applies it as before, and the plan says how 
 
 test('without SSH access it is applied as before', async () => {
   expect(await planWith({})).toEqual({ timer: undefined, steps: ['apply'] })
+})
+
+test('a change that the node has kept counts as kept, although another one is pending by now', async () => {
+  const { already } = keepStep({ node, digest, isApplied: async () => false })
+  const isKept = (state: string) => {
+    const output = `state ${state}\nfile ${'b'.repeat(64)}\n`
+    return already?.(readerWith({ node: { printed: async () => ({ node, status: 0, output, digest }) } }))
+  }
+  expect(await isKept(`kept ${digest}`)).toBe(true)
+  expect(await isKept('none')).toBe(false)
+  expect(await isKept(`waiting ${digest} 40`)).toBe(false)
 })

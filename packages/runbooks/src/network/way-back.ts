@@ -96,6 +96,8 @@ const hasReturned = (node: string, held: HeldNetwork | null): Said | null =>
 export function keepStep({ node, digest, isApplied }: Held): Step {
   const isKept = async (pve: PveReader) => {
     const held = await heldOn(node, pve)
+    // The node's own record is enough: another user may have saved a further change in PVE meanwhile.
+    if (held?.state === 'kept' && held.digest === digest) return true
     return (held?.state === 'kept' || held?.state === 'none') && (await isApplied(pve))
   }
   return {
