@@ -80,7 +80,7 @@ async function check() {
   const command = [join(root, 'steward.mjs'), 'restore', '--data-dir', data]
   const { stdout, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' })
   console.log(`${stdout}${stderr}`.replaceAll(/^/gm, '       '))
-  await start(oldScript, /(opens a read-only view|code):\s+\S+\n/)
+  const third = await start(oldScript, /(opens a read-only view|code):\s+\S+\n/)
   await send('POST', '/api/session/sign-in', account)
   const back = await runs(send)
   step('went back', {
@@ -88,6 +88,8 @@ async function check() {
     'boards are as before': (await read('/api/boards')) === boards,
     'every change is there': runsBefore.every((id) => id in back),
   })
+  await third.steward.stop('SIGTERM')
+  await simulator.stop('SIGTERM')
 }
 
 type Send = ReturnType<typeof createSend>
