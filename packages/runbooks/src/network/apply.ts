@@ -21,9 +21,16 @@ import { holdSec, holdStep, keepStep, protectedBy, readTimer, returnedSec, type 
 
 const Input = z.object({ node: nodeField() })
 type Input = z.infer<typeof Input>
-type Facts = NetworkFacts & { self: boolean; timer: Timer }
+type Facts = NetworkFacts & {
+  self: boolean
+  timer: Timer
+  /** The cluster has HA resources and other nodes. Absent in older records. */
+  hasHa?: boolean
+}
 
 const changesOf = ({ changes }: NetworkFacts): InterfaceChange[] => readNetworkChanges(changes ?? '')
+
+const changesExisting = (facts: NetworkFacts) => changesOf(facts).some(({ kind }) => kind !== 'new')
 
 /** PVE's own diff, one interface after another. */
 const shown = (facts: NetworkFacts) =>
@@ -71,7 +78,9 @@ export const networkApply = defineRunbook<Input, Facts>({
   async read({ node }, pve) {
     const network = await readNetwork(node, pve)
     const timer = network.online && network.changes !== null ? await readTimer(node, pve) : null
-    return { ...network, self: pve.self.node === node, timer }
+    const side = network.online && changesExisting(network) ? await pve.node.side(node) : null
+    const hasHa = side !== null && side.ha.length > 0 && side.members.length > 1
+    return { ...network, self: pve.self.node === node, timer, hasHa }
   },
   title: ({ node }) => say('network.apply-title', { node }),
   checks({ node }, facts) {
@@ -97,7 +106,7 @@ export const networkApply = defineRunbook<Input, Facts>({
     ]
   },
   impact: (_, facts) => ({
-    downtime: changesOf(facts).some(({ kind }) => kind !== 'new') ? 'maybe' : 'none',
+    downtime: changesExisting(facts) ? 'maybe' : 'none',
     data: 'none',
     says: say('network.apply-costs'),
   }),
@@ -136,6 +145,8 @@ function riskChecks(node: string, facts: Facts): RunCheck[] {
     ...(cut.length > 0 && facts.self
       ? [warn('self', say(isHeld ? 'network.apply-self-held' : 'network.apply-self', { node }))]
       : []),
+    // Not only nodes with HA guests have an armed watchdog: so has the HA manager, which may be any node.
+    ...(facts.hasHa ? [warn('watchdog', say('network.apply-ha', { node }))] : []),
     ...(guests.length > 0
       ? [warn('guests', say('network.apply-guests', { count: guests.length, names: someOf(guests) }))]
       : []),
@@ -158,7 +169,10 @@ function applyStep(node: string, facts: Facts): Step {
     waitSec: 60,
     cutsOff: {
       says: say('network.cut-off', { node }),
-      back: { says: say('network.way-back', { node }), commands: revertCommands(node, facts) },
+      back: {
+        says: say(formerOf(facts) === null ? 'network.way-back' : 'network.way-back-held', { node }),
+        commands: revertCommands(node, facts),
+      },
     },
     undo: { notPossible: say('network.apply-undo') },
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ShellCommand } from '../channel/commands.ts'
-import { readerWith } from '../reader/testing.ts'
+import { readerWith, type ReaderParts } from '../reader/testing.ts'
 import { knownTo } from '../record.ts'
 import { networkApply } from './apply.ts'
 import { keepStep } from './way-back.ts'
@@ -9,21 +9,25 @@ const node = 'alder'
 const digest = 'a'.repeat(64)
 const changes = '--- a\n+++ b\n@@ -1 +1,3 @@\n+auto vmbr1\n+iface vmbr1 inet manual\n'
 
-/** `prints`: what the node's script answers to the commands that it knows. */
-async function planWith(prints: Partial<Record<ShellCommand['name'], string>>) {
-  const pve = readerWith({
-    cluster: {
-      nodes: async () => [{ name: node, online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false }],
+/** The answers of the node's script to the commands that it knows. */
+type Prints = Partial<Record<ShellCommand['name'], string>>
+
+const readerOf = (prints: Prints, diff = changes): ReaderParts => ({
+  cluster: {
+    nodes: async () => [{ name: node, online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false }],
+  },
+  node: {
+    network: async () => ({ interfaces: [], changes: diff, address: null, guests: {} }),
+    printed: async ({ name }: ShellCommand) => {
+      const output = prints[name]
+      return output === undefined ? null : { node, status: 0, output, digest }
     },
-    node: {
-      network: async () => ({ interfaces: [], changes, address: null, guests: {} }),
-      printed: async ({ name }: ShellCommand) => {
-        const output = prints[name]
-        return output === undefined ? null : { node, status: 0, output, digest }
-      },
-    },
-    self: { vmid: null, node: null },
-  })
+  },
+  self: { vmid: null, node: null },
+})
+
+async function planWith(prints: Prints) {
+  const pve = readerWith(readerOf(prints))
   const facts = await networkApply.read({ node }, pve)
   const timer = networkApply.checks({ node }, facts).find(({ id }) => id === 'timer')
   const steps = networkApply.steps({ node }, facts, knownTo({ steps: [] }))
@@ -60,4 +64,20 @@ test('a change that the node has kept counts as kept, although another one is pe
   expect(await isKept(`kept ${digest}`)).toBe(true)
   expect(await isKept('none')).toBe(false)
   expect(await isKept(`waiting ${digest} 40`)).toBe(false)
+})
+
+test('with HA, the plan says that the node may be reset before it returns', async () => {
+  const warns = async (diff: string, ha: { sid: string; node: string }[]) => {
+    const members = [node, 'birch'].map((name) => ({ node: name, votes: 1 }))
+    const pve = readerWith(readerOf({}, diff), {
+      node: { side: async () => ({ quorate: true, members, online: [node, 'birch'], ha }) },
+    })
+    const facts = await networkApply.read({ node }, pve)
+    return networkApply.checks({ node }, facts).some(({ id }) => id === 'watchdog')
+  }
+  const port = '--- a\n+++ b\n@@ -1,2 +1,2 @@\n iface vmbr0 inet static\n-\tbridge-ports eno1\n+\tbridge-ports eno2\n'
+  const resources = [{ sid: 'vm:101', node: 'birch' }]
+  expect(await warns(port, resources)).toBe(true)
+  expect(await warns(port, [])).toBe(false)
+  expect(await warns(changes, resources)).toBe(false)
 })

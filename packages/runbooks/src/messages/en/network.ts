@@ -100,6 +100,10 @@ export const network = {
   'network.way-back':
     'If {{node}} does not respond afterwards: sign in as root on its own screen and restore the previous settings',
 
+  'network.way-back-held':
+    'Only if {{node}} does not come back by itself: sign in as root on its own screen and restore the previous settings',
+  'network.apply-ha':
+    'HA is in use. If the change cuts {{node}} off from the cluster, HA can reset it after a minute, with all its guests, before the network is restored.',
   'network.timer':
     'Unless the change is confirmed within {{seconds}} s, {{node}} restores its present network settings by itself, even without a connection',
   'network.timer-old':

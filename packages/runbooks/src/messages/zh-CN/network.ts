@@ -93,6 +93,9 @@ export const network = translationOf<typeof english>()({
   'network.not-applied': '更改在 {{node}} 上没有生效',
   'network.way-back': '如果之后 {{node}} 没有响应：在节点本机的屏幕上以 root 登录，恢复之前的设置',
 
+  'network.way-back-held': '仅当 {{node}} 未自行恢复时：在节点本机的屏幕上以 root 登录，恢复之前的设置',
+  'network.apply-ha':
+    '集群正在使用 HA。如果更改使 {{node}} 与集群断开，HA 可能在一分钟后、网络恢复之前重置该节点及其所有客户机。',
   'network.timer': '如果 {{seconds}} 秒内没有确认更改，{{node}} 会自动恢复当前的网络设置，断网时也一样',
   'network.timer-old':
     '{{node}} 无法自动恢复网络设置：节点上的 SSH 脚本来自旧版本。请在“设置 → 集群 → 节点 SSH 访问”中安装新脚本。',
