@@ -83,6 +83,12 @@ export function path(parts: TemplateStringsArray, ...values: (string | number | 
 }
 const encoded = (value: string | number | Ref) => (typeof value === 'object' ? value : encodeURIComponent(value))
 
+/** A path as `pvesh` needs it: unlike the API, it decodes nothing. */
+export const decoded = <Part>(given: string | readonly (string | Part)[]): string | (string | Part)[] =>
+  typeof given === 'string'
+    ? decodeURIComponent(given)
+    : given.map((part) => (typeof part === 'string' ? decodeURIComponent(part) : part))
+
 function join(parts: readonly (string | number | Ref)[]): Text {
   const joined: (string | Ref)[] = []
   for (const part of parts) {

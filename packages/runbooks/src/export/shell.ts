@@ -2,11 +2,11 @@ import type { PlannedAct } from '@steward/contracts'
 import { say } from '../say.ts'
 import { shellLine, shellWord } from '../shell-words.ts'
 import { onlyAsBefore, shellAsBefore } from './as-before.ts'
+import { decoded } from '../text.ts'
 import {
   askFound,
   comment,
   endOfPlace,
-  isBlank,
   needSecrets,
   personLines,
   shellSource,
@@ -84,10 +84,6 @@ function toLines(step: ExportedStep, { words, own }: Pick<Exported, 'words'> & {
 function lineOf(act: Sent, own: string | null): string {
   if (act.kind === 'shell') return own === null ? shellLine(['ssh', `root@${act.node}`, act.command]) : act.command
   if (own !== null && act.shell !== null) return shellSource(act.shell)
-  const path =
-    typeof act.path === 'string'
-      ? decodeURI(act.path)
-      : act.path.map((part) => (isBlank(part) ? part : decodeURI(part)))
   const options = Object.entries(act.parameters).map(([name, value]) => `${shellWord(`--${name}`)} ${word(value)}`)
-  return ['api', verbs[act.method], word(path), ...options].join(' ')
+  return ['api', verbs[act.method], word(decoded(act.path)), ...options].join(' ')
 }

@@ -1,5 +1,5 @@
 import { pveAct, type PveAct } from '../acts.ts'
-import type { Text } from '../text.ts'
+import { decoded, type Text } from '../text.ts'
 
 type Call = {
   node: string | null
@@ -21,5 +21,10 @@ export const call = (
     parameters,
     task,
     asRoot,
-    shell: ['pvesh', verbs[method], to, ...Object.entries(parameters).flatMap(([name, value]) => [`--${name}`, value])],
+    shell: [
+      'pvesh',
+      verbs[method],
+      decoded(to),
+      ...Object.entries(parameters).flatMap(([name, value]) => [`--${name}`, value]),
+    ],
   })
