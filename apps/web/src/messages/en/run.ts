@@ -71,6 +71,7 @@ export const run = {
   'head-root-sign-in': 'Next step: sign in as root@pam',
   'head-freeze': 'Waiting: changes are paused',
   'head-pve': 'Waiting: PVE does not respond',
+  'head-returns': 'Waiting: the node does not respond',
   'head-by-hand': 'Waiting for a manual step',
   'head-person': 'Run one command on {{node}} to continue',
   'head-confirmation': 'Confirm the change to keep it',

@@ -68,6 +68,7 @@ export const run = translationOf<typeof english>()({
   'head-root-sign-in': '下一步：以 root@pam 登录',
   'head-freeze': '等待中：操作已暂停',
   'head-pve': '等待中：PVE 无响应',
+  'head-returns': '等待中：节点无响应',
   'head-by-hand': '等待手动步骤',
   'head-person': '在 {{node}} 上执行一条命令后继续',
   'head-confirmation': '确认后才会保留更改',

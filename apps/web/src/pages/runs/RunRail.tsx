@@ -2,7 +2,7 @@ import type { RunReply } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import { formatClock, formatDuration } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
-import { type RailLook, railOf, sayRun } from '../../runs/index.ts'
+import { isOver, type RailLook, railOf, sayRun } from '../../runs/index.ts'
 import { cx, Icon } from '../../ui/index.ts'
 
 const gradient = 'max-sm:[--to:180deg] sm:[--to:90deg]'
@@ -29,9 +29,12 @@ export function RunRail({ run }: { run: RunReply }) {
     if (step.startedAt === null || look === 'wait') return ''
     const until = step.endedAt ?? now
     if (look === 'now') return t('run:stepSoFar', { time: formatDuration(until - step.startedAt, locale, true) })
+    if (look === 'stop' && run.pausedFor === 'pve') return t('run:paused-pve')
     if (look === 'stop') return t('run:stepStopped', { time: formatClock(step.endedAt ?? step.startedAt, true) })
     return formatDuration(until - step.startedAt, locale, true)
   }
+  const shownState = (step: RunReply['steps'][number]) =>
+    step.state === 'waiting' && isOver(run) ? 'not-started' : step.state
   return (
     <ol className="grid pb-7 text-sm leading-[1.35] sm:auto-cols-[minmax(0,1fr)] sm:grid-flow-col">
       {run.steps.map((step, index) => {
@@ -64,7 +67,7 @@ export function RunRail({ run }: { run: RunReply }) {
               {sayRun(t, step.title)}
             </span>
             <span className="text-xs text-ink-3 tabular-nums">{noteOf(step, look)}</span>
-            <span className="sr-only">{t(`run:step-${step.state}`)}</span>
+            <span className="sr-only">{t(`run:step-${shownState(step)}`)}</span>
           </li>
         )
       })}

@@ -7,7 +7,17 @@ import { cleanText } from '../../ui/index.ts'
 
 type Said = Pick<
   RunReply,
-  'state' | 'pausedFor' | 'steps' | 'title' | 'problem' | 'left' | 'children' | 'user' | 'planned' | 'runs'
+  | 'state'
+  | 'pausedFor'
+  | 'steps'
+  | 'title'
+  | 'problem'
+  | 'left'
+  | 'children'
+  | 'user'
+  | 'planned'
+  | 'runs'
+  | 'returnsAt'
 >
 
 /** The headline: the state of the run in one sentence. */
@@ -22,7 +32,9 @@ export function headOf(run: Said, t: T, locale: Locale): string {
     case 'paused':
       return run.planned && run.pausedFor === 'time'
         ? t('run:head-time', { time: formatMoment(run.planned.from, locale) })
-        : pausedHead(run, step ? nodeOf(step) : null, t)
+        : run.pausedFor === 'pve' && run.returnsAt !== undefined
+          ? t('run:head-returns')
+          : pausedHead(run, step ? nodeOf(step) : null, t)
     case 'needs-attention':
       return run.problem ? sayRun(t, run.problem) : t('run:headAttention', { at: Math.max(1, currentStep(run) + 1) })
     case 'succeeded':
