@@ -25,7 +25,9 @@ export {
 export {
   aclByPath,
   inOneSpelling,
-  isSecretSetting,
+  hiddenLine,
+  keptLine,
+  withoutSecretLines,
   rolesIn,
   settingsById,
   settingsIn,

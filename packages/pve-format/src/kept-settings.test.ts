@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { aclByPath, inOneSpelling, rolesIn, settingsById, settingsIn } from './kept-settings.ts'
+import { aclByPath, hiddenLine, inOneSpelling, rolesIn, settingsById, settingsIn } from './kept-settings.ts'
 
 test('the order in which PVE happens to print a list is no difference', () => {
   const one = { storage: 'nas', content: 'iso,backup,images', nodes: 'pve2,pve1', digest: 'a' }
@@ -21,7 +21,9 @@ test('a value with parts is written as PVE accepts it, however it was read or st
 })
 
 test('passwords are left out, also among free options', () => {
-  const kept = (row: Record<string, unknown>) => Object.keys(settingsIn(row, /^$/))
+  const kept = (row: Record<string, unknown>) =>
+    Object.entries(settingsIn(row, /^$/)).flatMap(([key, line]) => (line === hiddenLine ? [] : key))
+  expect(settingsIn({ password: 'a', options: 'password=a' }, /^$/)).toEqual({ options: hiddenLine })
   expect(kept({ password: 'a', 'encryption-key': 'b', options: 'vers=3,password=c', username: 'd' })).toEqual([
     'username',
   ])

@@ -10,8 +10,22 @@ const freeOptions = /(^|\.)(args|options6?|http_proxy)$/
 const secretOption =
   /(pass(word|wd|phrase)?|secret|token|psk|\bkey\d?)\s*[=:,\s]|\s(-u|--user)[\s=]*[^\s:]+:|:\/\/[^/\s]*:[^/\s]*@/i
 
-export const isSecretSetting = (key: string, line: string): boolean =>
-  secretKey.test(key) || privateKey.test(line) || (freeOptions.test(key) && secretOption.test(line))
+/** Stands for free options with a password among them: they are set, but not kept. */
+export const hiddenLine = '********'
+
+/** The line as it may be kept; null: not at all. */
+export function keptLine(key: string, line: string): string | null {
+  if (secretKey.test(key) || privateKey.test(line)) return null
+  return freeOptions.test(key) && secretOption.test(line) ? hiddenLine : line
+}
+
+export const withoutSecretLines = (settings: KeptSettings): KeptSettings =>
+  Object.fromEntries(
+    Object.entries(settings).flatMap(([key, line]) => {
+      const kept = keptLine(key, line)
+      return kept === null ? [] : [[key, kept]]
+    }),
+  )
 
 /** PVE keeps these lists as hashes, and prints them in another order each time (pve-storage: src/PVE/Storage/Plugin.pm). */
 const unordered = new Set(['content', 'content-dirs', 'nodes', 'users', 'privs', 'prune-backups', 'resources'])
@@ -41,8 +55,8 @@ export const settingsIn = (row: Row, left: RegExp): KeptSettings =>
   Object.fromEntries(
     Object.entries(row).flatMap(([key, value]) => {
       if (value === undefined || value === null || left.test(key)) return []
-      const line = inOneSpelling(key, value)
-      return line === '' || isSecretSetting(key, line) ? [] : [[key, line]]
+      const line = keptLine(key, inOneSpelling(key, value))
+      return line ? [[key, line]] : []
     }),
   )
 

@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { hiddenLine } from '@steward/pve-format'
 import { expect, onTestFinished, test } from 'vitest'
 import { changesBetween } from '../versions/settings.ts'
 import { writeVersionFiles } from '../versions/files.ts'
@@ -27,11 +28,11 @@ test('a password that an earlier release has kept is in no file after the update
 
   // The files can be written before the new release has started.
   await writeVersionFiles(folder, join(folder, 'files'))
-  expect(textIn(join(folder, 'files'))).toContain('content: backup')
+  expect(textIn(join(folder, 'files'))).toContain('content: backup\n#Not kept, because it contains a password: options')
 
   const database = await openDatabase(folder)
   const store = versionStore(database)
-  expect((await store.find(object))?.settings).toEqual({ type: 'cifs', content: 'backup' })
+  expect((await store.find(object))?.settings).toEqual({ type: 'cifs', content: 'backup', options: hiddenLine })
   expect(await store.versions(id)).toMatchObject([{ changes: [{ key: 'content', from: 'iso', to: 'backup' }] }])
   expect(textIn(folder)).not.toContain('horse')
   await database.destroy()

@@ -1,4 +1,4 @@
-import { isSecretSetting } from '@steward/pve-format'
+import { keptLine, withoutSecretLines } from '@steward/pve-format'
 import type SQLite from 'better-sqlite3'
 
 type Row = { id: number; text: string }
@@ -28,16 +28,13 @@ function clean(sqlite: SQLite.Database, table: string, column: string, without: 
   return cleaned.length
 }
 
-function ofSettings(text: string): string {
-  const lines = Object.entries<string>(JSON.parse(text))
-  return JSON.stringify(Object.fromEntries(lines.filter(([key, line]) => !isSecretSetting(key, line))))
-}
+const ofSettings = (text: string) => JSON.stringify(withoutSecretLines(JSON.parse(text)))
 
 function ofChanges(text: string): string {
   const changes: Change[] = JSON.parse(text)
   return JSON.stringify(
     changes.flatMap(([key, ...lines]) => {
-      const [from, to] = lines.map((line) => (line !== null && isSecretSetting(key, line) ? null : line))
+      const [from, to] = lines.map((line) => (line === null ? null : keptLine(key, line)))
       return from === to ? [] : [[key, from, to]]
     }),
   )

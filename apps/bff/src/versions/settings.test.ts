@@ -1,3 +1,4 @@
+import { hiddenLine } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import { changesBetween, guestSettings, isAnotherGuest } from './settings.ts'
 
@@ -20,7 +21,7 @@ test('passwords, keys and tokens are never kept, and neither is what PVE itself 
       digest: '1',
       vmgenid: '2',
     }),
-  ).toEqual(kept)
+  ).toEqual({ ...kept, args: hiddenLine })
 })
 
 test('a container with a new MAC address keeps its versions, a new guest with its number does not', () => {

@@ -1,11 +1,11 @@
 import type { SettingChange, VersionKind, VersionSettings } from '@steward/contracts'
-import { inOneSpelling, isSameGuest, isSecretSetting } from '@steward/pve-format'
+import { inOneSpelling, isSameGuest, keptLine, withoutSecretLines } from '@steward/pve-format'
 
 /** Lines of a guest's configuration that PVE itself changes. */
 const moving = /^(digest|lock|parent|vmgenid|snaptime|snapstate|running.*)$/
 
 export const guestSettings = (values: Readonly<Record<string, string>>): VersionSettings =>
-  Object.fromEntries(Object.entries(values).filter(([key, line]) => !moving.test(key) && !isSecretSetting(key, line)))
+  withoutSecretLines(Object.fromEntries(Object.entries(values).filter(([key]) => !moving.test(key))))
 
 /**
  * VMIDs are used again. A container has no identity but its MAC addresses, which may change: then its name decides.
@@ -34,7 +34,7 @@ export function changesBetween(before: VersionSettings, now: VersionSettings): S
 export function withoutSpellings(kind: VersionKind, changes: readonly SettingChange[]): SettingChange[] {
   return changes.flatMap(({ key, ...given }) => {
     const [from = null, to = null] = [given.from, given.to].map((line) =>
-      line === null || isSecretSetting(key, line) ? null : kind === 'guest' ? line : inOneSpelling(key, line),
+      line === null ? null : keptLine(key, kind === 'guest' ? line : inOneSpelling(key, line)),
     )
     return from === to ? [] : [{ key, from, to }]
   })

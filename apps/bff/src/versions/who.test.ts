@@ -34,7 +34,7 @@ test('the log names the last person who has set the changed settings of this VM'
 test('stored changes that were only another order of a list are not shown', () => {
   const content = { key: 'content', from: 'iso,images', to: 'images,iso' }
   const disabled = { key: 'disable', from: null, to: '1' }
-  expect(withoutSpellings('storage', [content, disabled, { key: 'options', from: 'password=a', to: null }])).toEqual([
-    disabled,
-  ])
+  expect(
+    withoutSpellings('storage', [content, disabled, { key: 'options', from: 'password=a', to: 'password=b' }]),
+  ).toEqual([disabled])
 })

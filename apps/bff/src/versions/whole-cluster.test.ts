@@ -1,5 +1,6 @@
 import type { ObjectVersion, VersionKind } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
+import { hiddenLine } from '@steward/pve-format'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
 import { callAsRoot, eventually, guestsOf } from '../testing/steward.ts'
@@ -103,6 +104,15 @@ test('a removed backup job is a change, and is added again as it was', async () 
   expect((await newest('job', job)).settings).toEqual(before)
 })
 
+test('options with a password are never written, and never written over', async () => {
+  const planOf = (options: string) =>
+    world.plan('settings-put-back', { kind: 'storage', id: 'nas', lines: { options } })
+  expect(await planOf(hiddenLine)).toMatchObject({ blocked: true, steps: [] })
+  await byHand('PUT', '/storage/nas', { options: 'vers=3,password=horse' })
+  expect((await newest('storage', 'nas')).changes).toContainEqual(expect.objectContaining({ to: hiddenLine }))
+  expect(await planOf('vers=4')).toMatchObject({ blocked: true, steps: [] })
+})
+
 test('a script of a job is never put back, whatever a link asks for', async () => {
   const plan = await world.plan('settings-put-back', { kind: 'job', id: job, lines: { script: '/tmp/mine.sh' } })
   expect(plan).toMatchObject({ blocked: true, steps: [] })
@@ -123,6 +133,7 @@ test('the plan that removes an HA resource names its rules, and promises no undo
   const input = { kind: 'ha', id: 'vm:105', ...former(await newest('ha', 'vm:105')) }
   const { checks, steps } = await world.plan('settings-put-back', input)
   expect(checks.find(({ id }) => id === 'rules')?.says.params).toEqual({ id: 'vm:105', rules: 'near-disk' })
+  expect(steps[0]?.act).toMatchObject({ shell: 'pvesh delete /cluster/ha/resources/vm:105' })
   expect(JSON.stringify(steps[0]?.undo)).toContain('put-back.undo-rules')
   await succeeds('settings-put-back', input)
   expect((await newest('ha-rule', 'near-disk')).settings).toEqual({})

@@ -1,4 +1,5 @@
 import type { SettingChange } from '@steward/contracts'
+import { hiddenLine } from '@steward/pve-format'
 import { useT } from '../messages/index.ts'
 import { Disclosure, Quote } from '../ui/index.ts'
 import { shownChanges, type ShownChange } from './shown-changes.ts'
@@ -39,5 +40,6 @@ const Lines = ({ shown }: { shown: readonly ShownChange[] }) => (
 
 export function SettingValue({ value }: { value: string | null }) {
   const t = useT()
-  return value === null ? <span className="text-ink-3">{t('versions:notSet')}</span> : <Quote text={value} mono />
+  if (value !== null && value !== hiddenLine) return <Quote text={value} mono />
+  return <span className="text-ink-3">{t(value === null ? 'versions:notSet' : 'versions:hidden')}</span>
 }

@@ -6,7 +6,7 @@ import { paths } from '../routes/index.ts'
 import { toSearch, useOffered } from '../runs/index.ts'
 import { ButtonLink } from '../ui/index.ts'
 import { putBackInput } from './put-back-input.ts'
-import { sayWhat } from './say-changed.ts'
+import { interfacesCameOrWent, sayWhat } from './say-changed.ts'
 
 /** Opens the plan that gives an object its former settings again. */
 export function PutBack({ version }: { version: ObjectVersion }) {
@@ -20,7 +20,8 @@ export function PutBack({ version }: { version: ObjectVersion }) {
   const isPossible = kind === 'guest' ? guests.some(({ id }) => id === subject) : administers
   const wanted = isPossible && putBackInput(version)
   if (!wanted || !signedIn || !offered.has(wanted.runbook)) return null
-  const removes = cameOrWent(kind, version.changes) === 'added'
+  const removes =
+    (kind === 'network' ? interfacesCameOrWent(version.changes) : cameOrWent(kind, version.changes)) === 'added'
   return (
     <ButtonLink
       size="small"

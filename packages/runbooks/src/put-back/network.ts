@@ -57,8 +57,14 @@ export const interfacesIn = (lines: Lines): string[] => [...new Set(Object.keys(
 const isSent = (key: string) => settingIn(key) === 'type' || interfaceSettings.includes(settingIn(key))
 /** PVE derives these from the others, or gives them to each new bridge and bond. */
 const derived = /^(address6?|netmask6?|bridge_stp|bridge_fd|bond_miimon)$/
-const isDerived = (key: string, line: string | null) =>
-  derived.test(settingIn(key)) || (/^method6?$/.test(settingIn(key)) && line !== 'dhcp' && line !== 'auto')
+
+/** Whether the interface will get its address in the former way. PVE derives that way from the address. */
+function hasMethod(key: string, line: string | null, change: Change): boolean {
+  const six = key.endsWith('6')
+  const staysAutomatic = isSame(change) && change.from?.[six ? 'automatic6' : 'automatic']
+  if (staysAutomatic) return line === 'dhcp' || line === 'auto'
+  return line === null || line === (change.to?.settings[six ? 'cidr6' : 'cidr'] ? 'static' : 'manual')
+}
 
 function changeOf(name: string, lines: Lines, facts: NetworkFacts): Change | null {
   const from = findInterface(name, facts)
@@ -100,7 +106,8 @@ function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCh
   const now = linesOfNetwork(facts.interfaces)
   const left = Object.entries(lines).flatMap(([key, line]) => {
     const change = changeOf(nameIn(key), lines, facts)
-    if (change?.to === null || isDerived(key, line)) return []
+    if (change?.to === null || derived.test(settingIn(key))) return []
+    if (/\.method6?$/.test(key)) return change === null || hasMethod(key, line, change) ? [] : [key]
     return isSent(key) && (change !== null || (now[key] ?? null) === line) ? [] : [key]
   })
   const sent = Object.fromEntries(Object.entries(replaced).filter(([key]) => isSent(key)))

@@ -1,5 +1,5 @@
-import { existsBy, type RunCheck } from '@steward/contracts'
-import { inOneSpelling, type KeptSettings } from '@steward/pve-format'
+import { existsBy, type RunCheck, type Said } from '@steward/contracts'
+import { hiddenLine, inOneSpelling, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
 import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
@@ -66,24 +66,31 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
   impact: (input, { now, shorter }) => ({
     downtime: input.kind === 'ha' && stateOf(now) !== stateOf(formerOf(input, now)) ? 'maybe' : 'none',
     data: shorter === undefined ? 'none' : 'old-backups',
-    says:
-      input.kind === 'ha' && formerOf(input, now)
-        ? say('put-back.ha-costs', { state: stateOf(formerOf(input, now)) })
-        : null,
+    says: input.kind === 'ha' ? haCosts(formerOf(input, now)) : null,
   }),
   needs: (input, { now }) => lists[input.kind].needs([now, formerOf(input, now)].filter((one) => one !== null)),
 })
 
 const stateOf = (settings: State) => (settings === null ? '' : (settings['state'] ?? lists.ha.defaults.state))
+
+function haCosts(former: State): Said | null {
+  const state = stateOf(former)
+  if (former === null) return null
+  return state === 'stopped' || state === 'disabled' ? say('put-back.ha-stops') : say('put-back.ha-costs', { state })
+}
+
 const listOf = ({ kind }: Wanted): List => lists[kind]
 const wasAdded = ({ kind, lines }: Wanted) => lines[existsBy[kind]] === null
 const wasRemoved = ({ kind, lines }: Wanted) => typeof lines[existsBy[kind]] === 'string'
 
+/** Options with a password are not kept: they can neither be put back, nor be restored by an undo. */
+const isPossible = (input: Wanted, now: State, key: string) =>
+  listOf(input).keys.has(key) && ![input.lines[key], now?.[key]].includes(hiddenLine)
+
 /** The object as it will be, with the settings that can be put back. */
 function formerOf(input: Wanted, now: State): State {
-  const { keys, add } = listOf(input)
-  if (wasAdded(input)) return add ? null : now
-  const lines = Object.entries(input.lines).filter(([key]) => keys.has(key))
+  if (wasAdded(input)) return listOf(input).add ? null : now
+  const lines = Object.entries(input.lines).filter(([key]) => isPossible(input, now, key))
   return withLines(now ?? {}, Object.fromEntries(lines))
 }
 
@@ -105,7 +112,7 @@ function checksOf(input: Wanted, facts: Facts): RunCheck[] {
     return [block('gone', say(list.add ? 'put-back.gone' : 'put-back.storage-gone', { id }))]
   const former = formerOf(input, now)
   const left = Object.keys(lines).filter(
-    (key) => former !== null && key !== 'type' && !list.keys.has(key) && (now?.[key] ?? null) !== lines[key],
+    (key) => former !== null && key !== 'type' && !isPossible(input, now, key) && (now?.[key] ?? null) !== lines[key],
   )
   return [
     quorum(facts),

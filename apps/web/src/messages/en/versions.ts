@@ -16,6 +16,8 @@ export const versions = {
   on: 'on {{time}}',
   between: 'between {{from}} and {{to}}',
   notSet: 'not set',
+  hidden: 'hidden: contains a password',
+  noneSeen: 'No changes that you may see',
   more: '{{count}} more',
   putBack: 'Put back',
   putBackOf: 'Put back: {{keys}}',

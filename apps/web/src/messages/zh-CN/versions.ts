@@ -19,6 +19,8 @@ export const versions = translationOf<typeof english>()({
   on: '{{time}}',
   between: '{{from}} 至 {{to}}',
   notSet: '未设置',
+  hidden: '已隐藏：含有密码',
+  noneSeen: '没有你可以查看的更改',
   more: '其余 {{count}} 项',
   putBack: '还原',
   putBackOf: '还原：{{keys}}',

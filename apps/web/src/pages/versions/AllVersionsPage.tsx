@@ -1,6 +1,6 @@
 import { versionGroupNames, type VersionGroup } from '@steward/contracts'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
-import { api, q, toApiError } from '../../api/index.ts'
+import { api, q, toApiError, useAdministers } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../facts/index.ts'
 import { loadVersionTexts, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
@@ -32,6 +32,7 @@ function useVersions(group: VersionGroup | undefined) {
 function Loaded() {
   const t = useT()
   const cluster = useClusterId()
+  const administers = useAdministers(cluster)
   const { search, change } = useAddress()
   const group = versionGroupNames.find((name) => name === search.part)
   const found = useVersions(group)
@@ -70,7 +71,7 @@ function Loaded() {
       {versions === undefined ? (
         !found.error && <Loading rows={6} />
       ) : versions.length === 0 ? (
-        <Empty title={t('versions:none')}>{t('versions:notReadWhy')}</Empty>
+        <Empty title={t(administers ? 'versions:none' : 'versions:noneSeen')}>{t('versions:notReadWhy')}</Empty>
       ) : (
         <Section label={t('versions:changes')} small={t('versions:small')}>
           <div className="grid justify-items-stretch gap-3">

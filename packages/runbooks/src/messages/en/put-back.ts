@@ -6,14 +6,13 @@ export const putBack = {
   'put-back.title-job': 'Put back backup job {{id}}',
   'put-back.remove-ha': 'Remove HA resource {{id}}',
   'put-back.remove-job': 'Remove backup job {{id}}',
-  'put-back.keeps-less': 'The next backup deletes older ones beyond the former retention: {{rules}}',
+  'put-back.keeps-less': 'The next backup deletes older ones beyond the retention that then applies: {{rules}}',
   'put-back.title-acl': 'Put back permissions on {{id}}',
   'put-back.title-network': 'Put back the network of {{node}}',
   'put-back.title-corosync': 'Put back the former corosync.conf',
   'put-back.changed-since': 'Changed again since then: {{keys}}',
   'put-back.left': 'Cannot be put back: {{keys}}',
-  'put-back.none':
-    'None of these can be put back: {{keys}}. Disks that were removed or replaced are restored from a backup.',
+  'put-back.none': 'None of these can be put back: {{keys}}. Set them in PVE, or restore a backup if a disk is gone.',
   'put-back.had-dhcp':
     '{{name}} got its address by DHCP then, which PVE’s API cannot save. Edit /etc/network/interfaces on the node.',
   'put-back.leaves-rules':
@@ -31,6 +30,7 @@ export const putBack = {
   'put-back.not-saved': 'PVE does not show the requested settings of {{id}}',
   'put-back.undo': 'Return {{id}} to its present settings',
   'put-back.ha-costs': 'HA keeps the guest in the request state {{state}}',
+  'put-back.ha-stops': 'HA shuts the guest down, and keeps it off',
   'put-back.acl-costs': 'The permissions apply at once, also to users who are signed in',
   'put-back.acl-own': 'You, or Steward’s API token, may lose permissions through {{names}}',
 } as const
