@@ -56,10 +56,10 @@ test('without SSH access it is applied as before', async () => {
 })
 
 test('a change that the node has kept counts as kept, although another one is pending by now', async () => {
-  const { already } = keepStep({ node, digest, isApplied: async () => false })
+  const step = keepStep({ node, digest, isApplied: async () => false })
   const isKept = (state: string) => {
     const output = `state ${state}\nfile ${'b'.repeat(64)}\n`
-    return already?.(readerWith({ node: { printed: async () => ({ node, status: 0, output, digest }) } }))
+    return step.already?.(readerWith({ node: { printed: async () => ({ node, status: 0, output, digest }) } }))
   }
   expect(await isKept(`kept ${digest}`)).toBe(true)
   expect(await isKept('none')).toBe(false)
