@@ -1,7 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { SavePointsOn } from '../../runs/index.ts'
 import { ChangedBefore } from '../../versions/index.ts'
-import { useNetworkChange } from './use-network-change.ts'
+import { goneNodeOf, useNetworkChange } from './use-network-change.ts'
 
 const lacksSpace = /^storage-(filling|full-soon)$/
 
@@ -17,7 +17,7 @@ export function FindingCauses({ row }: { row: FindingRow }) {
   const about = aboutOf(row)
   const { storage } = row.params
   // That change is named above, and earlier ones would only distract from it.
-  const applied = useNetworkChange(row)
+  const applied = useNetworkChange(goneNodeOf(row))
   return (
     <>
       {about !== null && !applied && <ChangedBefore about={about} since={row.since} />}

@@ -28,7 +28,7 @@ import { FindingEvidence } from './FindingEvidence.tsx'
 import { FindingFrame } from './FindingFrame.tsx'
 import { FindingNotes } from './FindingNotes.tsx'
 import { NetworkApplied } from './NetworkApplied.tsx'
-import { isNodeGone, useNetworkChange } from './use-network-change.ts'
+import { goneNodeOf, useNetworkChange } from './use-network-change.ts'
 
 type Props = { row: FindingRow; all: readonly FindingRow[]; /** The address names it. */ marked?: boolean }
 
@@ -37,6 +37,7 @@ export function FindingItem({ row, all, marked = false }: Props) {
   const t = useT()
   const [open, setOpen] = useState(marked)
   const folded = all.filter((other) => other.under === row.id)
+  const goneNode = goneNodeOf(row)
   return (
     <FindingFrame
       marked={marked}
@@ -58,7 +59,7 @@ export function FindingItem({ row, all, marked = false }: Props) {
         </span>
       }
     >
-      {isNodeGone(row) && <NetworkApplied row={row} />}
+      {goneNode !== null && <NetworkApplied node={goneNode} />}
       {folded.length > 0 && <Folded rows={folded} />}
       {open && (
         <HelpTexts rows={4}>
@@ -214,7 +215,7 @@ function Recurred({ row }: { row: FindingRow }) {
 
 function Opened({ row }: { row: FindingRow }) {
   const t = useT()
-  const isReturning = useNetworkChange(row)?.isReturning
+  const isReturning = useNetworkChange(goneNodeOf(row))?.isReturning
   return (
     <div className="mt-4 grid content-start gap-4">
       {row.unseenSince !== null && <Notice>{t('findings:unseen')}</Notice>}

@@ -1,4 +1,3 @@
-import type { FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../facts/index.ts'
 import { formatClock } from '../../format/index.ts'
@@ -9,15 +8,15 @@ import { inSentence, Notice } from '../../ui/index.ts'
 import { useNetworkChange } from './use-network-change.ts'
 
 /** A network change that has cut a node off is in no version, because the node can no longer be read. */
-export function NetworkApplied({ row }: { row: FindingRow }) {
+export function NetworkApplied({ node }: { node: string }) {
   const t = useT()
   const cluster = useClusterId()
-  const change = useNetworkChange(row)
+  const change = useNetworkChange(node)
   if (!change) return null
   const { run, isReturning } = change
   const { returnsAt = 0 } = run
   const words = {
-    node: inSentence(run.subject.id),
+    node: inSentence(node),
     time: formatClock(run.startedAt),
     until: formatClock(returnsAt, true),
   }
