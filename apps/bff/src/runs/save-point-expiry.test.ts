@@ -89,6 +89,7 @@ test('a node that is off does not keep the snapshots on the others', async () =>
   }, 'the snapshot on the other node to be removed')
   const ended = await world.settled(removal.id)
   expect(ended.checks).toContainEqual(expect.objectContaining({ id: '105/node', level: 'warning' }))
+  expect(ended.title).toMatchObject({ key: 'savepoint.title-remove-some', params: { some: 1, all: 2 } })
   expect(await snapshotsOf(105)).toEqual([name])
 })
 

@@ -49,7 +49,14 @@ export const savePointRemove = defineRunbook<Input, Facts>({
       later: judged.flatMap(({ vmid, found, reasons }) => (found?.point !== null && reasons.length > 0 ? [vmid] : [])),
     }
   },
-  title: ({ name }, { label }) => say('savepoint.title-remove', { label: label ?? name }),
+  title: ({ name }, { label, vmids, later = [] }) =>
+    later.length > 0 && vmids.length > 0
+      ? say('savepoint.title-remove-some', {
+          label: label ?? name,
+          some: vmids.length,
+          all: vmids.length + later.length,
+        })
+      : say('savepoint.title-remove', { label: label ?? name }),
   checks: (_, { vmids, leftOut, later = [] }) => [
     vmids.length === 0
       ? block('able', say('savepoint.none-there'))

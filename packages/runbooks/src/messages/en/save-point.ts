@@ -9,6 +9,7 @@ export const savePointTexts = {
   'savepoint.days-why': 'Then Steward removes its snapshots',
   'savepoint.title': 'Save point: {{label}}',
   'savepoint.title-return': 'Bring back “{{label}}”',
+  'savepoint.title-remove-some': 'Remove save point “{{label}}” from some guests ({{some}} of {{all}})',
   'savepoint.title-remove': 'Remove save point “{{label}}”',
   'savepoint.bring-back': 'Bring back',
   'savepoint.remove': 'Remove save point',

@@ -11,6 +11,7 @@ export const savePointTexts = translationOf<typeof english>()({
   'savepoint.days-why': '到期后 Steward 会删除其快照',
   'savepoint.title': '还原点：{{label}}',
   'savepoint.title-return': '回到还原点“{{label}}”',
+  'savepoint.title-remove-some': '从部分客户机（{{some}}/{{all}}）删除还原点“{{label}}”',
   'savepoint.title-remove': '删除还原点“{{label}}”',
   'savepoint.bring-back': '回到还原点',
   'savepoint.remove': '删除还原点',
