@@ -1,4 +1,5 @@
-import { cameOrWent, type ObjectVersion } from '@steward/contracts'
+import { cameOrWent, type ObjectVersion, type SettingChange } from '@steward/contracts'
+import { hiddenLine } from '@steward/pve-format'
 import { toSearch, type Wanted } from '../runs/index.ts'
 
 /** An address holds no more. Chinese notes are nine times as long there. */
@@ -13,9 +14,13 @@ type Version = Pick<ObjectVersion, 'kind' | 'subject' | 'changes' | 'settings'>
 export function putBackInput(version: Version): Wanted | null {
   const { changes, settings } = version
   if (changes.every(({ key, from }) => (settings[key] ?? null) === from)) return null
+  if (changes.every(isLost)) return null
   const wanted = runFor(version)
   return wanted && encodeURIComponent(toSearch(wanted).input ?? '').length <= longestInput ? wanted : null
 }
+
+/** Hidden options are not kept, and no run sets QEMU's arguments. */
+const isLost = ({ key, from, to }: SettingChange) => key === 'args' || from === hiddenLine || to === hiddenLine
 
 function runFor({ kind, subject, changes, settings }: Version): Wanted | null {
   const lines = Object.fromEntries(changes.map(({ key, from }) => [key, from]))

@@ -1,4 +1,5 @@
 import type { SettingChange, SettingsVersion, VersionKind, VersionSettings } from '@steward/contracts'
+import { hiddenLine } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import { loadVersionTexts } from '../messages/index.ts'
 import { loadTexts } from '../messages/load-texts.ts'
@@ -123,4 +124,13 @@ test('a bridge is added or removed only if nothing else has changed with it', ()
   expect(interfacesCameOrWent([...added, { key: 'vmbr0.mtu', from: null, to: '9000' }])).toBeNull()
   expect(interfacesCameOrWent([...added, { key: 'vmbr8.type', from: 'bridge', to: null }])).toBeNull()
   expect(interfacesCameOrWent([{ key: 'vmbr0.5.mtu', from: null, to: '9000' }])).toBeNull()
+})
+
+test('no plan is offered for settings that none can put back', () => {
+  const options = { key: 'options', from: 'vers=3', to: hiddenLine }
+  const content = { key: 'content', from: 'iso', to: 'backup' }
+  const settings = { type: 'cifs', options: hiddenLine, content: 'backup' }
+  expect(back('storage', 'nas', [options], settings)).toBeNull()
+  expect(back('storage', 'nas', [content, options], settings)).toMatchObject({ runbook: 'settings-put-back' })
+  expect(back('guest', '101', [{ key: 'args', from: '-S', to: null }], { name: 'web' })).toBeNull()
 })

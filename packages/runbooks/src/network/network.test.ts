@@ -136,7 +136,7 @@ test('an automatic address is not put back as none, and not lost without a word'
   expect(judge(comment, [...usual.slice(0, 3), { ...bridge, method: 'dhcp' }])).toContain('block dhcp-vmbr0')
   expect(judge(comment, [...usual.slice(0, 3), { ...bridge, method6: 'auto' }])).toContain('warning auto6-vmbr0')
   // It has a fixed address by now, which this version knows nothing about.
-  expect(judge({ 'vmbr0.method': 'manual' })).toEqual(['block left'])
+  expect(judge({ 'vmbr0.method': 'manual' })).toEqual(['block left', 'warning method'])
   expect(judge({ 'vmbr0.method': 'static' })).toEqual(['block same'])
   expect(judge(comment).join()).not.toMatch(/dhcp|auto6/)
 })

@@ -115,6 +115,7 @@ function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCh
   return [
     ...changedSince({ lines, replaced: sent }, now),
     ...leftChecks(left, changes.length > 0),
+    ...(left.some((key) => /\.method6?$/.test(key)) ? [warn('method', say('put-back.method'))] : []),
     ...inTurn(node, changes, facts),
     ...changes.flatMap((change) => automaticChecks(change, lines)),
     ...connectionCheck(node, names, facts),

@@ -13,6 +13,8 @@ export const putBack = {
   'put-back.changed-since': 'Changed again since then: {{keys}}',
   'put-back.left': 'Cannot be put back: {{keys}}',
   'put-back.none': 'None of these can be put back: {{keys}}. Set them in PVE, or restore a backup if a disk is gone.',
+  'put-back.method':
+    'The method follows from the address, and PVE’s API cannot save DHCP. Put back a newer change, or edit /etc/network/interfaces on the node.',
   'put-back.had-dhcp':
     '{{name}} got its address by DHCP then, which PVE’s API cannot save. Edit /etc/network/interfaces on the node.',
   'put-back.leaves-rules':

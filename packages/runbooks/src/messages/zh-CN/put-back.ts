@@ -15,6 +15,8 @@ export const putBack = translationOf<typeof english>()({
   'put-back.changed-since': '此后又有更改：{{keys}}',
   'put-back.left': '无法还原：{{keys}}',
   'put-back.none': '以下各项都无法还原：{{keys}}。请在 PVE 中设置；如果磁盘已不存在，请从备份还原。',
+  'put-back.method':
+    'method 由地址决定，且 PVE 的 API 无法保存 DHCP。请还原较新的更改，或在节点上编辑 /etc/network/interfaces。',
   'put-back.had-dhcp':
     '{{name}} 当时通过 DHCP 获取地址，PVE 的 API 无法保存此设置。请在节点上编辑 /etc/network/interfaces。',
   'put-back.leaves-rules': 'PVE 还会将 {{id}} 从以下 HA 规则中移除，并删除不再包含客户机的规则：{{rules}}',
