@@ -44,7 +44,10 @@ export const networkPutBack = defineRunbook<Wanted, NetworkFacts>({
 export const linesOfNetwork = (interfaces: readonly Interface[]): KeptSettings =>
   Object.fromEntries(
     interfaces.flatMap(({ name, type, settings, automatic, automatic6 }) => {
-      const methods = { ...(automatic && { method: 'dhcp' }), ...(automatic6 && { method6: 'auto' }) }
+      const methods = {
+        method: automatic ? 'dhcp' : settings['cidr'] ? 'static' : 'manual',
+        method6: automatic6 ? 'auto' : settings['cidr6'] ? 'static' : 'manual',
+      }
       return Object.entries({ type, ...settings, ...methods }).map(([key, value]) => [`${name}.${key}`, value])
     }),
   )
@@ -54,6 +57,7 @@ const nameIn = (key: string) => key.slice(0, key.lastIndexOf('.'))
 const settingIn = (key: string) => key.slice(key.lastIndexOf('.') + 1)
 export const interfacesIn = (lines: Lines): string[] => [...new Set(Object.keys(lines).map(nameIn))]
 
+export const isMethod = (key: string): boolean => /\.method6?$/.test(key)
 const isSent = (key: string) => settingIn(key) === 'type' || interfaceSettings.includes(settingIn(key))
 /** PVE derives these from the others, or gives them to each new bridge and bond. */
 const derived = /^(address6?|netmask6?|bridge_stp|bridge_fd|bond_miimon)$/
@@ -107,7 +111,7 @@ function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCh
   const left = Object.entries(lines).flatMap(([key, line]) => {
     const change = changeOf(nameIn(key), lines, facts)
     if (change?.to === null || derived.test(settingIn(key))) return []
-    if (/\.method6?$/.test(key)) return change === null || hasMethod(key, line, change) ? [] : [key]
+    if (isMethod(key)) return change === null || hasMethod(key, line, change) ? [] : [key]
     return isSent(key) && (change !== null || (now[key] ?? null) === line) ? [] : [key]
   })
   const sent = Object.fromEntries(Object.entries(replaced).filter(([key]) => isSent(key)))
@@ -115,7 +119,7 @@ function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCh
   return [
     ...changedSince({ lines, replaced: sent }, now),
     ...leftChecks(left, changes.length > 0),
-    ...(left.some((key) => /\.method6?$/.test(key)) ? [warn('method', say('put-back.method'))] : []),
+    ...(left.some(isMethod) ? [warn('method', say('put-back.method'))] : []),
     ...inTurn(node, changes, facts),
     ...changes.flatMap((change) => automaticChecks(change, lines)),
     ...connectionCheck(node, names, facts),

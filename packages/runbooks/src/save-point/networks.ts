@@ -3,7 +3,7 @@ import type { KeptSettings } from '@steward/pve-format'
 import { warn, type NextRun } from '../define-runbook.ts'
 import { readNetwork } from '../network/facts.ts'
 import type { Lines } from '../put-back/former.ts'
-import { interfacesIn, linesOfNetwork } from '../put-back/network.ts'
+import { interfacesIn, isMethod, linesOfNetwork } from '../put-back/network.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -13,8 +13,8 @@ export type Networks = Readonly<Record<string, KeptSettings>>
 export type ChangedNetwork = { node: string; lines: Lines; replaced: Lines }
 
 /**
- * Only for a person who may change the network and see all bridges: a hidden one would count as removed. While changes are pending, PVE lists the
- * settings that they would lead to, so such a node is not marked.
+ * Only for a person who may change the network and see all bridges: a hidden one would later count as new. While
+ * changes are pending, PVE lists the settings that they would lead to, so such a node is not marked.
  */
 async function inUseOn(node: string, pve: PveReader): Promise<KeptSettings | null> {
   const seesBridges = ['SDN.Audit', 'SDN.Use'].some((right) => pve.may('/sdn/zones/localnetwork', right))
@@ -34,7 +34,11 @@ export async function markNetworks(nodes: readonly string[], pve: PveReader): Pr
 export async function changedNetworks(marked: Networks, pve: PveReader): Promise<ChangedNetwork[]> {
   return Object.entries(await markNetworks(Object.keys(marked), pve)).flatMap(([node, now]) => {
     const then = marked[node] ?? {}
-    const keys = Object.keys({ ...then, ...now }).filter((key) => then[key] !== now[key])
+    // Earlier releases did not mark how an interface gets its address.
+    const hasMethods = Object.keys(then).some(isMethod)
+    const keys = Object.keys({ ...then, ...now }).filter(
+      (key) => then[key] !== now[key] && (hasMethods || !isMethod(key)),
+    )
     const linesOf = (settings: KeptSettings) => Object.fromEntries(keys.map((key) => [key, settings[key] ?? null]))
     return keys.length === 0 ? [] : [{ node, lines: linesOf(then), replaced: linesOf(now) }]
   })

@@ -1,10 +1,11 @@
+import { readInterface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import { ReadRefused } from '../engine/ports.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
 import { guest } from '../guest/testing.ts'
 import { descriptionOf, momentIn, nameAt, savePointOf } from './mark.ts'
-import { markNetworks } from './networks.ts'
+import { changedNetworks, markNetworks } from './networks.ts'
 import { savePointRemove } from './remove.ts'
 import { addUp, claimChecks, createRoomChecks } from './room.ts'
 
@@ -81,4 +82,26 @@ test('the removal is not dropped while a guest cannot be read', async () => {
   const input = { name: nameAt(at), vmids: [101] }
   const pve = readerWith({ guest: { find: () => Promise.reject(new ReadRefused('Permission check failed')) } })
   expect(savePointRemove.isNeedless?.(input, await savePointRemove.read(input, pve))).toBe(false)
+})
+
+test('an interface with DHCP has not changed since a save point of the release before', async () => {
+  const withMethod = (method: string) =>
+    readerWith({
+      may: () => true,
+      cluster: {
+        nodes: async () => [{ name: 'alder', online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false }],
+      },
+      node: {
+        network: async () => ({
+          interfaces: [readInterface({ iface: 'vmbr0', type: 'bridge', method })],
+          changes: null,
+          address: null,
+          guests: {},
+        }),
+      },
+    })
+  expect(await changedNetworks({ alder: { 'vmbr0.type': 'bridge' } }, withMethod('dhcp'))).toEqual([])
+  const marked = await markNetworks(['alder'], withMethod('dhcp'))
+  expect(await changedNetworks(marked, withMethod('dhcp'))).toEqual([])
+  expect(await changedNetworks(marked, withMethod('manual'))).toMatchObject([{ lines: { 'vmbr0.method': 'dhcp' } }])
 })
