@@ -1,6 +1,5 @@
 export { FindingFrame } from './FindingFrame.tsx'
 export { FindingMark } from './FindingMark.tsx'
-export { NetworkApplied } from './NetworkApplied.tsx'
 export { nodeNameColumn } from './node-name-column.tsx'
 export { OwnProblems } from './OwnProblems.tsx'
 export { ProblemList } from './ProblemList.tsx'

@@ -8,7 +8,7 @@ import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toSearch } from '../../runs/index.ts'
 import { ButtonLink, inSentence, Loading, Notice, Section, Step, Steps } from '../../ui/index.ts'
-import { NetworkApplied, useNetworkChange } from '../findings/index.ts'
+import { useNetworkChange } from '../findings/index.ts'
 import { ChangedMeanwhile } from './ChangedMeanwhile.tsx'
 import { LostGuests } from './LostGuests.tsx'
 import { canStart, isManaged, spread } from './lost-guest.ts'
@@ -24,13 +24,8 @@ export function LostNode({ node }: { node: NodeRow }) {
     refetchInterval: 20_000,
   })
   const isReturning = useNetworkChange(node.name)?.isReturning
-  // Its guests may be running: starting them elsewhere is the last thing to suggest.
-  if (isReturning)
-    return (
-      <Section label={t('node:lostTodo')}>
-        <NetworkApplied node={node.name} />
-      </Section>
-    )
+  // Its problem above says to wait, and its guests may still be running.
+  if (isReturning) return null
   if (!signedIn)
     return (
       <Section label={t('node:lostTodo')}>
