@@ -2,7 +2,7 @@ import type { RunReply } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
 import { formatClock, formatDuration } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
-import { isOver, type RailLook, railOf, sayRun } from '../../runs/index.ts'
+import { type RailLook, railOf, sayRun, standingOf } from '../../runs/index.ts'
 import { cx, Icon } from '../../ui/index.ts'
 
 const gradient = 'max-sm:[--to:180deg] sm:[--to:90deg]'
@@ -33,8 +33,6 @@ export function RunRail({ run }: { run: RunReply }) {
     if (look === 'stop') return t('run:stepStopped', { time: formatClock(step.endedAt ?? step.startedAt, true) })
     return formatDuration(until - step.startedAt, locale, true)
   }
-  const shownState = (step: RunReply['steps'][number]) =>
-    step.state === 'waiting' && isOver(run) ? 'not-started' : step.state
   return (
     <ol className="grid pb-7 text-sm leading-[1.35] sm:auto-cols-[minmax(0,1fr)] sm:grid-flow-col">
       {run.steps.map((step, index) => {
@@ -67,7 +65,7 @@ export function RunRail({ run }: { run: RunReply }) {
               {sayRun(t, step.title)}
             </span>
             <span className="text-xs text-ink-3 tabular-nums">{noteOf(step, look)}</span>
-            <span className="sr-only">{t(`run:step-${shownState(step)}`)}</span>
+            <span className="sr-only">{t(`run:step-${standingOf(step, run)}`, { time: noteOf(step, look) })}</span>
           </li>
         )
       })}
