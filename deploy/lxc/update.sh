@@ -35,7 +35,7 @@ name=$(pct exec "$id" -- sh -c 'dpkg-deb --fsys-tarfile "$0" > /dev/null && dpkg
 if [ -n "$back" ]; then
   # After an update that was not installed, the newest copy of the data is from the update before it.
   if pct exec "$id" -- sh -c 'dpkg-deb --fsys-tarfile "$0" | tar --compare -C / ./usr/lib/steward > /dev/null 2>&1' /root/steward.deb; then
-    fail "$package is installed already. Nothing was changed. To restore only the data: pct exec $id -- steward restore"
+    fail "$package is installed already. Nothing was changed."
   fi
   # Only the later version knows which copy of the data is the one before it.
   pct exec "$id" -- systemctl stop steward
