@@ -6,7 +6,7 @@ export const putBack = {
   'put-back.title-job': 'Put back backup job {{id}}',
   'put-back.remove-ha': 'Remove HA resource {{id}}',
   'put-back.remove-job': 'Remove backup job {{id}}',
-  'put-back.keeps-less': 'The next backup deletes older ones beyond the retention that then applies: {{rules}}',
+  'put-back.keeps-less': 'The next backup deletes older backups according to this retention: {{rules}}',
   'put-back.title-acl': 'Put back permissions on {{id}}',
   'put-back.title-network': 'Put back the network of {{node}}',
   'put-back.title-corosync': 'Put back the former corosync.conf',

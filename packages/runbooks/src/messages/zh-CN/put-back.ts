@@ -8,7 +8,7 @@ export const putBack = translationOf<typeof english>()({
   'put-back.title-job': '还原备份作业 {{id}}',
   'put-back.remove-ha': '删除 HA 资源 {{id}}',
   'put-back.remove-job': '删除备份作业 {{id}}',
-  'put-back.keeps-less': '下次备份时将删除超出届时适用的保留策略的旧备份：{{rules}}',
+  'put-back.keeps-less': '下次备份时将按此保留策略删除旧备份：{{rules}}',
   'put-back.title-acl': '还原 {{id}} 上的权限',
   'put-back.title-network': '还原 {{node}} 的网络',
   'put-back.title-corosync': '还原之前的 corosync.conf',
