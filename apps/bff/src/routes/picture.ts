@@ -150,7 +150,8 @@ export function installPictureRoutes(app: FastifyInstance, deps: Deps) {
     { config: { rateLimit: { max: 300, timeWindow: '1 minute' } } },
     async (request) => {
       const { cluster, user, auth } = deps.requestAuth.ticket(request, request.params.cluster)
-      const path = (request.url.split('?')[0] ?? '').split('/pve/')[1] ?? ''
+      // Cut by position, because a cluster, node or storage may itself be named "pve". The wildcard is already decoded.
+      const path = (request.url.split('?')[0] ?? '').split('/').slice(5).join('/')
       try {
         return await readThrough(cluster.api(auth), {
           path,

@@ -36,10 +36,19 @@ export const params = { cluster }
 let pressed = 0
 export const pressKey = () => `press-${(pressed += 1).toString().padStart(6, '0')}`
 
-export async function openWorld(scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> {
+export const openWorld = (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
+  openWith(['--speed', String(speed), '--scenario', scenario, ...more])
+
+/** `description` is the `world` of a world file. */
+export function openWorldOf(description: object, { speed = 20, pve = '9.2' } = {}): Promise<RunWorld> {
+  const file = join(mkdtempSync(join(tmpdir(), 'steward-world-')), 'world.json')
+  writeFileSync(file, JSON.stringify({ format: 'steward-world', version: '1.0', pve, world: description }))
+  return openWith(['--speed', String(speed), '--world', file])
+}
+
+async function openWith(args: readonly string[]): Promise<RunWorld> {
   const dispatcher = join(import.meta.dirname, '../channel/steward-dispatch.sh')
-  const args = ['--speed', String(speed), '--scenario', scenario, '--dispatcher', dispatcher, ...more]
-  const simulator = await openSimulator(args)
+  const simulator = await openSimulator([...args, '--dispatcher', dispatcher])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   const env = environmentOf(simulator, tokenFile)
