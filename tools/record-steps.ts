@@ -14,6 +14,21 @@ const run = (key: string, runbook: string, input: object, until: string | null =
   ...(until === null ? [] : [get(`${at}/runs/{run}`, { until })]),
 ]
 
+/** Plans a run and schedules it for a time after the update. */
+const schedule = (key: string, runbook: string, input: object): Step[] => [
+  { call: `POST ${at}/runs/plan`, body: { runbook, input }, keep: { hash: 'hash' } },
+  {
+    call: `POST ${at}/runs`,
+    body: {
+      runbook,
+      input,
+      hash: '{hash}',
+      key: `recorded-${key}`,
+      planned: { from: '{inHalfAnHour}', until: '{inSixHours}' },
+    },
+  },
+]
+
 /** Triggers an event in the simulated world. */
 const event = (type: string, values: object): Step => ({ call: 'EVENT /event', body: { type, ...values } })
 
@@ -35,10 +50,10 @@ export const programSteps: readonly Step[] = [
   { call: 'POST /api/session/sign-in', body: { cluster: '{cluster}', ...account } },
   get('/api/session'),
   get('/api/session/all'),
-  get('/api/connections'),
+  get('/api/connections', { until: '0.parts.*.readAt' }),
   get(`${at}/guests`, { until: 'rows.5' }),
   get(at),
-  get(`${at}/nodes`),
+  get(`${at}/nodes`, { until: 'rows.*.kernel' }),
   get(`${at}/storages`),
   get(`${at}/tasks`, { until: 'rows.0' }),
   get(`${at}/findings`, { until: 'rows.0', keep: { finding: 'rows.0.id' } }),
@@ -133,6 +148,11 @@ export const programSteps: readonly Step[] = [
   get('/api/notifications/targets'),
   get('/api/notifications/pve'),
   get('/api/notifications'),
+
+  // Since 63b9ee19.
+  get(`${at}/save-points`),
+  get(`${at}/versions?days=7`),
+  get(`${at}/versions/guest?id=101`),
 ]
 
 /** Steps that fill the data folder: runs in every state, and one that is interrupted. */
@@ -146,6 +166,8 @@ export const dataSteps: readonly Step[] = [
   { call: `POST ${at}/findings/on-purpose`, body: { id: '{ignored}', reason: 'it is meant so' } },
   ...run('grown', 'guest-disk-grow', { vmid: 108, disk: 'scsi0', gib: 210 }),
   ...run('snapshot', 'guest-snapshot', { vmid: 110, name: 'recorded' }),
+  ...schedule('later-snapshot', 'guest-snapshot', { vmid: 110, name: 'scheduled' }),
+  ...schedule('later-backup', 'guest-backup', { vmid: 110, storage: 'nas' }),
   ...run('stopping', 'guest-power', { vmid: 102, action: 'shutdown' }, null),
   { call: `POST ${at}/runs/{run}/decide`, body: { what: 'cancel' } },
   get(`${at}/runs/{run}`, { until: 'endedAt' }),

@@ -37,6 +37,8 @@ export function givenBy({ nodes: [node, other], readingToken }: Ready, greeting:
     token: readingToken,
     sshPort: other?.sshPort,
     now: Math.floor(Date.now() / 1000),
+    inHalfAnHour: Math.floor(Date.now() / 1000) + 1800,
+    inSixHours: Math.floor(Date.now() / 1000) + 6 * 3600,
   }
 }
 

@@ -130,13 +130,35 @@ describe.each(releases)('since release %s', (name) => {
     expect(nodes.find(({ node }) => node === 'birch')?.state).toMatch(/^(proven|outdated)$/)
     expect((await root.call('listBoards')).map((board) => board.name)).toEqual(hadBoards ? ['Home'] : [])
     expect((await root.call('listTargets')).map((target) => target.name)).toEqual(hadBoards ? ['Phone'] : [])
+
+    clock.jump(3600)
+    await root.signIn(cluster)
+    for (const { id } of stored.filter(({ record }) => record.planned?.hasBegun === false)) {
+      const run = { cluster, run: String(id) }
+      const end = () =>
+        eventually(async () => {
+          clock.jump(1)
+          const now = await root.call('readRun', { params: run })
+          return (now.endedAt !== null || now.state === 'needs-attention') && now
+        }, 'a scheduled run to end')
+      // This cluster has problems that the recorded one did not have. They are checked after the plans are compared.
+      if ((await end()).problem?.key === 'planned.problems')
+        await root.call('decideRun', { params: run, body: { what: 'start-now' } })
+      expect(await end()).toMatchObject({ state: 'succeeded', problem: null })
+    }
     expect(steward.log()).not.toContain('"level":50')
   })
 })
 
 type StoredRun = {
   id: number
-  record: { state: string; endedAt: number | null; parent: number | null; steps: unknown[] }
+  record: {
+    state: string
+    endedAt: number | null
+    parent: number | null
+    steps: unknown[]
+    planned?: { hasBegun: boolean }
+  }
 }
 
 /** Adapts the data folder to the ports and certificates of the new simulated cluster. Returns the runs. */

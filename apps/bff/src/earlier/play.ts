@@ -5,7 +5,7 @@ export type Step = {
   body?: unknown
   /** The path of each kept value in the reply, such as `rows.0.id`, by name. */
   keep?: Readonly<Record<string, string>>
-  /** The request is repeated until the reply contains this. */
+  /** The request is repeated until the reply contains this; `*` in the path means every item of a list. */
   until?: string
 }
 export type Answer = { status: number; body: unknown }
@@ -25,7 +25,7 @@ export async function play(
     const [method = '', path = ''] = String(fill(step.call, known)).split(' ')
     const body = fill(step.body, known)
     let answer = await send(method, path, body)
-    for (const endMs = Date.now() + patienceMs; step.until !== undefined && !at(answer.body, step.until);) {
+    for (const endMs = Date.now() + patienceMs; step.until !== undefined && !contains(answer.body, step.until);) {
       if (Date.now() > endMs)
         throw new Error(`${step.call} never had ${step.until}: ${JSON.stringify(answer).slice(0, 2000)}`)
       await new Promise((done) => setTimeout(done, 50))
@@ -40,6 +40,13 @@ const isObject = (value: unknown): value is Record<string, unknown> => typeof va
 
 const at = (value: unknown, place: string): unknown =>
   place.split('.').reduce((held, name) => (isObject(held) ? held[name] : undefined), value)
+
+function contains(value: unknown, place: string): boolean {
+  const [list = '', inEach] = place.split('.*.')
+  const found = at(value, list)
+  if (inEach === undefined) return Boolean(found)
+  return Array.isArray(found) && found.length > 0 && found.every((item) => at(item, inEach))
+}
 
 /** A text that consists of one name alone takes the value's type. */
 function fill(value: unknown, known: ReadonlyMap<string, unknown>): unknown {
