@@ -87,3 +87,4 @@ export {
 export { changesMembership, findRunbook, runbooks } from './registry.ts'
 export { fillInput, later, output, path, text, type Found, type Known, type Output, type Outputs } from './text.ts'
 export { agentIsOn } from './guest/agent.ts'
+export { planDifference } from './plan-difference.ts'

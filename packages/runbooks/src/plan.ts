@@ -46,8 +46,7 @@ export function planOf(
   refuseUnknown(steps, parts)
   const toSteps = (made: readonly Step[]) => toPlannedSteps(made, () => wayOf, parts)
   const planned = toSteps(steps)
-  const lasting =
-    blocked || !isDated(facts) ? planned : toSteps(book.steps(input, undated(facts), knownTo({ steps: [] })))
+  const lasting = blocked || !isDated(facts) ? planned : toSteps(comparableSteps(book, input, facts))
   const impact = book.impact(input, facts)
   const saves = blocked ? [] : [...(book.saves?.(input, facts) ?? [])]
   return {
@@ -76,6 +75,9 @@ type Dated = { readonly today: string; readonly [key: string]: Json }
 const isDated = (facts: Json): facts is Dated => typeof facts === 'object' && facts !== null && 'today' in facts
 /** The date is in the notes of new objects. A plan that is confirmed after midnight still counts as the same. */
 const undated = (facts: Dated): Json => ({ ...facts, today: '' })
+
+export const comparableSteps = (book: Runbook, input: unknown, facts: Json): Step[] =>
+  book.steps(input, isDated(facts) ? undated(facts) : facts, knownTo({ steps: [] }))
 
 /** The subject is reserved exclusively, unless the runbook defines something else. */
 const withSubject = (subject: RunSubject, holds: readonly RunHold[]): readonly RunHold[] =>
@@ -112,7 +114,7 @@ export function planWithout(
 }
 
 /** A secret that is typed again has another id; the plan is the same. */
-const identityOf = (parts: readonly unknown[]): string =>
+export const identityOf = (parts: readonly unknown[]): string =>
   JSON.stringify(parts, (_, value: unknown) => (isSecretValue(value) ? value.secret : value))
 
 /**

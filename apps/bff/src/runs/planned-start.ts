@@ -1,5 +1,13 @@
 import type { PausedFor, RunCheck, Said } from '@steward/contracts'
-import { findRunbook, PveAway, say, TicketGone, type PlannedStart, type RunRecord } from '@steward/runbooks'
+import {
+  findRunbook,
+  planDifference,
+  PveAway,
+  say,
+  TicketGone,
+  type PlannedStart,
+  type RunRecord,
+} from '@steward/runbooks'
 import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
@@ -129,15 +137,22 @@ function doubtIn({ plan, record }: StoredRun, planned: PlannedStart, made: Made)
   if (missing) return { says: say('planned.missing', { privilege: missing.privilege, path: missing.path }) }
   if (against) return against
   if (made.plan.blocked) return { says: say('planned.changed') }
-  const isOther = partsOf(record, record.facts) !== partsOf(record, made.facts)
-  // Parts of a larger run are planned when their turn comes; any other run must match the confirmed plan.
-  const isSame = isMany(record) ? !isOther : made.plan.hash === planned.hash
-  return isSame || planned.until === null ? null : { says: say('planned.changed') }
+  const says = planned.until === null ? null : differenceFrom(record, planned, made)
+  return says && { says }
+}
+
+function differenceFrom(record: RunRecord, { hash }: PlannedStart, made: Made): Said | null {
+  const book = findRunbook(record.runbook)
+  if (!book) return say('planned.changed')
+  // Child runs are planned when their turn comes; any other run must match the confirmed plan.
+  if (book.parts) return partsOf(record, record.facts) === partsOf(record, made.facts) ? null : say('planned.changed')
+  if (made.plan.hash === hash) return null
+  if (String(fromPlan(made).record.viaSsh) !== String(record.viaSsh ?? [])) return say('planned.ssh-differs')
+  return planDifference(book, record, made)
 }
 type Doubt = Pick<RunCheck, 'says' | 'passes'>
 
 const keyOf = ({ id, level }: RunCheck) => `${level} ${id}`
-const isMany = ({ runbook }: RunRecord) => findRunbook(runbook)?.parts !== undefined
 const partsOf = ({ runbook, input }: RunRecord, facts: RunRecord['facts']) =>
   JSON.stringify(findRunbook(runbook)?.parts?.(input, facts).runs ?? [])
 
