@@ -81,7 +81,7 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestFacts & { 
   )
   before(`${folder}/registry.ts`, /\]\n\nconst byId/, `  ${camel(id)},\n`)
   before(
-    `${folder}/messages/en/everyday.ts`,
+    `${folder}/messages/en/config.ts`,
     endOfTexts,
     `  '${file}.form': 'Edit notes',
   '${file}.notes': 'Notes',
@@ -92,7 +92,7 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestFacts & { 
 `,
   )
   before(
-    `${folder}/messages/zh-CN/everyday.ts`,
+    `${folder}/messages/zh-CN/config.ts`,
     endOfTexts,
     `  '${file}.form': '编辑备注',
   '${file}.notes': '备注',

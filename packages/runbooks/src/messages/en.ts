@@ -4,7 +4,11 @@ import { cluster } from './en/cluster.ts'
 import { convert } from './en/convert.ts'
 import { device } from './en/device.ts'
 import { engine } from './en/engine.ts'
-import { everyday } from './en/everyday.ts'
+import { snapshot } from './en/snapshot.ts'
+import { backup } from './en/backup.ts'
+import { migrate } from './en/migrate.ts'
+import { config } from './en/config.ts'
+import { removal } from './en/removal.ts'
 import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
 import { hardware } from './en/hardware.ts'
@@ -37,7 +41,11 @@ export const en = {
     ...power,
     ...forceStop,
     ...lock,
-    ...everyday,
+    ...removal,
+    ...config,
+    ...migrate,
+    ...backup,
+    ...snapshot,
     ...fixes,
     ...network,
     ...node,

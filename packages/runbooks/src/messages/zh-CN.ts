@@ -4,7 +4,11 @@ import { cluster } from './zh-CN/cluster.ts'
 import { convert } from './zh-CN/convert.ts'
 import { device } from './zh-CN/device.ts'
 import { engine } from './zh-CN/engine.ts'
-import { everyday } from './zh-CN/everyday.ts'
+import { snapshot } from './zh-CN/snapshot.ts'
+import { backup } from './zh-CN/backup.ts'
+import { migrate } from './zh-CN/migrate.ts'
+import { config } from './zh-CN/config.ts'
+import { removal } from './zh-CN/removal.ts'
 import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
 import { hardware } from './zh-CN/hardware.ts'
@@ -36,7 +40,11 @@ export const zhCN = {
     ...power,
     ...forceStop,
     ...lock,
-    ...everyday,
+    ...removal,
+    ...config,
+    ...migrate,
+    ...backup,
+    ...snapshot,
     ...fixes,
     ...network,
     ...node,

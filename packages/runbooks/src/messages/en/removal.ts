@@ -1,0 +1,23 @@
+export const removal = {
+  'delete.title': 'Remove {{name}}',
+  'delete.left-over': 'Remove what is left of {{name}}, then retry',
+  'delete.whole': '{{name}} is a complete guest and is not removed here',
+  'delete.step': 'Remove guest and its disks',
+  'delete.no-quorum':
+    'Quorum could not be confirmed. Without quorum PVE destroys the disks but leaves the configuration.',
+  'delete.off': 'Guest is stopped',
+  'delete.runs': 'Guest is running. Shut it down first.',
+  'delete.protected': 'Protection is enabled. Disable it first to remove the guest.',
+  'delete.task': 'Task {{type}} of {{user}} is running',
+  'delete.half-made': 'Creation was interrupted. The stale lock ({{lock}}) is removed first.',
+  'delete.ha': 'Managed by HA. The guest is also removed from HA, backup jobs and replication.',
+  'delete.template': 'This is a template. PVE refuses to remove it while linked clones exist.',
+  'delete.disk-used': 'Disk {{volid}} is used by {{guests}} as well. PVE would delete it',
+  'delete.needed_one': 'Linked clone {{names}} needs the disk of this template. Remove or move it first.',
+  'delete.needed_other':
+    '{{count}} linked clones need the disk of this template: {{names}}. Remove or move them first.',
+  'delete.changed': 'The guest was started, migrated, replaced or given other disks since the plan was made',
+  'delete.still-there': 'The guest still exists',
+  'delete.undo': 'A removed guest can only be restored from a backup',
+  'delete.costs': 'The guest and all its disks are destroyed, and removed from backup jobs, replication and HA',
+} as const

@@ -1,0 +1,23 @@
+import { translationOf } from '@steward/messages'
+import type { removal as english } from '../en/removal.ts'
+
+export const removal = translationOf<typeof english>()({
+  'delete.title': '删除 {{name}}',
+  'delete.left-over': '删除 {{name}} 的残留，然后重试',
+  'delete.whole': '{{name}} 是完整的客户机，不会在此删除',
+  'delete.step': '删除客户机及其磁盘',
+  'delete.no-quorum': '无法确认仲裁状态。没有仲裁时，PVE 会销毁磁盘，但残留配置。',
+  'delete.off': '客户机已停止',
+  'delete.runs': '客户机正在运行，请先关机。',
+  'delete.protected': '已启用保护。如需删除，请先取消保护。',
+  'delete.task': '{{user}} 的任务 {{type}} 正在运行',
+  'delete.half-made': '创建过程已中断，会先清除残留的锁（{{lock}}）。',
+  'delete.ha': '由 HA 管理。客户机也会从 HA、备份作业和复制中移除。',
+  'delete.template': '这是模板。存在链接克隆时，PVE 会拒绝删除。',
+  'delete.disk-used': '磁盘 {{volid}} 也被 {{guests}} 使用，PVE 会将其删除',
+  'delete.needed_other': '{{count}} 个链接克隆依赖此模板的磁盘：{{names}}。请先删除或移动它们。',
+  'delete.changed': '执行计划生成后，客户机已被启动、迁移、替换或更换磁盘',
+  'delete.still-there': '客户机仍然存在',
+  'delete.undo': '删除的客户机只能从备份还原',
+  'delete.costs': '客户机及其所有磁盘会被销毁，并从备份作业、复制和 HA 中移除',
+})
