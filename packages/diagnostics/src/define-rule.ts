@@ -1,4 +1,4 @@
-import type { FindingArea } from '@steward/contracts'
+import type { EffectKind, FindingArea } from '@steward/contracts'
 import type { RuleInput, InputName, Parts } from './rule-input.ts'
 
 export type Severity = 'critical' | 'warning' | 'notice'
@@ -50,11 +50,23 @@ export type Context<S extends Settings> = {
   profile: Profile
 }
 
+/** Which plans a problem appears in: those with one of these effects on the problem's subject. */
+export type RuleEffects = {
+  blocks?: readonly EffectKind[]
+  /** Only warns while the problem is not critical. */
+  blocksIfCritical?: readonly EffectKind[]
+  warns?: readonly EffectKind[]
+  /** `cluster`: effects on any object. `storage`: only effects on the storages that the problem is about or explains. */
+  scope?: 'cluster' | 'storage'
+}
+
 export type Rule<N extends InputName = InputName, S extends Settings = Settings, W extends InputName = never> = {
   /** Names the problem in kebab case, without a severity; never reused, and equal to the file's name. */
   id: string
   area: FindingArea
   severity: Severity
+  /** Required if the problem can be a warning or critical. */
+  effects?: RuleEffects | 'none'
   /** Profiles in which the rule is off, because it would be noise there. */
   offIn?: readonly Profile[]
   needs: readonly N[]

@@ -1,5 +1,5 @@
 import { bannedIn } from '@steward/messages/banned-words'
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { en } from './messages/en.ts'
@@ -62,6 +62,12 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
       expect(english[`threshold.${name}`], name).toBeTruthy()
       expect(chinese[`threshold.${name}`], name).toBeTruthy()
     }
+  })
+
+  test('says which effects of a plan it concerns, unless it is only ever a notice', () => {
+    const source = readFileSync(join(import.meta.dirname, 'rules', `${id}.ts`), 'utf8')
+    const isNoticeOnly = rule.severity === 'notice' && !/'(warning|critical)'/.test(source)
+    expect(isNoticeOnly || rule.effects !== undefined).toBe(true)
   })
 
   test('refers to an existing guide', () => {

@@ -8,6 +8,7 @@ export const backupFailed = defineRule({
   id: 'backup-failed',
   area: 'backup',
   severity: 'warning',
+  effects: 'none',
   needs: ['tasks'],
   settings: { within: { unit: 'days', home: 7, production: 7, min: 1, max: 60 } },
   fix: 'look-at-backup',

@@ -6,6 +6,7 @@ export const backupJobMissing = defineRule({
   id: 'backup-job-missing',
   area: 'backup',
   severity: 'warning',
+  effects: 'none',
   needs: ['backupJobs', 'guests'],
   fix: 'make-backup-job',
   check: ({ backupJobs, guests }) => {

@@ -7,6 +7,7 @@ export const backupStorageMissing = defineRule({
   id: 'backup-storage-missing',
   area: 'backup',
   severity: 'critical',
+  effects: 'none',
   needs: ['backupJobs', 'storageConfig'],
   fix: 'mend-backup-job',
   check: ({ backupJobs, storageConfig }) =>

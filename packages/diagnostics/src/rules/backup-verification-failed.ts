@@ -12,6 +12,7 @@ export const backupVerificationFailed = defineRule({
   id: 'backup-verification-failed',
   area: 'backup',
   severity: 'warning',
+  effects: { warns: ['relies-on-backup'], scope: 'storage' },
   needs: ['storages', 'brokenBackups'],
   wants: ['guests'],
   onlyInTests: 'backups are hidden from the token that reads the simulated worlds',

@@ -9,6 +9,7 @@ export const boardDeviceLocked = defineRule({
   id: 'board-device-locked',
   area: 'steward',
   severity: 'warning',
+  effects: 'none',
   needs: ['lockedDevices'],
   settings: {},
   atOnce: true,

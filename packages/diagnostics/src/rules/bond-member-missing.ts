@@ -13,6 +13,7 @@ export const bondMemberMissing = defineRule({
   id: 'bond-member-missing',
   area: 'network',
   severity: 'warning',
+  effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
   fix: 'repair-ports',
   check: ({ nodes, nodeNetwork }) =>

@@ -15,6 +15,7 @@ export const bootOrderDeviceMissing = defineRule({
   id: 'boot-order-device-missing',
   area: 'guest',
   severity: 'notice',
+  effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-boot-order',
   check: (facts) =>

@@ -15,6 +15,7 @@ export const bridgeMissingOnNode = defineRule({
   id: 'bridge-missing-on-node',
   area: 'guest',
   severity: 'warning',
+  effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
   fix: 'mend-guest-network',
   check: (facts) =>

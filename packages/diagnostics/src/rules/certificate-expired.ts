@@ -7,6 +7,7 @@ export const certificateExpired = defineRule({
   id: 'certificate-expired',
   area: 'certificate',
   severity: 'critical',
+  effects: 'none',
   needs: ['nodes', 'nodeCertificates'],
   fix: 'renew-certificate',
   learnMore: 'https://pve.proxmox.com/wiki/Certificate_Management',

@@ -8,6 +8,7 @@ export const cloudInitAddressDuplicate = defineRule({
   id: 'cloud-init-address-duplicate',
   area: 'cloud-init',
   severity: 'warning',
+  effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
   check: (facts) => {

@@ -14,6 +14,7 @@ export const cloudInitDiskTiny = defineRule({
   id: 'cloud-init-disk-tiny',
   area: 'cloud-init',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'grow-cloud-disk',
   check: (facts) =>

@@ -8,6 +8,7 @@ export const cloudInitGatewayMissing = defineRule({
   id: 'cloud-init-gateway-missing',
   area: 'cloud-init',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
   check: (facts) =>

@@ -11,6 +11,7 @@ export const cloudInitGatewayOutside = defineRule({
   id: 'cloud-init-gateway-outside',
   area: 'cloud-init',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
   check: (facts) =>

@@ -19,6 +19,7 @@ export const cloudInitGatewayWithDhcp = defineRule({
   id: 'cloud-init-gateway-with-dhcp',
   area: 'cloud-init',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
   check: (facts) => {

@@ -7,6 +7,7 @@ export const cloudInitLoginMissing = defineRule({
   id: 'cloud-init-login-missing',
   area: 'cloud-init',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'set-cloud-init-login',
   learnMore: 'https://pve.proxmox.com/wiki/Cloud-Init_Support',

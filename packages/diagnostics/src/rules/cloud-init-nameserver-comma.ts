@@ -9,6 +9,7 @@ export const cloudInitNameserverComma = defineRule({
   id: 'cloud-init-nameserver-comma',
   area: 'cloud-init',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
   check: (facts) => joined(facts).map(({ item }) => foundIn(item, ['nameserver'])),

@@ -9,6 +9,7 @@ export const cloudInitNicUnconfigured = defineRule({
   id: 'cloud-init-nic-unconfigured',
   area: 'cloud-init',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'mend-cloud-init-network',
   check: (facts) =>

@@ -7,6 +7,7 @@ export const cloudInitOnIdeWithOvmf = defineRule({
   id: 'cloud-init-on-ide-with-ovmf',
   area: 'cloud-init',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'move-cloud-init-drive',
   check: (facts) =>

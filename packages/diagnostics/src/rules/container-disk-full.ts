@@ -8,6 +8,7 @@ export const containerDiskFull = defineRule({
   id: 'container-disk-full',
   area: 'guest',
   severity: 'warning',
+  effects: 'none',
   needs: ['guestUsage'],
   settings: {
     filling: { unit: 'percent', home: 90, production: 85, min: 50, max: 99 },

@@ -11,6 +11,7 @@ export const cpuHostInMixedCluster = defineRule({
   id: 'cpu-host-in-mixed-cluster',
   area: 'guest',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'choose-cpu-type',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',

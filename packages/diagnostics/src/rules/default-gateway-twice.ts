@@ -7,6 +7,7 @@ export const defaultGatewayTwice = defineRule({
   id: 'default-gateway-twice',
   area: 'network',
   severity: 'warning',
+  effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
   fix: 'one-gateway',
   check: ({ nodes, nodeNetwork }) =>

@@ -7,6 +7,7 @@ export const diskHealthFailed = defineRule({
   id: 'disk-health-failed',
   area: 'storage',
   severity: 'critical',
+  effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeDisks'],
   fix: 'replace-disk',
   check: ({ nodes, nodeDisks }) =>

@@ -9,6 +9,7 @@ export const efiDiskMissing = defineRule({
   id: 'efi-disk-missing',
   area: 'guest',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'add-firmware-disks',
   learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_bios_and_uefi',

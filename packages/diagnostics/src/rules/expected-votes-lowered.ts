@@ -6,6 +6,7 @@ export const expectedVotesLowered = defineRule({
   id: 'expected-votes-lowered',
   area: 'quorum',
   severity: 'warning',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
   // The votes themselves only change after two readings.
   atOnce: true,

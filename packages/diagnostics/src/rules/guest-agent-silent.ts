@@ -30,6 +30,7 @@ export const guestAgentSilent = defineRule({
   id: 'guest-agent-silent',
   area: 'guest',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs', 'agents', 'tasks'],
   fix: 'install-guest-agent',
   learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',

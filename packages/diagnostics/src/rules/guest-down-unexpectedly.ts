@@ -19,6 +19,7 @@ export const guestDownUnexpectedly = defineRule({
   id: 'guest-down-unexpectedly',
   area: 'power',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs', 'nodes', 'tasks', 'observed'],
   // During a restart, it is off for a few seconds after the task has ended.
   confirmSec: 120,

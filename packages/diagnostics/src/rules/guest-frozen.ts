@@ -7,6 +7,7 @@ export const guestFrozen = defineRule({
   id: 'guest-frozen',
   area: 'power',
   severity: 'critical',
+  effects: 'none',
   needs: ['guests', 'qemuAnswers'],
   secondReading: true,
   fix: 'end-frozen-guest',

@@ -7,6 +7,7 @@ export const guestInternalError = defineRule({
   id: 'guest-internal-error',
   area: 'power',
   severity: 'critical',
+  effects: 'none',
   needs: ['guests'],
   atOnce: true,
   fix: 'restart-broken-guest',

@@ -10,6 +10,7 @@ export const guestIoError = defineRule({
   id: 'guest-io-error',
   area: 'power',
   severity: 'critical',
+  effects: { warns: ['takes-snapshot'] },
   needs: ['guests'],
   atOnce: true,
   fix: 'resume-after-io-error',

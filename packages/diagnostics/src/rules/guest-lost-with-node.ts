@@ -8,6 +8,7 @@ export const guestLostWithNode = defineRule({
   id: 'guest-lost-with-node',
   area: 'power',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   atOnce: true,
   fix: 'look-at-start',

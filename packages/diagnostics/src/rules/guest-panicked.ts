@@ -7,6 +7,7 @@ export const guestPanicked = defineRule({
   id: 'guest-panicked',
   area: 'power',
   severity: 'critical',
+  effects: 'none',
   needs: ['guests'],
   atOnce: true,
   fix: 'restart-broken-guest',

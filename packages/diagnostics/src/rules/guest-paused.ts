@@ -10,6 +10,7 @@ export const guestPaused = defineRule({
   id: 'guest-paused',
   area: 'power',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests'],
   confirmSec: 900,
   fix: 'resume-or-stop',

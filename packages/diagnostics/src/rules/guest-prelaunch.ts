@@ -7,6 +7,7 @@ export const guestPrelaunch = defineRule({
   id: 'guest-prelaunch',
   area: 'power',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests'],
   confirmSec: 600,
   fix: 'resume-or-stop',

@@ -7,6 +7,7 @@ export const guestShutInside = defineRule({
   id: 'guest-shut-inside',
   area: 'power',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests'],
   confirmSec: 300,
   fix: 'end-shut-guest',

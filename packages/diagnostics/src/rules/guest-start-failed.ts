@@ -11,6 +11,7 @@ export const guestStartFailed = defineRule({
   id: 'guest-start-failed',
   area: 'power',
   severity: 'warning',
+  effects: 'none',
   needs: ['tasks', 'guests'],
   settings: { within: { unit: 'hours', home: 72, production: 72, min: 1, max: 720 } },
   fix: 'look-at-start',

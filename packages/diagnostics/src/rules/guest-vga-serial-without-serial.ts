@@ -14,6 +14,7 @@ export const guestVgaSerialWithoutSerial = defineRule({
   id: 'guest-vga-serial-without-serial',
   area: 'guest',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs'],
   fix: 'add-serial-console',
   check: (facts) =>

@@ -10,6 +10,7 @@ export const guestsNotBackedUp = defineRule({
   id: 'guests-not-backed-up',
   area: 'backup',
   severity: 'warning',
+  effects: 'none',
   needs: ['backupJobs', 'notBackedUp', 'guests'],
   fix: 'make-backup-job',
   check: ({ backupJobs, notBackedUp, guests }, { profile }) => {

@@ -7,6 +7,7 @@ export const haDisarmed = defineRule({
   id: 'ha-disarmed',
   area: 'ha',
   severity: 'warning',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha'],
   // HA is disarmed for maintenance, and then forgotten.
   confirmSec: 3600,

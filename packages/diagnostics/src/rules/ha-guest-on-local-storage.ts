@@ -9,6 +9,7 @@ export const haGuestOnLocalStorage = defineRule({
   id: 'ha-guest-on-local-storage',
   area: 'ha',
   severity: 'warning',
+  effects: 'none',
   needs: ['ha', 'guests', 'guestConfigs', 'storages', 'nodeReplication'],
   fix: 'share-ha-disks',
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',

@@ -8,6 +8,7 @@ export const haManagerOfNodeDead = defineRule({
   id: 'ha-manager-of-node-dead',
   area: 'ha',
   severity: 'warning',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha', 'nodes'],
   confirmSec: 60,
   fix: 'restart-lrm',

@@ -7,6 +7,7 @@ export const haMasterMissing = defineRule({
   id: 'ha-master-missing',
   area: 'ha',
   severity: 'critical',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha'],
   confirmSec: 180,
   fix: 'restart-lrm',

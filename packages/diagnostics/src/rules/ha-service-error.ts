@@ -7,6 +7,7 @@ export const haServiceError = defineRule({
   id: 'ha-service-error',
   area: 'ha',
   severity: 'critical',
+  effects: { warns: ['starts-guest', 'rolls-back-snapshot'] },
   needs: ['ha'],
   fix: 'clear-ha-error',
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#ha_manager_error_recovery',

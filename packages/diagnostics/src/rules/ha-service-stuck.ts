@@ -9,6 +9,7 @@ export const haServiceStuck = defineRule({
   id: 'ha-service-stuck',
   area: 'ha',
   severity: 'warning',
+  effects: 'none',
   needs: ['ha', 'tasks'],
   confirmSec: 600,
   fix: 'unstick-ha',

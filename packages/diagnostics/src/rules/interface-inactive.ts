@@ -11,6 +11,7 @@ export const interfaceInactive = defineRule({
   id: 'interface-inactive',
   area: 'network',
   severity: 'warning',
+  effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
   fix: 'bring-interface-up',
   check: ({ nodes, nodeNetwork }) =>

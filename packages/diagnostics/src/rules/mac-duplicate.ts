@@ -32,6 +32,7 @@ export const macDuplicate = defineRule({
   id: 'mac-duplicate',
   area: 'guest',
   severity: 'warning',
+  effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs'],
   fix: 'give-own-mac',
   check: (facts) =>

@@ -15,6 +15,7 @@ export const memoryOverNode = defineRule({
   id: 'memory-over-node',
   area: 'guest',
   severity: 'warning',
+  effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'size-guest',
   check: (facts) => {

@@ -6,6 +6,7 @@ export const nodeAddressByDhcp = defineRule({
   id: 'node-address-by-dhcp',
   area: 'network',
   severity: 'warning',
+  effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
   fix: 'fix-address',
   check: ({ nodes, nodeNetwork }) =>

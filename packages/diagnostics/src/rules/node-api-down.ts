@@ -17,6 +17,7 @@ export const nodeApiDown = defineRule({
   id: 'node-api-down',
   area: 'node',
   severity: 'critical',
+  effects: 'none',
   needs: ['quorum'],
   atOnce: true,
   fix: 'repair-service',

@@ -18,6 +18,7 @@ export const nodeApiSilent = defineRule({
   id: 'node-api-silent',
   area: 'node',
   severity: 'warning',
+  effects: 'none',
   needs: ['quorum', 'nodes', 'observed'],
   atOnce: true,
   // An update restarts it, which takes a few seconds.

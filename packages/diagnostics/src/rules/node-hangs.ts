@@ -10,6 +10,7 @@ export const nodeHangs = defineRule({
   id: 'node-hangs',
   area: 'node',
   severity: 'critical',
+  effects: 'none',
   needs: ['quorum', 'nodes', 'guests', 'storages'],
   atOnce: true,
   // A node that is off also looks like this until a connection has failed.

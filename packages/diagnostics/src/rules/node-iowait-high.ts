@@ -6,6 +6,7 @@ export const nodeIowaitHigh = defineRule({
   id: 'node-iowait-high',
   area: 'node',
   severity: 'warning',
+  effects: 'none',
   needs: ['nodeUsage'],
   settings: { high: { unit: 'percent', home: 30, production: 20, min: 5, max: 100 } },
   // Backups and scrubs keep disks busy, so only a lasting value is a problem.

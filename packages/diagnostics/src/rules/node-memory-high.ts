@@ -8,6 +8,7 @@ export const nodeMemoryHigh = defineRule({
   id: 'node-memory-high',
   area: 'node',
   severity: 'warning',
+  effects: { warns: ['starts-guest'] },
   needs: ['nodes', 'nodeStatus'],
   settings: {
     high: { unit: 'percent', home: 90, production: 85, min: 50, max: 100 },

@@ -13,6 +13,7 @@ export const nodeMemoryOvercommitted = defineRule({
   id: 'node-memory-overcommitted',
   area: 'node',
   severity: 'notice',
+  effects: 'none',
   needs: ['nodeUsage', 'guests', 'guestConfigs'],
   settings: {
     promised: { unit: 'percent', home: 120, production: 100, min: 80, max: 400 },

@@ -11,6 +11,7 @@ export const nodeOffline = defineRule({
   id: 'node-offline',
   area: 'node',
   severity: 'warning',
+  effects: 'none',
   needs: ['nodes', 'guests', 'storages', 'tasks'],
   wants: ['quorum', 'guestConfigs'],
   atOnce: true,

@@ -8,6 +8,7 @@ export const nodeRootFilling = defineRule({
   id: 'node-root-filling',
   area: 'node',
   severity: 'warning',
+  effects: { blocksIfCritical: ['installs-packages'] },
   needs: ['nodeUsage'],
   settings: {
     filling: { unit: 'percent', home: 85, production: 85, min: 50, max: 99 },

@@ -11,6 +11,7 @@ export const nodeVersionsDiffer = defineRule({
   id: 'node-versions-differ',
   area: 'version',
   severity: 'notice',
+  effects: 'none',
   needs: ['nodes'],
   confirmSec: 3600,
   fix: 'update-nodes',

@@ -11,6 +11,7 @@ export const pveMessageReceived = defineRule({
   id: 'pve-message-received',
   area: 'node',
   severity: 'warning',
+  effects: 'none',
   needs: ['pveMessages'],
   // These are single events, without a message when the problem is solved.
   settings: { told: { unit: 'hours', home: 24, production: 24, min: 1, max: 720 } },

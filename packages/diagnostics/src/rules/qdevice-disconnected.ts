@@ -6,6 +6,7 @@ export const qdeviceDisconnected = defineRule({
   id: 'qdevice-disconnected',
   area: 'quorum',
   severity: 'warning',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
   confirmSec: 60,
   fix: 'repair-qdevice',

@@ -10,6 +10,7 @@ export const quorumLost = defineRule({
   id: 'quorum-lost',
   area: 'quorum',
   severity: 'critical',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
   atOnce: true,
   fix: 'restore-quorum',

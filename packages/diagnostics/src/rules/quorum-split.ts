@@ -8,6 +8,7 @@ export const quorumSplit = defineRule({
   id: 'quorum-split',
   area: 'quorum',
   severity: 'critical',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
   atOnce: true,
   // A node that has just failed may have answered a moment before: each is asked again within three seconds.

@@ -6,6 +6,7 @@ export const readingAccountSeesNothing = defineRule({
   id: 'reading-account-sees-nothing',
   area: 'access',
   severity: 'warning',
+  effects: 'none',
   needs: ['nodes', 'guests', 'storages'],
   fix: 'grant-reading',
   check: ({ nodes, guests, storages }) => {

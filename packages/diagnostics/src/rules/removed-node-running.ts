@@ -10,6 +10,7 @@ export const removedNodeRunning = defineRule({
   id: 'removed-node-running',
   area: 'node',
   severity: 'critical',
+  effects: 'none',
   needs: ['strangers'],
   atOnce: true,
   fix: 'switch-off-removed-node',

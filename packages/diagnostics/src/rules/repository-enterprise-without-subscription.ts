@@ -10,6 +10,7 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
   id: 'repository-enterprise-without-subscription',
   area: 'repository',
   severity: 'warning',
+  effects: { warns: ['installs-packages'] },
   needs: ['nodes', 'nodeRepositories', 'nodeSubscription'],
   fix: 'set-repositories',
   learnMore: 'https://pve.proxmox.com/wiki/Package_Repositories',

@@ -7,6 +7,7 @@ export const repositoryFileBroken = defineRule({
   id: 'repository-file-broken',
   area: 'repository',
   severity: 'warning',
+  effects: { warns: ['installs-packages'] },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   check: ({ nodes, nodeRepositories }) =>

@@ -8,6 +8,7 @@ export const repositoryNoneEnabled = defineRule({
   id: 'repository-none-enabled',
   area: 'repository',
   severity: 'warning',
+  effects: { warns: ['installs-packages'] },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   learnMore: 'https://pve.proxmox.com/wiki/Package_Repositories',

@@ -11,6 +11,7 @@ export const repositorySuitesMixed = defineRule({
   id: 'repository-suites-mixed',
   area: 'repository',
   severity: 'warning',
+  effects: { blocks: ['installs-packages'] },
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   check: ({ nodes, nodeRepositories }) =>

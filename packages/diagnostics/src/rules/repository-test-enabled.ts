@@ -8,6 +8,7 @@ export const repositoryTestEnabled = defineRule({
   id: 'repository-test-enabled',
   area: 'repository',
   severity: 'notice',
+  effects: 'none',
   needs: ['nodes', 'nodeRepositories'],
   fix: 'set-repositories',
   check: ({ nodes, nodeRepositories }, { profile }) =>

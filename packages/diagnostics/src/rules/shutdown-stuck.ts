@@ -12,6 +12,7 @@ export const shutdownStuck = defineRule({
   id: 'shutdown-stuck',
   area: 'power',
   severity: 'warning',
+  effects: 'none',
   needs: ['tasks', 'guests'],
   settings: {
     patience: { unit: 'seconds', home: shutdownPatienceSec, production: shutdownPatienceSec, min: 15, max: 3600 },

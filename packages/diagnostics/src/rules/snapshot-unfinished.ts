@@ -16,6 +16,7 @@ export const snapshotUnfinished = defineRule({
   id: 'snapshot-unfinished',
   area: 'guest',
   severity: 'warning',
+  effects: { warns: ['takes-snapshot', 'rolls-back-snapshot'] },
   needs: ['guests', 'snapshots', 'tasks'],
   confirmSec: readEverySec + 300,
   fix: 'remove-unfinished-snapshot',

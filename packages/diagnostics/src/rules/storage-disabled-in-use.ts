@@ -8,6 +8,7 @@ export const storageDisabledInUse = defineRule({
   id: 'storage-disabled-in-use',
   area: 'storage',
   severity: 'warning',
+  effects: { warns: ['starts-guest'], scope: 'storage' },
   needs: ['storageConfig', 'guests', 'guestConfigs'],
   fix: 'enable-storage',
   check: ({ storageConfig, guests, guestConfigs }) =>

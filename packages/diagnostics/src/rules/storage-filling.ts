@@ -27,6 +27,7 @@ export const storageFilling = defineRule({
   id: 'storage-filling',
   area: 'storage',
   severity: 'warning',
+  effects: { warns: ['takes-space'], scope: 'storage' },
   needs: ['storages'],
   wants: ['guests', 'guestConfigs'],
   settings: {

@@ -11,6 +11,7 @@ export const storageGoneInUse = defineRule({
   id: 'storage-gone-in-use',
   area: 'storage',
   severity: 'warning',
+  effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'goneStorages'],
   fix: 'leave-storage',
   check: ({ guests, guestConfigs, goneStorages }) =>

@@ -13,6 +13,7 @@ export const storageUnavailable = defineRule({
   id: 'storage-unavailable',
   area: 'storage',
   severity: 'warning',
+  effects: { warns: ['starts-guest', 'takes-space', 'relies-on-backup', 'deletes-disks'], scope: 'storage' },
   needs: ['storages', 'nodes', 'guests', 'guestConfigs'],
   wants: ['pvestatd'],
   atOnce: true,

@@ -7,6 +7,7 @@ export const subscriptionExpired = defineRule({
   id: 'subscription-expired',
   area: 'repository',
   severity: 'warning',
+  effects: { warns: ['installs-packages'] },
   needs: ['nodes', 'nodeSubscription'],
   fix: 'check-subscription',
   check: ({ nodes, nodeSubscription }) =>

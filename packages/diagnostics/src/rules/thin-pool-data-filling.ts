@@ -9,6 +9,7 @@ export const thinPoolDataFilling = defineRule({
   id: 'thin-pool-data-filling',
   area: 'storage',
   severity: 'warning',
+  effects: { blocksIfCritical: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'storages', 'nodeThinPools'],
   settings: {
     filling: { unit: 'percent', home: 85, production: 80, min: 50, max: 99 },

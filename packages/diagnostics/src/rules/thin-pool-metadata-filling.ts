@@ -12,6 +12,7 @@ export const thinPoolMetadataFilling = defineRule({
   id: 'thin-pool-metadata-filling',
   area: 'storage',
   severity: 'warning',
+  effects: { blocksIfCritical: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'storages', 'nodeThinPools'],
   settings: {
     filling: { unit: 'percent', home: 85, production: 75, min: 50, max: 99 },

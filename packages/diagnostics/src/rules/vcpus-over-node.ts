@@ -11,6 +11,7 @@ export const vcpusOverNode = defineRule({
   id: 'vcpus-over-node',
   area: 'guest',
   severity: 'warning',
+  effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodes'],
   fix: 'size-guest',
   check: (facts) => {

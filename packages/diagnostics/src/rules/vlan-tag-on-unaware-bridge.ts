@@ -23,6 +23,7 @@ export const vlanTagOnUnawareBridge = defineRule({
   id: 'vlan-tag-on-unaware-bridge',
   area: 'guest',
   severity: 'warning',
+  effects: 'none',
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
   fix: 'mend-guest-network',
   learnMore: 'https://pve.proxmox.com/wiki/Network_Configuration#sysadmin_network_vlan',

@@ -8,6 +8,7 @@ export const zfsPoolDegraded = defineRule({
   id: 'zfs-pool-degraded',
   area: 'storage',
   severity: 'critical',
+  effects: { warns: ['stops-node'] },
   needs: ['nodes', 'nodeZfs'],
   fix: 'repair-zfs',
   learnMore: 'https://pve.proxmox.com/wiki/ZFS_on_Linux#_zfs_administration',

@@ -8,6 +8,7 @@ export const zfsPoolFilling = defineRule({
   id: 'zfs-pool-filling',
   area: 'storage',
   severity: 'warning',
+  effects: { warns: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'nodeZfs'],
   settings: {
     filling: { unit: 'percent', home: 80, production: 80, min: 50, max: 99 },

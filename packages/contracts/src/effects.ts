@@ -1,0 +1,12 @@
+/** What a plan can do to a cluster. Safety checks and open problems refer to these, not to single runbooks. */
+export type EffectKind =
+  | 'stops-node'
+  | 'stops-guest'
+  | 'starts-guest'
+  | 'takes-snapshot'
+  | 'deletes-snapshot'
+  | 'rolls-back-snapshot'
+  | 'deletes-disks'
+  | 'relies-on-backup'
+  | 'takes-space'
+  | 'installs-packages'
