@@ -1,3 +1,5 @@
+import type { EffectKind } from './effects.ts'
+
 /** One text of a run: `runs:<key>` with its parameters, which may contain text from the owners of guests. */
 export type Said = { key: string; params?: Record<string, string | number> }
 
@@ -85,7 +87,16 @@ export type RunCheck = {
   instead?: { runbook: string; input: unknown }
   /** The problem ends by itself, so a scheduled run waits for that. */
   passes?: true
+  /** The problem behind it, for the texts `rules:<rule>.*`. `id` is null if the list of problems does not show it. */
+  problem?: { id: string | null; rule: string; params: Record<string, string | number> }
+  /** A block that an administrator may override, by sending this key in `override`. */
+  overrideKey?: string
+  /** It was a block, and is only a warning because of an override. */
+  overridden?: true
 }
+
+/** `id`: a VMID, a node's name, `node/storage` or a backup's volume; null for a guest that does not exist yet. */
+export type PlannedEffect = { kind: EffectKind; id: string | null }
 
 /** Commands for the console of a node that may be unreachable afterwards. */
 export type ScreenCommands = { says: Said; commands: string[] }
@@ -140,6 +151,10 @@ export type RunPlan = {
   busyWith: number | null
   /** Guests for which a save point is offered first. Absent if there are none. */
   saves?: number[]
+  /** Absent if it has none, or if it is blocked before they are known. */
+  effects?: PlannedEffect[]
+  /** Present if only open problems block it and this user may override them: the keys to send in `override`. */
+  mayOverride?: string[]
   hash: string
 }
 
@@ -227,6 +242,13 @@ export type RunReply = RunRow & {
   problem: Said | null
   /** Guests that it has removed or shut down without restoring them; null if there are none. */
   left: Said | null
+  /** Where its guests are now, if it was interrupted. `offline`: the guest's node is, so its state is not known. */
+  guests?: {
+    vmid: number
+    name: string
+    node: string
+    state: 'running' | 'stopped' | 'locked' | 'offline' | 'unknown'
+  }[]
   /** The actions that the user may take now. */
   may: {
     /** It waits for a confirmation (`asks`). */

@@ -1,6 +1,7 @@
 import type { RunCheck, RunHold, RunImpact, RunSubject, Said, ScreenCommands } from '@steward/contracts'
 import type * as z from 'zod'
 import type { Act } from './acts.ts'
+import type { Effect } from './effects/effect.ts'
 import type { SourceGuest, Typed } from './fields.ts'
 import type { GuestNow, PveReader, TaskEndNow } from './pve-reader.ts'
 import type { RunKey } from './say.ts'
@@ -40,6 +41,8 @@ export type Undo =
       over?: WrittenOver
       /** Checked right before: a reason not to undo now, whatever the person has confirmed. */
       guard?(pve: PveReader): Promise<Said | null>
+      /** Their checks run right before the undo. A function, because a new guest's VMID is only known by then. */
+      effects?(): readonly Effect[]
       /** Explains a failed undo; by default PVE's refusal, or the result of `verify`. */
       failure?: Said
       /** May be done without asking, because it cannot do any harm. */
@@ -102,6 +105,15 @@ export type Step = {
   title: Said
   /** The write. null: the step only waits for its proof. */
   act: Act | null
+  /** What the write does to the cluster: the plan gets the safety checks of each. */
+  effects?: readonly Effect[]
+  /**
+   * Its result must not outlast the run: if the run stops early, by a failure or by a cancel, this step is undone
+   * without asking.
+   */
+  temporary?: true
+  /** The id of the temporary step whose result it removes. It is skipped if that step has changed nothing. */
+  reverts?: string
   change?: readonly { what: string; from: string | null; to: string | null }[]
   /** It is only sent after a person has confirmed it on the run's page. */
   asks?: Asks
@@ -225,6 +237,8 @@ export type Runbook<Input = unknown, Facts extends Json = Json> = {
    * `known`.
    */
   steps(input: Input, facts: Facts, known: Known): Step[]
+  /** Effects that belong to no single step, such as the space for all new disks. Not called for a blocked plan. */
+  effects?(input: Input, facts: Facts): readonly Effect[]
   /** Runs that it consists of, instead of steps. */
   parts?(input: Input, facts: Facts): FanOut
   impact(input: Input, facts: Facts): RunImpact

@@ -90,6 +90,8 @@ export type RunRecord = {
   parent: number | null
   /** Nodes whose shell commands use the node channel, as the plan said. Absent in older records: a person runs them. */
   viaSsh?: readonly string[]
+  /** Keys of the blocks that its user has overridden. Absent if there are none. */
+  overrides?: readonly string[]
   /** Scheduled for later; absent in runs that begin at once. */
   planned?: PlannedStart
   steps: StepRecord[]

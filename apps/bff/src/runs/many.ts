@@ -327,7 +327,9 @@ function standingOf({ after = [] }: Part, { runs, parts, failedToStart }: Standi
     const at = runs.findIndex((_, index) => nameOf(runs, index) === name)
     const state = parts.find((part) => partOf(part) === at)?.record
     if (state?.state === 'succeeded') return 'done'
-    return failedToStart.has(at) || (state && isOver(state)) ? 'lost' : 'open'
+    // The node may never return, and the run would keep its subject from the repair.
+    const isCutOff = state?.state === 'needs-attention' && state.problem?.key === 'engine.node-offline'
+    return failedToStart.has(at) || (state && isOver(state)) || isCutOff ? 'lost' : 'open'
   })
   return each.find((one) => one === 'lost') ?? each.find((one) => one === 'open') ?? 'done'
 }

@@ -1,0 +1,108 @@
+import type { PlannedEffect } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import type { GuestNow } from '../pve-reader.ts'
+
+export type EffectGuest = Pick<GuestNow, 'vmid' | 'kind' | 'node' | 'name' | 'status' | 'ha'>
+
+export type StopsNode = { kind: 'stops-node'; node: string }
+
+/** `guest` is null for a guest that the run itself creates. `forGood`: the run cannot continue if Steward runs in it. */
+export type StopsGuest = { kind: 'stops-guest'; node: string; guest: EffectGuest | null; forGood?: true }
+
+export type StartsGuest = {
+  kind: 'starts-guest'
+  node: string
+  /** null for a guest that the run itself creates. */
+  guest: EffectGuest | null
+  /** The configuration that it starts with: its present one, that of a snapshot, or the given one. Absent: not known. */
+  config?: 'present' | { snapshot: string } | { values: ConfigValues }
+  /** The rest of the run is useful even if the start fails, so obstacles only warn. */
+  optional?: true
+}
+
+export type TakesSnapshot = {
+  kind: 'takes-snapshot'
+  guest: EffectGuest
+  /** It is kept for days without supervision, so more free space is required. */
+  unattended?: true
+}
+export type DeletesSnapshot = { kind: 'deletes-snapshot'; guest: EffectGuest }
+export type RollsBackSnapshot = {
+  kind: 'rolls-back-snapshot'
+  guest: EffectGuest
+  name: string
+  /** Newer snapshots that the run deletes before. */
+  deletedFirst?: readonly string[]
+}
+
+export type DeletesDisks = {
+  kind: 'deletes-disks'
+  guest: Pick<GuestNow, 'vmid' | 'kind' | 'node' | 'name'> | null
+  /**
+   * `removal`: with the guest. `restore`: a backup replaces them. `undo`: the run itself has created them. `unused`: a
+   * detached volume, which no backup contains.
+   */
+  by: 'removal' | 'restore' | 'undo' | 'unused'
+  /** Only these keys of the configuration; by default all. */
+  keys?: readonly string[]
+  /** The guest's configuration is not on its node yet, so its disks cannot be read. */
+  isElsewhere?: true
+}
+
+export type ReliesOnBackup = {
+  kind: 'relies-on-backup'
+  node: string
+  /** null for a backup that the run itself makes. */
+  volid: string | null
+  /** The guest whose disks are deleted before the backup is read. */
+  replaces?: number
+}
+
+/** The purpose of the space decides whether too little of it blocks, and how that is said. */
+export type SpaceUse =
+  | 'disk'
+  | 'template'
+  | 'growth'
+  | 'copy'
+  | 'linked-copy'
+  | 'file'
+  | 'backup'
+  | 'memory'
+  /** It grows with what the guest overwrites. */
+  | 'snapshot'
+  | 'unattended-snapshot'
+  /** The storage takes all of it when the snapshot is made. */
+  | 'reserved-snapshot'
+/** `bytes`: null if the size is not known. */
+export type TakesSpace = { kind: 'takes-space'; node: string; storage: string; bytes: number | null; use: SpaceUse }
+
+export type InstallsPackages = { kind: 'installs-packages'; node: string }
+
+/**
+ * What a step or a run does to the cluster. Each kind has its safety checks in this folder, and every plan that
+ * declares the effect gets them.
+ */
+export type Effect =
+  | StopsNode
+  | StopsGuest
+  | StartsGuest
+  | TakesSnapshot
+  | DeletesSnapshot
+  | RollsBackSnapshot
+  | DeletesDisks
+  | ReliesOnBackup
+  | TakesSpace
+  | InstallsPackages
+
+export const takesSpace = (
+  { node, storage }: { node: string; storage: string },
+  use: SpaceUse,
+  bytes: number | null,
+): TakesSpace => ({ kind: 'takes-space', node, storage, use, bytes })
+
+export function toPlannedEffect(effect: Effect): PlannedEffect {
+  const { kind } = effect
+  if ('guest' in effect) return { kind, id: effect.guest && String(effect.guest.vmid) }
+  if ('volid' in effect) return { kind, id: effect.volid }
+  return { kind, id: 'storage' in effect ? `${effect.node}/${effect.storage}` : effect.node }
+}
