@@ -21,8 +21,17 @@ const left = [
   /^\/nodes\/\{node\}\/(qemu|lxc)\/\{vmid\}\/(firewall\/(rules|aliases|ipset|log|refs)|mtunnel|remote_migrate|spiceproxy|dbus-vmstate|rrd$|sendkey)/,
   /^\/nodes\/\{node\}\/disks\/(initgpt|wipedisk|directory|lvm$|lvm\/)/,
 ]
-const kept = (path: string): boolean =>
-  ['/nodes/{node}/execute', '/cluster/sdn/zones'].includes(path) || !left.some((pattern) => pattern.test(path))
+const exceptions = new Set([
+  '/cluster/ceph/flags/{flag}',
+  '/cluster/sdn/vnets',
+  '/cluster/sdn/zones',
+  '/nodes/{node}/ceph/cmd-safety',
+  '/nodes/{node}/ceph/mon',
+  '/nodes/{node}/ceph/osd',
+  '/nodes/{node}/ceph/status',
+  '/nodes/{node}/execute',
+])
+const kept = (path: string): boolean => exceptions.has(path) || !left.some((pattern) => pattern.test(path))
 
 const isObj = (value: Json | undefined): value is Obj =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -68,6 +68,7 @@ export const innerChecks: Readonly<Record<string, string>> = {
   'POST /nodes/{node}/wakeonlan': 'pve-manager: PVE/API2/Nodes.pm, wakeonlan',
   'PUT /access/acl': 'pve-access-control: src/PVE/API2/ACL.pm, update_acl',
   'PUT /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, update_job',
+  'PUT /cluster/ceph/flags/{flag}': 'pve-manager: PVE/API2/Cluster/Ceph.pm, update_flag',
   'PUT /cluster/ha/resources/{sid}': 'pve-ha-manager: src/PVE/API2/HA/Resources.pm, update',
   'PUT /cluster/ha/rules/{rule}': 'pve-ha-manager: src/PVE/API2/HA/Rules.pm, update_rule',
   'PUT /nodes/{node}/apt/repositories': 'pve-manager: PVE/API2/APT.pm, add_repository',

@@ -84,5 +84,7 @@ export const clusterCalls = {
     since: '9.0',
   }),
   haGroups: define({ method: 'GET', path: '/cluster/ha/groups', reply: list(cluster.HaGroup) }),
+  /** Only those that the user may see. */
+  sdnVnets: define({ method: 'GET', path: '/cluster/sdn/vnets', reply: list(cluster.Vnet) }),
   nodes: define({ method: 'GET', path: '/nodes', reply: list(cluster.NodeRow) }),
 }

@@ -43,6 +43,7 @@ export const nodeCalls = {
     slow: true,
   }),
   nodeZfs: define({ method: 'GET', path: '/nodes/{node}/disks/zfs', reply: list(node.ZfsPool), slow: true }),
+  nodeZfsPool: define({ method: 'GET', path: '/nodes/{node}/disks/zfs/{name}', reply: node.ZfsPoolStatus, slow: true }),
   nodeLvmThin: define({
     method: 'GET',
     path: '/nodes/{node}/disks/lvmthin',
@@ -50,7 +51,13 @@ export const nodeCalls = {
     slow: true,
   }),
   nodeTemplates: define({ method: 'GET', path: '/nodes/{node}/aplinfo', reply: list(node.ListedTemplate) }),
-  nodeNetwork: define({ method: 'GET', path: '/nodes/{node}/network', reply: list(node.NetworkInterface) }),
+  /** VNets are listed only with a `type`: `any_bridge` has all that a guest can be connected to. */
+  nodeNetwork: define({
+    method: 'GET',
+    path: '/nodes/{node}/network',
+    params: { type: { maybe: ['any_bridge'] } },
+    reply: list(node.NetworkInterface),
+  }),
   nodeCertificates: define({
     method: 'GET',
     path: '/nodes/{node}/certificates/info',

@@ -145,6 +145,10 @@ export const NodeRow = z.object({
 
 /** The last notes of the HA manager and of the agents of the nodes. */
 export const HaManagerStatus = z.object({
+  /** `maintenance_node`: the node to which HA moves the guest back after its maintenance. */
+  manager_status: maybe(
+    z.object({ service_status: maybe(z.record(z.string(), z.object({ maintenance_node: maybe(text) }))) }),
+  ),
   lrm_status: maybe(z.record(z.string(), z.object({ state: maybe(text) }))),
 })
 
@@ -312,3 +316,5 @@ export const HaGroup = z.looseObject({
   nofailback: maybe(flag),
   comment: maybe(text),
 })
+
+export const Vnet = z.object({ vnet: text, zone: maybe(text) })

@@ -92,6 +92,20 @@ export const ZfsPool = z.object({
   dedup: maybe(numeric),
 })
 
+const Vdev = z.object({
+  name: text,
+  state: maybe(text),
+  read: maybe(numeric),
+  write: maybe(numeric),
+  cksum: maybe(numeric),
+  get children() {
+    return z.array(Vdev).optional()
+  },
+})
+
+/** The output of `zpool status`. `errors` is a sentence, such as "No known data errors". */
+export const ZfsPoolStatus = z.object({ errors: maybe(text), children: maybe(z.array(Vdev)) })
+
 /** The only call of the API that returns the usage of a thin pool's metadata. */
 export const ThinPool = z.object({
   lv: text,
@@ -132,7 +146,8 @@ export const NetworkInterface = z.looseObject({
   mtu: maybe(numeric),
   comments: maybe(text),
   priority: maybe(numeric),
-  families: maybe(z.array(text)),
+  /** Only for a VNet. */
+  vlanaware: maybe(flag),
 })
 
 export const Certificate = z.object({

@@ -47,7 +47,8 @@ export function needVolume(call: Call, volid: string): void {
 export function needBridge(call: Call, card: string): void {
   const bridge = /(?:^|,)bridge=([^,]+)/.exec(card)?.[1]
   if (bridge === undefined || call.authid === 'root@pam') return
-  const path = `/sdn/zones/localnetwork/${bridge}`
+  const zone = call.world.vnets.find(({ vnet }) => vnet === bridge)?.zone ?? 'localnetwork'
+  const path = `/sdn/zones/${zone}/${bridge}`
   const tags = [
     /(?:^|,)tag=(\d+)/.exec(card)?.[1] ?? [],
     ...(/(?:^|,)trunks=([^,]+)/.exec(card)?.[1]?.split(';') ?? []),

@@ -1,4 +1,4 @@
-import type { AclDescription, PveVersion, UserDescription } from '../world/description.ts'
+import type { AclDescription, DirectoryDescription, PveVersion, UserDescription } from '../world/description.ts'
 import { allPrivileges, builtInRoles } from './privileges.ts'
 
 export interface Token {
@@ -46,6 +46,7 @@ export class AccessStore {
   readonly roles: Map<string, { privs: Set<string>; special: boolean }>
   readonly realms = new Map<string, OpenIdRealm>()
   readonly pools = new Map<string, Pool>()
+  directories: readonly DirectoryDescription[] = []
   acl: Acl[] = []
   version = 0
 

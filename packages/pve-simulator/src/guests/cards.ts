@@ -13,6 +13,12 @@ export function cardFault(node: Node, value: Config[string]): CardFault | undefi
   const option = (name: string) => new RegExp(`(?:^|,)${name}=([^,]+)`).exec(String(value))?.[1]
   const bridge = option('bridge')
   if (bridge === undefined) return undefined
+  const vnet = node.vnets.find((one) => one.vnet === bridge)
+  // pve-network: src/PVE/Network/SDN/Zones/Plugin.pm, tap_plug
+  if (vnet)
+    return (option('tag') ?? option('trunks')) !== undefined && !vnet.vlanaware
+      ? { text: `vm vlans are not allowed on vnet ${bridge}`, isLate: true }
+      : undefined
   const rows = liveInterfaces(node)
   const found = rows.find((row) => row.iface === bridge && (row.type === 'bridge' || row.type === 'OVSBridge'))
   if (!found) return { text: `bridge '${bridge}' does not exist`, isLate: false }

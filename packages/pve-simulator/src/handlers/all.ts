@@ -4,6 +4,7 @@ import { agentHandlers } from './agent.ts'
 import { aptHandlers } from './apt.ts'
 import { backupHandlers } from './backup.ts'
 import { bulkHandlers } from './bulk.ts'
+import { cephHandlers } from './ceph.ts'
 import { cloneHandlers } from './clone.ts'
 import { cloudInitHandlers } from './cloud-init.ts'
 import { clusterConfigHandlers } from './cluster-config.ts'
@@ -29,6 +30,7 @@ import { qemuPowerHandlers } from './power-qemu.ts'
 import { replicationHandlers } from './replication.ts'
 import { resourceHandlers } from './resources.ts'
 import { rrdHandlers } from './rrd.ts'
+import { sdnHandlers } from './sdn.ts'
 import { snapshotHandlers } from './snapshots.ts'
 import { storageFileHandlers } from './storage-files.ts'
 import { storageHandlers } from './storage.ts'
@@ -42,6 +44,7 @@ export const handlers: Handlers = {
   ...aptHandlers,
   ...backupHandlers,
   ...bulkHandlers,
+  ...cephHandlers,
   ...cloneHandlers,
   ...cloudInitHandlers,
   ...clusterConfigHandlers,
@@ -67,6 +70,7 @@ export const handlers: Handlers = {
   ...replicationHandlers,
   ...resourceHandlers,
   ...rrdHandlers,
+  ...sdnHandlers,
   ...snapshotHandlers,
   ...storageHandlers,
   ...storageFileHandlers,

@@ -190,11 +190,6 @@ export const clusterHandlers: Handlers = {
   'GET /cluster/mapping/usb': ({ world }) => world.mappings.usb,
   'GET /cluster/mapping/pci': ({ world }) => world.mappings.pci,
   'GET /cluster/mapping/dir': () => [],
-  'GET /cluster/sdn/zones': () => [],
-  'GET /cluster/ceph/status': ({ world }) => {
-    if (world.ceph) return world.ceph
-    throw failure('binary not installed: /usr/bin/ceph-mon')
-  },
 }
 
 export function versionOf(world: World): Row {

@@ -7,7 +7,7 @@ import { startContainer } from '../guests/start.ts'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { badParams, failure } from '../protocol/errors.ts'
 import { addressProblem } from '../protocol/formats.ts'
-import { isRunning, isTemplate, lockOf, parseDrive, sizeText, type Guest } from '../world/guest.ts'
+import { isRunning, isTemplate, lockOf, parseDrive, sizeText, withRawPairs, type Guest } from '../world/guest.ts'
 import { keepUnused } from '../guests/change-config.ts'
 import { configOf, newSize, pendingRows } from './config-qemu.ts'
 import { takesAtOnce } from '../guests/hotplug.ts'
@@ -106,9 +106,9 @@ function config(call: Call): Row {
   if (name !== undefined) {
     const snapshot = guest.snapshots.find((one) => one.name === name)
     if (!snapshot) throw failure(`snapshot '${name}' does not exist`)
-    return { ...snapshot.config, digest: digestOf(guest) }
+    return { ...withRawPairs(snapshot.config), digest: digestOf(guest) }
   }
-  const merged: Row = { ...guest.config, ...(call.flag('current') ? {} : guest.pending) }
+  const merged: Row = { ...withRawPairs(guest.config), ...(call.flag('current') ? {} : guest.pending) }
   if (guest.parent !== undefined) merged.parent = guest.parent
   return { ...merged, digest: digestOf(guest) }
 }
@@ -214,7 +214,7 @@ export const lxcHandlers: Handlers = {
   'GET /nodes/{node}/lxc/{vmid}/config': config,
   'PUT /nodes/{node}/lxc/{vmid}/config': put,
   'GET /nodes/{node}/lxc/{vmid}/pending': (call) => [
-    ...pendingRows(call.lxc()),
+    ...pendingRows(call.lxc()).filter(({ key }) => key !== 'lxc'),
     { key: 'digest', value: digestOf(call.lxc()) },
   ],
   'PUT /nodes/{node}/lxc/{vmid}/resize': resize,

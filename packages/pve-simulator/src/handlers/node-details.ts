@@ -56,6 +56,7 @@ function smart(call: Call): Row {
         health: found.health ?? 'UNKNOWN',
         type: 'ata',
         attributes: [
+          ...wearoutAttribute(found),
           {
             id: '  5',
             name: 'Reallocated_Sector_Ct',
@@ -81,6 +82,11 @@ function smart(call: Call): Row {
         ],
       }
 }
+
+const wearoutAttribute = ({ wearoutAttribute: id, wearout: value }: DiskDescription): Row[] =>
+  id === undefined
+    ? []
+    : [{ id: String(id), name: 'Media_Wearout_Indicator', value, normalized: value, raw: '0', fail: '-' }]
 
 function zfs(call: Call): Row[] {
   const pools = call.node.description.zfs
@@ -121,21 +127,13 @@ function zfsPool(call: Call): Row {
   }
 }
 
+const usualDisks: NonNullable<ZfsDescription['children']> = [
+  { name: 'sda', state: 'ONLINE' },
+  { name: 'sdb', state: 'ONLINE' },
+]
+
 const children = (pool: ZfsDescription): Row[] =>
-  (
-    pool.children ?? [
-      { name: 'sda', state: 'ONLINE' },
-      { name: 'sdb', state: 'ONLINE' },
-    ]
-  ).map((one) => ({
-    name: one.name,
-    state: one.state,
-    read: 0,
-    write: 0,
-    cksum: 0,
-    msg: 'msg' in one ? (one.msg ?? '') : '',
-    leaf: 1,
-  }))
+  (pool.children ?? usualDisks).map((one) => ({ read: 0, write: 0, cksum: 0, msg: '', ...one, leaf: 1 }))
 
 const thin = (call: Call): Row[] =>
   (call.node.description.thinPools ?? []).map((pool) => ({
@@ -155,7 +153,8 @@ function certificates(call: Call): Row[] {
   const own = new X509Certificate(pem)
   const authority = `/CN=Proxmox Virtual Environment/OU=${hex(hash(call.world.cluster?.name ?? call.node.name), 8)}/O=PVE Cluster Manager CA`
   const names = (own.subjectAltName ?? '').split(', ').map((one) => one.replace(/^(?:DNS|IP Address):/, ''))
-  return [
+  const { acmeDomain } = call.node.description
+  const rows = [
     {
       filename: 'pve-root-ca.pem',
       subject: authority,
@@ -181,6 +180,11 @@ function certificates(call: Call): Row[] {
       notafter: certificateTime(own.validTo),
     },
   ]
+  if (acmeDomain === undefined) return rows
+  // The node's own certificate stays, unused.
+  const acme = { filename: 'pveproxy-ssl.pem', subject: `/CN=${acmeDomain}`, issuer: "/C=US/O=Let's Encrypt/CN=R12" }
+  const unused = { fingerprint: colons(hex(hash(pem), 64)), notafter: certificateTime(own.validFrom) + 730 * 86_400 }
+  return [{ ...rows[0] }, { ...rows[1], ...unused }, { ...rows[1], ...acme, san: [acmeDomain] }]
 }
 
 const colons = (text: string): string => text.toUpperCase().match(/../g)?.join(':') ?? ''
@@ -240,7 +244,10 @@ function setConfig(call: Call): null {
 }
 
 export const nodeDetailHandlers: Handlers = {
-  'GET /nodes/{node}/disks/list': (call) => (call.node.description.disks ?? []).map(disk),
+  'GET /nodes/{node}/disks/list': (call) =>
+    (call.node.description.disks ?? []).map((one) =>
+      disk(call.flag('skipsmart') ? { ...one, health: 'UNKNOWN', wearout: 'N/A' } : one),
+    ),
   'GET /nodes/{node}/disks/smart': smart,
   'GET /nodes/{node}/disks/zfs': zfs,
   'GET /nodes/{node}/disks/zfs/{name}': zfsPool,

@@ -14,6 +14,7 @@ import {
 } from '../world/interfaces.ts'
 import type { Node, Interface } from '../world/node.ts'
 import type { World } from '../world/world.ts'
+import { localVnets } from './sdn.ts'
 
 const isBridge = ({ type }: Interface) => type === 'bridge' || type === 'OVSBridge'
 
@@ -24,11 +25,15 @@ const isBridge = ({ type }: Interface) => type === 'bridge' || type === 'OVSBrid
 function list(call: Call): Interface[] {
   if (call.node.networkChanges !== undefined) call.beside.changes = call.node.networkChanges
   const type = call.text('type')
-  return shownInterfaces(call.node).filter(
+  const rows = shownInterfaces(call.node).filter(
     (row) =>
-      (type === undefined || row.type === type || (/^any(_local)?_bridge$/.test(type) && isBridge(row))) &&
+      (type === undefined ||
+        type === 'include_sdn' ||
+        row.type === type ||
+        (/^any(_local)?_bridge$/.test(type) && isBridge(row))) &&
       (!isBridge(row) || call.may(`/sdn/zones/localnetwork/${String(row.iface)}`, 'SDN.Audit', 'SDN.Use')),
   )
+  return ['any_bridge', 'include_sdn', 'vnet'].includes(type ?? '') ? [...rows, ...localVnets(call)] : rows
 }
 
 function needRow(call: Call): Interface {
@@ -206,7 +211,16 @@ function setLive(
   rows: readonly Interface[],
   { before, cables }: { before: Interface[]; cables: readonly string[] },
 ): void {
-  node.network = rows.map((row) => ({ ...row, active: 1 }))
+  // ifreload only brings up interfaces with `auto`, and those that they need.
+  const isUp = (row: Interface): boolean =>
+    Number(row.autostart) === 1 ||
+    rows.some(
+      (above) =>
+        above !== row &&
+        [...portsOf(above), above['vlan-raw-device'], String(above.iface).split('.')[0]].includes(row.iface) &&
+        isUp(above),
+    )
+  node.network = rows.map(({ active: _, ...row }) => (isUp(row) ? { ...row, active: 1 } : row))
   if (cables.length === 0 || cardsToNode(node).some((card) => cables.includes(card))) return
   node.networkBefore = before
   node.cutOff = true

@@ -51,7 +51,7 @@ function nodeSeries(call: Call): Row[] {
 
 function nodePoint(call: Call, node: Node, guests: readonly Guest[], time: number): Row {
   let cpu = node.load * node.cpus * activity(node.seed, time)
-  let memory = node.memory * 0.06
+  let memory = (node.description.ownMemory ?? node.memory * 0.06) + (node.description.arc ?? 0)
   let netin = 0
   for (const guest of guests.slice(0, 200)) {
     cpu += guest.load * maxCpu(guest) * activity(guest.seed, time)
@@ -78,7 +78,7 @@ function nodePoint(call: Call, node: Node, guests: readonly Guest[], time: numbe
   return {
     ...base,
     memavailable: node.memory - used,
-    arcsize: 0,
+    arcsize: node.description.arc ?? 0,
     pressurecpusome: round(share),
     pressureiosome: 0,
     pressureiofull: 0,

@@ -18,7 +18,8 @@ function login(call: Call): Row {
   const { world } = call
   const realm = call.text('realm')
   const given = call.needed('username')
-  const userid = realm !== undefined && !given.includes('@') ? `${given}@${realm}` : given
+  // Also to a name with `@`, which may be a mail address (pve-access-control: src/PVE/API2/AccessControl.pm).
+  const userid = realm !== undefined ? `${given}@${realm}` : given
   const user = world.access.users.get(userid)
   if (!user || !isUsable(world, userid)) throw refused()
   const challenge = call.text('tfa-challenge')
@@ -152,6 +153,10 @@ export const ticketHandlers: Handlers = {
     shuffled([
       { realm: 'pam', type: 'pam', comment: 'Linux PAM standard authentication' },
       { realm: 'pve', type: 'pve', comment: 'Proxmox VE authentication server' },
+      ...world.access.directories.map(({ default: isDefault, ...row }) => ({
+        ...row,
+        ...(isDefault && { default: 1 }),
+      })),
       ...[...world.access.realms.values()].map(({ realm, comment }) => ({
         realm,
         type: 'openid',

@@ -75,7 +75,7 @@ export function publishTasks(world: World, name: string, changed?: Task): void {
 export function nodeFigures(world: World, node: Node, now: number): Published['node'] {
   const seconds = now / 1000
   let cpu = nodeCpuBase(node, seconds) * node.cpus
-  let mem = node.description.ownMemory ?? node.memory * 0.06
+  let mem = (node.description.ownMemory ?? node.memory * 0.06) + (node.description.arc ?? 0)
   for (const guest of world.guestsOn(node.name)) {
     if (!isRunning(guest)) continue
     cpu += guestCpu(guest, seconds) * maxCpu(guest)

@@ -16,7 +16,7 @@ export function sourcesOf(
       : `${enabled ? '' : '# '}deb ${uri} ${release} ${component}\n`,
   ]
   const ofPve = (name: string, host: string, component: string, enabled: boolean | undefined): [string, string][] =>
-    enabled === undefined ? [] : [file(name, `${host}/debian/pve`, component, enabled)]
+    enabled === undefined ? [] : [file(name, `${host}/debian/pve`, component, enabled, given.pveSuite)]
   const download = 'http://download.proxmox.com'
   return new Map([
     file('debian', 'http://deb.debian.org/debian', 'main', true, given.debianSuite),

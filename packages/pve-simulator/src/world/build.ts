@@ -2,7 +2,8 @@ import { settleMembership, votesChange } from '../cluster/membership.ts'
 import { privileges } from '../protocol/formats.ts'
 import { publish, publishTasks, startStatistics } from '../stats/publish.ts'
 import { demoAcl, demoUsers } from './accounts.ts'
-import type { CephDescription, GuestDescription, PveVersion, TaskDescription, WorldDescription } from './description.ts'
+import { makeCeph } from './ceph.ts'
+import type { GuestDescription, PveVersion, TaskDescription, WorldDescription } from './description.ts'
 import { isTemplate, makeGuest } from './guest.ts'
 import { isUp, makeNode } from './node.ts'
 import { startGrowth } from './growth.ts'
@@ -24,7 +25,10 @@ export function buildWorld(description: WorldDescription, options: WorldOptions)
   addAccess(world, description)
   addHa(world, description)
   world.mappings = description.mappings ?? world.mappings
-  world.ceph = description.ceph && cephStatus(description.ceph)
+  world.cephCluster = description.ceph && makeCeph(description.ceph, [...world.nodes.keys()])
+  world.vnets = description.vnets ?? []
+  for (const node of world.nodes.values())
+    node.vnets = world.vnets.filter(({ nodes }) => nodes?.includes(node.name) ?? true)
   world.jobs = [...(description.jobs ?? [])]
   world.replications = [...(description.replications ?? [])]
   world.options = { ...description.options }
@@ -41,15 +45,6 @@ export function buildWorld(description: WorldDescription, options: WorldOptions)
   startStatistics(world)
   startGrowth(world, description.storages ?? [])
   return world
-}
-
-/** The part of `ceph status` that clients read. */
-function cephStatus({ health, checks = [], osds = 0, osdsUp = osds }: CephDescription): World['ceph'] {
-  const failing = { severity: health, summary: { message: '', count: 1 }, muted: false }
-  return {
-    health: { status: health, checks: Object.fromEntries(checks.map((name) => [name, failing])), mutes: [] },
-    osdmap: { num_osds: osds, num_up_osds: osdsUp, num_in_osds: osds },
-  }
 }
 
 function addCluster(world: World, description: WorldDescription): void {
@@ -90,6 +85,7 @@ function addAccess(world: World, description: WorldDescription): void {
   const users = access.bare ? [{ userid: 'root@pam', password: 'steward-demo' }] : demoUsers(poor)
   for (const user of [...users, ...(access.users ?? [])]) world.access.addUser(user)
   for (const realm of access.realms ?? []) world.access.realms.set(realm.realm, realm)
+  world.access.directories = access.directories ?? []
   for (const [role, privs] of Object.entries(access.roles ?? {}))
     world.access.roles.set(role, { privs: new Set(privs), special: false })
   for (const [group, comment] of Object.entries(access.groups ?? {})) world.access.groups.set(group, { comment })

@@ -20,6 +20,8 @@ const Repositories = z.strictObject({
   test: z.boolean().exactOptional(),
   /** The release in Debian's repository; by default that of this PVE. */
   debianSuite: z.string().exactOptional(),
+  /** The release in PVE's repositories; by default that of this PVE. */
+  pveSuite: z.string().exactOptional(),
   /** Files that PVE cannot read. */
   broken: z
     .array(
@@ -41,6 +43,8 @@ const Disk = z.strictObject({
   used: z.string().exactOptional(),
   health: z.enum(['PASSED', 'OK', 'FAILED', 'UNKNOWN']).exactOptional(),
   wearout: z.union([z.number(), z.literal('N/A')]).exactOptional(),
+  /** The id of the SMART attribute `Media_Wearout_Indicator`, if `wearout` is its value. */
+  wearoutAttribute: amount.exactOptional(),
 })
 export type DiskDescription = Given<typeof Disk>
 
@@ -60,6 +64,10 @@ const Zfs = z.strictObject({
         name: z.string(),
         state: z.string(),
         msg: z.string().exactOptional(),
+        /** The error counters of `zpool status`. */
+        read: amount.exactOptional(),
+        write: amount.exactOptional(),
+        cksum: amount.exactOptional(),
       }),
     )
     .exactOptional(),
@@ -114,6 +122,8 @@ export const Node = z.strictObject({
   memory: amount.exactOptional(),
   /** The memory that is used without the guests. */
   ownMemory: amount.exactOptional(),
+  /** The size of ZFS's cache, which Linux counts as used memory. */
+  arc: amount.exactOptional(),
   swap: amount.exactOptional(),
   swapUsed: amount.exactOptional(),
   root: amount.exactOptional(),
@@ -136,11 +146,14 @@ export const Node = z.strictObject({
   /** Mount points, for storages that require one. */
   mounts: z.array(z.string()).exactOptional(),
   thinPools: z.array(ThinPool).exactOptional(),
+  /** Rows of PVE's list. One with `families: ''` is an `iface` line without `inet`. */
   network: z.array(values).exactOptional(),
   networkChanges: z.string().exactOptional(),
   updates: z.array(Package).exactOptional(),
   repositories: Repositories.exactOptional(),
   subscription: values.exactOptional(),
+  /** The name in a certificate from ACME, which pveproxy uses in place of its own. */
+  acmeDomain: z.string().exactOptional(),
   /** Days until pveproxy's certificate expires. */
   certificateDays: z.number().exactOptional(),
   timezone: z.string().exactOptional(),

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { Ceph } from './description-ceph.ts'
 import { amount, Node, values, type Given } from './description-node.ts'
 import type { pveVersions } from './pve-versions.ts'
 
@@ -8,6 +9,7 @@ import type { pveVersions } from './pve-versions.ts'
  * the file.
  */
 export type PveVersion = (typeof pveVersions)[number]
+export type * from './description-ceph.ts'
 export type * from './description-node.ts'
 
 export const storageKinds = [
@@ -41,14 +43,17 @@ const Cluster = z.strictObject({
   expected: amount.exactOptional(),
 })
 
-const Ceph = z.strictObject({
-  health: z.enum(['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR']),
-  /** Ceph's names of the failing checks, such as OSD_DOWN. */
-  checks: z.array(z.string()).exactOptional(),
-  osds: amount.exactOptional(),
-  osdsUp: amount.exactOptional(),
+/** A VNet of the SDN, which has been applied. */
+const Vnet = z.strictObject({
+  vnet: z.string(),
+  zone: z.string(),
+  tag: amount.exactOptional(),
+  alias: z.string().exactOptional(),
+  vlanaware: z.boolean().exactOptional(),
+  /** The nodes of its zone; by default all. */
+  nodes: z.array(z.string()).exactOptional(),
 })
-export type CephDescription = Given<typeof Ceph>
+export type VnetDescription = Given<typeof Vnet>
 
 const Mappings = z.record(
   z.enum(['usb', 'pci']),
@@ -105,7 +110,10 @@ const Storage = z.strictObject({
   /** Bytes by which the used space grows per day. */
   growth: amount.exactOptional(),
   path: z.string().exactOptional(),
+  /** Options of storage.cfg, such as `pool`, `sparse` or `snapshot-as-volume-chain`. */
   config: values.exactOptional(),
+  /** Seconds between the ZFS snapshots that another tool, such as sanoid, takes of every volume. PVE does not list them. */
+  foreignSnapshotsEvery: z.number().positive().exactOptional(),
   /** Calls to the storage hang on these nodes. */
   hangsOn: z.array(z.string()).exactOptional(),
   /** Seconds since the storage began to hang. */
@@ -155,6 +163,8 @@ const Guest = z.strictObject({
   disksOn: z.string().exactOptional(),
   name: z.string().exactOptional(),
   config: values.exactOptional(),
+  /** A container's raw lines, such as `lxc.cgroup2.devices.allow: c 10:200 rwm`. */
+  lxc: z.array(z.string().regex(/^lxc\.[\w.-]+\s*[:=].*$/, 'a line such as "lxc.cap.drop: sys_time"')).exactOptional(),
   /** `config` is complete: the usual options of new guests are not added. */
   complete: z.boolean().exactOptional(),
   /** Usual options of new guests that this guest does not have. */
@@ -175,6 +185,7 @@ const Guest = z.strictObject({
   load: amount.exactOptional(),
   cpu: amount.exactOptional(),
   memoryUse: amount.exactOptional(),
+  /** The share of each disk that is used. A value above 1 is the used bytes of the boot disk. */
   diskUsed: amount.exactOptional(),
   netRate: amount.exactOptional(),
   diskRate: amount.exactOptional(),
@@ -246,9 +257,22 @@ const Access = z.strictObject({
       }),
     )
     .exactOptional(),
+  /** LDAP and Active Directory. Their users are in `users`, such as `anna@example.org@office`. */
+  directories: z
+    .array(
+      z.strictObject({
+        realm: z.string(),
+        type: z.enum(['ldap', 'ad']),
+        comment: z.string().exactOptional(),
+        default: z.boolean().exactOptional(),
+      }),
+    )
+    .exactOptional(),
   /** The reading token is privilege-separated and has no rights of its own. */
   poorReadingToken: z.boolean().exactOptional(),
 })
+
+export type DirectoryDescription = NonNullable<Given<typeof Access>['directories']>[number]
 
 const HaResource = z.strictObject({
   sid: z.string(),
@@ -352,6 +376,7 @@ export const World = z.strictObject({
   replications: z.array(Replication).exactOptional(),
   /** Mappings of devices. */
   mappings: Mappings.exactOptional(),
+  vnets: z.array(Vnet).exactOptional(),
   /** Left out if Ceph is not installed. */
   ceph: Ceph.exactOptional(),
   options: z.record(z.string(), z.string()).exactOptional(),

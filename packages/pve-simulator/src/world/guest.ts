@@ -71,6 +71,7 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
   const config: Config = { ...(given.complete ? {} : defaults(given, type, seed)), ...given.config }
   for (const key of given.without ?? []) delete config[key]
   if (given.name !== undefined) config[type === 'lxc' ? 'hostname' : 'name'] = given.name
+  if (given.lxc !== undefined) config.lxc = given.lxc.join('\n')
   if (given.lock !== undefined) config.lock = given.lock
   const state = given.run ?? 'running'
   const uptime =
@@ -128,6 +129,7 @@ export function makeGuest(given: GuestDescription, now: number): Guest {
     busy: false,
     frozen: false,
   }
+  if (guest.diskUsed > 1) guest.diskUsed = Math.min(1, guest.diskUsed / Math.max(1, maxDisk(guest)))
   bootsInside(guest)
   return guest
 }
@@ -172,6 +174,17 @@ function hexUuid(seed: number): string {
       .toString(16)
       .padStart(digits, '0')
   return `${part(1, 8)}-${part(2, 4)}-4${part(3, 3)}-a${part(4, 3)}-${part(5, 6)}${part(6, 6)}`
+}
+
+/**
+ * A container's raw lines are kept as one value, `lxc`, so that snapshots, clones and backups copy them with the rest.
+ * The API sends them as pairs.
+ */
+export function withRawPairs(config: Config): Record<string, unknown> {
+  const { lxc, ...rest } = config
+  if (lxc === undefined) return rest
+  const lines = String(lxc).split('\n')
+  return { ...rest, lxc: lines.map((line) => /^([^\s:=]+)\s*[:=]\s*(.*)$/.exec(line)?.slice(1) ?? [line, '']) }
 }
 
 export const isAgentEnabled = (config: Config): boolean => /^(?:enabled=)?1/.test(String(config.agent ?? ''))

@@ -2,10 +2,10 @@ import { hash, noise } from '../sim/random.ts'
 import { meanLoad } from '../sim/activity.ts'
 import type { TaskRow } from '../tasks/store.ts'
 import { sourcesOf } from './apt-sources.ts'
-import type { NodeDescription, PackageDescription, PveVersion } from './description.ts'
+import type { NodeDescription, PackageDescription, PveVersion, VnetDescription } from './description.ts'
 
 /** A row as `/nodes/{node}/network` has it, but not whether it is up. */
-export type Interface = Record<string, string | number | string[]>
+export type Interface = Record<string, string | number | (string | null)[]>
 
 type ServiceState = 'running' | 'dead' | 'failed'
 
@@ -101,6 +101,8 @@ export interface Node {
   keys: string
   networkChanges: string | undefined
   network: Interface[]
+  /** The VNets whose zone includes this node. */
+  vnets: readonly VnetDescription[]
   /** The interfaces in interfaces.new; empty if the file does not exist. */
   stagedNetwork: Interface[]
   /** Whether PVE has written /etc/network/interfaces since the installation. */
@@ -227,7 +229,8 @@ export function makeNode(given: NodeDescription, place: NodePlace): Node {
     certificateSerial: 0,
     keys: member || !place.clustered ? '' : given.name,
     networkChanges: given.networkChanges,
-    network: (given.network ?? []).map((row) => ({ families: ['inet'], ...row })),
+    network: (given.network ?? []).map((row) => ({ ...row, families: [row.families === '' ? null : 'inet'] })),
+    vnets: [],
     stagedNetwork: [],
     networkByPve: false,
     networkReloadFails: false,

@@ -22,6 +22,7 @@ export interface Storage {
   /** By node; a shared storage has the key ''. */
   readonly used: Map<string, number>
   readonly offlineOn: Set<string>
+  readonly foreignSnapshotsEvery: number | undefined
   volumes: Volume[]
 }
 
@@ -44,6 +45,7 @@ export function makeStorage(given: StorageDescription, now: number): Storage {
     totalOn: new Map(Object.entries(given.totalOn ?? {})),
     used,
     offlineOn: new Set(given.offlineOn),
+    foreignSnapshotsEvery: given.foreignSnapshotsEvery,
     volumes: (given.volumes ?? []).map((volume) => ({
       ...volume,
       ctime: Math.floor(now / 1000) - (volume.age ?? 86400),

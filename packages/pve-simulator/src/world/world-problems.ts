@@ -130,6 +130,8 @@ export function wrongReferences(world: WorldDescription): Problem[] {
     need('node', node, 'life', index, 'node')
     need('storage', storage, 'life', index, 'storage')
   })
+  world.ceph?.hosts?.forEach(({ node }, index) => need('node', node, 'ceph', 'hosts', index, 'node'))
+  world.vnets?.forEach(({ nodes: zone }, index) => each('node', zone, 'vnets', index, 'nodes'))
   world.cut?.forEach((group, index) => each('node', group, 'cut', index))
   return found
 }

@@ -5,7 +5,14 @@ import { failure } from '../protocol/errors.ts'
 import { Scheduler } from '../sim/scheduler.ts'
 import { TaskStore } from '../tasks/store.ts'
 import type { VendorTrouble } from '../vendors/troubles.ts'
-import type { BackupJobDescription, MappingsDescription, PveVersion, ReplicationDescription } from './description.ts'
+import type { Ceph } from './ceph.ts'
+import type {
+  BackupJobDescription,
+  MappingsDescription,
+  PveVersion,
+  ReplicationDescription,
+  VnetDescription,
+} from './description.ts'
 import { isRunning, type Guest } from './guest.ts'
 import { isUp, runs, type Node } from './node.ts'
 import type { Storage } from './storage.ts'
@@ -82,6 +89,7 @@ export class World {
   readonly certificates = new Map<string, string>()
   cluster: Cluster | undefined
   mappings: MappingsDescription = { usb: [], pci: [] }
+  vnets: readonly VnetDescription[] = []
   jobs: BackupJobDescription[] = []
   readonly webhooks = new Map<string, Webhook>()
   readonly matchers = new Map<string, Matcher>()
@@ -101,7 +109,9 @@ export class World {
   readonly keysRemoved = new Set<string>()
   /** Locks of the cluster file system that are held, such as `file-user_cfg`. */
   readonly heldLocks = new Set<string>()
-  /** The output of `ceph status`; undefined if Ceph is not installed. */
+  /** Undefined if Ceph is installed on no node. */
+  cephCluster: Ceph | undefined
+  /** Replaces the output of `ceph status`. */
   ceph: Readonly<Record<string, unknown>> | undefined
   /** Trouble at the hosts of distributions, by a part of their addresses. */
   readonly vendorTroubles = new Map<string, VendorTrouble>()

@@ -1,0 +1,143 @@
+import type { Call, Handlers } from '../protocol/context.ts'
+import { failure } from '../protocol/errors.ts'
+import { isMajority, viewOf, type Ceph, type CephView } from '../world/ceph.ts'
+
+type Row = Record<string, unknown>
+
+const placementGroups = 129
+
+/** Every call runs on the node that is asked, also those below /cluster (pve-manager: PVE/Ceph/Tools.pm). */
+function connect({ world, node }: Call): [Ceph, CephView] {
+  const ceph = world.cephCluster
+  if (!ceph?.installedOn.includes(node.name)) throw failure('binary not installed: /usr/bin/ceph-mon')
+  const view = viewOf(world, ceph, node)
+  if (!isMajority(ceph, view.quorum.length)) throw failure('got timeout')
+  return [ceph, view]
+}
+
+function checksOf(ceph: Ceph, { down, quorum, degradedHosts }: CephView): Map<string, [string, string]> {
+  const checks = new Map<string, [severity: string, message: string]>()
+  const warn = (name: string, message: string) => checks.set(name, ['HEALTH_WARN', message])
+  const missing = ceph.monitors.length - quorum.length
+  if (missing > 0) warn('MON_DOWN', `${missing}/${ceph.monitors.length} mons down, quorum ${quorum.join(',')}`)
+  if (down.length > 0) warn('OSD_DOWN', `${down.length} osds down`)
+  if (degradedHosts.size > 0) warn('PG_DEGRADED', `Degraded data redundancy: ${placementGroups} pgs degraded`)
+  if (isInactive(down)) warn('PG_AVAILABILITY', `Reduced data availability: ${placementGroups} pgs inactive`)
+  if (ceph.flags.size > 0) warn('OSDMAP_FLAGS', `${[...ceph.flags].join(',')} flag(s) set`)
+  for (const [name, message] of ceph.checks)
+    checks.set(name, [
+      ceph.health === 'HEALTH_OK' ? 'HEALTH_WARN' : ceph.health,
+      message === '' ? (checks.get(name)?.[1] ?? '') : message,
+    ])
+  return checks
+}
+
+const isInactive = (down: CephView['down']): boolean => new Set(down.map(({ node }) => node)).size > 1
+
+function stateOfGroups({ down, degradedHosts }: CephView): string {
+  if (isInactive(down)) return 'undersized+degraded+peered'
+  if (down.length > 0) return 'active+undersized+degraded'
+  return degradedHosts.size > 0 ? 'active+recovering+degraded' : 'active+clean'
+}
+
+/** The part of `ceph status` that clients read. */
+function status(call: Call): Row {
+  if (call.world.ceph) return call.world.ceph
+  const [ceph, view] = connect(call)
+  const checks = [...checksOf(ceph, view)]
+  const fails = checks.some(([name]) => !ceph.muted.has(name))
+  const osds = ceph.osds.length
+  return {
+    health: {
+      status: ceph.health === 'HEALTH_OK' && fails ? 'HEALTH_WARN' : ceph.health,
+      checks: Object.fromEntries(
+        checks.map(([name, [severity, message]]) => [
+          name,
+          { severity, summary: { message, count: 1 }, muted: ceph.muted.has(name) },
+        ]),
+      ),
+      mutes: [...ceph.muted].map((code) => ({ code, sticky: false })),
+    },
+    quorum_names: view.quorum,
+    monmap: { mons: ceph.monitors.map((name, rank) => ({ name, rank })) },
+    osdmap: { num_osds: osds, num_up_osds: osds - view.down.length, num_in_osds: osds },
+    pgmap: { num_pgs: placementGroups, pgs_by_state: [{ state_name: stateOfGroups(view), count: placementGroups }] },
+  }
+}
+
+/** The CRUSH tree. A bucket has a negative id (pve-manager: PVE/API2/Ceph/OSD.pm, index). */
+function osdTree(call: Call): Row {
+  const [ceph, { down }] = connect(call)
+  const hosts = [...Map.groupBy(ceph.osds, ({ node }) => node)].map(([host, osds], index) => ({
+    id: String(-3 - 2 * index),
+    name: host,
+    type: 'host',
+    leaf: 0,
+    children: osds.map((osd) => ({
+      id: String(osd.id),
+      name: `osd.${osd.id}`,
+      type: 'osd',
+      host,
+      status: down.includes(osd) ? 'down' : 'up',
+      in: 1,
+      leaf: 1,
+    })),
+  }))
+  return {
+    root: { leaf: 0, children: [{ id: '-1', name: 'default', type: 'root', leaf: 0, children: hosts }] },
+    flags: [...ceph.flags, 'sortbitwise', 'recovery_deletes', 'purged_snapdirs', 'pglog_hardlimit'].join(','),
+  }
+}
+
+function monitors(call: Call): Row[] {
+  const [ceph, { quorum }] = connect(call)
+  return ceph.monitors.map((name, rank) => ({
+    name,
+    host: name,
+    rank,
+    addr: `${call.world.nodes.get(name)?.ip ?? ''}:6789/0`,
+    service: 1,
+    direxists: 1,
+    ...(quorum.includes(name) ? { quorum: 1, state: 'running' } : { state: 'stopped' }),
+  }))
+}
+
+/** Ceph's `ok-to-stop`, for one daemon at a time (pve-manager: PVE/API2/Ceph.pm, cmd_safety). */
+function safety(call: Call): Row {
+  const [ceph, { quorum, degradedHosts }] = connect(call)
+  const [service, id] = [call.needed('service'), call.needed('id')]
+  if (service === 'mds' && call.text('action') === 'destroy')
+    throw failure('Service does not support this action: mds: destroy')
+  if (service === 'mds') return { safe: true }
+  if (service === 'mon')
+    return isMajority(ceph, quorum.filter((name) => name !== id).length)
+      ? { safe: true, status: 'quorum should be preserved' }
+      : { safe: false, status: `not enough monitors would be available after stopping mons [${id}]` }
+  const osd = ceph.osds.find((one) => [String(one.id), `osd.${one.id}`].includes(id))
+  if (!osd) return { safe: true }
+  if (call.text('action') === 'destroy')
+    return { safe: false, status: `OSD(s) ${osd.id} have ${placementGroups} pgs currently mapped to them.` }
+  return [...degradedHosts].every((host) => host === osd.node)
+    ? { safe: true }
+    : {
+        safe: false,
+        status: `unsafe to stop osd(s) at this time (${placementGroups} PGs are or would become offline)`,
+      }
+}
+
+function setFlag(call: Call): null {
+  const [{ flags }] = connect(call)
+  if (call.flag('value')) flags.add(call.needed('flag'))
+  else flags.delete(call.needed('flag'))
+  return null
+}
+
+export const cephHandlers: Handlers = {
+  'GET /cluster/ceph/status': status,
+  'GET /cluster/ceph/flags/{flag}': (call) => (connect(call)[0].flags.has(call.needed('flag')) ? 1 : 0),
+  'PUT /cluster/ceph/flags/{flag}': setFlag,
+  'GET /nodes/{node}/ceph/status': status,
+  'GET /nodes/{node}/ceph/osd': osdTree,
+  'GET /nodes/{node}/ceph/mon': monitors,
+  'GET /nodes/{node}/ceph/cmd-safety': safety,
+}

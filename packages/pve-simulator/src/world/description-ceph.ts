@@ -1,0 +1,30 @@
+import { z } from 'zod'
+import { amount, type Given } from './description-node.ts'
+
+export const Ceph = z.strictObject({
+  /** The health apart from what follows from stopped nodes, stopped OSDs and flags. */
+  health: z.enum(['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR']),
+  /** Ceph's names of the failing checks, such as OSD_DOWN. */
+  checks: z.array(z.string()).exactOptional(),
+  /** Checks that fail but do not count for the health, as after `ceph health mute`. */
+  muted: z.array(z.string()).exactOptional(),
+  /** Without `hosts`, these OSDs are spread over all nodes, and the first three nodes have a monitor. */
+  osds: amount.exactOptional(),
+  osdsUp: amount.exactOptional(),
+  /** The nodes on which Ceph is installed. OSDs are numbered in this order; a host's last ones are those that are down. */
+  hosts: z
+    .array(
+      z.strictObject({
+        node: z.string(),
+        osds: amount.exactOptional(),
+        osdsDown: amount.exactOptional(),
+        monitor: z.boolean().exactOptional(),
+      }),
+    )
+    .exactOptional(),
+  /** Such as `noout`. */
+  flags: z.array(z.string()).exactOptional(),
+  /** Seconds for which placement groups stay degraded after a node with OSDs has booted. The default is 90. */
+  recovery: amount.exactOptional(),
+})
+export type CephDescription = Given<typeof Ceph>
