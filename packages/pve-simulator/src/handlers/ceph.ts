@@ -1,6 +1,7 @@
 import type { Call, Handlers } from '../protocol/context.ts'
 import { failure } from '../protocol/errors.ts'
-import { isMajority, viewOf, type Ceph, type CephView } from '../world/ceph.ts'
+import { isMajority, viewOf, type CephView } from '../world/ceph-view.ts'
+import type { Ceph } from '../world/ceph.ts'
 
 type Row = Record<string, unknown>
 

@@ -1,6 +1,4 @@
 import type { CephDescription } from './description.ts'
-import type { Node } from './node.ts'
-import type { World } from './world.ts'
 
 export interface Osd {
   readonly id: number
@@ -50,28 +48,3 @@ function spread({ osds = 0, osdsUp = osds }: CephDescription, nodes: readonly st
     monitor: index < 3,
   }))
 }
-
-/** What the monitors that `viewer` reaches know. */
-export interface CephView {
-  readonly quorum: readonly string[]
-  readonly down: readonly Osd[]
-  /** Hosts with copies that are missing or out of date. */
-  readonly degradedHosts: ReadonlySet<string>
-}
-
-export function viewOf(world: World, ceph: Ceph, viewer: Node): CephView {
-  const isReached = (name: string): boolean => {
-    const node = world.nodes.get(name)
-    return node !== undefined && world.linked(viewer, node)
-  }
-  const isRecovering = (osd: Osd): boolean => world.age(world.nodes.get(osd.node)?.bootedAt ?? 0) < ceph.recovery
-  const down = ceph.osds.filter((osd) => osd.stopped || !isReached(osd.node))
-  return {
-    quorum: ceph.monitors.filter(isReached),
-    down,
-    degradedHosts: new Set([...down, ...ceph.osds.filter(isRecovering)].map(({ node }) => node)),
-  }
-}
-
-export const isMajority = (ceph: Ceph, monitors: number): boolean =>
-  ceph.monitors.length === 0 || monitors * 2 > ceph.monitors.length
