@@ -13,7 +13,7 @@ export type ReaderView = StuckView & {
 }
 
 export type LookDeps = {
-  cluster: Pick<Cluster, 'userAccess'>
+  cluster: Pick<Cluster, 'userAccess'> & Partial<Pick<Cluster, 'record'>>
   user: string
   clock: Clock
   /** Uses the person's newest ticket; throws TicketGone without one. */
