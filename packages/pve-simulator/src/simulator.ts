@@ -1,3 +1,4 @@
+import { certificateOfReinstalled, isReinstalled } from './cluster/reinstall.ts'
 import { Disturbances } from './control/disturbances.ts'
 import { RequestLog } from './control/request-log.ts'
 import { type Options } from './options.ts'
@@ -205,12 +206,17 @@ export class Simulator {
     const listener = this.#listeners.find((one) => one.name === node.name)
     if (!listener || world !== this.#world) return
     const days = node.description.certificateDays ?? 700
-    const certificate = await certificateFor(world.scenario, node.name, node.certificateSerial, days)
+    const certificate = await (isReinstalled(node)
+      ? certificateOfReinstalled(node)
+      : certificateFor(world.scenario, node.name, node.certificateSerial, days))
     // The world may have been changed for another one meanwhile, whose listeners have these ports now.
     if (world !== this.#world) return
     if (certificate.fingerprint !== listener.fingerprint) {
-      world.fingerprints.set(node.name, certificate.fingerprint)
-      world.certificates.set(node.name, certificate.cert)
+      // The cluster keeps the certificate of the old installation.
+      if (!isReinstalled(node)) {
+        world.fingerprints.set(node.name, certificate.fingerprint)
+        world.certificates.set(node.name, certificate.cert)
+      }
       listener.renew(certificate)
     }
     await listener.follow(node)

@@ -5,7 +5,9 @@ import { isRunning, isTemplate } from '../world/guest.ts'
 import { processEnds } from '../guests/power.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
+import { forgetAddresses } from './addresses.ts'
 import { membershipChanges } from './membership.ts'
+import { isReinstalled } from './reinstall.ts'
 
 export interface StartAll {
   readonly force: boolean
@@ -69,7 +71,8 @@ export function powerOn(world: World, node: Node): void {
     node.kernel = node.nextKernel
     node.lostAt = 0
     node.members = new Set([node.name])
-    node.quorate = !world.cluster
+    forgetAddresses(node)
+    node.quorate = !world.cluster || isReinstalled(node)
     node.shownQuorate = node.quorate
     node.expected = undefined
     for (const [name, state] of node.services) if (state === 'failed') node.services.set(name, 'running')
@@ -81,13 +84,15 @@ export function powerOn(world: World, node: Node): void {
 
 function openWhenQuorate(world: World, node: Node, left: number): void {
   if (node.power !== 'on') return
-  if (!node.quorate && left > 0) {
+  if (!node.quorate && left > 0 && !isReinstalled(node)) {
     world.scheduler.after(1, () => openWhenQuorate(world, node, left - 1))
     return
   }
   node.apiOpen = true
-  removeBackupLocks(world, node)
   world.onNodeChange(node)
+  // The guests that the cluster has under its name belong to the old installation.
+  if (isReinstalled(node)) return
+  removeBackupLocks(world, node)
   publish(world, node)
   world.tasks.start({ node: node.name, type: 'startall', id: '', authid: 'root@pam' }, (worker) =>
     startAllBody(world, node, worker, { force: false, vmids: [], authid: 'root@pam' }),

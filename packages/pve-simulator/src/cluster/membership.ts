@@ -1,5 +1,6 @@
 import { isUp, runs, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
+import { learnAddresses } from './addresses.ts'
 
 /** Corosync needs a token timeout and a round of messages to detect a change of members. */
 const detection = 4.5
@@ -36,6 +37,7 @@ function settleNode(world: World, node: Node): void {
   if (grew) node.expected = undefined
   for (const name of names) if (!node.members.has(name)) shareState(world, node, name)
   node.members = names
+  learnAddresses(node)
   node.quorate = hasQuorum(world, node, present)
   if (changed) node.shownQuorate = node.quorate
   if (node.quorate) node.corosyncShared = undefined

@@ -1,6 +1,9 @@
+import { removeFromDns } from '../cluster/addresses.ts'
 import { hang, powerOff, powerOn } from '../cluster/boot.ts'
 import { corosyncText } from '../cluster/corosync-file.ts'
 import { configurationChanges, membershipChanges, settleMembership, votesChange } from '../cluster/membership.ts'
+import { reinstall } from '../cluster/reinstall.ts'
+import { removeDirectory } from '../guests/bind-mounts.ts'
 import { holdFlock, powersItselfOff, processEnds, processStarts } from '../guests/power.ts'
 import { found } from '../handlers/cluster-config.ts'
 import { setService } from '../handlers/node-admin.ts'
@@ -8,6 +11,7 @@ import { plugCard, restoreNetwork, stageInterface } from '../handlers/node-netwo
 import { UsageError } from '../usage-error.ts'
 import { publish } from '../stats/publish.ts'
 import { vendorTroubles } from '../vendors/troubles.ts'
+import { makeCeph } from '../world/ceph.ts'
 import { runStates } from '../world/description.ts'
 import { isRunning, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
@@ -237,6 +241,14 @@ function removeFolder(world: World, body: Fields): void {
 export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   'node-power-off': (world, body) => powerOff(world, nodeOf(world, body)),
   'node-power-on': (world, body) => powerOn(world, nodeOf(world, body)),
+  'node-reinstall': (world, body) => {
+    const node = nodeOf(world, body)
+    powerOff(world, node)
+    reinstall(node)
+    powerOn(world, node)
+  },
+  'directory-remove': (world, body) => removeDirectory(nodeOf(world, body), textOf(body, 'path') ?? ''),
+  'dns-remove-nodes': removeFromDns,
   'node-hang': (world, body) => hang(world, nodeOf(world, body), true),
   'node-unhang': (world, body) => hang(world, nodeOf(world, body), false),
   'node-maintenance': (world, body) => {
@@ -360,12 +372,14 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   // of running OSDs.
   'ceph-set': (world, body) => {
     const check = textOf(body, 'check')
-    const status = textOf(body, 'status') ?? 'HEALTH_OK'
-    const failing = { severity: status, summary: { message: textOf(body, 'message') ?? '', count: 1 }, muted: false }
-    world.ceph = {
-      health: { status, checks: check === undefined ? {} : { [check]: failing }, mutes: [] },
-      osdmap: { num_osds: 6, num_up_osds: numberOf(body, 'up') ?? 6, num_in_osds: 6 },
-    }
+    const health = (['HEALTH_WARN', 'HEALTH_ERR'] as const).find((one) => one === textOf(body, 'status')) ?? 'HEALTH_OK'
+    const given = {
+      health,
+      checks: check === undefined ? [] : [check],
+      osds: 6,
+      osdsUp: numberOf(body, 'up') ?? 6,
+    } as const
+    world.cephCluster = makeCeph(given, [...world.nodes.keys()], textOf(body, 'message'))
   },
   'guest-cleanup-wait': (world, body) => holdFlock(world, guestOf(world, body), numberOf(body, 'seconds') ?? 30),
   'certificate-renew': renewCertificate,

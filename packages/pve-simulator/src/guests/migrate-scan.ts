@@ -11,12 +11,16 @@ export interface LocalVolume extends Drive {
 const isLocal = (world: World, { storage, volid }: Drive): boolean =>
   storage !== undefined && volid !== 'none' && !(world.storages.get(storage)?.shared ?? true)
 
+/** A device or file of the node as a VM's disk. PVE lists it among the local disks, unless it is marked as shared. */
+const isHostPath = ({ type }: Guest, { volid, options }: Drive): boolean =>
+  type === 'qemu' && volid.startsWith('/') && !/\bshared=1/.test(options)
+
 export function localVolumes(world: World, guest: Guest): LocalVolume[] {
   const now = drivesOf(guest.config)
   const then = guest.snapshots.flatMap((one) => drivesOf(one.config).map((drive) => ({ drive, name: one.name })))
   const all = new Map([...then.map(({ drive }) => drive), ...now].map((drive) => [drive.volid, drive]))
   return [...all.values()]
-    .filter((drive) => isLocal(world, drive))
+    .filter((drive) => isLocal(world, drive) || isHostPath(guest, drive))
     .map((drive) => ({
       ...drive,
       attached: now.some((one) => one.volid === drive.volid && !one.key.startsWith('unused')),
@@ -48,6 +52,7 @@ interface Wish {
  */
 export function volumeErrors(world: World, guest: Guest, wish: Wish): { volid: string; why: string }[] {
   return localVolumes(world, guest).flatMap((volume) => {
+    if (isHostPath(guest, volume)) return [{ volid: volume.volid, why: 'local file/device' }]
     const storage = world.storages.get(volume.storage ?? '')
     const why = storage && whyNot(world, guest, { volume, storage, wish })
     return why === undefined ? [] : [{ volid: volume.volid, why }]

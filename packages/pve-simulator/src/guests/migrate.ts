@@ -106,6 +106,11 @@ async function move(
   const live = running && guest.type === 'qemu'
   if (live) await copyMemory(guest, worker, { ...wish, to: world.node(wish.target), disks })
   else if (disks.length > 0) await copyDisks(world, worker, { ...wish, to: world.node(wish.target), disks })
+  if (!world.hears(world.node(guest.node), world.node(wish.target))) {
+    // SSH notices a dead peer only after TCP has given up.
+    await worker.sleep(deadPeerSec)
+    throw new Error("command 'ssh' failed: exit code 255")
+  }
   guest.node = wish.target
   guest.disksOn = wish.target
   world.touch()
@@ -126,6 +131,7 @@ async function move(
   }
 }
 
+const deadPeerSec = 900
 const perSecond = 120 * 1024 ** 2
 
 interface Copying extends Migration {

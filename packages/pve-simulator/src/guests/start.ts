@@ -3,6 +3,7 @@ import { drivesOf, isRunning, isTemplate, lockOf, maxCpu, maxMemory, type Guest 
 import { hasKvm, type Node } from '../world/node.ts'
 import { volumesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
+import { lacksBindMount } from './bind-mounts.ts'
 import { cardFault, cardsOf } from './cards.ts'
 import { goneStorage, lockedText, missingVolume, needWritable, takeFlock } from './files.ts'
 import { applyPending, processStarts } from './power.ts'
@@ -156,7 +157,7 @@ export async function startContainer(world: World, guest: Guest, worker: Worker,
   const missing = missingVolume(world, guest)
   if (missing !== undefined) throw new Error(`volume '${missing}' does not exist`)
   connectCards(world.node(guest.node), guest, worker)
-  if (String(guest.config.hostname ?? '').startsWith(neverStarts)) {
+  if (String(guest.config.hostname ?? '').startsWith(neverStarts) || lacksBindMount(world.node(guest.node), guest)) {
     worker.log(`run_buffer: 571 Script exited with status 255`)
     throw new Error(`startup for container '${guest.vmid}' failed`)
   }

@@ -1,4 +1,5 @@
 import { configurationChanges, membershipChanges, settleMembership } from '../cluster/membership.ts'
+import { isReinstalled, noteJoined } from '../cluster/reinstall.ts'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { failure, noQuorum } from '../protocol/errors.ts'
 import type { Worker } from '../tasks/task.ts'
@@ -31,7 +32,7 @@ export async function removeMember(
   await world.scheduler.sleep(2)
   world.record(node.name, { user, msg: `deleting node ${name} from cluster`, tag: 'cluster', pri: 5 })
   gone.formerGhosts = [...world.ghosts]
-  gone.former = world.members().map((one) => one.name)
+  gone.former = isReinstalled(gone) ? undefined : world.members().map((one) => one.name)
   gone.member = false
   world.cluster.version += 1
   if (world.guestsOn(name).length > 0) world.ghosts.add(name)
@@ -41,8 +42,8 @@ export async function removeMember(
     one.expected = undefined
   }
   gone.keys = `former ${name}`
-  gone.quorate = false
-  gone.shownQuorate = false
+  gone.quorate = isReinstalled(gone)
+  gone.shownQuorate = gone.quorate
   gone.members = new Set([name])
   world.touch()
   configurationChanges(world)
@@ -149,6 +150,7 @@ async function becomeMember(call: Call, worker: Worker, peer: Node): Promise<voi
   worker.log(`backup old database to '/var/lib/pve-cluster/backup/config-${world.seconds()}.sql.gz'`)
   node.member = true
   node.former = undefined
+  noteJoined(node)
   node.id = call.number('nodeid') ?? Math.max(0, ...world.members().map((one) => one.id)) + 1
   node.votes = call.number('votes') ?? 1
   cluster.version += 1

@@ -1,3 +1,4 @@
+import { needAddress } from '../cluster/addresses.ts'
 import { failure, badParams, ApiError } from '../protocol/errors.ts'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { hash, hex, shuffled } from '../sim/random.ts'
@@ -76,6 +77,7 @@ function joinInformation(call: Call): Row {
   if (!world.cluster || !inCluster(call)) throw new ApiError(424, 'node is not in a cluster, no join info available!')
   const joining = world.members().find(({ keys }) => keys.startsWith('joining '))
   if (joining) throw failure(`'/etc/pve/nodes/${joining.name}/pve-ssl.pem' does not exist!\n`)
+  for (const member of world.knownTo(node)) needAddress(world, node, member.name)
   return {
     config_digest: hex(hash(`${world.cluster.name} ${world.cluster.version}`), 40),
     nodelist: world.knownTo(node).map((member) => ({

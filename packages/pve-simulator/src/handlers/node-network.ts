@@ -220,7 +220,7 @@ function setLive(
         [...portsOf(above), above['vlan-raw-device'], String(above.iface).split('.')[0]].includes(row.iface) &&
         isUp(above),
     )
-  node.network = rows.map(({ active: _, ...row }) => (isUp(row) ? { ...row, active: 1 } : row))
+  node.network = rows.map(({ active: _active, ...row }) => (isUp(row) ? { ...row, active: 1 } : row))
   if (cables.length === 0 || cardsToNode(node).some((card) => cables.includes(card))) return
   node.networkBefore = before
   node.cutOff = true

@@ -1,6 +1,8 @@
+import { lookupFailure, needAddress } from '../cluster/addresses.ts'
+import { isReinstalled } from '../cluster/reinstall.ts'
 import { isUp, runs, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
-import { ApiError, failure } from './errors.ts'
+import { ApiError } from './errors.ts'
 
 /** Requests between nodes: an error of AnyEvent::HTTP becomes the status line, without a body. */
 const hop = (status: 595 | 596, text: string): ApiError => new ApiError(status, text, { emptyBody: true })
@@ -20,11 +22,9 @@ function lostAfter(age: number): { seconds: number; text: string } {
 export async function reach(world: World, entry: Node, name: string): Promise<Node> {
   const target = world.nodes.get(name)
   const known = target !== undefined && (world.foldersOf(entry).has(name) || target.former !== undefined)
-  if (!target || !known)
-    throw failure(
-      `hostname lookup '${name}' failed - failed to get address info for: ${name}: Temporary failure in name resolution`,
-    )
+  if (!target || !known) throw lookupFailure(name)
   if (target === entry) return target
+  needAddress(world, entry, name)
   if (!world.linked(entry, target) || target.power !== 'on') {
     const lost = target.hung
       ? { seconds: innerTimeout, text: 'Connection timed out' }
@@ -32,7 +32,7 @@ export async function reach(world: World, entry: Node, name: string): Promise<No
     await world.scheduler.sleep(lost.seconds)
     throw hop(target.hung ? 596 : 595, lost.text)
   }
-  if (!target.member && entry.member && !world.ghosts.has(name))
+  if (entry.member && (isReinstalled(target) || (!target.member && !world.ghosts.has(name))))
     throw hop(596, 'error:0A000086:SSL routines::certificate verify failed')
   if (!runs(target, 'pveproxy') || !target.apiOpen) throw hop(595, 'Connection refused')
   if (target.frozen.has('pveproxy')) {

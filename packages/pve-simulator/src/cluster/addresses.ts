@@ -1,0 +1,29 @@
+import { failure, type ApiError } from '../protocol/errors.ts'
+import type { Node } from '../world/node.ts'
+import type { World } from '../world/world.ts'
+
+/** Worlds in which the names of nodes are neither in DNS nor in the other nodes' /etc/hosts. */
+const withoutDns = new WeakSet<World>()
+/** The members that a node has seen since its start. Absent: it has not restarted, so it has seen them all. */
+const seenSinceBoot = new WeakMap<Node, Set<string>>()
+
+export const removeFromDns = (world: World): void => void withoutDns.add(world)
+
+export const forgetAddresses = (node: Node): void => void seenSinceBoot.set(node, new Set([node.name]))
+
+export function learnAddresses(node: Node): void {
+  for (const name of node.members) seenSinceBoot.get(node)?.add(name)
+}
+
+export const lookupFailure = (name: string): ApiError =>
+  failure(
+    `hostname lookup '${name}' failed - failed to get address info for: ${name}: Temporary failure in name resolution`,
+  )
+
+/**
+ * pmxcfs only has the addresses of the nodes that it has seen; for others PVE asks the resolver (pve-cluster:
+ * src/PVE/Cluster.pm, remote_node_ip).
+ */
+export function needAddress(world: World, viewer: Node, name: string): void {
+  if (withoutDns.has(world) && seenSinceBoot.get(viewer)?.has(name) === false) throw lookupFailure(name)
+}
