@@ -358,12 +358,14 @@ append_interfaces() {
 held=$root/var/lib/steward-network
 timer=steward-network
 timer_file=$root/etc/systemd/system/$timer
+# KillMode: ifreload starts the DHCP client as its child, which has to outlive the unit and renew the lease.
 start_timer() {
   clean mkdir -p "${timer_file%/*}" &&
     printf '%s\n' '[Unit]' 'Description=Takes an unconfirmed change of the network back' '[Timer]' "OnActiveSec=$1" \
       'AccuracySec=1s' '[Install]' 'WantedBy=timers.target' >"$timer_file.timer" &&
     printf '%s\n' '[Unit]' 'Description=Takes an unconfirmed change of the network back' 'After=networking.service' \
-      '[Service]' 'Type=oneshot' "ExecStart=$0 return-network" 'Restart=on-failure' 'RestartSec=20' >"$timer_file.service" &&
+      '[Service]' 'Type=oneshot' 'KillMode=process' "ExecStart=$0 return-network" 'Restart=on-failure' \
+      'RestartSec=20' >"$timer_file.service" &&
     clean timeout 20 systemctl daemon-reload </dev/null >/dev/null 2>&1 &&
     clean timeout 20 systemctl enable "$timer.timer" </dev/null >/dev/null 2>&1 &&
     clean timeout 20 systemctl restart "$timer.timer" </dev/null >/dev/null 2>&1
