@@ -25,8 +25,10 @@ export type LostGuest = {
 }
 
 export type NodeLoss = {
-  /** `answers`: the cluster has lost it, but it is on. */
-  life: 'online' | 'answers' | 'silent'
+  /** `answers`: the cluster has lost it, but it is on. `reinstalled`: another installation answers at its address. */
+  life: 'online' | 'answers' | 'silent' | 'reinstalled'
+  /** The service without which its API does not work, if that is why it is lost. */
+  stopped?: 'pve-cluster' | 'pvedaemon'
   /** Since when Steward has seen it missing. */
   since: number | null
   /** Whether guests can be moved or started at all; null if not known. */

@@ -2,7 +2,7 @@ export { createApi, type CallOptions, type PveApi, type PveReply, type RawCall }
 export type { PveAuth, TicketAuth } from './auth.ts'
 export { calls, type CallArgs, type CallName, type CallReply } from './calls.ts'
 export { isPrivateAddress, normalizeFingerprint, parseAddress, type PveEndpoint } from './endpoint.ts'
-export { PveError, type PveErrorKind } from './errors.ts'
+export { PveError, unresolvedNode, type PveErrorKind } from './errors.ts'
 export { defaultTimeouts, type Timeouts } from './exchange.ts'
 export {
   createTransport,

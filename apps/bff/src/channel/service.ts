@@ -21,6 +21,8 @@ export type ChannelService = {
   confirm(cluster: Cluster, node: string, fingerprint: string, actor: Actor): Promise<ChannelReply>
   prove(cluster: Cluster, node: string, actor: Actor): Promise<ChannelReply>
   remove(cluster: Cluster, node: string, actor: Actor): Promise<ChannelReply>
+  /** For a node that has left the cluster: it can only return with a new host key, and without the script. */
+  forgetNode(cluster: string, node: string): Promise<void>
   /** Nodes on which listed commands can be run by SSH. */
   provenNodes(cluster: string): Promise<ReadonlySet<string>>
   /** Runs a listed command; `by-hand` when certainly nothing was sent. */
@@ -170,6 +172,9 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
       await store.remove(cluster.record.id, node)
       await note(cluster, actor, { action: 'channel-removed', detail: node })
       return read(cluster)
+    },
+    async forgetNode(cluster, node) {
+      await store.remove(cluster, node)
     },
     async provenNodes(cluster) {
       const own = (await store.list()).filter((channel) => channel.cluster === cluster)

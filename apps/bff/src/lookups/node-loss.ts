@@ -2,17 +2,18 @@ import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contrac
 import type { PveApi } from '@steward/pve-client'
 import type { FiledDisk, ReplicaNow } from '@steward/runbooks'
 import type { ClusterView } from '../clusters/views.ts'
+import type { StoredConnection } from '../store/connections.ts'
 import { type Backups, readBackups } from './backups.ts'
 import { disksOfConfig, ranReads, readFiledGuests, readLife, readReplicas } from '../runs/reader/away.ts'
 
-type Asked = { clusterView: ClusterView; api: PveApi; node: string }
+type Asked = { clusterView: ClusterView; api: PveApi; node: string; endpoints: StoredConnection['endpoints'] }
 type Backup = NonNullable<LostGuest['backup']>
 
 /**
  * The data that is still available from a node that does not answer. Its guests' configurations are in the cluster file
  * system, and their disks may be visible to other nodes. This is a forecast: each run checks again.
  */
-export async function readNodeLoss({ clusterView, api, node }: Asked): Promise<NodeLoss> {
+export async function readNodeLoss({ clusterView, api, node, endpoints }: Asked): Promise<NodeLoss> {
   const { poller, view, diagnosis } = clusterView
   const picture = poller.picture()
   const ran = ranReads(poller)
@@ -25,15 +26,18 @@ export async function readNodeLoss({ clusterView, api, node }: Asked): Promise<N
     .map(({ name }) => name)
   const storages = [...picture.storages.values()].filter(({ state }) => state === 'available')
   const [life, filed, replicas, backups] = await Promise.all([
-    readLife(api, node, picture.quorum.views),
+    readLife(api, node, picture.quorum.views, endpoints),
     readFiledGuests(api),
     readReplicas(api, clusterView),
     readBackups({ api, storages, access: clusterView.view.access, alive }),
   ])
   const last = poller.gathered().facts.guestConfigs.read
   const { state } = picture.quorum
+  const answer = picture.quorum.views.find((one) => one.node === node)?.notAsked
   return {
     life,
+    ...(answer === 'no-file-system' && { stopped: 'pve-cluster' }),
+    ...(answer === 'no-daemon' && { stopped: 'pvedaemon' }),
     since: diagnosis.offlineSince(node),
     quorate: state === 'unknown' ? null : state !== 'lost',
     unread: backups.unread,

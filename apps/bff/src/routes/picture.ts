@@ -76,7 +76,12 @@ export function pictureHandlers({ requestAuth, service }: Deps): Pick<Handlers, 
     readNodeLoss({ params }, { request }) {
       const { cluster, auth } = requestAuth.ticket(request, params.cluster)
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
-      return readNodeLoss({ clusterView, api: cluster.api(auth), node: params.node })
+      return readNodeLoss({
+        clusterView,
+        api: cluster.api(auth),
+        node: params.node,
+        endpoints: cluster.record.endpoints,
+      })
     },
     listBackups({ params }, { request }) {
       const { cluster, auth, user } = requestAuth.ticket(request, params.cluster)

@@ -1,4 +1,4 @@
-import { PveError } from '@steward/pve-client'
+import { PveError, unresolvedNode } from '@steward/pve-client'
 import { ReadRefused, PveAway, TicketGone } from '@steward/runbooks'
 import { AppError, toAppError } from '../app-error.ts'
 
@@ -9,19 +9,27 @@ const heldBack = new Set<string>(['pve-resting', 'too-many-requests'])
 /** Failures without an answer, after which a write may have been carried out. */
 const noAnswer = new Set(['timeout', 'reset', 'node-unreachable', 'aborted', 'bad-reply', 'too-large'])
 
-export const wasNotSent = (error: PveError) => notSent.has(error.kind)
+export const wasNotSent = (error: PveError) => notSent.has(error.kind) || unresolvedNode(error) !== null
 export const isDoubtful = (error: PveError) => noAnswer.has(error.kind)
 
 /** PVE's text about a failure: the reason and its messages about single parameters. */
 export const wordsOf = ({ reason, fields }: PveError): string =>
   [reason, ...Object.entries(fields ?? {}).map(([name, words]) => `${name}: ${words}`)].join('\n')
 
+/** A call about the whole cluster names a node only if PVE could not find that node's address. */
+export const awayOf = (error: PveError): PveAway =>
+  new PveAway(error.reason, {
+    cause: error,
+    node: unresolvedNode(error) ?? /^\/nodes\/([^/]+)\//.exec(error.path)?.[1] ?? null,
+  })
+
 /** Converts the error of a read into the run's reaction: wait for PVE, wait for the person, or stop with PVE's text. */
 export function asTrouble(error: unknown): unknown {
-  if (error instanceof AppError && heldBack.has(error.code)) return new PveAway(error.message, { cause: error })
+  if (error instanceof AppError && heldBack.has(error.code))
+    return new PveAway(error.message, { cause: error, node: error.node ?? null })
   if (!(error instanceof PveError)) return error
   if (error.kind === 'unauthorized') return new TicketGone(error.reason)
-  if (wasNotSent(error) || isDoubtful(error)) return new PveAway(error.reason, { cause: error })
+  if (wasNotSent(error) || isDoubtful(error)) return awayOf(error)
   return new ReadRefused(wordsOf(error))
 }
 

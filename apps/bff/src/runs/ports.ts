@@ -109,6 +109,7 @@ export function createPorts(deps: PortDeps, taken: Taken): Ports {
       const wait = deps.watch.wait(`${record.cluster} ${record.user} ${place}`, upid, {
         api,
         cancelled: () => cancelled() || overtaken.aborted,
+        offline: () => (at === null ? offlineOf(cluster, record, upid) : null),
       })
       const end = await unlessOvertaken(overtaken, wait)
       const about = parseUpid(upid)?.id
@@ -116,6 +117,16 @@ export function createPorts(deps: PortDeps, taken: Taken): Ports {
       return end === 'cancelled' ? end : { ...end, words: secrets.hide(end.words) }
     },
   }
+}
+
+/** The node of a task, or the one that it sends a guest to, if the cluster has lost it and it does not answer. */
+function offlineOf(cluster: Cluster, { user, steps }: RunRecord, upid: string): string | null {
+  const step = steps.find((one) => one.upid === upid || one.back?.upid === upid)
+  const act = (step?.back?.intent ?? step?.intent)?.act
+  const target = act?.kind === 'pve' ? act.parameters['target'] : undefined
+  const nodes = cluster.clusterView(user)?.poller.picture().nodes
+  const needed = [parseUpid(upid)?.node, target].filter((name) => typeof name === 'string')
+  return needed.find((name) => nodes?.get(name)?.state === 'offline') ?? null
 }
 
 /** After another run has replaced this one, results of earlier calls no longer matter. */

@@ -11,6 +11,7 @@ import {
   type Outside,
   type RunRecord,
 } from '@steward/runbooks'
+import { AppError } from '../app-error.ts'
 import type { ChannelService } from '../channel/service.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
@@ -25,6 +26,7 @@ import type { DirectConnections } from './reach.ts'
 import { createSharedGuests, type SharedGuests } from './reader/shared-guests.ts'
 import type { RootTickets } from './root-tickets.ts'
 import type { RunSecrets } from './secrets.ts'
+import { createStoppingNodes } from './stopping-nodes.ts'
 import { createTaskWatch } from './task-watch.ts'
 import { treeOf } from './tree.ts'
 import { createWireLog } from './wire-log.ts'
@@ -70,6 +72,8 @@ export type RunExecutor = {
   forget(cluster: string): Promise<void>
   /** The present record of an active run. */
   live(id: number): RunRecord | null
+  /** The nodes of a cluster that runs are rebooting or shutting down. */
+  stoppingNodes: ReturnType<typeof createStoppingNodes>
   /** Checks every waiting run again: a person has signed in, a pause has ended, or PVE may be back. */
   wake(): void
   /** Called before a run's first step. */
@@ -110,7 +114,10 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       await executeMany(record, book.parts(record.input, record.facts), {
         ...deps,
         stopping: () => stopping || overtaken.signal.aborted,
-        startPart: (parent, part) => deps.startPart(parent, part, sharedOf(parent.id, parent)),
+        startPart: (parent, part) =>
+          deps
+            .startPart(parent, part, sharedOf(parent.id, parent))
+            .catch((error: unknown) => refuseOffline(parent, error)),
       })
       return isOver(record) ? auditEnd(record, plan) : undefined
     }
@@ -136,6 +143,15 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       )
       await advance(record, book, ports)
     } while (goesOn(entry))
+  }
+
+  /** A part that needs an offline node is left out: the run must not wait for a node that may never return. */
+  function refuseOffline({ cluster, user }: RunRecord, error: unknown): never {
+    const node = error instanceof PveAway ? error.node : null
+    const row = node === null ? null : deps.findCluster(cluster)?.clusterView(user)?.poller.picture().nodes.get(node)
+    if (row?.state === 'offline' || row?.state === 'cut-off')
+      throw new AppError('run-blocked', `${row.name} is offline.`)
+    throw error
   }
 
   /** The run's cluster is not connected now. If it returns, the run checks its state there. */
@@ -273,6 +289,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
         if (record.cluster === cluster) await auditEnd({ ...record, state: 'given-up', endedAt: seconds(clock) }, plan)
     },
     live: (id) => held.get(id)?.record ?? null,
+    stoppingNodes: createStoppingNodes(() => [...held.values()].map(({ record }) => record)),
     wake() {
       for (const { record, plan } of held.values())
         if (record.state === 'paused' || record.state === 'running') go(record, plan, 'woken')

@@ -1,6 +1,6 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { PveAway, TicketGone, toWire, type PveAct, type Sent } from '@steward/runbooks'
-import { isDoubtful, wasNotSent, wordsOf } from './errors.ts'
+import { TicketGone, toWire, type PveAct, type Sent } from '@steward/runbooks'
+import { awayOf, isDoubtful, wasNotSent, wordsOf } from './errors.ts'
 import type { OpenSecrets } from './secrets.ts'
 
 /**
@@ -21,7 +21,7 @@ export async function sendCall(
   } catch (error) {
     if (!(error instanceof PveError)) throw error
     if (error.kind === 'unauthorized') throw new TicketGone(error.reason)
-    if (wasNotSent(error)) throw new PveAway(error.reason)
+    if (wasNotSent(error)) throw awayOf(error)
     return { kind: isDoubtful(error) ? 'doubt' : 'refused', words: secrets.hide(wordsOf(error)), status: error.status }
   }
 }

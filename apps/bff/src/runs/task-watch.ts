@@ -11,6 +11,7 @@ type Waiter = {
   askedAloneAt: number
   api: () => PveApi
   cancelled: () => boolean
+  offline: () => string | null
   done(end: TaskEndNow | 'cancelled'): void
   fail(error: unknown): void
 }
@@ -29,6 +30,8 @@ const askAloneEverySec = 60
 export type WaitOptions = {
   api: () => PveApi
   cancelled: () => boolean
+  /** A node without which the task cannot end, if it is offline. PVE shows such a task as running for minutes. */
+  offline?: () => string | null
 }
 
 /**
@@ -51,6 +54,10 @@ export function createTaskWatch(clock: Clock): TaskWatch {
       if (stopping) for (const waiter of group) waiter.fail(new PveAway('Steward is stopping'))
       else await (alone ? askEach(group) : askList(group, seconds(clock)))
       for (const waiter of group) if (waiter.cancelled()) waiter.done('cancelled')
+      for (const waiter of group) {
+        const node = waiter.offline()
+        if (node !== null) waiter.fail(new PveAway(`${node} is offline`, { node }))
+      }
       const most = alone ? fewMs : manyMs
       const age = clock.now() - Math.max(...[...group].map(({ sinceMs }) => sinceMs))
       const soon = Math.max(soonestMs, age * shareOfAge)
@@ -60,7 +67,7 @@ export function createTaskWatch(clock: Clock): TaskWatch {
   }
 
   return {
-    wait(requestAuth, upid, { api, cancelled }) {
+    wait(requestAuth, upid, { api, cancelled, offline = () => null }) {
       return new Promise((resolve, reject) => {
         const group = groups.get(requestAuth) ?? new Set<Waiter>()
         const leave = () => void group.delete(waiter)
@@ -70,6 +77,7 @@ export function createTaskWatch(clock: Clock): TaskWatch {
           askedAloneAt: seconds(clock),
           api,
           cancelled,
+          offline,
           done: (end) => (leave(), resolve(end)),
           fail: (error) => (leave(), reject(error)),
         }

@@ -27,6 +27,7 @@ import type { RunStore, StoredRun } from '../store/runs.ts'
 import { partOf } from './many.ts'
 import { hasSecrets } from './secrets.ts'
 import { holds, type Viewer } from './person.ts'
+import { whereaboutsOf } from './whereabouts.ts'
 
 /** A run as shown in a list. */
 export async function toRow({ record, plan }: StoredRun, store: RunStore): Promise<RunRow> {
@@ -97,8 +98,16 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
   const may = decisionsFor(record, viewer)
   const heldOf = (id: string) => record.steps.find((one) => one.id === id) ?? newStep(id)
   const parts = book?.parts ? await store.childrenOf(record.id) : []
+  const whereabouts = whereaboutsOf(record, parts, viewer)
+  const offers = [
+    ...(whereabouts?.next ?? []),
+    ...againOf(record, parts),
+    ...(nextOf(record) ?? []),
+    ...wayBackOf(record),
+  ]
   return {
     ...(await toRow(stored, store)),
+    ...(whereabouts && { guests: whereabouts.guests }),
     input: record.input,
     checks: plan.checks,
     impact: plan.impact,
@@ -118,7 +127,7 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
     ...(book && !book.parts && may.cancel && { cancels: effectOfCancelling(record, steps) }),
     log: await store.log(record.id),
     runs: await Promise.all(parts.map((part) => toRow(part, store))),
-    next: [...againOf(record, parts), ...(nextOf(record) ?? []), ...wayBackOf(record)].map((next) => ({
+    next: [...new Map(offers.map((one) => [JSON.stringify([one.runbook, one.input]), one])).values()].map((next) => ({
       ...next,
       input: fillInput(next.input, (of) => heldOf(of).outputs ?? {}),
     })),

@@ -6,7 +6,7 @@ import { FormError, useClusterId } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { Button, cx, Quote, State } from '../ui/index.ts'
-import { drawnAs, isOver } from './run-states.ts'
+import { drawnAs, isOver, shownState } from './run-states.ts'
 import { repeatsWords, sayRun } from './say-run.ts'
 import type { RunHere } from './use-run-here.ts'
 
@@ -17,7 +17,7 @@ export function RunResult({ run, here, short = false }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { mark, tone } = drawnAs(run)
-  const word = t(`run:state-${run.state}`)
+  const word = t(`run:state-${shownState(run)}`)
   return (
     <span className={cx('inline-flex flex-wrap items-center gap-2 text-sm', !short && 'pb-4')} role="status">
       <State mark={mark} tone={tone}>

@@ -25,6 +25,7 @@ export {
   standingOf,
   stepWithTask,
   toPiles,
+  shownState,
 } from './run-states.ts'
 export { RunsAtWork } from './RunsAtWork.tsx'
 export { RunsNow } from './RunsNow.tsx'

@@ -6,6 +6,10 @@ type Held = Pick<RunRow, 'state' | 'pausedFor'>
 const over = new Set<RunState>(['succeeded', 'failed', 'partly', 'cancelled', 'undone', 'given-up'])
 export const isOver = ({ state }: Pick<RunRow, 'state'>): boolean => over.has(state)
 
+/** A run of many parts ends as `partly` even if none of them has succeeded. */
+export const shownState = ({ state, told }: Pick<RunRow, 'state' | 'told'>): RunState =>
+  state === 'partly' && told?.key === 'many.all-failed' ? 'failed' : state
+
 const byAPerson = new Set<RunRow['pausedFor']>(['person', 'confirmation', 'root-sign-in', 'sign-in'])
 /** The run only continues after a user has decided, signed in or run a command. */
 export const needsPerson = ({ state, pausedFor }: Held): boolean =>

@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import type { PersonAct } from '../acts.ts'
 import { block, type Step, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
+import { isGone } from '../repair/off.ts'
 import { say } from '../say.ts'
 import { editCorosync, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
 
@@ -26,7 +27,7 @@ export async function readAlone(
   pve: PveReader,
 ): Promise<Alone> {
   const lives = await Promise.all(members.map(async ({ name }) => ({ name, life: await pve.node.life(name) })))
-  const reached = lives.filter(({ life }) => life !== 'silent').map(({ name }) => name)
+  const reached = lives.filter(({ life }) => !isGone(life)).map(({ name }) => name)
   const running = await Promise.all(reached.map((node) => runningVersion(pve, node)))
   const [shared, ...own] = await Promise.all([
     pve.node.printed({ name: 'corosync-read' }, reached[0]),

@@ -70,3 +70,11 @@ test('comments after a # are kept', () => {
   const left = before.replace('nodelist {\n', 'nodelist {\n  #  node {\n  #    name: old\n  #  }\n')
   expect(editCorosync(left, [pve1, pve10])).toBe(left.replace('config_version: 7', 'config_version: 8'))
 })
+
+test('a link that is named by `ringnumber` is kept once, and removed with its addresses', () => {
+  const old = `nodelist {\nnode {\nname: a\n}\n}\ntotem {\nconfig_version: 3\ninterface {\nringnumber: 0\n}\ninterface {\nringnumber: 1\n}\n}`
+  const linksAfter = (links: Record<string, string>) =>
+    editCorosync(old, [{ name: 'a', votes: 2, links }])?.match(/\w+number: \d/g)
+  expect(linksAfter({ 0: '10.0.0.1', 1: '10.0.1.1' })).toEqual(['ringnumber: 0', 'ringnumber: 1'])
+  expect(linksAfter({ 0: '10.0.0.1' })).toEqual(['ringnumber: 0'])
+})

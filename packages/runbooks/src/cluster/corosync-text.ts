@@ -39,6 +39,9 @@ const valueOf = ({ lines }: Section, key: string): string | null => {
 const findSection = ({ lines }: Section, name: string): Section | null =>
   lines.filter(isSection).find((one) => one.name === name) ?? null
 
+/** Files from before corosync 3 have `ringnumber`, which PVE still reads (pve-cluster: src/PVE/Corosync.pm). */
+const linkOf = (section: Section): string => valueOf(section, 'linknumber') ?? valueOf(section, 'ringnumber') ?? '0'
+
 export const versionOf = (text: string): number => Number(/^\s*config_version:\s*(\d+)\s*$/m.exec(text)?.[1])
 
 /**
@@ -63,14 +66,13 @@ export function editCorosync(
     node.lines = [...own, `quorum_votes: ${member.votes}`, ...addresses]
   }
   const used = new Set(members.flatMap((member) => linksOf(member).map(([link]) => link)))
-  const isGone = (line: string | Section) =>
-    isSection(line) && line.name === 'interface' && !used.has(valueOf(line, 'linknumber') ?? '0')
+  const isGone = (line: string | Section) => isSection(line) && line.name === 'interface' && !used.has(linkOf(line))
   totem.lines = totem.lines
     .filter((line) => !isGone(line))
     .map((line) =>
       typeof line === 'string' && line.startsWith('config_version:') ? `config_version: ${version}` : line,
     )
-  const there = new Set(totem.lines.filter(isSection).map((one) => valueOf(one, 'linknumber') ?? '0'))
+  const there = new Set(totem.lines.filter(isSection).map(linkOf))
   for (const link of used) if (!there.has(link)) totem.lines.push({ name: 'interface', lines: [`linknumber: ${link}`] })
   return print(root)
 }

@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { defineRunbook, type Step } from '../define-runbook.ts'
+import { defineRunbook, type NextRun, type Step } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { isKnown, type Known, output, text as filled } from '../text.ts'
@@ -37,6 +37,17 @@ const memberOf = (joining: Joining, facts: Facts): Facts['members'][number] => (
 
 const namesIn = ({ joining, others }: Facts): string =>
   [joining, ...others.map((other) => other.joining)].flatMap((one) => one?.name ?? []).join(', ')
+
+/** Backups are found by their VMID, so a guest with a new one has none. */
+const backupsAfter = (joining: Joining | null): NextRun[] =>
+  (joining?.luggage?.passengers ?? [])
+    .filter(({ guest, vmid }) => guest.vmid !== vmid)
+    .map(({ guest: { name }, vmid }) => ({
+      runbook: 'guest-backup',
+      input: { vmid },
+      title: say('backup.title', { name }),
+      ask: true,
+    }))
 
 /** Joins standalone nodes to the cluster, one after the other. */
 export const clusterJoin = defineRunbook<Wanted, Facts>({
@@ -80,7 +91,8 @@ export const clusterJoin = defineRunbook<Wanted, Facts>({
   confirm: (_, facts) => namesIn(facts) || null,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
   first: () => [{ path: '/', privilege: 'Sys.Modify' }],
-  next: (_, { members, others }) => [
+  next: (_, { members, others, joining }) => [
+    ...[joining, ...others.map((other) => other.joining)].flatMap(backupsAfter),
     { runbook: 'cluster-join', input: {}, title: say('join.next'), ask: true },
     ...((members.length + others.length) % 2 === 1
       ? [{ runbook: 'qdevice-setup', input: {}, title: say('qdevice.setup-form'), ask: true }]

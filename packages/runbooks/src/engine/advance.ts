@@ -4,9 +4,11 @@ import { isOver, knownTo, mayHaveChanged, wasSent, type RunRecord, type StepReco
 import { say } from '../say.ts'
 import { ReadRefused, Overtaken, PveAway, TicketGone, type Ports } from './ports.ts'
 import { noteLeft } from './left.ts'
+import { stopIfOffline } from './node-offline.ts'
 import { end, enter, pause, recordOf } from './states.ts'
-import type { StepResult } from './step-end.ts'
+import { close, type StepResult } from './step-end.ts'
 import { doStep } from './step.ts'
+import { isLasting, releaseTemporary, wasStopping } from './temporary.ts'
 import { undoRun } from './undo.ts'
 
 /**
@@ -24,11 +26,28 @@ export async function advance(run: RunRecord, book: Runbook, ports: Ports): Prom
 
 async function goOn(run: RunRecord, book: Runbook, ports: Ports): Promise<void> {
   const steps = book.steps(run.input, run.facts, knownTo(run))
-  await (run.undoing ? undoRun(run, steps, ports) : goThrough(run, steps, ports))
+  try {
+    await (run.undoing ? undoRun(run, steps, ports) : goThrough(run, steps, ports))
+  } catch (error) {
+    const node = error instanceof PveAway ? error.node : null
+    if (node !== null && (await stopIfOffline(run, steps, { node, ports }))) return noteLeft(run, steps, ports)
+    if (isWait(error)) throw error
+    run.problem = problemOf(error)
+    if (await releaseTemporary(run, steps, ports)) throw error
+  }
   await noteLeft(run, steps, ports)
 }
 
 async function goThrough(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<void> {
+  if (run.problem && wasStopping(run, steps)) {
+    const isOpen = (record: StepRecord) => ['doing', 'failed'].includes(record.state) && mayHaveChanged(record)
+    return conclude({
+      run,
+      steps,
+      result: { kind: 'failed', says: run.problem, doubtful: run.steps.some(isOpen) },
+      ports,
+    })
+  }
   /** The failure of the first branch; the other branches continue. */
   let failure: Failure | null = null
   const broken = new Set<string>()
@@ -36,7 +55,9 @@ async function goThrough(run: RunRecord, steps: readonly Step[], ports: Ports): 
     const record = recordOf(run, step.id)
     if (record.state === 'done' || record.state === 'skipped') continue
     if (step.branch !== undefined && broken.has(step.branch)) continue
-    const result = failureIn(step, record) ?? (await doStep({ run, step, record, ports }))
+    const doing = { run, step, record, ports }
+    const isNeedless = step.reverts !== undefined && recordOf(run, step.reverts).state === 'skipped'
+    const result = failureIn(step, record) ?? (await (isNeedless ? close(doing, 'skipped') : doStep(doing)))
     if (result.kind === 'go-on') continue
     if (result.kind !== 'failed' || step.branch === undefined) return conclude({ run, steps, result, ports })
     failure ??= result
@@ -61,9 +82,12 @@ type Conclusion = {
 
 async function conclude({ run, steps, result, ports }: Conclusion): Promise<void> {
   if (result.kind === 'paused') return pause(run, result.pausedFor, ports)
+  if (result.kind === 'failed') run.problem = result.says
+  if (!(await releaseTemporary(run, steps, ports))) return
   if (result.kind === 'cancelled') return endCancelled(run, steps, ports)
-  run.problem = result.says
-  const toTakeBack = steps.filter((step) => step.undo !== 'nothing-to-undo' && mayHaveChanged(recordOf(run, step.id)))
+  const toTakeBack = steps.filter(
+    (step) => isLasting(step) && step.undo !== 'nothing-to-undo' && mayHaveChanged(recordOf(run, step.id)),
+  )
   if (toTakeBack.length === 0 && !result.doubtful) return end(run, 'failed', ports)
   const harmless = toTakeBack.every((step) => typeof step.undo === 'object' && 'act' in step.undo && step.undo.harmless)
   if (harmless && toTakeBack.length > 0 && !result.doubtful) {
@@ -110,15 +134,19 @@ export function effectOfCancelling(run: RunRecord, steps: readonly Step[]): Canc
 
 const removes = (undo: Step['undo']) => (typeof undo === 'object' && 'act' in undo && undo.untilDone ? undo : null)
 
+const isWait = (error: unknown) => error instanceof Overtaken || error instanceof PveAway || error instanceof TicketGone
+const wordsOf = (error: unknown) => (error instanceof Error ? error.message : String(error))
+const problemOf = (error: unknown) =>
+  say(error instanceof ReadRefused ? 'engine.look-refused' : 'engine.broken', { words: wordsOf(error) })
+
 /** The error says what the run waits for; an unknown one needs a person, with everything known saved. */
 async function pauseFor(run: RunRecord, error: unknown, ports: Ports): Promise<void> {
   if (error instanceof Overtaken) return
   if (error instanceof PveAway) return pause(run, 'pve', ports)
   if (error instanceof TicketGone) return pause(run, 'sign-in', ports)
-  const words = error instanceof Error ? error.message : String(error)
   const record = run.steps.find((step) => step.state === 'doing')
-  if (record) record.words = words
-  run.problem = error instanceof ReadRefused ? say('engine.look-refused', { words }) : say('engine.broken', { words })
+  if (record) record.words = wordsOf(error)
+  run.problem = problemOf(error)
   await enter(run, run.steps.some(wasSent) ? 'needs-attention' : 'failed', ports)
   if (run.state === 'failed') run.endedAt = ports.now()
   await ports.save(run)

@@ -18,6 +18,12 @@ export type Sent =
 /** Thrown by `look`, `send` and `waitTask` while PVE cannot be reached; the run waits and tries again. */
 export class PveAway extends Error {
   override readonly name = 'PveAway'
+  /** The node that could not be reached, if the call was about one. */
+  readonly node: string | null
+  constructor(message: string, { node = null, ...options }: ErrorOptions & { node?: string | null } = {}) {
+    super(message, options)
+    this.node = node
+  }
 }
 /** Thrown when the person's ticket has expired: the run waits for the next sign-in. */
 export class TicketGone extends Error {

@@ -4,6 +4,7 @@ import type { TaskEndNow } from '../pve-reader.ts'
 import { isCancelled, newIntent, type RunRecord, type StepRecord } from '../record.ts'
 import { say } from '../say.ts'
 import { askFirst } from './ask.ts'
+import { needShellNode } from './node-offline.ts'
 import { plainReason } from './plain-reason.ts'
 import { Overtaken, type Ports, PveAway, ReadRefused, type Sent, taskAppearsMs, wasNeverSent } from './ports.ts'
 import { whyItFailed } from './reason.ts'
@@ -334,6 +335,7 @@ async function settle(doing: Doing): Promise<StepResult> {
   for (;;) {
     const problem = await step.verify(ports.proof, record.before)
     if (problem === null) return close(doing, 'done')
+    await needShellNode(step, ports)
     // PVE can be reached again: a run that was paused for it now waits for something else.
     await enter(run, 'running', ports)
     if (run.cancelling && step.act === null) {

@@ -54,7 +54,7 @@ type TakeBack = {
 }
 
 /** False if undoing stops here. */
-async function takeBack(taking: TakeBack, tries = 1): Promise<boolean> {
+export async function takeBack(taking: TakeBack, tries = 1): Promise<boolean> {
   const { run, steps, step, record, undo, ports } = taking
   const isBack = async () => (await undo.verify(ports.proof, record.before)) === null
   if (undo.act(record.before) !== null && !(await isBack())) {

@@ -55,3 +55,13 @@ test('snapshots move inside their disk’s file, but not if each is a separate f
   expect(await refused(off, disks)).toEqual([])
   expect(await refused(off, disks, { chained: true })).toEqual(['migrate.snapshots'])
 })
+
+test('a disk of the node that is passed to a VM blocks its migration, whatever storage is chosen', async () => {
+  const path = '/dev/disk/by-id/ata-DISK_1'
+  const pve = readerWith({ storage: { on: async (node) => [storage(node)] }, guest: { replicatedTo: async () => [] } })
+  const facts = await readVolumes(guest, 'birch', { pve, disks: [disk(path)] })
+  for (const chosen of [null, 'local'])
+    expect(volumeChecks(guest, { target: 'birch', storage: chosen }, facts)).toMatchObject([
+      { level: 'block', says: { key: 'migrate.mount', params: { mount: path } } },
+    ])
+})

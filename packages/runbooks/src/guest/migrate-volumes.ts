@@ -5,7 +5,7 @@ import { say } from '../say.ts'
 
 export type VolumeFacts = {
   volumes: readonly LocalDisk[]
-  /** Directories and devices of the node that a container uses. */
+  /** Directories and devices of the node that the guest uses. */
   mounts: readonly string[]
   /** Storages of the guest's node and of the target that the user may see. */
   here: readonly StorageNow[]
@@ -29,6 +29,9 @@ export const noVolumes: VolumeFacts = {
 
 const storageOf = ({ volid }: Pick<LocalDisk, 'volid'>): string => volid.split(':')[0] ?? ''
 
+/** PVE lists a device or file of the node among a VM's local disks, by its path. CDs have their own check. */
+const isOfNode = ({ volid, cdrom }: LocalDisk): boolean => volid.startsWith('/') && !cdrom
+
 /** PVE reports this for VMs; for containers it is read from the configuration. */
 export async function readVolumes(
   guest: GuestNow,
@@ -41,8 +44,8 @@ export async function readVolumes(
     const replicatedTo = guest.status === 'running' ? [...(await pve.guest.replicatedTo(guest))] : []
     return {
       ...places,
-      volumes: disks,
-      mounts: [],
+      volumes: disks.filter((disk) => !isOfNode(disk)),
+      mounts: disks.filter(isOfNode).map(({ volid }) => volid),
       replicatedTo,
       chained: disks.some(({ snapshots }) => snapshots.length > 0) ? await chainedStorages(pve) : [],
       bases: await basesInUse(guest, disks, pve),

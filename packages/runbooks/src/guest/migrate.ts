@@ -130,7 +130,8 @@ const older = (target: string | null, own: string | null | undefined): boolean =
 
 /** PVE's reasons against this target; local disks that move to another storage do not need their own one there. */
 function whyNotThere({ target, storage }: Wanted, allowed: MigrationNow | null, { volumes }: VolumeFacts): RunCheck[] {
-  const why = allowed?.refused[target]
+  // Nodes may have the names of properties that every object has.
+  const why = allowed && Object.hasOwn(allowed.refused, target) ? allowed.refused[target] : undefined
   if (!why) return []
   const local = new Set(volumes.map(({ volid }) => volid.split(':')[0]))
   return [
@@ -206,6 +207,13 @@ export function migrateStep(
       if (now.node !== target) return say('migrate.not-moved', { node: now.node })
       if (now.lock !== null) return say('migrate.locked', { lock: now.lock })
       return runs && now.status !== 'running' ? say('migrate.not-running', { target }) : null
+    },
+    // HA's own task has ended by then, and PVE does not report its failed migration to the user.
+    async hopeless(pve) {
+      const isOnline = (await pve.cluster.nodes()).some(({ name, online }) => name === target && online)
+      return isOnline || (await pve.node.life(target)) === 'online'
+        ? null
+        : say('engine.node-offline', { node: target })
     },
     async unchanged(pve) {
       const now = await pve.guest.find(vmid)

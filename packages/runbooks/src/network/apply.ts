@@ -1,5 +1,5 @@
-import type { RunCheck } from '@steward/contracts'
-import { readNetworkChanges, type InterfaceChange } from '@steward/pve-format'
+import type { RunCheck, Said } from '@steward/contracts'
+import { readNetworkChanges, type Interface, type InterfaceChange } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../fields.ts'
@@ -53,6 +53,25 @@ async function isApplied(node: string, facts: NetworkFacts, pve: PveReader): Pro
   return now.changes === null && names.every((name) => settingsOf(name, now) === settingsOf(name, facts))
 }
 
+const changedIn = (network: NetworkNow, facts: NetworkFacts): Interface[] =>
+  changesOf(facts).flatMap(({ name }) => findInterface(name ?? '', network) ?? [])
+
+const startsByItself = ({ settings }: Interface): boolean => settings['autostart'] === '1'
+
+/** PVE shows the settings of its file, whether or not the interface has come up with them. */
+async function checkActive(node: string, facts: NetworkFacts, pve: PveReader): Promise<Said | null> {
+  const down = changedIn(await pve.node.network(node), facts).filter((one) => startsByItself(one) && !one.active)
+  return down.length === 0 ? null : say('network.not-active', { node, names: down.map(({ name }) => name).join(', ') })
+}
+
+/** Addresses that would be saved but never used. */
+const autostartChecks = (facts: NetworkFacts): RunCheck[] =>
+  changedIn(facts, facts)
+    .filter(
+      (one) => !startsByItself(one) && !one.active && (one.settings['cidr'] ?? one.settings['cidr6']) !== undefined,
+    )
+    .map(({ name }) => warn(`autostart-${name}`, say('network.no-autostart', { name })))
+
 /** The parts of the connection to the node that change: its interfaces, and its address if that is removed. */
 function cutAt(facts: NetworkFacts): string[] {
   const way = connectionInterfaces(facts)
@@ -86,7 +105,12 @@ export const networkApply = defineRunbook<Input, Facts>({
   checks({ node }, facts) {
     if (!facts.online) return [onlineCheck(node, facts)]
     if (facts.changes === null) return [block('changes', say('network.nothing', { node }))]
-    return [onlineCheck(node, facts), ...timerChecks(node, facts), ...riskChecks(node, facts)]
+    return [
+      onlineCheck(node, facts),
+      ...timerChecks(node, facts),
+      ...riskChecks(node, facts),
+      ...autostartChecks(facts),
+    ]
   },
   steps({ node }, facts) {
     const digest = formerOf(facts)
@@ -165,7 +189,8 @@ function applyStep(node: string, facts: Facts): Step {
       const isSame = (await pve.node.network(node)).changes === facts.changes
       return isSame || (await isApplied(node, facts, pve)) ? null : say('network.changed-since', { node })
     },
-    verify: async (pve) => ((await isApplied(node, facts, pve)) ? null : say('network.not-applied', { node })),
+    verify: async (pve) =>
+      (await isApplied(node, facts, pve)) ? checkActive(node, facts, pve) : say('network.not-applied', { node }),
     waitSec: 60,
     cutsOff: {
       says: say('network.cut-off', { node }),

@@ -60,7 +60,10 @@ export const isEditable = (type: string): boolean => ['bridge', 'bond', 'vlan', 
 /** The interface after the change; settings that are left out are kept. */
 function wantedOf({ node: _node, name, ports, mode, vlanAware, ...rest }: Wanted, facts: NetworkFacts): Settings {
   const now = findInterface(name, facts)
+  const getsAddress = (['cidr', 'cidr6'] as const).some((key) => rest[key] && now?.settings[key] === undefined)
   return withSettings(now?.settings ?? {}, {
+    // The installer's network cards have no `auto` line, without which their address is never set.
+    ...(getsAddress && { autostart: '1' }),
     [now?.type === 'bond' ? 'slaves' : 'bridge_ports']: ports,
     bond_mode: mode,
     bridge_vlan_aware: vlanAware,

@@ -6,7 +6,7 @@ import { Vmid } from '../guest/facts.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
-import { findMoves, moveParts, stayChecks, Targets, targetsOf, type Move } from './moves.ts'
+import { findHaMoves, findMoves, moveParts, stayChecks, Targets, targetsOf, type Move } from './moves.ts'
 
 export type Emptying = {
   online: boolean
@@ -48,16 +48,13 @@ export async function readEmptying({ node: name, targets }: Input, pve: PveReade
   const online = nodes.some((node) => node.name === name && node.online)
   const guests = online ? await pve.node.guests(name) : []
   const others = nodes.filter((node) => node.name !== name && node.online && !node.maintenance)
+  const [managed, own] = [guests.filter(({ ha }) => ha.managed), guests.filter(({ ha }) => !ha.managed)]
+  const { moving, staying } = await findHaMoves(managed, others, pve)
   return {
     online,
     quorate,
-    moves: await findMoves(
-      guests.filter(({ ha }) => !ha.managed),
-      others,
-      pve,
-      targets,
-    ),
-    managed: guests.filter(({ ha }) => ha.managed).map((guest) => guest.name),
+    moves: [...(await findMoves(own, others, pve, targets)), ...staying],
+    managed: moving.map((guest) => guest.name),
     self: pve.self.node === name,
   }
 }

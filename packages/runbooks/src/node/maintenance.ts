@@ -4,10 +4,20 @@ import { quorum } from '../guest/checks.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
+import { findHaMoves, stayChecks, type Move } from './moves.ts'
 
 const Input = z.object({ node: nodeName, on: z.boolean() })
 type Wanted = z.infer<typeof Input>
-type Facts = { node: NodeNow | null; quorate: boolean | null; guests: readonly GuestNow[] }
+type Facts = {
+  node: NodeNow | null
+  quorate: boolean | null
+  /** Guests that HA moves off the node. */
+  guests: readonly GuestNow[]
+  /** HA guests that cannot be moved. Absent in older records. */
+  staying?: readonly Move[]
+  /** Guests that HA moves back. Absent in older records. */
+  returning?: readonly GuestNow[]
+}
 
 /**
  * HA's own maintenance mode: HA moves its guests off the node, and back when the mode ends
@@ -18,32 +28,40 @@ export const nodeMaintenance = defineRunbook<Wanted, Facts>({
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  async read({ node: name }, pve) {
-    const [nodes, quorate, guests] = await Promise.all([
-      pve.cluster.nodes(),
-      pve.cluster.quorate(),
-      pve.node.guests(name),
-    ])
+  async read({ node: name, on }, pve) {
+    const [nodes, quorate] = await Promise.all([pve.cluster.nodes(), pve.cluster.quorate()])
     const node = nodes.find((one) => one.name === name) ?? null
-    return {
-      node: node && { ...node },
-      quorate,
-      guests: guests.filter(({ ha }) => ha.managed).map((one) => ({ ...one })),
+    const facts = { node: node && { ...node }, quorate, guests: [] }
+    if (!node?.online) return facts
+    if (!on) {
+      const away = await Promise.all((await pve.node.awayForMaintenance(name)).map((vmid) => pve.guest.find(vmid)))
+      return { ...facts, returning: away.filter((guest) => guest !== null) }
     }
+    const managed = (await pve.node.guests(name)).filter(({ ha }) => ha.managed)
+    const others = nodes.filter((one) => one !== node && one.online && !one.maintenance)
+    const { moving, staying } = await findHaMoves(managed, others, pve)
+    return { ...facts, guests: moving, staying }
   },
   title: ({ node, on }) => say(on ? 'maintenance.title' : 'maintenance.title-end', { node }),
-  checks: ({ node: name, on }, { node, quorate, guests }) => [
+  checks: ({ node: name }, { node, quorate, guests, staying = [], returning = [] }) => [
     node?.online
       ? ok('node', say('node-power.online', { node: name }))
       : block('node', say(node ? 'node-power.away' : 'node-power.missing', { node: name })),
     quorum({ quorate }),
-    ...(on && guests.length > 0
-      ? [ok('ha', say('maintenance.moves', { count: guests.length, names: guests.map((one) => one.name).join(', ') }))]
-      : []),
+    ...[guests, returning].flatMap((moved) =>
+      moved.length > 0 ? [ok('ha', say('maintenance.moves', { count: moved.length, names: namesOf(moved) }))] : [],
+    ),
+    ...stayChecks(staying),
   ],
-  steps: (input, { guests }) => [modeStep(input), ...(input.on ? [emptiedStep(input, guests)] : [])],
-  impact: (_, { guests }) => ({
-    downtime: guests.some(({ kind, status }) => kind === 'lxc' && status === 'running') ? 'restart' : 'none',
+  steps: (input, { guests, returning = [] }) => [
+    modeStep(input),
+    ...(input.on ? [emptiedStep(input, guests)] : []),
+    ...(returning.length > 0 ? [returnedStep(input.node, returning)] : []),
+  ],
+  impact: (_, { guests, returning = [] }) => ({
+    downtime: [...guests, ...returning].some(({ kind, status }) => kind === 'lxc' && status === 'running')
+      ? 'restart'
+      : 'none',
     data: 'none',
     says: null,
   }),
@@ -63,23 +81,54 @@ export function modeStep({ node, on }: Wanted): Step {
   }
 }
 
-export function emptiedStep({ node }: Wanted, guests: readonly GuestNow[]): Step {
+/** HA moves one guest after another, with all of its memory. */
+const moveSec = 3600
+
+/** A guest is listed on its new node before its migration has ended, and a container is only started there afterwards. */
+const isInUse = (guest: GuestNow): boolean =>
+  guest.status === 'running' && guest.lock !== 'migrate' && (guest.ha.state ?? 'started') === 'started'
+
+/** Waits until each guest that was running is in use again, on a node that `fits`. */
+function arrivalOf(
+  guests: readonly GuestNow[],
+  fits: (node: string) => boolean,
+): Pick<Step, 'act' | 'verify' | 'hopeless' | 'waitSec' | 'undo'> {
+  const running = guests.filter(({ status }) => status === 'running')
+  const read = async (pve: PveReader) =>
+    (await Promise.all(running.map(({ vmid }) => pve.guest.find(vmid)))).filter((guest) => guest !== null)
   return {
-    id: 'emptied',
-    title: say('maintenance.wait', { node }),
     act: null,
     async verify(pve) {
-      const here = (await pve.node.guests(node)).filter(({ ha, status }) => ha.managed && status === 'running')
-      // A guest is listed on its new node a moment before its migration has ended.
-      const moved = await Promise.all(guests.map(({ vmid }) => pve.guest.find(vmid)))
-      const arriving = moved.flatMap((guest) =>
-        guest && guest.node !== node && guest.lock === 'migrate' ? [guest] : [],
+      // A guest that a user has stopped meanwhile is not started again.
+      const wanted = (await read(pve)).filter(
+        ({ ha }) => ha.managed && !['stopped', 'disabled'].includes(ha.state ?? ''),
       )
-      const left = [...here, ...arriving]
-      return left.length === 0 ? null : say('maintenance.left', { names: left.map(({ name }) => name).join(', ') })
+      const left = wanted.filter(({ node }) => !fits(node))
+      if (left.length > 0) return say('maintenance.left', { names: namesOf(left) })
+      const starting = wanted.filter((guest) => !isInUse(guest))
+      return starting.length === 0 ? null : say('maintenance.starting', { names: namesOf(starting) })
     },
-    // HA moves one guest after another, with all of its memory.
-    waitSec: 3600,
+    async hopeless(pve) {
+      const failed = (await read(pve)).filter(({ ha }) => ha.state === 'error')
+      return failed.length === 0 ? null : say('maintenance.error', { names: namesOf(failed) })
+    },
+    waitSec: moveSec,
     undo: 'nothing-to-undo',
   }
 }
+
+const namesOf = (guests: readonly GuestNow[]): string => guests.map(({ name }) => name).join(', ')
+
+/** `guests`: those that HA moves. */
+export const emptiedStep = ({ node }: Wanted, guests: readonly GuestNow[]): Step => ({
+  id: 'emptied',
+  title: say('maintenance.wait', { node }),
+  ...arrivalOf(guests, (there) => there !== node),
+})
+
+/** Follows the end of maintenance mode. `guests`: those that HA has moved away. */
+export const returnedStep = (node: string, guests: readonly GuestNow[]): Step => ({
+  id: 'returned',
+  title: say('maintenance.wait-end', { node }),
+  ...arrivalOf(guests, (there) => there === node),
+})

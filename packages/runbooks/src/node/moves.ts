@@ -35,6 +35,18 @@ export async function findMoves(
   return Promise.all(wishes.map(({ guest, order }) => findMove(guest, order, pve)))
 }
 
+/** HA uses ordinary migrations, so a guest that PVE would not migrate stays on its node in maintenance mode too. */
+export async function findHaMoves(
+  managed: readonly GuestNow[],
+  nodes: readonly NodeNow[],
+  pve: PveReader,
+): Promise<{ moving: GuestNow[]; staying: Move[] }> {
+  // HA waits for a lock to end, and does not move guests that are off.
+  const running = managed.filter(({ status, lock }) => status === 'running' && lock === null)
+  const staying = (await findMoves(running, nodes, pve)).filter(({ target }) => target === null)
+  return { moving: managed.filter((guest) => !staying.some(({ vmid }) => vmid === guest.vmid)), staying }
+}
+
 const step = 4 * 1024 ** 3
 
 /** Nodes with nearly the same free memory keep their order, otherwise the plan would change with every reading. */

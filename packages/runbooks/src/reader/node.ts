@@ -43,8 +43,11 @@ export type NetworkNow = {
 /** `unknown`: the node cannot say, for example while one of the services that answer is dead. */
 export type ServiceNow = 'running' | 'stopped' | 'unknown'
 
-/** `answers`: the cluster has lost it, yet it answers Steward. `silent` proves nothing. */
-export type NodeLife = 'online' | 'answers' | 'silent'
+/**
+ * `answers`: the cluster has lost it, yet it answers Steward. `silent` proves nothing. `reinstalled`: another
+ * installation of PVE answers at its address.
+ */
+export type NodeLife = 'online' | 'answers' | 'silent' | 'reinstalled'
 
 /** The whole output of a command on a node: untrusted input. `digest`: SHA-256 of the raw bytes. */
 export type Printed = { node: string; status: number | null; output: string; digest: string }
@@ -90,6 +93,8 @@ export type NodeReader = {
   side(node: string): Promise<ClusterSide | null>
   /** Whether HA keeps guests away from it. */
   inMaintenance(node: string): Promise<boolean>
+  /** VMIDs of the guests that HA moves back when its maintenance ends. */
+  awayForMaintenance(node: string): Promise<readonly number[]>
   mentions(node: string): Promise<NodeMentions>
 
   /** Running tasks of everybody whose tasks the person may see. */

@@ -61,7 +61,7 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
   },
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => (guest ? `${guest.node} ${displayName(vmid, guest)}` : String(vmid)),
-  declares: (_, { guest }) => guest && declaredOff([guest.node]).says,
+  declares: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
   needs: ({ vmid }) => [
     { path: '/', privilege: 'Sys.Modify' },
     { path: `/vms/${vmid}`, privilege: 'VM.Allocate' },
@@ -79,7 +79,11 @@ function checksFor({ by }: Wanted, { life, quorate, backup }: Facts, guest: File
       ? [warn('disks', say('discard.disks-unknown'))]
       : guest.disks
           .filter(({ cdrom }) => !cdrom)
-          .map(({ volid }) => warn(`disk-${volid}`, say('discard.disk', { volid, node: guest.node })))),
+          .map(({ volid }) =>
+            volid.startsWith('/')
+              ? ok(`disk-${volid}`, say('discard.path', { volid, node: guest.node }))
+              : warn(`disk-${volid}`, say('discard.disk', { volid, node: guest.node })),
+          )),
     ...(guest.template ? [warn('template', say('delete.template'))] : []),
     backupCheck(backup),
     ok('by', say('discard.by', { by })),

@@ -6,12 +6,16 @@ import { say } from '../say.ts'
 
 export const nodeName = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/)
 
+/** Nothing shows that the installation which the cluster knows is running. */
+export const isGone = (life: NodeLife): boolean => life === 'silent' || life === 'reinstalled'
+
 /**
  * Whether a node is off. A missing answer is no proof: a person has to confirm it by typing the node's name, and until
  * then nothing happens that could give one disk two writers. A node that answers is certainly on, whatever was typed.
  */
 export function offCheck(node: string, life: NodeLife): RunCheck {
   if (life === 'silent') return warn('off', say('off.silent', { node }))
+  if (life === 'reinstalled') return warn('off', say('off.reinstalled', { node }))
   return block('off', say(life === 'online' ? 'off.online' : 'off.answers', { node }))
 }
 
@@ -19,13 +23,16 @@ export function offCheck(node: string, life: NodeLife): RunCheck {
 export async function stillOff(pve: PveReader, nodes: readonly string[]): Promise<Said | null> {
   for (const node of nodes) {
     const life = await pve.node.life(node)
-    if (life !== 'silent') return say(life === 'online' ? 'off.back' : 'off.back-alone', { node })
+    if (!isGone(life)) return say(life === 'online' ? 'off.back' : 'off.back-alone', { node })
   }
   return null
 }
 
 /** The text above the field in which the names are typed. */
-export const declaredOff = (nodes: readonly string[]): { text: string; says: Said } => ({
+export const declaredOff = (nodes: readonly string[], life?: NodeLife): { text: string; says: Said } => ({
   text: nodes.join(' '),
-  says: say('off.declare', { nodes: nodes.join(', '), count: nodes.length }),
+  says: say(life === 'reinstalled' ? 'off.declare-reinstalled' : 'off.declare', {
+    nodes: nodes.join(', '),
+    count: nodes.length,
+  }),
 })

@@ -7,7 +7,7 @@ import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/checks.ts'
 import type { FiledGuest, NodeLife, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { declaredOff, nodeName, offCheck, stillOff } from './off.ts'
+import { declaredOff, isGone, nodeName, offCheck, stillOff } from './off.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
@@ -67,7 +67,7 @@ export const nodeFolderRemove = defineRunbook<Wanted, Facts>({
     says: left.length > 0 ? say('folder.costs') : null,
   }),
   confirm: ({ node }) => declaredOff([node]).text,
-  declares: ({ node }) => declaredOff([node]).says,
+  declares: ({ node }, { life }) => declaredOff([node], life).says,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
 })
 
@@ -91,7 +91,7 @@ function checksFor({ node }: Wanted, { isMember, quorate, life, folder, keys, le
   if (folder?.digest === null && !keys) return [block('folder', say('folder.none', { node }))]
   // The effect would not be visible, so there is a command instead of a run.
   if (!folder && left.length === 0)
-    return life === 'silent'
+    return isGone(life)
       ? [{ ...block('folder', say('folder.unseen', { node })), command: `rm -r /etc/pve/nodes/${node}` }]
       : [offCheck(node, life)]
   return [
@@ -103,27 +103,27 @@ function checksFor({ node }: Wanted, { isMember, quorate, life, folder, keys, le
 }
 
 function removeStep({ node }: Wanted, { folder }: Facts): Step {
-  const isGone = async (pve: PveReader) =>
+  const isRemoved = async (pve: PveReader) =>
     folder ? (await readFolder(pve, node))?.digest === null : (await pve.node.filedGuests(node)).length === 0
   return {
     id: 'remove',
     title: say('folder.step', { node }),
     act: actFor(node, folder),
-    already: isGone,
+    already: isRemoved,
     guard: async (pve) => (await stillOff(pve, [node])) ?? (await stillNoMember(pve, node)),
-    verify: async (pve) => ((await isGone(pve)) ? null : say('folder.still-there', { node })),
+    verify: async (pve) => ((await isRemoved(pve)) ? null : say('folder.still-there', { node })),
     undo: { notPossible: say(folder ? 'folder.undo' : 'folder.undo-hand') },
   }
 }
 
 function keysStep({ node }: Wanted, { at }: Folder): Step {
-  const isGone = async (pve: PveReader) => (await readKeys(pve, node)) === 0
+  const isRemoved = async (pve: PveReader) => (await readKeys(pve, node)) === 0
   return {
     id: 'keys',
     title: say('folder.keys', { node }),
     act: { kind: 'shell', node: at, command: { name: 'ghost-keys-remove', node } },
-    already: isGone,
-    verify: async (pve) => ((await isGone(pve)) ? null : say('folder.keys-there', { node })),
+    already: isRemoved,
+    verify: async (pve) => ((await isRemoved(pve)) ? null : say('folder.keys-there', { node })),
     undo: { notPossible: say('folder.undo-keys') },
   }
 }

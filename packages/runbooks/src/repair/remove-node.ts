@@ -2,7 +2,7 @@ import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { membershipHold } from '../cluster/create.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, type NextRun, ok, type Step, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/checks.ts'
 import type { FiledGuest, MembershipNow, NodeLife, NodeMentions, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -20,6 +20,8 @@ type Facts = {
   mentions: NodeMentions
   left: readonly FiledGuest[]
   qdevice: boolean
+  /** The cluster has HA resources. Absent in older records. */
+  hasHa?: boolean
 }
 
 /**
@@ -41,7 +43,10 @@ export const nodeRemove = defineRunbook<Wanted, Facts>({
       pve.node.filedGuests(node),
       pve.cluster.qdevice(),
     ])
+    const other = membership?.members.find(({ online }) => online)
+    const side = other ? await pve.node.side(other.name) : null
     return {
+      hasHa: (side?.ha.length ?? 0) > 0,
       members: membership && membership.members.map((one) => ({ ...one })),
       quorate,
       life,
@@ -67,13 +72,27 @@ export const nodeRemove = defineRunbook<Wanted, Facts>({
   ],
   impact: (input) => ({ downtime: 'none', data: 'none', says: say('remove.costs', input) }),
   confirm: ({ node }) => declaredOff([node]).text,
-  declares: ({ node }) => declaredOff([node]).says,
+  declares: ({ node }, { life }) => declaredOff([node], life).says,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
   // Its directory and its SSH key remain, and without guests in the directory no page would mention them.
-  next: ({ node }, { left }) => (left.length === 0 ? [folderNext(node)] : []),
+  next: ({ node }, { left, members }) =>
+    left.length === 0 ? [folderNext(node)] : left.flatMap((guest) => leftoverNext(guest, members ?? [])),
 })
 
-function checksFor({ node }: Wanted, { quorate, life, mentions, left, qdevice }: Facts): RunCheck[] {
+/** Each guest that remains in the node's directory is moved to another node, or removed. */
+function leftoverNext({ vmid, name, template }: FiledGuest, members: MembershipNow['members']): NextRun[] {
+  const by = members.find(({ online }) => online)?.name
+  const moved = { runbook: 'guest-start-elsewhere', input: { vmid }, title: say('elsewhere.form', { name }), ask: true }
+  return [
+    ...(template ? [] : [moved]),
+    ...(by === undefined
+      ? []
+      : [{ runbook: 'guest-discard', input: { vmid, by }, title: say('delete.title', { name }) }]),
+  ]
+}
+
+function checksFor({ node }: Wanted, { members, quorate, life, mentions, left, qdevice, hasHa }: Facts): RunCheck[] {
+  const remaining = (members ?? []).filter(({ name }) => name !== node).map(({ name }) => name)
   const { services, orphans = [] } = mentions
   return [
     offCheck(node, life),
@@ -83,6 +102,9 @@ function checksFor({ node }: Wanted, { quorate, life, mentions, left, qdevice }:
       ? ok('guests', say('remove.no-guests', { node }))
       : warn('guests', say('remove.guests', { names: left.map(({ name }) => name).join(', '), count: left.length })),
     ...(qdevice ? [warn('qdevice', say('remove.qdevice'))] : []),
+    ...(hasHa && !qdevice && remaining.length === 2
+      ? [warn('two', say('remove.two-with-ha', { names: remaining.join(', ') }))]
+      : []),
     ...(orphans.length > 0 ? [warn('orphans', say('remove.orphans', { node, jobs: orphans.join(', ') }))] : []),
     warn('again', say('remove.again', { node })),
   ]

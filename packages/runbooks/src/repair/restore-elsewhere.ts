@@ -11,6 +11,7 @@ import { say } from '../say.ts'
 import { bestNode, chosen } from '../suggest.ts'
 import { ageOf } from './age.ts'
 import { restoreStep } from '../guest/restore.ts'
+import { nodePartChecks, nodePartsIn, withNodeParts } from './node-parts.ts'
 import { placed } from './start-elsewhere.ts'
 
 const Input = z.object({
@@ -39,6 +40,8 @@ type Facts = {
   newid: number
   /** Absent in older records. */
   contents?: Contents
+  /** Directories and devices of its former node. Absent in older records. */
+  nodeParts?: readonly string[]
 }
 
 /**
@@ -67,7 +70,9 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Facts>({
     // Its own configuration is on the node that does not answer.
     const own = guest && { name: guest.name }
     const asked = guest && backup ? { kind: guest.kind, node: name, volid: backup.volid, own, to } : null
+    const held = asked && (await pve.storage.backupConfig({ node: name, volid: asked.volid }))
     return {
+      nodeParts: held ? nodePartsIn(held) : [],
       guest: guest && { ...guest },
       target: target && { ...target },
       quorate,
@@ -80,11 +85,14 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Facts>({
   title: ({ vmid, target }, { guest }) => say('restore.title', { name: displayName(vmid, guest), target }),
   checks: (input, facts) =>
     facts.guest ? checksFor(input, facts, facts.guest) : [block('exists', say('check.guest-missing'))],
-  steps: (input, { guest, backup, newid, contents }) => {
+  steps: (input, { guest, backup, newid, contents, nodeParts = [] }) => {
     if (!guest || !backup) return []
     const made = restored(guest, newid, input.target)
     const chosen = input.storage === undefined ? undefined : { places: { storage: input.storage }, hasFolders: false }
-    return [restoreStep(made, backup.volid, { contents: contents ?? chosen }), powerStep('start', made)]
+    return [
+      restoreStep(made, backup.volid, { contents: contents ?? chosen }),
+      withNodeParts(powerStep('start', made), nodeParts, input.target),
+    ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('restore.costs') }),
   needs: ({ vmid }, { newid, backup, contents }) => [
@@ -105,6 +113,7 @@ function checksFor({ target: name }: Wanted, facts: Facts, guest: FiledGuest): R
     ok('vmid', say('restore.vmid', { vmid: newid })),
     ...ownChecks(contents, guest.name, { isOver: false }),
     ...storageChecks({ contents, kind: guest.kind, node: name }),
+    ...nodePartChecks(facts.nodeParts ?? [], name),
     ...(target.memoryFree !== null && target.memoryFree < guest.memory
       ? [warn('memory', say('migrate.memory', { target: name }))]
       : []),

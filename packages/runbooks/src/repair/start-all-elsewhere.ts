@@ -4,7 +4,7 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { Vmid } from '../guest/facts.ts'
 import type { FiledGuest, NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { declaredOff, nodeName, offCheck } from './off.ts'
+import { declaredOff, isGone, nodeName, offCheck } from './off.ts'
 
 const Input = z.object({
   node: nodeName,
@@ -48,7 +48,7 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Facts>({
     const unknown = left.filter(({ ran }) => ran === null)
     return [
       // Each part has its own warning that a missing answer is no proof.
-      ...(life === 'silent' ? [] : [offCheck(node, life)]),
+      ...(isGone(life) ? [] : [offCheck(node, life)]),
       ...(startedOf(input, facts).length === 0 ? [block('guests', say('elsewhere.none-ran', { node }))] : []),
       ...(off.length === 0 ? [] : [ok('off-before', say('elsewhere.were-off', { node, names: namesOf(off) }))]),
       ...(unknown.length === 0
@@ -67,6 +67,6 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Facts>({
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: ({ node }) => declaredOff([node]).text,
-  declares: ({ node }) => declaredOff([node]).says,
+  declares: ({ node }, { life }) => declaredOff([node], life).says,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
 })

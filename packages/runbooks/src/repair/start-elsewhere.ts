@@ -69,7 +69,7 @@ export const guestStartElsewhere = defineRunbook<Wanted, Facts>({
     says: replica ? say('elsewhere.costs-replica') : null,
   }),
   confirm: (_, { guest }) => guest && declaredOff([guest.node]).text,
-  declares: (_, { guest }) => guest && declaredOff([guest.node]).says,
+  declares: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
   needs: ({ vmid }) => [
     { path: '/', privilege: 'Sys.Modify' },
     { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },

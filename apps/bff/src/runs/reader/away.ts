@@ -4,6 +4,7 @@ import { stoppedIn } from '@steward/snapshot'
 import type { GuestRow, QuorumView } from '@steward/contracts'
 import type { ClusterSide, FiledDisk, FiledGuest, GuestNow, NodeLife, ReplicaNow } from '@steward/runbooks'
 import type { ReaderView } from './look.ts'
+import { isReinstalled, type Address } from './reinstalled.ts'
 
 /** Longer than a running node needs, and short enough for a person who waits. */
 const aliveMs = 5000
@@ -12,7 +13,12 @@ const aliveMs = 5000
  * Whether a node is on, according to the cluster and the node itself. `silent` leaves this open: no program can
  * distinguish a node that is off from one without network.
  */
-export async function readLife(api: PveApi, node: string, views: readonly QuorumView[]): Promise<NodeLife> {
+export async function readLife(
+  api: PveApi,
+  node: string,
+  views: readonly QuorumView[],
+  endpoints: readonly (Address & { node: string | null })[] = [],
+): Promise<NodeLife> {
   const { data } = await api.call('clusterStatus', {})
   if (data.some((row) => row.type === 'node' && row.name === node && row.online)) return 'online'
   try {
@@ -20,6 +26,11 @@ export async function readLife(api: PveApi, node: string, views: readonly Quorum
     return 'answers'
   } catch (error) {
     if (!(error instanceof PveError)) throw error
+    const address = endpoints.find((endpoint) => endpoint.node === node)
+    const member = data.find((row) => row.type === 'node' && row.online)?.name
+    const isStranger = error.kind.startsWith('certificate') || error.kind === 'unauthorized'
+    if (isStranger && address && member !== undefined && (await isReinstalled(api, address, member)))
+      return 'reinstalled'
     const isSilent = error.status === null && !error.kind.startsWith('certificate')
     return isSilent && !views.some((view) => view.node === node && isOn(view)) ? 'silent' : 'answers'
   }

@@ -1,4 +1,4 @@
-import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
+import { PveError, unresolvedNode, type CallReply, type PveApi } from '@steward/pve-client'
 import type {
   AddressNow,
   BackupJobNow,
@@ -16,7 +16,7 @@ export async function readMembership(api: PveApi): Promise<MembershipNow | null>
   const cluster = status.find((row) => row.type === 'cluster')
   if (!cluster) return null
   const nodes = (await api.call('clusterConfigNodes', {}, there)).data
-  const known = await readCertified(api, there)
+  const known = await readCertified(api, there, status)
   // PVE lists them in a different order each time.
   const members = nodes.toSorted((a, b) => (a.node < b.node ? -1 : 1))
   return {
@@ -81,16 +81,30 @@ export async function readSharedVersion(api: PveApi): Promise<number | null> {
 
 /**
  * While a node joins, PVE returns no certificates at all, because the new node has none yet (pve-cluster:
- * src/PVE/API2/ClusterConfig.pm).
+ * src/PVE/API2/ClusterConfig.pm). The call also fails as a whole if the address of one offline node is not known.
  */
-async function readCertified(api: PveApi, there: There) {
+async function readCertified(api: PveApi, there: There, status: Status): Promise<ReadonlyMap<string, Certified>> {
   try {
     const { nodelist } = (await api.call('clusterConfigJoin', {}, there)).data
     return new Map(nodelist.map((member) => [member.name, member]))
   } catch (error) {
-    if (error instanceof PveError && /pve-ssl\.pem' does not exist/.test(error.reason)) return new Map<string, never>()
+    if (error instanceof PveError && /pve-ssl\.pem' does not exist/.test(error.reason)) return new Map()
+    if (error instanceof PveError && unresolvedNode(error) !== null) return readEachCertificate(api, there, status)
     throw error
   }
+}
+
+type Certified = { pve_addr?: string | undefined; pve_fp?: string | undefined }
+
+/** A node's API presents its custom certificate if it has one (pve-cluster: src/PVE/Cluster.pm, get_node_fingerprint). */
+async function readEachCertificate(api: PveApi, there: There, status: Status) {
+  const online = status.filter((row) => row.type === 'node' && row.online === 1)
+  const found = online.map(async ({ name, ip }): Promise<[string, Certified]> => {
+    const { data = [] } = (await api.call('nodeCertificates', { node: name }, there).catch(whenSilent)) ?? {}
+    const named = (file: string) => data.find(({ filename }) => filename === file)
+    return [name, { pve_addr: ip, pve_fp: (named('pveproxy-ssl.pem') ?? named('pve-ssl.pem'))?.fingerprint }]
+  })
+  return new Map(await Promise.all(found))
 }
 
 export async function readAddresses(api: PveApi, node: string): Promise<AddressNow[]> {

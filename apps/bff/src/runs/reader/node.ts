@@ -22,7 +22,7 @@ export function nodeReader(look: Look, { onGuest, shell, starts }: Parts): NodeR
     ...networkReads(look),
     bridges: starts.bridges,
     version: (node) => asked(async () => (await api().call('nodeVersion', { node })).data.version ?? null),
-    life: (node) => asked(() => readLife(api(), node, picture().quorum.views)),
+    life: (node) => asked(() => readLife(api(), node, picture().quorum.views, look.cluster.record?.endpoints)),
     uptime: (node) => readUptime(api(), node),
     clock: (node) => asked(() => readClock(api(), node, clock)),
     cpuFlags: (node) =>
@@ -40,6 +40,7 @@ export function nodeReader(look: Look, { onGuest, shell, starts }: Parts): NodeR
           (row) => row.id === `lrm:${node}` && /maintenance/.test(row.status ?? ''),
         ),
       ),
+    awayForMaintenance: (node) => asked(() => readAwayForMaintenance(api(), node)),
     mentions: (node) => asked(() => readMentions(api(), node)),
     activeTasks: (node) => asked(() => readActiveTasks(api(), node)),
     service: (node, service) => readService(api(), { node, service }),
@@ -105,6 +106,13 @@ const networkReads = ({
     }).catch(whenUnread),
   reaches: (node, address, service) => asked(() => readReaches(api(), node, { address, service })),
 })
+
+async function readAwayForMaintenance(api: PveApi, node: string): Promise<number[]> {
+  const { data } = await api.call('clusterHaManager', {})
+  return Object.entries(data.manager_status?.service_status ?? {})
+    .flatMap(([sid, service]) => (service.maintenance_node === node ? [Number(sid.split(':')[1])] : []))
+    .toSorted((a, b) => a - b)
+}
 
 async function readDevices(api: PveApi, node: string) {
   const list = async <Row>(read: Promise<{ data: Row }>) => (await read.catch(whenForbidden))?.data

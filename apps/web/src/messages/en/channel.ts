@@ -15,9 +15,10 @@ export const channel = {
     'Steward signs in as root with its own key. This key can only start one script, which accepts only these commands:',
   'can-unlock': 'unlock a guest, unmount a container, show the process that holds a lock',
   'can-move': 'move the configuration of a guest from an offline node to another node',
-  'can-services': 'show, restart and read the log of PVE services',
+  'can-services': 'show, restart and read the log of PVE services, turn HA maintenance mode on and off',
   'can-pvecm': 'pvecm: status, nodes, expected, delnode, updatecerts, qdevice; show corosync links',
-  'can-files': 'read and replace corosync.conf, read and extend /etc/network/interfaces',
+  'can-files':
+    'read and replace corosync.conf, read and extend /etc/network/interfaces, set a timer that reverts a network change',
   'can-ghost': 'list and remove the configuration of a removed node',
   'can-packages': 'show and replace APT sources, show and install updates',
   'can-snippets': 'read, write and remove cloud-init snippets named steward-*.yaml',

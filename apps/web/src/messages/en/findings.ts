@@ -177,6 +177,7 @@ export const findings = {
   'part-nodeReplication': 'Replication jobs',
   'part-ceph': 'Ceph status',
   'part-observed': 'History',
+  'part-stoppingNodes': 'Nodes that a change reboots or shuts down',
   'part-removedGuests': 'Guests removed for a restore',
   'part-plannedChanges': 'Planned changes',
   'part-lockedDevices': 'Devices of household boards',

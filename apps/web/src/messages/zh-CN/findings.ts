@@ -170,6 +170,7 @@ export const findings = translationOf<typeof english>()({
   'part-nodeReplication': '复制作业',
   'part-ceph': 'Ceph 状态',
   'part-observed': '历史',
+  'part-stoppingNodes': '正由操作重启或关闭的节点',
   'part-removedGuests': '为还原而删除的客户机',
   'part-plannedChanges': '计划的操作',
   'part-lockedDevices': '家庭看板设备',

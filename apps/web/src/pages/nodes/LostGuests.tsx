@@ -7,7 +7,7 @@ import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toSearch } from '../../runs/index.ts'
 import { Button, ButtonLink, inSentence, Point, Points, Quote, Section, State } from '../../ui/index.ts'
-import { canStart, isManaged } from './lost-guest.ts'
+import { canStart, isGone, isManaged } from './lost-guest.ts'
 
 type Props = { node: string; loss: NodeLoss; ghost: boolean }
 
@@ -103,7 +103,7 @@ function Acts({ guest, loss: { life, quorate, alive }, ghost }: ActsProps) {
   if (off !== null) return <Button off={off}>{t('node:lostStart')}</Button>
   return (
     <div className="flex flex-wrap gap-2">
-      {canStart(guest) && target && life === 'silent' && (
+      {canStart(guest) && target && isGone(life) && (
         <ButtonLink
           wrap
           {...paths.planRun(
@@ -114,7 +114,7 @@ function Acts({ guest, loss: { life, quorate, alive }, ghost }: ActsProps) {
           {t('node:lostStartOn', { node: inSentence(target.node) })}
         </ButtonLink>
       )}
-      {local === null && life === 'silent' && (
+      {local === null && isGone(life) && (
         <ButtonLink wrap {...paths.askRun(cluster, { runbook: 'guest-start-elsewhere', vmid: guest.id })}>
           {t('node:lostStart')}
         </ButtonLink>
@@ -124,7 +124,7 @@ function Acts({ guest, loss: { life, quorate, alive }, ghost }: ActsProps) {
           {t('node:lostRestore')}
         </ButtonLink>
       )}
-      {ghost && alive[0] !== undefined && life === 'silent' && (
+      {ghost && alive[0] !== undefined && isGone(life) && (
         <ButtonLink
           wrap
           {...paths.planRun(cluster, toSearch({ runbook: 'guest-discard', input: { vmid, by: alive[0] } }))}

@@ -11,7 +11,7 @@ import { ButtonLink, inSentence, Loading, Notice, Section, Step, Steps } from '.
 import { useNetworkChange } from '../findings/index.ts'
 import { ChangedMeanwhile } from './ChangedMeanwhile.tsx'
 import { LostGuests } from './LostGuests.tsx'
-import { canStart, isManaged, spread } from './lost-guest.ts'
+import { canStart, isGone, isManaged, spread } from './lost-guest.ts'
 
 /** A node that does not answer: what to do, in order, and what can be had now of each guest that it has. */
 export function LostNode({ node }: { node: NodeRow }) {
@@ -22,6 +22,8 @@ export function LostNode({ node }: { node: NodeRow }) {
     ...q('readNodeLoss', { params: { cluster, node: node.name } }),
     enabled: signedIn,
     refetchInterval: 20_000,
+    // The answer of an earlier outage must not be shown for this one.
+    gcTime: 0,
   })
   const isReturning = useNetworkChange(node.name)?.isReturning
   // Its problem above says to wait, and its guests may still be running.
@@ -54,7 +56,7 @@ type Props = { node: string; loss: NodeLoss }
 function WhatToDo({ node, loss }: Props) {
   const { t, locale } = useSpeech()
   const cluster = useClusterId()
-  const { life, since, quorate, guests } = loss
+  const { life, since, quorate, guests, stopped } = loss
   // Guests that were off stay off.
   const able = guests.filter((guest) => guest.ran === true && canStart(guest))
   const managed = guests.filter(({ ha }) => isManaged(ha))
@@ -65,7 +67,7 @@ function WhatToDo({ node, loss }: Props) {
       heavy
       small={since === null ? null : t('node:lostSince', { time: formatMoment(since, locale) })}
     >
-      {life !== 'silent' && <Notice tone="warn">{t('node:lostAlive', { node: name })}</Notice>}
+      {!isGone(life) && <Notice tone="warn">{t('node:lostAlive', { node: name })}</Notice>}
       {quorate === false && (
         <Notice tone="critical">
           {t('node:lostNoQuorum')}{' '}
@@ -77,6 +79,26 @@ function WhatToDo({ node, loss }: Props) {
       <Steps>
         <Step number={1} look="now" title={t('node:lostBack', { node: name })}>
           {life === 'silent' && <p className="text-ink-2">{t('node:lostBackWhy')}</p>}
+          {life === 'reinstalled' && <p className="text-ink-2">{t('node:lostReinstalled', { node: name })}</p>}
+          {!isGone(life) && (
+            <p className="text-ink-2">
+              {stopped ? t('node:lostService', { service: stopped }) : t('node:lostAliveWhy')}
+            </p>
+          )}
+          {stopped && (
+            <div className="pt-3">
+              <ButtonLink
+                wrap
+                look="primary"
+                {...paths.planRun(
+                  cluster,
+                  toSearch({ runbook: 'node-start-service', input: { node, service: stopped } }),
+                )}
+              >
+                {t('node:lostServiceDo', { service: stopped })}
+              </ButtonLink>
+            </div>
+          )}
           {life === 'silent' && (
             <div className="pt-3">
               <ButtonLink wrap {...paths.planRun(cluster, toSearch({ runbook: 'node-wake', input: { node } }))}>
@@ -92,7 +114,7 @@ function WhatToDo({ node, loss }: Props) {
         )}
         <Step number={managed.length > 0 ? 3 : 2} title={t('node:lostElsewhere')}>
           <p className="text-ink-2">{t('node:lostElsewhereWhy', { node: name })}</p>
-          {able.length > 1 && life === 'silent' && quorate === true && (
+          {able.length > 1 && isGone(life) && quorate === true && (
             <div className="pt-3">
               <ButtonLink
                 wrap
@@ -112,7 +134,7 @@ function WhatToDo({ node, loss }: Props) {
         </Step>
         <Step number={managed.length > 0 ? 4 : 3} look="late" title={t('node:lostRemove', { node: name })}>
           <p className="text-ink-2">{t('node:lostRemoveWhy', { node: name })}</p>
-          {life === 'silent' && quorate === true && (
+          {isGone(life) && quorate === true && (
             <div className="pt-3">
               <ButtonLink wrap {...paths.planRun(cluster, toSearch({ runbook: 'node-remove', input: { node } }))}>
                 {t('node:lostRemoveDo')}
@@ -132,14 +154,15 @@ function Leftover({ node, loss: { life, quorate } }: Props) {
   const name = inSentence(node)
   return (
     <Section label={t('node:lostTodo')} heavy>
-      {life !== 'silent' && <Notice tone="critical">{t('node:ghostAlive', { node: name })}</Notice>}
+      {!isGone(life) && <Notice tone="critical">{t('node:ghostAlive', { node: name })}</Notice>}
+      {life === 'reinstalled' && <Notice tone="warn">{t('node:ghostReinstalled', { node: name })}</Notice>}
       <Steps>
         <Step number={1} look="now" title={t('node:ghostGuests')}>
           <p className="text-ink-2">{t('node:ghostGuestsWhy')}</p>
         </Step>
         <Step number={2} title={t('node:ghostFolder')}>
           <p className="text-ink-2">{t('node:ghostFolderWhy', { node: name })}</p>
-          {life === 'silent' && quorate === true && (
+          {isGone(life) && quorate === true && (
             <div className="pt-3">
               <ButtonLink
                 wrap

@@ -1,4 +1,4 @@
-import type { LostGuest } from '@steward/contracts'
+import type { LostGuest, NodeLoss } from '@steward/contracts'
 
 /** HA moves its own guests; the others can be started where all their disks are. */
 export const canStart = ({ template, ha, targets }: LostGuest): boolean =>
@@ -17,3 +17,6 @@ export function spread(guests: readonly LostGuest[]): { vmid: number; target: st
     return [{ vmid, target: target.node }]
   })
 }
+
+/** Nothing shows that the installation which the cluster knows is running. */
+export const isGone = (life: NodeLoss['life']): boolean => life === 'silent' || life === 'reinstalled'

@@ -5,7 +5,7 @@ import { useClusterId } from '../../facts/index.ts'
 import { formatDuration, formatMoment } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { drawnAs, isOver, runName, sayRun } from '../../runs/index.ts'
+import { drawnAs, isOver, runName, sayRun, shownState } from '../../runs/index.ts'
 import { Quote, State } from '../../ui/index.ts'
 
 /** Runs with name, state, progress, user and start: one line each, two on a tablet, a card on a phone. */
@@ -21,7 +21,8 @@ function RunLine({ run }: { run: RunRow }) {
   const { t, locale } = useSpeech()
   const cluster = useClusterId()
   const { mark, tone } = drawnAs(run)
-  const word = run.state === 'paused' && run.pausedFor ? t(`run:paused-${run.pausedFor}`) : t(`run:state-${run.state}`)
+  const word =
+    run.state === 'paused' && run.pausedFor ? t(`run:paused-${run.pausedFor}`) : t(`run:state-${shownState(run)}`)
   return (
     <li className="relative grid min-h-row items-baseline gap-x-3 gap-y-0.5 border-b border-line py-2 last:border-b-0 hover:bg-hover max-sm:grid-cols-[minmax(0,1fr)_auto] sm:max-lg:grid-cols-[10rem_minmax(0,1fr)_auto] lg:grid-cols-[12rem_minmax(0,1fr)_11rem_13rem_4rem]">
       <span className="max-sm:col-start-1 max-sm:row-start-2">

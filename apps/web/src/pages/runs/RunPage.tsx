@@ -15,6 +15,7 @@ import {
   planKind,
   runName,
   sayRun,
+  shownState,
   stepWithTask,
   toSearch,
   useOffered,
@@ -23,6 +24,7 @@ import { ChildRuns } from './ChildRuns.tsx'
 import { Decision, HeadDecisions } from './Decisions.tsx'
 import { headOf, leadsOf } from './run-head.ts'
 import { RunCrumbs } from './RunCrumbs.tsx'
+import { RunGuests } from './RunGuests.tsx'
 import { RunLog } from './RunLog.tsx'
 import { RunRail } from './RunRail.tsx'
 import { RunSteps } from './RunSteps.tsx'
@@ -47,7 +49,7 @@ function OneRun({ id }: { id: string }) {
   const cluster = useClusterId()
   const query = useQuery({
     ...q('readRun', { params: { cluster, run: id } }),
-    refetchInterval: ({ state }) => (state.data && isOver(state.data) ? false : askAgainMs),
+    refetchInterval: ({ state }) => (state.data && isOver(state.data) && !state.data.guests ? false : askAgainMs),
   })
   if (query.data) return <Shown run={query.data} />
   return (
@@ -76,6 +78,7 @@ function Shown({ run }: { run: RunReply }) {
       {!isMany && run.steps.length > 1 && <RunRail run={run} />}
       {!run.asks && <WaitsFor run={run} />}
       {run.runbook === 'guest-power' && !isOver(run) && <ForceStop guest={run.subject.id} />}
+      {run.guests && <RunGuests guests={run.guests} />}
       {run.state !== 'succeeded' && <Decision run={run} />}
       <NextRuns run={run} />
       {run.state === 'succeeded' && <Decision run={run} />}
@@ -121,7 +124,7 @@ function RunHead({ run }: { run: RunReply }) {
               ? 'run:needsYou'
               : run.pausedFor === 'time'
                 ? 'run:paused-time'
-                : `run:state-${run.state}`,
+                : `run:state-${shownState(run)}`,
           )}
           {!isOver(run) && run.planned === null && <SoFar since={run.startedAt} />}
         </Badge>

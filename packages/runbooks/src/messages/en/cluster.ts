@@ -91,7 +91,7 @@ export const cluster = {
   'join.link-taken': 'Link {{number}}: {{member}} already uses {{address}}',
   'join.step': 'Join {{node}} and wait until {{cluster}} counts its vote',
   'join.seen-step_one': 'Check that the other member sees the node and has quorum',
-  'join.seen-step_other': 'Check that all {{count}} other members see the node and have quorum',
+  'join.seen-step_other': 'Check that the {{count}} other members see the node and have quorum',
   'join.refused': 'PVE did not accept {{node}}. Its reasons are in the task log.',
   'join.undo': 'To take {{node}} out again, remove it from the cluster and install it again',
   'join.not-member': '{{node}} is not a member yet',
@@ -134,7 +134,8 @@ export const cluster = {
   'bring.same-pool':
     '{{name}} will be in pool {{pool}} of the cluster. Users with access to this pool can also use {{name}}.',
   'bring.pool-gone': 'The cluster has no pool {{pool}} any more. {{name}} was not removed.',
-  'bring.vmid': '{{name}} gets VMID {{vmid}}: the cluster already uses its number',
+  'bring.vmid':
+    '{{name}} gets VMID {{vmid}}: the cluster already uses its number. Its backups keep the old one, so back it up again afterwards.',
   'bring.no-backup':
     '{{name}} cannot be backed up: PVE has to start it for the backup and cannot. Check these settings: {{parts}}',
   'bring.protected': '{{name}} is protected from removal. Turn off its protection first.',

@@ -96,6 +96,8 @@ export const network = {
   'network.changed-since': 'The pending changes on {{node}} are not the same any more. Review them first.',
   'network.still-waits': 'Changes are still pending on {{node}}',
   'network.cut-off': '{{node}} does not respond since the network change',
+  'network.not-active': 'Saved, but not active on {{node}}: {{names}}. See ifreload -a on the node.',
+  'network.no-autostart': '{{name}} has an address but no autostart, so the address is not used',
   'network.not-applied': 'The changes are not in effect on {{node}}',
   'network.way-back':
     'If {{node}} does not respond afterwards: sign in as root on its own screen and restore the previous settings',

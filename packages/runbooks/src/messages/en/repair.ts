@@ -2,7 +2,10 @@
 export const repair = {
   'off.silent': '{{node}} does not answer, which does not prove that it is off',
   'off.online': '{{node}} is online',
-  'off.answers': '{{node}} is not off: the cluster has lost it, but it still answers',
+  'off.answers':
+    '{{node}} is not off: the cluster has lost it, but it still answers. If it was reinstalled, switch it off for this change.',
+  'off.reinstalled': 'A new installation of PVE answers at the address of {{node}}',
+  'off.declare-reinstalled': 'I confirm that {{nodes}} was reinstalled, and that its old installation runs nowhere',
   'off.back': '{{node}} is online again, so nothing more was done',
   'off.back-alone': '{{node}} is on: it answers again, so nothing more was done',
   'off.declare_one': 'I confirm that {{nodes}} is powered off and stays off',
@@ -163,6 +166,13 @@ export const repair = {
   'folder.undo-hand': 'Move guests to another node first if they are still needed',
   'discard.disks-unknown': 'Disks unknown. Those on shared storage are destroyed.',
   'discard.disk': '{{volid}} is destroyed, unless it exists only on {{node}}',
+  'discard.path': '{{volid}} is a directory or device of {{node}} and is not touched',
+  'remove.two-with-ha':
+    'Two nodes remain: {{names}}. If one of them fails, HA resets the other one with all its guests. Add a QDevice or a third node.',
+  'restore.node-parts':
+    'The guest uses directories or devices of its former node: {{parts}}. It only starts if {{target}} has them too.',
+  'restore.node-parts-failed':
+    'Restored, but it does not start. Check that {{target}} has these directories or devices, or remove them from the guest: {{parts}}',
   'discard.by': '{{by}} removes the guest',
   'folder.keys': 'Remove the SSH key of {{node}} from the cluster',
   'folder.keys-there': 'The SSH key of {{node}} is still accepted',
@@ -177,6 +187,9 @@ export const repair = {
   'maintenance.undo': 'End maintenance mode afterwards',
   'maintenance.undo-end': 'Turn on maintenance mode again',
   'maintenance.wait': 'Wait until HA has moved its guests off {{node}}',
+  'maintenance.wait-end': 'Wait until HA has moved its guests back to {{node}}',
+  'maintenance.starting': 'Moved, but not running yet: {{names}}',
+  'maintenance.error': 'HA could not start: {{names}}',
   'maintenance.left': 'Not moved yet: {{names}}',
   'empty.title': 'Migrate all guests off {{node}}',
   'empty.none': 'No guest on {{node}} can be migrated',

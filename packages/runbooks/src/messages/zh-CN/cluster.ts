@@ -114,7 +114,7 @@ export const cluster = translationOf<typeof english>()({
   'bring.no-pool': '{{name}} 将不属于任何资源池：集群没有资源池 {{pool}}。如需保留权限，请先在集群中添加。',
   'bring.same-pool': '{{name}} 会加入集群的资源池 {{pool}}，有权使用该资源池的用户也能使用 {{name}}。',
   'bring.pool-gone': '集群已没有资源池 {{pool}}，{{name}} 未被删除。',
-  'bring.vmid': '{{name}} 的 VMID 改为 {{vmid}}：原编号已被集群占用',
+  'bring.vmid': '{{name}} 的 VMID 改为 {{vmid}}：原编号已被集群占用。已有备份仍使用原编号，请在之后重新备份。',
   'bring.no-backup': '无法备份 {{name}}：PVE 备份时需要启动它，但无法启动。请检查以下配置项：{{parts}}',
   'bring.protected': '{{name}} 已启用删除保护，请先关闭保护。',
   'bring.locked': '{{name}} 已锁定（{{lock}}）。请等待任务结束或先解锁。',

@@ -90,6 +90,8 @@ export const network = translationOf<typeof english>()({
   'network.changed-since': '{{node}} 上待应用的更改已变化，请先检查。',
   'network.still-waits': '{{node}} 上仍有待应用的更改',
   'network.cut-off': '更改网络后 {{node}} 没有响应',
+  'network.not-active': '已保存，但在 {{node}} 上未启用：{{names}}。请在节点上查看 ifreload -a 的输出。',
+  'network.no-autostart': '{{name}} 有地址但未设置自动启动，因此该地址不会生效',
   'network.not-applied': '更改在 {{node}} 上没有生效',
   'network.way-back': '如果之后 {{node}} 没有响应：在节点本机的屏幕上以 root 登录，恢复之前的设置',
 

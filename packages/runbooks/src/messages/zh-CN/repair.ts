@@ -4,7 +4,9 @@ import type { repair as english } from '../en/repair.ts'
 export const repair = translationOf<typeof english>()({
   'off.silent': '{{node}} 没有响应，但这不能证明它已关机',
   'off.online': '{{node}} 在线',
-  'off.answers': '{{node}} 并未关机：它已与集群断开，但仍有响应',
+  'off.answers': '{{node}} 并未关机：它已与集群断开，但仍有响应。如果它已重新安装，请在执行此操作期间将其关机。',
+  'off.reinstalled': '{{node}} 的地址上是新安装的 PVE 在响应',
+  'off.declare-reinstalled': '我确认 {{nodes}} 已重新安装，且原来的系统未在任何地方运行',
   'off.back': '{{node}} 已重新上线，未再执行任何操作',
   'off.back-alone': '{{node}} 处于开机状态：它重新有了响应，未再执行任何操作',
   'off.declare_other': '我确认 {{nodes}} 已关机，并保持关机',
@@ -136,6 +138,12 @@ export const repair = translationOf<typeof english>()({
   'folder.undo-hand': '如果仍需要客户机，请先将其移至其他节点',
   'discard.disks-unknown': '磁盘未知，共享存储上的磁盘会被销毁。',
   'discard.disk': '{{volid}} 会被销毁，仅存在于 {{node}} 的除外',
+  'discard.path': '{{volid}} 是 {{node}} 上的目录或设备，不受影响',
+  'remove.two-with-ha':
+    '只剩两个节点：{{names}}。其中一个故障时，HA 会重置另一个及其所有客户机。请添加 QDevice 或第三个节点。',
+  'restore.node-parts': '客户机使用原节点上的目录或设备：{{parts}}。只有 {{target}} 上也存在时才能启动。',
+  'restore.node-parts-failed':
+    '已还原，但无法启动。请确认 {{target}} 上有这些目录或设备，或将其从客户机中移除：{{parts}}',
   'discard.by': '由 {{by}} 删除该客户机',
   'folder.keys': '从集群中删除 {{node}} 的 SSH 密钥',
   'folder.keys-there': '{{node}} 的 SSH 密钥仍被接受',
@@ -149,6 +157,9 @@ export const repair = translationOf<typeof english>()({
   'maintenance.undo': '之后请结束维护模式',
   'maintenance.undo-end': '可重新启用维护模式',
   'maintenance.wait': '等待 HA 将其客户机从 {{node}} 移走',
+  'maintenance.wait-end': '等待 HA 将其客户机迁回 {{node}}',
+  'maintenance.starting': '已移动，但尚未运行：{{names}}',
+  'maintenance.error': 'HA 无法启动：{{names}}',
   'maintenance.left': '尚未移走：{{names}}',
   'empty.title': '迁走 {{node}} 上的所有客户机',
   'empty.none': '{{node}} 上没有可迁移的客户机',

@@ -1,0 +1,71 @@
+import type { NodeLoss, RunReply } from '@steward/contracts'
+import { offersFor } from '@steward/runbooks'
+import { cluster, params } from '../testing.ts'
+import { hasStopped, type Lab, type Wish } from './lab.ts'
+
+async function succeed(lab: Lab, wish: Wish): Promise<RunReply> {
+  const run = await lab.carryOut(wish)
+  const words = run.steps.flatMap((step) => step.words ?? []).join(' ')
+  if (run.state !== 'succeeded')
+    throw new Error(`${wish.runbook} is ${run.state}: ${run.problem?.key ?? run.pausedFor} ${words}`)
+  return run
+}
+
+const readLoss = (lab: Lab, node: string): Promise<NodeLoss | null> =>
+  lab.root.call('readNodeLoss', { params: { cluster, node } }).catch(() => null)
+
+/** Follows the page of a node that is gone for good: quorum, its guests, its membership, and what it leaves behind. */
+export async function removeNode(lab: Lab, node: string): Promise<void> {
+  const first = await lab.until(`the page of ${node}`, async () => {
+    const loss = await readLoss(lab, node)
+    return loss?.alive.length && loss.quorate !== null && ['silent', 'reinstalled'].includes(loss.life) ? loss : null
+  })
+  if (!first.quorate) await succeed(lab, { runbook: 'cluster-expected', input: { node: first.alive[0] } })
+  const { guests } = await lab.until('HA to recover its guests', async () => {
+    const loss = await readLoss(lab, node)
+    return loss?.guests.every(({ ha }) => ha === null) && loss
+  })
+  for (const { vmid, targets, template } of guests) {
+    const target = targets[0]?.node
+    if (target !== undefined && !template)
+      await succeed(lab, { runbook: 'guest-start-elsewhere', input: { vmid, target, start: false } })
+  }
+  const { next } = await succeed(lab, { runbook: 'node-remove', input: { node } })
+  for (const offer of next.filter(({ runbook }) => runbook === 'guest-discard')) await lab.carryOut(offer)
+}
+
+export async function rejoin(lab: Lab, node: string): Promise<void> {
+  await succeed(lab, await lab.joinOf(node))
+}
+
+/** Decides about a run that asks: once more if its node is back, otherwise it is given up. */
+export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boolean }): Promise<void> {
+  const decide = (run: number, what: 'retry' | 'give-up') =>
+    lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
+  const stopped = (run: number) =>
+    lab.until(`R-${run} to end or ask`, async () => {
+      const now = await lab.read(run)
+      return hasStopped(now) && now
+    })
+  const { runs } = await stopped(id)
+  for (const run of [...runs.map((part) => part.id), id]) {
+    if (mayRetry && (await lab.read(run)).may.retry) await decide(run, 'retry')
+    if ((await stopped(run)).may.giveUp) await decide(run, 'give-up')
+  }
+}
+
+const repairs = new Set(['guest-clear-lock', 'guest-delete'])
+
+/** What the run and the open problems offer for a guest that is locked, or that is off although it should run. */
+export async function offeredFor(lab: Lab, id: number | null, vmid: number): Promise<Wish[]> {
+  const { rows } = await lab.root.call('listFindings', { params })
+  const open = rows.filter(({ state }) => state === 'open')
+  const all = [
+    ...(id === null ? [] : (await lab.read(id)).next),
+    ...open.flatMap(({ fix, subject, rule, params: given }) => offersFor({ guide: fix, subject, rule, params: given })),
+  ]
+  return all.filter(({ runbook, input }) => {
+    const { vmid: about, action } = Object(input)
+    return about === vmid && (repairs.has(runbook) || action === 'start')
+  })
+}

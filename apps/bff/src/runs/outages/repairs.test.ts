@@ -1,0 +1,158 @@
+import { afterEach, expect, test } from 'vitest'
+import { callAsRoot, guestsOf } from '../../testing/steward.ts'
+import { cluster, openWorld, params } from '../testing.ts'
+import { hasStopped, openLab, type Lab } from './lab.ts'
+import { rejoin } from './recover.ts'
+
+let lab: Lab
+afterEach(() => lab.end())
+const slow = { timeout: 180_000 }
+
+const open = async () => (lab = await openLab(await openWorld('healthy')))
+const event = (type: string, values: object = {}) => lab.simulator.event(type, { ...values })
+const becomes = (node: string, state: string) =>
+  lab.until(`${node} to be ${state}`, async () => (await lab.stateOf(node)) === state)
+const truthOf = async (vmid: number) => (await lab.truth()).guests.find((guest) => guest.vmid === vmid)
+const keysOf = async (runbook: string, input: object) =>
+  (await lab.plan(runbook, input)).checks.map(({ says }) => says.key)
+const addToHa = async (sid: string, vmid: number) => {
+  await callAsRoot(lab.simulator, { method: 'POST', path: '/cluster/ha/resources', args: { sid, state: 'started' } })
+  await lab.until('HA to manage it', async () =>
+    (await guestsOf(lab.root, cluster)).some((row) => row.vmid === vmid && row.ha === 'started'),
+  )
+}
+
+test(
+  'after a power cut without DNS, a dead node is emptied and removed, and joins again reinstalled',
+  slow,
+  async () => {
+    await open()
+    await addToHa('ct:102', 102)
+    await event('dns-remove-nodes')
+    await event('guest-set', { vmid: 104, config: { mp0: '/srv/media,mp=/media' } })
+    await callAsRoot(lab.simulator, {
+      method: 'POST',
+      path: '/nodes/beech/vzdump',
+      args: { vmid: '104', storage: 'nas' },
+    })
+    await lab.simulator.advance(120)
+    for (const node of ['ash', 'beech', 'chestnut']) await event('node-power-off', { node })
+    for (const node of ['ash', 'chestnut']) await event('node-power-on', { node })
+    await becomes('beech', 'offline')
+    await lab.until('the others to answer', () =>
+      lab.plan('node-remove', { node: 'beech' }).then(
+        ({ blocked }) => !blocked,
+        () => false,
+      ),
+    )
+    await expect(callAsRoot(lab.simulator, { method: 'GET', path: '/cluster/config/join' })).rejects.toThrow(
+      /hostname lookup 'beech'/,
+    )
+
+    expect(await lab.carryOut({ runbook: 'guest-start-elsewhere', input: { vmid: 103, target: 'ash' } })).toMatchObject(
+      { state: 'succeeded' },
+    )
+    await event('directory-remove', { node: 'ash', path: '/srv/media' })
+    const restored = await lab.carryOut({ runbook: 'guest-restore-elsewhere', input: { vmid: 104, target: 'ash', storage: 'local-lvm' } })
+    const parts = { parts: '/srv/media', target: 'ash' }
+    expect(restored.checks).toContainEqual(
+      expect.objectContaining({ says: { key: 'restore.node-parts', params: parts } }),
+    )
+    expect(restored.problem).toEqual({ key: 'restore.node-parts-failed', params: parts })
+
+    const removed = await lab.carryOut({ runbook: 'node-remove', input: { node: 'beech' } })
+    expect(removed.checks.map(({ says }) => says.key)).toContain('remove.two-with-ha')
+    expect(removed.next.map(({ runbook }) => runbook)).toEqual(['guest-start-elsewhere', 'guest-discard'])
+    await lab.until('its SSH access to be forgotten', async () =>
+      (await lab.root.call('readChannel', { params })).nodes.every(
+        ({ node, state }) => node !== 'beech' || state === 'off',
+      ),
+    )
+
+    await event('node-reinstall', { node: 'beech' })
+    const discard = { runbook: 'guest-discard', input: { vmid: 104, by: 'ash' } }
+    await lab.until('the new installation', async () =>
+      (await keysOf(discard.runbook, discard.input)).includes('off.reinstalled'),
+    )
+    expect(await lab.carryOut(discard)).toMatchObject({ state: 'succeeded' })
+    await rejoin(lab, 'beech')
+  },
+)
+
+test(
+  'a node that dies while it is emptied leaves a run that says where its guests are, and offers to start them',
+  slow,
+  async () => {
+    await open()
+    const id = await lab.begin(await lab.plan('node-empty', { node: 'beech' }))
+    // The VM takes much longer to move than the container, which is put where PVE has it before its start.
+    await lab.until('the migration', async () => (await truthOf(103))?.lock === 'migrate')
+    await event('node-power-off', { node: 'beech' })
+    await event('guest-set', { vmid: 104, node: 'ash', state: 'stopped', lock: null })
+    const run = await lab.within(60, async () => {
+      const now = await lab.read(id)
+      return hasStopped(now) && now.next.some(({ runbook }) => runbook === 'guest-power') && now
+    })
+    expect(run?.guests?.toSorted((a, b) => a.vmid - b.vmid)).toEqual([
+      { vmid: 103, name: 'files', node: 'beech', state: 'offline' },
+      { vmid: 104, name: 'paperless', node: 'ash', state: 'stopped' },
+    ])
+    expect(await lab.carryOut({ runbook: 'guest-power', input: { vmid: 104, action: 'start' } })).toMatchObject({
+      state: 'succeeded',
+    })
+  },
+)
+
+test('maintenance is done when HA’s guests run on their node, in both directions', slow, async () => {
+  await open()
+  await event('guest-set', { vmid: 103, config: { hostpci0: '0000:01:00.0' } })
+  await addToHa('ct:104', 104)
+  await addToHa('vm:103', 103)
+  const away = await lab.carryOut({ runbook: 'node-maintenance', input: { node: 'beech', on: true } })
+  expect(away.checks.map(({ says }) => says)).toContainEqual({ key: 'empty.stays', params: { names: 'files' } })
+  expect([away.state, await truthOf(104)]).toMatchObject(['succeeded', { node: 'ash', state: 'running' }])
+  const back = await lab.carryOut({ runbook: 'node-maintenance', input: { node: 'beech', on: false } })
+  expect([back.state, await truthOf(104)]).toMatchObject(['succeeded', { node: 'beech', state: 'running' }])
+})
+
+test('a reboot is shown as that change, and the page of a node without pmxcfs names the service', slow, async () => {
+  await open()
+  const problemsOf = async (node: string) =>
+    (await lab.root.call('listFindings', { params })).rows
+      .filter(
+        ({ state, subject, severity }) => state === 'open' && severity !== 'notice' && subject.id.startsWith(node),
+      )
+      .map(({ rule }) => rule)
+  const id = await lab.begin(await lab.plan('node-power', { node: 'chestnut', command: 'reboot' }))
+  const seen = new Set<string>()
+  await lab.until('the reboot', async () => {
+    const problems = await problemsOf('chestnut')
+    if (hasStopped(await lab.read(id))) return true
+    for (const rule of problems) seen.add(rule)
+    return false
+  })
+  expect([...seen]).toEqual(['node-stopped-by-change'])
+
+  await event('pmxcfs-stop', { node: 'beech' })
+  const isReported = async () => (await problemsOf('beech')).includes('node-api-down')
+  await lab.until('the node to be lost', async () => (await lab.stateOf('beech')) === 'offline' && isReported())
+  expect(await lab.root.call('readNodeLoss', { params: { cluster, node: 'beech' } })).toMatchObject({
+    stopped: 'pve-cluster',
+  })
+})
+
+test('an address for a second network card is in use after it was applied', slow, async () => {
+  await open()
+  await event('card-plug', { node: 'beech', iface: 'eno2' })
+  await lab.carryOut({ runbook: 'network-edit', input: { node: 'beech', name: 'eno2', cidr: '10.99.1.17/24' } })
+  const id = await lab.begin(await lab.plan('network-apply', { node: 'beech' }))
+  const run = await lab.until('the question', async () => {
+    const now = await lab.read(id)
+    return (hasStopped(now) || now.pausedFor === 'confirmation') && now
+  })
+  expect(run.steps.find((step) => step.id === 'apply')?.state).toBe('done')
+  const { nodes } = await lab.simulator.ask<{ nodes: { name: string; network: object[] }[] }>('/world')
+  expect(nodes.find(({ name }) => name === 'beech')?.network).toContainEqual(
+    expect.objectContaining({ iface: 'eno2', active: 1 }),
+  )
+})

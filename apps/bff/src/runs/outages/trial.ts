@@ -1,0 +1,187 @@
+import type { RunPlan, RunReply } from '@steward/contracts'
+import { drawFrom, type Draw } from '../promises/draw.ts'
+import { offered, wishFor } from '../promises/offers.ts'
+import { randomWorld, type RandomWorld } from '../promises/worlds.ts'
+import { openWorldOf, params } from '../testing.ts'
+import { hasStopped, openLab, type ClusterTruth, type Lab, type Wish } from './lab.ts'
+import { offeredFor, rejoin, removeNode, settle } from './recover.ts'
+
+const outages = ['dies', 'restarts', 'is cut off', 'is reinstalled'] as const
+type Outage = (typeof outages)[number]
+
+/** The story of one trial, and the first promise that it broke; null if all were kept. */
+export type Trial = { story: string[]; broken: string | null }
+
+/** Interrupts one change in a random cluster, and then repairs the cluster with nothing but what Steward offers. */
+export async function tryOutage(seed: number): Promise<Trial> {
+  const draw = drawFrom(seed)
+  const { pve, world } = randomCluster(draw)
+  const opened = await openWorldOf(world, { pve })
+  const story: string[] = []
+  try {
+    await play(await openLab(opened), { draw, outage: outages[seed % outages.length] ?? 'dies', story })
+    return { story, broken: null }
+  } catch (error) {
+    return { story, broken: error instanceof Error ? error.message : String(error) }
+  } finally {
+    await opened.end()
+  }
+}
+
+function randomCluster(draw: Draw): RandomWorld {
+  const drawn = randomWorld(draw)
+  return drawn.world.nodes.length > 1 ? drawn : randomCluster(draw)
+}
+
+type Play = { draw: Draw; outage: Outage; story: string[] }
+
+async function play(lab: Lab, { draw, outage, story }: Play): Promise<void> {
+  const before = await lab.truth()
+  if (draw.chance(0.5)) await lab.simulator.event('dns-remove-nodes', {})
+  const plan = await drawPlan(lab, draw, before)
+  const involved = before.nodes.filter(({ name }) => JSON.stringify(plan.steps).includes(`/nodes/${name}/`))
+  const target: unknown = Object(plan.input).target
+  const node = draw.one(
+    [...involved, ...involved, ...before.nodes]
+      .map(({ name }) => name)
+      .concat(typeof target === 'string' ? [target] : []),
+  )
+  const delaySec = draw.one([-1, 0, 1, 2, 4, 8])
+  story.push(
+    `${plan.runbook} ${JSON.stringify(plan.input)}`,
+    `${node} of ${before.nodes.length} ${outage} at ${delaySec} s`,
+  )
+
+  if (delaySec < 0) await interrupt(lab, node, outage, before)
+  // A plan that is outdated by then is refused, which is an answer too.
+  const id = await lab.begin(plan).catch(() => null)
+  if (delaySec >= 0) await lab.within(delaySec, async () => null).then(() => interrupt(lab, node, outage, before))
+  if (id !== null) story.push(await checkRun(lab, id, node))
+
+  const isBack = outage === 'restarts' || outage === 'is cut off'
+  if (outage === 'is cut off') await lab.simulator.event('network-heal', { groups: [] })
+  if (isBack) await allConnected(lab)
+  if (id !== null) await settle(lab, id, { mayRetry: isBack })
+  if (!isBack) await removeNode(lab, node)
+  if (outage === 'is reinstalled') await rejoin(lab, node)
+  await allConnected(lab)
+  // Guests that were on a node that is gone have been recovered from its page, as far as their disks allow.
+  const moved =
+    ['guest-migrate', 'node-empty'].includes(plan.runbook) && id !== null ? ((await lab.read(id)).guests ?? []) : []
+  const ran = before.guests.filter(({ vmid, state }) => state === 'running' && moved.some((one) => one.vmid === vmid))
+  await repairGuests(lab, id, new Set(ran.map(({ vmid }) => vmid)))
+}
+
+/** Changes that involve two nodes are drawn more often. */
+async function drawPlan(lab: Lab, draw: Draw, truth: ClusterTruth): Promise<RunPlan> {
+  const [guests, nodes, storages] = await Promise.all([
+    lab.root.call('listGuests', { params }),
+    lab.root.call('listNodes', { params }),
+    lab.root.call('listStorages', { params }),
+  ])
+  const world = { ...worldOf(truth), guests: guests.rows, nodes: nodes.rows, storages: storages.rows }
+  for (let tries = 0; tries < 200; tries += 1) {
+    const runbook = draw.one(['guest-migrate', 'node-empty', draw.one(offered), draw.one(offered)])
+    const wish: Wish | null =
+      runbook === 'node-empty'
+        ? { runbook, input: { node: draw.one(truth.nodes).name } }
+        : wishFor(runbook, draw, world)
+    const plan = wish && (await lab.plan(wish.runbook, wish.input).catch(() => null))
+    if (plan && !plan.blocked && plan.steps.every(({ act }) => act.kind !== 'person')) return plan
+  }
+  throw new Error('no change is possible in this world')
+}
+
+const worldOf = ({ guests, storages }: ClusterTruth) => ({
+  configs: new Map(
+    guests.map(({ vmid, config }) => [
+      String(vmid),
+      Object.fromEntries(Object.entries(config).map(([key, value]) => [key, String(value)])),
+    ]),
+  ),
+  snapshots: new Map(
+    guests.flatMap(({ vmid, snapshots }) => (snapshots.length > 0 ? [[String(vmid), snapshots]] : [])),
+  ),
+  files: storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`)),
+  pools: [],
+})
+
+async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nodes }: ClusterTruth): Promise<void> {
+  const others = nodes.flatMap(({ name }) => (name === node ? [] : [name]))
+  if (outage === 'is cut off') return void (await simulator.event('network-cut', { groups: [[node], others] }))
+  await simulator.event(outage === 'is reinstalled' ? 'node-reinstall' : 'node-power-off', { node })
+  if (outage === 'restarts') await simulator.event('node-power-on', { node })
+}
+
+/** Within a minute the run has ended or asks, unless it is at work elsewhere; and it says where its guests are. */
+async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
+  const run = await lab.within(60, async () => {
+    const now = await lab.read(id)
+    return (hasStopped(now) || now.pausedFor === 'person') && now
+  })
+  if (!run) {
+    const now = await lab.read(id)
+    const all = [now, ...(await Promise.all(now.runs.map((part) => lab.read(part.id))))]
+    const waits = all.find((one) => waitsFor(one, node))
+    if (waits && (await lab.stateOf(node)) === 'offline')
+      throw new Error(`${waits.runbook} still waits for its node after a minute (${waits.state})`)
+    return 'still at work'
+  }
+  if (run.problem?.key === 'engine.broken') throw new Error(`internal error: ${JSON.stringify(run.problem.params)}`)
+  const isAboutGuests =
+    run.subject.kind === 'guest' && (await lab.truth()).guests.some(({ vmid }) => String(vmid) === run.subject.id)
+  if (run.problem?.key === 'engine.node-offline' && isAboutGuests) await checkWhereabouts(lab, id)
+  return `${run.state} ${run.problem?.key ?? ''}`
+}
+
+const waitsFor = (run: RunReply, node: string): boolean =>
+  !hasStopped(run) &&
+  (run.pausedFor === 'pve' ||
+    run.steps.some(
+      ({ state, act }) => state === 'doing' && new RegExp(`/nodes/${node}/|"${node}"`).test(JSON.stringify(act)),
+    ))
+
+async function checkWhereabouts(lab: Lab, id: number): Promise<void> {
+  const isTrue = await lab.within(30, async () => {
+    const [{ guests = [], subject }, truth] = await Promise.all([lab.read(id), lab.truth()])
+    const isThere = ({ vmid, node }: { vmid: number; node: string }) =>
+      truth.guests.some((one) => one.vmid === vmid && one.node === node)
+    return guests.some(({ vmid }) => String(vmid) === subject.id) && guests.every(isThere)
+  })
+  if (!isTrue) throw new Error('the run does not say where its guests are')
+}
+
+async function allConnected(lab: Lab): Promise<void> {
+  await lab.until('all members to be connected', async () => {
+    const members = (await lab.truth()).nodes.filter(({ member }) => member)
+    const states = await Promise.all(members.map(({ name }) => lab.stateOf(name)))
+    return (
+      members.every((one) => one.quorate && one.members.length === members.length) &&
+      states.every((state) => state === 'online')
+    )
+  })
+}
+
+/** In the end no guest is locked or left with a removed node, and those that were being moved run again. */
+async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<number>): Promise<void> {
+  const tried = new Set<string>()
+  let left = ''
+  const isWell = await lab.within(400, async () => {
+    const { guests, nodes } = await lab.truth()
+    const isMember = (name: string) => nodes.some((one) => one.name === name && one.member)
+    const ill = guests.filter(
+      ({ vmid, node, state, lock = 'suspended' }) =>
+        !isMember(node) || lock !== 'suspended' || (shouldRun.has(vmid) && state === 'stopped'),
+    )
+    left = ill.map(({ vmid, node, state, lock }) => `${vmid} on ${node} is ${state}, lock ${lock}`).join('; ')
+    for (const { vmid } of ill) {
+      const offer = (await offeredFor(lab, id, vmid)).find((one) => !tried.has(JSON.stringify(one)))
+      const plan = offer && (await lab.plan(offer.runbook, offer.input).catch(() => null))
+      if (!offer || !plan || plan.blocked || plan.busyWith !== null) continue
+      tried.add(JSON.stringify(offer))
+      await lab.carryOut(offer)
+    }
+    return ill.length === 0
+  })
+  if (!isWell) throw new Error(`no offered step repairs it: ${left}`)
+}

@@ -1,0 +1,26 @@
+import type { OwnInput } from '@steward/diagnostics'
+import type { RunRecord } from '@steward/runbooks'
+
+type StoppingNodes = OwnInput['stoppingNodes']
+
+/** The nodes that a run is rebooting or shutting down now: the call was sent, and its result is not there yet. */
+const stoppingIn = ({ id, state, steps }: RunRecord): StoppingNodes['value'] =>
+  steps.flatMap(({ state: step, intent }) => {
+    if ((state !== 'running' && state !== 'paused') || step !== 'doing' || intent?.act.kind !== 'pve') return []
+    const { node, path, parameters } = intent.act
+    if (node === null || path !== `/nodes/${node}/status`) return []
+    return [{ run: id, node, reboots: parameters['command'] === 'reboot', since: intent.at }]
+  })
+
+/** Rule input, which is the same object while nothing has changed. */
+export function createStoppingNodes(active: () => readonly RunRecord[]): (cluster: string) => StoppingNodes {
+  const last = new Map<string, StoppingNodes>()
+  return (cluster) => {
+    const value = active().flatMap((run) => (run.cluster === cluster ? stoppingIn(run) : []))
+    const before = last.get(cluster)
+    if (before && JSON.stringify(before.value) === JSON.stringify(value)) return before
+    const now = { value, readAt: Math.max(0, ...value.map(({ since }) => since)), call: 'sent by Steward' }
+    last.set(cluster, now)
+    return now
+  }
+}

@@ -1,0 +1,72 @@
+import type { GuestRow, RunReply } from '@steward/contracts'
+import { say, type Json, type NextRun, type RunRecord } from '@steward/runbooks'
+import type { StoredRun } from '../store/runs.ts'
+import type { Viewer } from './person.ts'
+
+type RunGuest = NonNullable<RunReply['guests']>[number]
+type Whereabouts = { guests: RunGuest[]; next: NextRun[] }
+
+const stopped = new Set<RunRecord['state']>(['needs-attention', 'failed', 'partly', 'given-up'])
+const interruptions = new Set(['engine.node-offline', 'engine.task-lost', 'engine.doubt'])
+
+/** A failed migration may leave its guest on either node. */
+const isInterrupted = ({ problem, steps }: RunRecord): boolean =>
+  interruptions.has(problem?.key ?? '') ||
+  steps.some(
+    ({ state, intent }) => state === 'failed' && intent?.act.kind === 'pve' && 'target' in intent.act.parameters,
+  )
+
+/**
+ * Where the guests of an interrupted run are, and the runs that bring them back. Read from the present state each time,
+ * so that each repair changes the answer. null if the run was not interrupted.
+ */
+export function whereaboutsOf(
+  record: RunRecord,
+  parts: readonly StoredRun[],
+  { clusterView }: Viewer,
+): Whereabouts | null {
+  if (!stopped.has(record.state)) return null
+  const records = [record, ...parts.map((part) => part.record)]
+  const named = records.flatMap(({ input, facts }) => [...guestsIn(input), ...guestsIn(facts)])
+  const { guests } = clusterView.poller.picture()
+  const rows = [...new Set(named.map(({ vmid }) => vmid))].flatMap((vmid) => {
+    const row = guests.get(String(vmid))
+    return (row && clusterView.view.access.row.guests(row)) ?? []
+  })
+  if (!records.some(isInterrupted) && !rows.some(isOnOfflineNode)) return null
+  const ran = (row: GuestRow) => row.lostWithNode || named.some(({ vmid, ran: did }) => vmid === row.vmid && did)
+  return { guests: rows.map(toGuest), next: rows.flatMap((row) => repairOf(row, ran(row))) }
+}
+
+/** Every runbook saves the guests that it has read with their VMID, and their status at that time. */
+function guestsIn(value: Json): { vmid: number; ran: boolean }[] {
+  if (typeof value !== 'object' || value === null) return []
+  const fields = new Map<string, Json>(Object.entries(value))
+  const vmid = fields.get('vmid')
+  const own = typeof vmid === 'number' ? [{ vmid, ran: fields.get('status') === 'running' }] : []
+  return [...own, ...[...fields.values()].flatMap(guestsIn)]
+}
+
+const isOnOfflineNode = ({ unknown }: GuestRow): boolean => unknown === 'node-offline'
+
+const toGuest = (row: GuestRow): RunGuest => ({
+  vmid: row.vmid,
+  name: row.name ?? row.id,
+  node: row.node,
+  state: stateOf(row),
+})
+
+function stateOf(row: GuestRow): RunGuest['state'] {
+  if (isOnOfflineNode(row)) return 'offline'
+  if (row.unknown !== null) return 'unknown'
+  if (row.lock !== null && row.lock !== 'suspended') return 'locked'
+  return row.state === 'running' || row.state === 'stopped' ? row.state : 'unknown'
+}
+
+/** HA recovers its own guests. Those on an offline node are recovered on its page, which knows their disks and backups. */
+function repairOf(row: GuestRow, ran: boolean): NextRun[] {
+  const { vmid, name, state } = toGuest(row)
+  if (state === 'locked') return [{ runbook: 'guest-clear-lock', input: { vmid }, title: say('lock.title', { name }) }]
+  if (state !== 'stopped' || !ran || row.template || row.ha !== null) return []
+  return [{ runbook: 'guest-power', input: { vmid, action: 'start' }, title: say('power.title-start', { name }) }]
+}

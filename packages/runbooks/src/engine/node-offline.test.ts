@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest'
+import type { Step } from '../define-runbook.ts'
+import type { NodeLife } from '../pve-reader.ts'
+import { readerWith } from '../reader/testing.ts'
+import { chooseRetry, isActive } from '../record.ts'
+import { PveAway } from './ports.ts'
+import { openToy, setTo, toyStep, type Toy } from './toy.ts'
+
+const away = () => {
+  throw new PveAway('No route to host', { node: 'a' })
+}
+
+function openWith(life: () => Promise<NodeLife>, step: Partial<Step> = {}): Toy {
+  const toy: Toy = openToy([toyStep(() => toy, 1, { act: setTo(1, true), ...step })])
+  toy.ports.proof = readerWith({ node: { life }, cluster: { nodes: async () => [] } })
+  toy.answers.push(() => ({ kind: 'task', upid: 'UPID:a' }))
+  toy.onTask = away
+  return toy
+}
+const offline = { key: 'engine.node-offline', params: { node: 'a' } }
+
+test('a run whose node is offline asks and reserves nothing; a retry follows its task', async () => {
+  const toy = openWith(async () => 'silent')
+  expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: offline })
+  expect(isActive(toy.run)).toBe(false)
+  toy.onTask = () => void (toy.value = 1)
+  chooseRetry(toy.run)
+  expect((await toy.go()).state).toBe('succeeded')
+  expect(toy.sent).toHaveLength(1)
+})
+
+test('it fails if nothing was sent yet', async () => {
+  const toy = openWith(async () => 'silent', { guard: away })
+  expect(await toy.go()).toMatchObject({ state: 'failed', problem: offline })
+})
+
+test('it waits while the cluster still sees the node, or no node answers', async () => {
+  for (const life of [async () => 'online' as const, away])
+    expect(await openWith(life).go()).toMatchObject({ state: 'paused', pausedFor: 'pve' })
+})
+
+test('a long command over SSH is not awaited on a node that is off', async () => {
+  const act = { kind: 'shell', node: 'a', command: { name: 'packages-upgrade', digest: 'c' } } as const
+  const toy = openWith(async () => 'silent', { act, waitSec: 7200 })
+  toy.answers = [() => ({ kind: 'done' })]
+  expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: offline })
+  expect(toy.now).toBe(1000)
+})

@@ -1,0 +1,55 @@
+import { targetOf } from '../acts.ts'
+import type { Step } from '../define-runbook.ts'
+import { mayHaveChanged, type RunRecord } from '../record.ts'
+import { say } from '../say.ts'
+import { PveAway, wasNeverSent, type Ports } from './ports.ts'
+import { end, enter, recordOf } from './states.ts'
+import { isLasting, releaseTemporary } from './temporary.ts'
+
+/**
+ * Stops a run that needs a node which the cluster has lost. That node may never return, and a run that waits for it
+ * would keep its guests from being repaired. The step keeps its state, so that a retry follows its task instead of
+ * sending it again. False if the run has to wait instead: the node is online, or no other node can tell.
+ */
+export async function stopIfOffline(
+  run: RunRecord,
+  steps: readonly Step[],
+  { node, ports }: { node: string; ports: Ports },
+): Promise<boolean> {
+  const step = steps.find(({ id }) => !['done', 'skipped'].includes(recordOf(run, id).state))
+  // These steps expect an outage, and have their own time limits.
+  if (step?.cutsOff || step?.asks || (run.undoing && steps.some(({ cutsOff }) => cutsOff))) return false
+  if (!(await isOffline(node, step, ports))) return false
+  run.problem = say('engine.node-offline', { node })
+  if (!(await releaseTemporary(run, steps, ports))) return true
+  if (steps.some((one) => isLasting(one) && mayHaveChanged(recordOf(run, one.id))))
+    await enter(run, 'needs-attention', ports)
+  else await end(run, 'failed', ports)
+  return true
+}
+
+async function isOffline(node: string, step: Step | undefined, { proof }: Ports): Promise<boolean> {
+  const at = targetOf(step?.act ?? null)
+  // A node that is in no cluster has nobody to report it as offline.
+  if (at && 'stranger' in at) return false
+  try {
+    const pve = at && 'cluster' in at ? await proof.at(at) : proof
+    return (await pve.node.life(node)) !== 'online'
+  } catch (error) {
+    if (wasNeverSent(error)) return false
+    throw error
+  }
+}
+
+/** Shorter waits end by themselves soon enough. */
+const longWaitSec = 300
+
+/** A command over SSH has no task that could fail: its effect would be awaited for hours on a node that is off. */
+export async function needShellNode({ act, waitSec = 0 }: Step, { proof }: Ports): Promise<void> {
+  if (act?.kind !== 'shell' || waitSec < longWaitSec) return
+  const { node } = act
+  if ((await proof.cluster.nodes()).some(({ name, online }) => name === node && online)) return
+  // An upgrade restarts the cluster's services, while the node keeps answering.
+  const life = await proof.node.life(node)
+  if (life !== 'online' && life !== 'answers') throw new PveAway(`${node} is offline`, { node })
+}

@@ -1,0 +1,31 @@
+import type { Step } from '../define-runbook.ts'
+import { mayHaveChanged, type RunRecord } from '../record.ts'
+import type { Ports } from './ports.ts'
+import { recordOf } from './states.ts'
+import { undoOf } from './step-end.ts'
+import { takeBack } from './undo.ts'
+
+/** Steps that only hold while the run is at work, and those that revert them, leave nothing to decide. */
+export const isLasting = ({ temporary, reverts }: Step): boolean => !temporary && reverts === undefined
+
+/**
+ * Undoes the temporary steps of a run that stops early, before it ends or asks. False if that has not succeeded: the
+ * run then waits, or reports the failed undo.
+ */
+export async function releaseTemporary(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<boolean> {
+  for (const step of steps.toReversed()) {
+    const [record, undo] = [recordOf(run, step.id), undoOf(step)]
+    if (!step.temporary || !undo || !mayHaveChanged(record) || record.state === 'undone') continue
+    if (steps.some(({ id, reverts }) => reverts === step.id && recordOf(run, id).state === 'done')) continue
+    // The run's problem is saved first: after a crash it shows that the run was stopping.
+    await ports.save(run)
+    if (!(await takeBack({ run, steps: [step], step, record, undo, ports }))) return false
+  }
+  return true
+}
+
+/** The run had failed, and was interrupted while its temporary steps were undone. */
+export const wasStopping = (run: RunRecord, steps: readonly Step[]): boolean =>
+  run.problem !== null &&
+  !run.undoing &&
+  steps.some(({ id, temporary }) => temporary && mayHaveChanged(recordOf(run, id)))
