@@ -5,7 +5,7 @@ import { createBoardTokens } from './boards/access.ts'
 import { createHousehold } from './boards/area.ts'
 import { createDevices, type Devices } from './boards/devices.ts'
 import type { ServerCertificate } from './certificate/service.ts'
-import { createChannelService } from './channel/service.ts'
+import { createChannelService, type ChannelService } from './channel/service.ts'
 import { type Clock } from './clock.ts'
 import { createRegistry, type Registry } from './clusters/registry.ts'
 import type { Config } from './config.ts'
@@ -26,6 +26,7 @@ import type { WebFiles } from './plugins/web-files.ts'
 import { createRequestAuth } from './routes/auth.ts'
 import { version } from './version.ts'
 import { createRuns, type Runs } from './runs/area.ts'
+import { refreshAfter } from './runs/refresh-after.ts'
 import { createScriptTokens } from './sessions/script-tokens.ts'
 import { createSessions } from './sessions/sessions.ts'
 import { createSetupDoor, createTerminalCode } from './sessions/setup-door.ts'
@@ -170,7 +171,7 @@ export async function createParts(deps: AppDeps) {
   const { privateHosts } = config
   const scripts = createScriptTokens(clock)
   const versionKeeper = createVersionKeeper({ clock, log, store: versions, clusters: () => registry.all() })
-  followRuns({ log, runs, registry, service, versionKeeper })
+  followRuns({ log, runs, registry, service, channel, versionKeeper })
   return {
     ...deps,
     ...createHousehold({
@@ -231,13 +232,21 @@ const ownInput =
     lockedDevices: isHome ? devices.locked() : nothingOwn.lockedDevices,
     plannedChanges: runs.plannedTrouble.of(cluster),
     removedGuests: runs.removedGuests.of(cluster),
+    stoppingNodes: runs.executor.stoppingNodes(cluster),
     pveMessages: notifications.pveMessages.of(cluster),
   })
 
-type Followed = { log: Log; runs: Runs; registry: Registry; service: ConnectionService; versionKeeper: VersionKeeper }
+type Followed = {
+  log: Log
+  runs: Runs
+  registry: Registry
+  service: ConnectionService
+  channel: ChannelService
+  versionKeeper: VersionKeeper
+}
 
 /** A change may have altered the cluster itself, or made a node with its own connection a member of it. */
-function followRuns({ log, runs, registry, service, versionKeeper }: Followed) {
+function followRuns({ log, runs, registry, service, channel, versionKeeper }: Followed) {
   const takeIn = async (run: RunRecord) => {
     for (const joined of joinedBy(run)) await service.takeIn(run.cluster, joined, run)
   }
@@ -264,7 +273,12 @@ function followRuns({ log, runs, registry, service, versionKeeper }: Followed) {
     runs.plannedTrouble.look().catch((error: unknown) => {
       log.error({ err: error }, 'planned changes could not be checked')
     })
-    if (changesMembership(run)) registry.find(run.cluster)?.wake()
+    const cluster = registry.find(run.cluster)
+    if (changesMembership(run)) cluster?.wake()
+    if (cluster)
+      refreshAfter(run, cluster, { store: runs.store, channel, service }).catch((error: unknown) => {
+        log.warn({ err: error, run: run.id }, 'the state after a change could not be taken over')
+      })
     takeIn(run).catch((error: unknown) => {
       log.warn({ err: error, run: run.id }, 'the connection of a node that has joined could not be taken in')
     })

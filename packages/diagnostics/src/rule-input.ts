@@ -170,6 +170,8 @@ export type RuleInput = {
   plannedChanges: Read<readonly { id: number; state: string }[]>
   /** Guests that a change has removed for a restore, and that are not restored yet. `run`: its number. */
   removedGuests: Read<readonly RemovedGuest[]>
+  /** Nodes that a change is rebooting or shutting down. `run`: its number; `since`: Unix seconds. */
+  stoppingNodes: Read<readonly { run: number; node: string; reboots: boolean; since: number }[]>
   /** Notifications that PVE has sent to Steward, without those about problems that Steward finds itself. */
   pveMessages: Read<readonly PveMessage[]>
 }
@@ -178,7 +180,13 @@ export type InputName = keyof RuleInput
 /** Input that Steward has without asking PVE. */
 export type OwnInput = Pick<
   RuleInput,
-  'failingTargets' | 'newerVersions' | 'lockedDevices' | 'plannedChanges' | 'removedGuests' | 'pveMessages'
+  | 'failingTargets'
+  | 'newerVersions'
+  | 'lockedDevices'
+  | 'plannedChanges'
+  | 'removedGuests'
+  | 'stoppingNodes'
+  | 'pveMessages'
 >
 
 /** The input as it was read: a part may be missing, with its reason. */

@@ -60,6 +60,7 @@ export function judgeQuorum(input: QuorumInput): QuorumFacts {
   }
   if (answered.every((answer) => isSingleNode(answer.status)))
     return { ...nothingKnown, state: 'single-node', unknown: null, views }
+  if (answered.every(isStartingAlone)) return { ...nothingKnown, views }
   const quorate = views.filter((view) => view.quorate === true)
   const cut = views.filter((view) => view.quorate === false)
   const leader = bestOf(quorate) ?? bestOf(cut)
@@ -96,6 +97,16 @@ const bestOf = (views: readonly QuorumView[]) => views.find((view) => view.onlin
 /** A node that was never in a cluster has no row of type "cluster" and node id 0; it needs no quorum. */
 const isSingleNode = (status: readonly PveStatusRow[] | null) =>
   status !== null && status.length > 0 && !status.some((row) => row.type === 'cluster')
+
+/**
+ * For some seconds a new cluster does not list its only node, and then the HA manager's older answer still says that
+ * there is no quorum. A single member has no votes to lose, so neither shows a loss.
+ */
+function isStartingAlone(answer: NodeAnswer): boolean {
+  const members = answer.status?.filter((row) => row.type === 'node').length
+  const isCluster = answer.status?.some((row) => row.type === 'cluster') ?? false
+  return isCluster && (members === 0 || (members === 1 && fromStatus(answer) === true && fromHa(answer) === false))
+}
 
 function toView(answer: NodeAnswer): QuorumView {
   const online =

@@ -3,6 +3,7 @@ import type { Registry } from '../clusters/registry.ts'
 import type { Config } from '../config.ts'
 import type { Log } from '../log.ts'
 import type { Runs } from '../runs/area.ts'
+import { readRenumbered } from '../runs/renumbered.ts'
 import type { BoardStore } from '../store/boards.ts'
 import type { SettingsNotes } from '../store/settings-notes.ts'
 import type { BoardTokens } from './access.ts'
@@ -46,7 +47,13 @@ export function createHousehold(deps: Deps) {
     embeds,
     tokens,
     urls: createUrlChecks({ clock, proxy: config.playedOutside }),
-    backups: createBackupWatch({ clock, log, seen, reader: (id) => registry.find(id)?.reader() ?? null }),
+    backups: createBackupWatch({
+      clock,
+      log,
+      seen,
+      reader: (id) => registry.find(id)?.reader() ?? null,
+      renumbered: (id) => readRenumbered(runs.store, id),
+    }),
     presses: createPresses({
       clock,
       log,
@@ -56,6 +63,7 @@ export function createHousehold(deps: Deps) {
       service: runs.service,
       live: (id) => runs.executor.live(id),
     }),
+    isStopping: (cluster, node) => runs.executor.stoppingNodes(cluster).value.some((one) => one.node === node),
     async downtimeOf({ cluster, kind, id }) {
       const run = await runs.store.busy(cluster, [{ kind, id }])
       return run === null ? null : ((await runs.store.find(cluster, run))?.plan.impact.downtime ?? null)

@@ -3,6 +3,7 @@ import type { BackupJob } from '@steward/pve-format'
 import type { PveApi } from '@steward/pve-client'
 import { seconds, type Clock } from '../clock.ts'
 import type { Log } from '../log.ts'
+import type { Renumbered } from '../runs/renumbered.ts'
 import type { Seen } from './seen.ts'
 
 /** `okAt`: end of the last successful backup; `isOk`: whether the newest one succeeded. */
@@ -29,6 +30,7 @@ type Deps = {
   log: Log
   reader: (cluster: string) => PveApi | null
   seen: (cluster: string) => Seen | null
+  renumbered?: (cluster: string) => Promise<readonly Renumbered[]>
 }
 type Known = {
   backups: Backups | null
@@ -41,7 +43,7 @@ type Known = {
  * The reading token does not see the archives, so the tasks are read. PVE names the guest of a task with a single
  * backup; for several guests, only the task's log does.
  */
-export function createBackupWatch({ clock, log, reader, seen }: Deps): BackupWatch {
+export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps): BackupWatch {
   const known = new Map<string, Known>()
 
   async function read(cluster: string, one: Known) {
@@ -50,8 +52,10 @@ export function createBackupWatch({ clock, log, reader, seen }: Deps): BackupWat
     const guests = new Map<string, LastBackup>()
     const nodes = [...picture.nodes.values()].filter(({ state }) => state === 'online')
     const logs: Known['logs'] = new Map()
+    const moved = (await renumbered?.(cluster)) ?? []
     for (const { name } of nodes)
-      for (const { at, results } of await runsOn(api, name, { before: one.logs, logs })) note(guests, results, at)
+      for (const run of await runsOn(api, name, { before: one.logs, logs }))
+        note(guests, byPresentVmid(run, name, moved), run.at)
     const jobs = new Map<string, BackupJobNow>()
     for (const job of (await api.call('clusterBackup', {})).data)
       jobs.set(job.id, await jobNow(api, job, { guests, all: [...picture.guests.values()], now: seconds(clock) }))
@@ -107,6 +111,15 @@ async function readLog(api: PveApi, node: string, upid: string): Promise<Readonl
   }
   return results
 }
+
+/** A node keeps its tasks when it joins a cluster, in which their VMIDs may belong to other guests. */
+const byPresentVmid = ({ at, results }: Run, node: string, renumbered: readonly Renumbered[]): Run['results'] =>
+  new Map(
+    [...results].map(([vmid, isOk]) => {
+      const moved = renumbered.find((one) => one.node === node && String(one.from) === vmid && at <= one.at)
+      return [moved ? String(moved.to) : vmid, isOk]
+    }),
+  )
 
 /** Runs of several nodes come in any order, and a guest may have moved. */
 function note(guests: Map<string, LastBackup & { at?: number }>, results: Run['results'], at: number) {

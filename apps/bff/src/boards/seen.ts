@@ -1,10 +1,11 @@
-import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
+import type { GuestRow, NodeRow, QuorumFacts, StorageRow } from '@steward/contracts'
 
 /** A cluster as it was last read. */
 export type Seen = {
   guests: ReadonlyMap<string, GuestRow>
   nodes: ReadonlyMap<string, NodeRow>
   storages: ReadonlyMap<string, StorageRow>
+  quorum?: Pick<QuorumFacts, 'views'>
   /** Unix seconds; null: never. */
   readAt: number | null
 }

@@ -68,6 +68,8 @@ type Deps = {
   seen: (cluster: string) => Seen | null
   urls: UrlChecks
   backups: BackupWatch
+  /** Whether a running change has rebooted or shut down the node. */
+  isStopping: (cluster: string, node: string) => boolean
   /** The effect of a running change on this object; null if there is none. */
   downtimeOf: (subject: {
     cluster: string
@@ -102,6 +104,7 @@ export function createBoards(deps: Deps): BoardService {
   async function workOn(tiles: TypedBoard['tiles']) {
     const found = new Map<TileSubject, RunImpact['downtime']>()
     const nodes = new Map<string, RunImpact['downtime'] | null>()
+    const stopped = new Set<TileSubject>()
     for (const subject of tiles.flatMap(({ watches }) => watches)) {
       const { cluster, kind, id } = subject
       if (kind === 'url' || kind === 'backup') continue
@@ -110,8 +113,9 @@ export function createBoards(deps: Deps): BoardService {
       if (node !== undefined && !nodes.has(key)) nodes.set(key, await downtimeOf({ cluster, kind: 'node', id: node }))
       const work = (kind === 'node' ? null : await downtimeOf({ cluster, kind, id })) ?? nodes.get(key) ?? null
       if (work !== null) found.set(subject, work)
+      if (node !== undefined && deps.isStopping(cluster, node)) stopped.add(subject)
     }
-    return { found, isMaintained: [...nodes.values()].some((work) => work !== null) }
+    return { found, stopped, isMaintained: [...nodes.values()].some((work) => work !== null) }
   }
 
   /** Only the household's own words leave the server: no names, numbers or addresses of PVE. */
@@ -120,10 +124,17 @@ export function createBoards(deps: Deps): BoardService {
     board: StoredBoard | null,
     photos?: number,
   ): Promise<BoardView> {
-    const { found, isMaintained } = await workOn(tiles)
+    const { found, stopped, isMaintained } = await workOn(tiles)
     const now = seconds(clock)
     const workNow = (subject: TileSubject) => found.get(subject) ?? null
-    const question = { seen, answers: urls.answers, backups, workOn: workNow, now }
+    const question = {
+      seen,
+      answers: urls.answers,
+      backups,
+      workOn: workNow,
+      stopsNode: (subject: TileSubject) => stopped.has(subject),
+      now,
+    }
     const mayAct = board !== null && board.pinHash !== null
     return {
       name,

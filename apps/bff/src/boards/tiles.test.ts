@@ -11,13 +11,14 @@ const url = (id: string): TileSubject => ({ cluster: '', kind: 'url', id, isOpen
 
 function state(
   watches: TileSubject[],
-  more: { readAt?: number | null; work?: RunImpact['downtime']; isCaredFor?: boolean } = {},
+  more: { readAt?: number | null; work?: RunImpact['downtime']; isCaredFor?: boolean; isRebooted?: boolean } = {},
 ) {
   const { readAt = now - 5, work = null, isCaredFor = false } = more
   const guests = [
     guest('1'),
     guest('2', { state: 'stopped' }),
     guest('3', { lostWithNode: true, unknown: 'node-offline' }),
+    guest('5', { lostWithNode: true, unknown: 'starting' }),
     guest('4', { state: 'stopped', offOnPurpose: 'stopped-by-person' }),
   ]
   const seen = {
@@ -31,6 +32,7 @@ function state(
     {
       seen: (cluster) => (cluster === 'home' ? seen : null),
       workOn: () => work,
+      stopsNode: () => more.isRebooted ?? false,
       answers: (address) => (address === 'https://slow.example' ? null : address === 'https://films.example'),
       backups: () => null,
       now,
@@ -72,4 +74,16 @@ test('a web address works while it answers', () => {
   expect(state([url('https://films.example')])).toBe('works')
   expect(state([url('https://photos.example')])).toBe('broken')
   expect(state([url('https://slow.example')])).toBe('unknown')
+})
+
+test('what has failed with its node is broken during any change, except the reboot of that node', () => {
+  for (const lost of [of('guest', '3'), of('node', 'ash')]) {
+    expect(state([lost], { work: 'maybe' })).toBe('broken')
+    expect(state([lost], { work: 'restart' })).toBe('broken')
+    expect(state([lost], { work: 'restart', isRebooted: true })).toBe('cared-for')
+  }
+})
+
+test('a guest of a node that has just returned is not known to be broken', () => {
+  expect(state([of('guest', '5')])).toBe('unknown')
 })

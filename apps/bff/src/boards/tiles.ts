@@ -1,4 +1,4 @@
-import type { BoardTile, RunImpact, TileState, TileSubject } from '@steward/contracts'
+import type { BoardTile, GuestRow, RunImpact, TileState, TileSubject } from '@steward/contracts'
 import { oldestOf, type BackupWatch } from './backups.ts'
 import type { Seen } from './seen.ts'
 
@@ -6,6 +6,8 @@ type Question = {
   seen: (cluster: string) => Seen | null
   /** The effect of a running change on this object; null if there is none. */
   workOn: (subject: TileSubject) => RunImpact['downtime'] | null
+  /** Whether a running change has rebooted or shut down the object's node. */
+  stopsNode?: (subject: TileSubject) => boolean
   /** Whether a web address answers; null if not known yet. */
   answers: (url: string, isOpened: boolean) => boolean | null
   backups: BackupWatch
@@ -35,7 +37,8 @@ export function backupOf({ watches }: Pick<BoardTile, 'watches'>, backups: Backu
   )
 }
 
-function stateOfOne(subject: TileSubject, { seen, workOn, answers, backups, now }: Question): TileState {
+function stateOfOne(subject: TileSubject, question: Question): TileState {
+  const { seen, workOn, stopsNode = () => false, answers, backups, now } = question
   if (subject.kind === 'url') {
     const works = answers(subject.id, subject.isOpened)
     return works === null ? 'unknown' : works ? 'works' : 'broken'
@@ -45,6 +48,8 @@ function stateOfOne(subject: TileSubject, { seen, workOn, answers, backups, now 
   if (!cluster || cluster.readAt === null || now - cluster.readAt > freshSec) return 'unknown'
   const works = worksOf(subject, cluster)
   const work = workOn(subject)
+  // No change brings back what has failed with its node, unless the change has switched that node off.
+  if (works === false && isLost(subject, cluster) && !stopsNode(subject)) return 'broken'
   // PVE calls a guest running while it restarts.
   if (work === 'restart' || work === 'off') return 'cared-for'
   if (works === null) return 'unknown'
@@ -55,12 +60,22 @@ function stateOfOne(subject: TileSubject, { seen, workOn, answers, backups, now 
     : 'broken'
 }
 
+const isLost = ({ kind, id }: TileSubject, { guests, nodes }: Seen): boolean =>
+  kind === 'guest' ? guests.get(id)?.unknown === 'node-offline' : kind === 'node' && nodes.get(id)?.state === 'offline'
+
+/** While a split begins or heals, the cluster misses a node that answers Steward, or has not been asked again yet. */
+const mayRun = ({ node, unknown }: GuestRow, { quorum }: Seen): boolean =>
+  unknown === 'starting' ||
+  (unknown === 'node-offline' &&
+    (quorum?.views ?? []).some((view) => view.node === node && (view.notAsked === 'not-yet' || view.online !== null)))
+
 /** null: not known. */
-function worksOf({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, { guests, nodes, storages }: Seen): boolean | null {
+function worksOf({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster: Seen): boolean | null {
+  const { guests, nodes, storages } = cluster
   if (kind === 'guest') {
     const guest = guests.get(id)
     // The guest went off with its node, whatever PVE still reports.
-    if (guest?.lostWithNode) return false
+    if (guest?.lostWithNode) return mayRun(guest, cluster) ? null : false
     return guest && guest.unknown === null && guest.state !== 'unknown' ? guest.state === 'running' : null
   }
   if (kind === 'node') {

@@ -1,5 +1,6 @@
 import type { FindingEvidence, FindingRow } from '@steward/contracts'
 import { type AnyRule, type Judged, type Outcome, subjectKey } from '@steward/diagnostics'
+import { withoutExpected } from './own-changes.ts'
 
 /** A finding that has been gone this long is resolved. The row counts returns in `flaps` instead of lasting longer. */
 const resolveAfterSec = 30
@@ -31,11 +32,8 @@ export type Step = {
  * passed, one that could not be checked stays as it was, and one that is gone is resolved after a while.
  */
 export function live(before: Life, step: Step): Life {
-  const found = new Map(
-    step.outcomes.flatMap((outcome) =>
-      outcome.state === 'found' ? outcome.findings.map((finding) => [finding.id, finding] as const) : [],
-    ),
-  )
+  const all = step.outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
+  const found = new Map(withoutExpected(all, before.rows).map((finding) => [finding.id, finding] as const))
   const rows = new Map<string, FindingRow>()
   const absences = new Map<string, number>()
   for (const finding of found.values()) rows.set(finding.id, seen(finding, before.rows.get(finding.id), step))

@@ -25,6 +25,7 @@ export const nothingOwn: OwnInput = {
   lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
   plannedChanges: { value: [], readAt: 0, call: 'seen by Steward' },
   removedGuests: { value: [], readAt: 0, call: 'seen by Steward' },
+  stoppingNodes: { value: [], readAt: 0, call: 'sent by Steward' },
   pveMessages: { value: [], readAt: 0, call: 'sent by PVE' },
 }
 

@@ -153,6 +153,8 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       .toSorted()
       .join()
     if (online === membership.online) return
+    // An edit of corosync.conf may be the reason.
+    if (membership.online !== '') parts.readBy('configNodes', clock.now())
     membership = { online, since: nowSec() }
     parts.readBy('ha', clock.now())
   }

@@ -68,7 +68,9 @@ export function createLivePicture({ clock, transport, parts, gathered, main, bef
     else gathered.answers.set(own.node, { ...own, resources: readings.resources })
     const isTurning = side !== null && side !== preferred
     const isWhole = ![...picture.nodes.values()].some((node) => !node.ghost && isLost(node))
-    preferred = side ?? (isWhole ? null : preferred)
+    // Without quorum each side calls the other one lost, so the picture stays with one of them.
+    const kept = picture.quorum.state === 'lost' && endpoints().has(own.node) ? own.node : null
+    preferred = side ?? (isWhole ? null : (preferred ?? kept))
     // All sided parts are read again from there: half a picture from each side would be wrong for both.
     if (isTurning) for (const part of sidedParts) parts.of(part).nextAtMs = clock.now()
     return isTurning

@@ -1,6 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import { assemble, emptyPicture } from '@steward/snapshot'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { TooEarly } from './fact-store.ts'
 import { nothingGathered } from './gathered.ts'
 import { roundContext } from './testing.ts'
@@ -168,3 +168,31 @@ function pictureOf(status: string, ...guests: NonNullable<Parameters<typeof asse
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
   return assemble({ now: 1000, resources, ...nothing, nodeDetails, guestConfigs, agentAddresses }, emptyPicture)
 }
+
+test('a stopped service stays the reason while the node takes seconds to say so again', async () => {
+  const { context, gathered } = setUp()
+  const answer = {
+    node: 'alder',
+    status: null,
+    ha: null,
+    readAt: null,
+    askedAt: 990,
+    notAsked: 'no-file-system',
+  } as const
+  gathered.answers.set('alder', answer)
+  const asked = {
+    ...context,
+    answeredBefore: new Set(['alder']),
+    reaches: async (_: string, reach: string) => reach === 'connects',
+  }
+  await rounds.find(({ id }) => id === 'knocks')?.read({ id: 'alder' }, asked)
+  expect(gathered.answers.get('alder')).toBe(answer)
+  vi.useFakeTimers()
+  const api = { ...context.api, call: () => new Promise<never>(() => {}) }
+  void rounds
+    .find(({ id }) => id === 'lostViews')
+    ?.read({ id: 'alder' }, { ...asked, api, picture: pictureOf('offline') })
+  await vi.advanceTimersByTimeAsync(10_000)
+  vi.useRealTimers()
+  expect(gathered.answers.get('alder')).toBe(answer)
+})

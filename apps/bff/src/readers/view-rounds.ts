@@ -16,6 +16,13 @@ const trustedForSec = 45
 /** Within this time the cluster notices that a node is gone. */
 export const noticedBeforeSec = 15
 
+/**
+ * The node has named a stopped service. Each such answer takes seconds, so waiting for the next one is no news: only an
+ * answer, a time limit or a refused connection replaces it.
+ */
+const isExplained = (answer: NodeAnswer | undefined) =>
+  answer?.notAsked === 'no-file-system' || answer?.notAsked === 'no-daemon'
+
 /** The cluster sees the node, which has answered before and now does not: it is asked again at once. */
 const fellSilent = ({ name }: NodeRow, { gathered, answeredBefore }: RoundContext) => {
   const { notAsked = null } = gathered.answers.get(name) ?? {}
@@ -83,6 +90,7 @@ export const connectionRound: Round = {
     const noticed = connects ? gathered.hung : gathered.unreached
     // Only the first failure is news, after which the cluster is asked each second.
     if (!noticed.has(node)) noticed.set(node, nowSec())
+    if (connects && isExplained(answer)) return
     gathered.answers.set(node, { ...answer, status: null, ha: null, readAt: null, notAsked: 'failed' })
   },
 }
@@ -117,10 +125,11 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
     noteFailure('offline')
     return
   }
-  if (lost && noticed(gathered.hung)) noteFailure('silent')
+  if (lost && noticed(gathered.hung) && !isExplained(gathered.answers.get(node))) noteFailure('silent')
   // A node that accepts connections, or was silent before, is reported as silent before PVE has an answer for it.
   const before = gathered.answers.get(node)?.unreachable ? ({ unreachable: true } as const) : {}
   const noteSilent = () => {
+    if (isExplained(gathered.answers.get(node))) return
     const isNews = gathered.answers.get(node)?.notAsked !== 'silent'
     noteFailure('silent', before)
     if (isNews) context.showNow?.()

@@ -43,7 +43,7 @@ export const guestDownUnexpectedly = defineRule({
           subject: guestSubject(guest),
           began: offSince,
           unsure: !crashed && !passed(Math.max(offSince, lastWork, booted ?? 0), slowSec),
-          params: guestParams(guest),
+          params: { ...guestParams(guest), ...(hasBrokenMigration(guest, tasks) && { context: 'migration' }) },
           evidence: [seen(guests, 'state', guest.rawState), seen(config, 'onboot', config.value.values['onboot'])],
         },
       ]
@@ -59,6 +59,14 @@ function hasTask(guest: SteadyGuest, { tasks, observed, offSince }: Work): boole
   if (guest.lock === 'backup') return (observed.value.lockSince.get(`${guest.id}:backup`) ?? offSince) <= offSince
   if (guest.lock !== null) return true
   return tasks.value.some((task) => task.state === 'running' && !task.unconfirmed && mayHold(task, guest))
+}
+
+/** Its newest task is a migration that failed, or whose node was lost. */
+function hasBrokenMigration({ id }: SteadyGuest, tasks: RuleInput['tasks']): boolean {
+  const [last] = tasks.value
+    .filter(({ subject, type }) => subject === id && !isIdle(type))
+    .toSorted((a, b) => b.startedAt - a.startedAt)
+  return last !== undefined && last.type.endsWith('migrate') && (last.unconfirmed || last.state === 'failed')
 }
 
 /** The time of the last action on it since it went off, such as a restore (Unix seconds); 0: none. */

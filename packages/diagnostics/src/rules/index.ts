@@ -40,6 +40,7 @@ import { containerDiskFull } from './container-disk-full.ts'
 import { containerMemoryFull } from './container-memory-full.ts'
 import { containerMountedLong } from './container-mounted-long.ts'
 import { containerPrivileged } from './container-privileged.ts'
+import { corosyncAddressForeign } from './corosync-address-foreign.ts'
 import { cpuHostInMixedCluster } from './cpu-host-in-mixed-cluster.ts'
 import { cpuKvm64 } from './cpu-kvm64.ts'
 import { defaultGatewayTwice } from './default-gateway-twice.ts'
@@ -116,6 +117,7 @@ import { nodeRootFilling } from './node-root-filling.ts'
 import { nodeServiceDown } from './node-service-down.ts'
 import { nodeStatisticsStalled } from './node-statistics-stalled.ts'
 import { nodeStatisticsUnknown } from './node-statistics-unknown.ts'
+import { nodeStoppedByChange } from './node-stopped-by-change.ts'
 import { nodeSwapHeavy } from './node-swap-heavy.ts'
 import { nodeTimezonesDiffer } from './node-timezones-differ.ts'
 import { nodeVersionEndOfLife } from './node-version-end-of-life.ts'
@@ -217,6 +219,7 @@ export const rules: readonly AnyRule[] = [
   containerMemoryFull,
   containerMountedLong,
   containerPrivileged,
+  corosyncAddressForeign,
   cpuHostInMixedCluster,
   cpuKvm64,
   defaultGatewayTwice,
@@ -293,6 +296,7 @@ export const rules: readonly AnyRule[] = [
   nodeServiceDown,
   nodeStatisticsStalled,
   nodeStatisticsUnknown,
+  nodeStoppedByChange,
   nodeSwapHeavy,
   nodeTimezonesDiffer,
   nodeVersionEndOfLife,

@@ -114,6 +114,7 @@ export function partsOf(values: Partial<RuleInput>): Parts {
     'lockedDevices',
     'plannedChanges',
     'removedGuests',
+    'stoppingNodes',
     'pveMessages',
   ]
   const blank = Object.fromEntries(names.map((name) => [name, notRead]))

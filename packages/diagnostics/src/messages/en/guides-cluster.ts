@@ -24,6 +24,12 @@ export const guidesCluster = {
   'refresh-status.title': 'Check the current cluster status',
   'refresh-status.steps':
     'PVE refreshes its cluster status only when members change. No repair is needed.\nShow the current status on a node:\n$ pvecm status\n$ ha-manager status',
+  'correct-corosync-address.title': 'Correct the address',
+  'correct-corosync-address.steps':
+    'Show the addresses of {{node}} in its shell:\n$ ip -brief address\nOn the Cluster page, choose Edit links and votes, and enter the right one. This also works without quorum.',
+  'wait-for-node.title': 'Wait for the change',
+  'wait-for-node.steps':
+    'Change R-{{run}} shows its progress. If {{node}} is still missing after 10 minutes, it is reported as offline.',
   'add-corosync-link.title': 'Add a second corosync link',
   'add-corosync-link.steps':
     'Connect the nodes by a second network with its own card and switch, not shared with storage traffic.\nCheck the current links:\n$ corosync-cfgtool -s\nEdit a copy of /etc/pve/corosync.conf: add ring1_addr for every node and a second interface block, and increase config_version by one.\n$ cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new\n$ mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf\nIf the nodes have only one network card, ignore this problem.',

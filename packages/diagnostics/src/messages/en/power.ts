@@ -40,6 +40,7 @@ export const power = {
   'guest-down-unexpectedly.title': 'Guest stopped, start at boot is on',
   'guest-down-unexpectedly.says': '{{name}} is stopped (start at boot is on)',
   'guest-down-unexpectedly.detail': '{{name}} on {{node}} has start at boot enabled, and no task stopped it',
+  'guest-down-unexpectedly.detail_migration': '{{name}} on {{node}} was stopped by a migration that did not finish',
   'guest-down-unexpectedly.cost': 'The guest is unavailable',
   'guest-restarts-often.title': 'Guest restarts often',
   'guest-restarts-often.says_one': '{{name}} restarted {{count}} time in {{hours}} h',

@@ -11,6 +11,11 @@ export const quorum = {
   'quorum-lost.detail': '{{present}} of {{expected}} votes present, {{needed}} needed. The configuration is read-only.',
   'quorum-lost.cost':
     'Guests keep running, but nothing can be started, changed or backed up. With HA, nodes are fenced.',
+  'corosync-address-foreign.title': 'Wrong address in corosync.conf',
+  'corosync-address-foreign.says': 'corosync.conf has a wrong address for {{node}}',
+  'corosync-address-foreign.detail':
+    'corosync.conf gives {{node}} the address {{address}}, which {{node}} does not have',
+  'corosync-address-foreign.cost': '{{node}} cannot connect to the cluster',
   'quorum-split.title': 'Cluster is split',
   'quorum-split.says': 'Cluster is split, no quorum on {{outside}}',
   'quorum-split.detail': 'With quorum: {{inside}}. Without quorum: {{outside}}.',

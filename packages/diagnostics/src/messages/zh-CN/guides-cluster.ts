@@ -26,6 +26,11 @@ export const guidesCluster = translationOf<typeof english>()({
   'refresh-status.title': '检查当前集群状态',
   'refresh-status.steps':
     'PVE 仅在成员变化时更新集群状态，无需修复。\n在节点上查看当前状态：\n$ pvecm status\n$ ha-manager status',
+  'correct-corosync-address.title': '更正地址',
+  'correct-corosync-address.steps':
+    '在 {{node}} 的 Shell 中查看其地址：\n$ ip -brief address\n在集群页面选择编辑链路和票数，并填写正确的地址。没有仲裁时也可以这样做。',
+  'wait-for-node.title': '等待操作完成',
+  'wait-for-node.steps': '操作 R-{{run}} 会显示进度。如果 10 分钟后 {{node}} 仍未恢复，将报告为离线。',
   'add-corosync-link.title': '添加第二条 corosync 链路',
   'add-corosync-link.steps':
     '通过独立的网卡和交换机为节点连接第二个网络，不要与存储流量共用。\n检查现有链路：\n$ corosync-cfgtool -s\n编辑 /etc/pve/corosync.conf 的副本：为每个节点添加 ring1_addr 和第二个 interface 段，并将 config_version 加 1。\n$ cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new\n$ mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf\n如果节点只有一块网卡，可忽略此问题。',

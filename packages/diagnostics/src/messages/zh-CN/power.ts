@@ -38,6 +38,7 @@ export const power = {
   'guest-down-unexpectedly.title': '客户机设为开机自启动，却已停止',
   'guest-down-unexpectedly.says': '{{name}} 设为开机自启动，却已停止',
   'guest-down-unexpectedly.detail': '{{node}} 上的 {{name}} 设为开机自启动，且没有停止它的任务',
+  'guest-down-unexpectedly.detail_migration': '{{node}} 上的 {{name}} 因未完成的迁移而停止',
   'guest-down-unexpectedly.cost': '客户机不可用',
   'guest-restarts-often.title': '客户机频繁重启',
   'guest-restarts-often.says': '{{name}} 在 {{hours}} 小时内重启了 {{count}} 次',

@@ -1,0 +1,16 @@
+import type { FindingRow } from '@steward/contracts'
+import { type Judged, subjectKey } from '@steward/diagnostics'
+
+const ownChange = 'node-stopped-by-change'
+
+/**
+ * Leaves out the problems that a change of Steward causes on purpose: the change itself is shown instead. Problems that
+ * were open before it stay, and those that outlast it are reported then.
+ */
+export function withoutExpected(found: readonly Judged[], before: ReadonlyMap<string, FindingRow>): readonly Judged[] {
+  const expected = new Set(found.flatMap(({ rule, explains }) => (rule === ownChange ? explains.map(subjectKey) : [])))
+  if (expected.size === 0) return found
+  const isExpected = ({ subject: { kind, id } }: Judged) =>
+    [id, id.split('/')[0] ?? id].some((one) => expected.has(subjectKey({ kind, id: one })))
+  return found.filter((one) => one.rule === ownChange || before.get(one.id)?.state === 'open' || !isExpected(one))
+}
