@@ -152,17 +152,17 @@ describe('replies', () => {
     ])
   })
 
+  it('keep a row with an odd value, without that value', async () => {
+    const { api } = await setUp(ok([{ id: 'qemu/101', type: 'qemu', maxmem: 'lots' }]))
+    expect((await api.call('clusterResources')).data).toEqual([{ id: 'qemu/101', type: 'qemu' }])
+  })
+
   it('are refused with the place and value of the error', async () => {
-    const { api } = await setUp(
-      ok([
-        { id: 'qemu/100', type: 'qemu', vmid: 100 },
-        { id: 'qemu/101', type: 'qemu', maxmem: 'lots' },
-      ]),
-    )
+    const { api } = await setUp(ok([{ id: 'qemu/101', type: ['qemu'] }]))
     expect(await failure(api.call('clusterResources'))).toMatchObject({
       kind: 'bad-reply',
       status: 200,
-      reason: expect.stringMatching(/^data\[1\]\.maxmem: .*, got "lots"$/),
+      reason: expect.stringMatching(/^data\[0\]\.type: .*, got \["qemu"\]$/),
     })
     const other = await setUp(ok({ uptime: 1, loadavg: ['0.1'] }))
     expect(await failure(other.api.call('nodeStatus', { node: 'pve1' }))).toMatchObject({

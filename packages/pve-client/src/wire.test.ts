@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import * as z from 'zod'
 import { AgentFsinfo, GuestConfig } from './schemas/guest.ts'
-import { describeMismatch, flag, maybe, numeric, text } from './wire.ts'
+import { describeMismatch, flag, list, maybe, numeric, text } from './wire.ts'
 
 it.each([
   [1, 1],
@@ -43,4 +43,18 @@ it('distinguishes the agent’s error from its answer, and names the wrong place
   const wrong = { result: [{ name: 'sda1', 'total-bytes': 'lots' }] }
   const { error } = AgentFsinfo.safeParse(wrong)
   expect(error && describeMismatch(error, wrong)).toMatch(/^data\.result\[0\]\.total-bytes: .*, got "lots"$/)
+})
+
+const Rows = list(z.object({ iface: text, mtu: maybe(numeric) }))
+
+it('reads the rest of a list with an odd value or an odd row', () => {
+  const rows = [{ iface: 'vmbr0', mtu: 'jumbo' }, null, { mtu: 1500 }, { iface: 'vmbr1', mtu: '9000' }]
+  expect(Rows.parse(rows)).toEqual([{ iface: 'vmbr0' }, { iface: 'vmbr1', mtu: 9000 }])
+})
+
+it('does not take a list of something else for an empty or a short one', () => {
+  const other = [{ name: 'vmbr0' }]
+  const { error } = Rows.safeParse(other)
+  expect(error && describeMismatch(error, other)).toMatch(/^data\[0\]\.iface: /)
+  expect(Rows.safeParse([{ iface: 'vmbr0' }, ...Array.from({ length: 500 }, () => 7)]).success).toBe(false)
 })

@@ -30,7 +30,11 @@ const absent = z.null().transform(() => undefined)
 /** A key that may be absent; null counts as absent. */
 export const maybe = <S extends z.ZodType>(schema: S) => z.union([schema, absent]).optional()
 
-/** Stops at the first wrong row: reporting the errors of a hundred thousand rows would block the process. */
+/**
+ * A list in which one odd row does not make the others unreadable. An optional key with an unexpected value counts as
+ * absent, and a row without its required keys is left out. If no row can be read, or very many cannot, the reply is not
+ * this list at all. Use `z.array` where a missing row would be worse than an error, as for votes.
+ */
 export const list = <R extends z.ZodType>(row: R) => rowsOf(row, () => false)
 
 /**
@@ -46,6 +50,7 @@ export function longList<R extends z.ZodType>(plain: Readonly<Record<string, 'st
 function rowsOf<R extends z.ZodType>(row: R, isFineAsItIs: (value: unknown) => boolean) {
   return z.array(z.unknown()).transform((rows, context): z.output<R>[] => {
     const fine: z.output<R>[] = []
+    const odd: { index: number; error: z.ZodError }[] = []
     for (const [index, value] of rows.entries()) {
       if (isFineAsItIs(value)) {
         // `plain` only contains types that `row` does not change, which the tests check.
@@ -54,15 +59,26 @@ function rowsOf<R extends z.ZodType>(row: R, isFineAsItIs: (value: unknown) => b
         continue
       }
       const parsed = row.safeParse(value)
-      if (!parsed.success) {
-        for (const issue of parsed.error.issues)
-          context.issues.push({ code: 'custom', input: value, message: issue.message, path: [index, ...issue.path] })
-        return z.NEVER
-      }
-      fine.push(parsed.data)
+      const repaired = parsed.success ? parsed : row.safeParse(withoutKeys(value, parsed.error))
+      if (repaired.success) fine.push(repaired.data)
+      else if (parsed.error) odd.push({ index, error: parsed.error })
+      if (odd.length > oddRowsAtMost) break
     }
-    return fine
+    const [first] = odd
+    if (!first || (fine.length > 0 && odd.length <= oddRowsAtMost)) return fine
+    for (const { message, path } of first.error.issues)
+      context.issues.push({ code: 'custom', input: rows[first.index], message, path: [first.index, ...path] })
+    return z.NEVER
   })
+}
+
+/** Checking a hundred thousand wrong rows would block the process. */
+const oddRowsAtMost = 100
+
+function withoutKeys(value: unknown, { issues }: z.ZodError): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  const wrong = new Set(issues.map(({ path }) => path[0]))
+  return Object.fromEntries(Object.entries(value).filter(([key]) => !wrong.has(key)))
 }
 
 function isPlain(value: unknown, kinds: ReadonlyMap<string, string>): boolean {

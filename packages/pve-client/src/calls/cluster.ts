@@ -11,7 +11,7 @@ export const clusterCalls = {
     // About 600 bytes for each guest, and some clusters have thousands.
     maxBytes: 24 * 1024 * 1024,
   }),
-  clusterStatus: define({ method: 'GET', path: '/cluster/status', reply: list(cluster.ClusterStatusRow) }),
+  clusterStatus: define({ method: 'GET', path: '/cluster/status', reply: cluster.ClusterStatus }),
   clusterTasks: define({ method: 'GET', path: '/cluster/tasks', reply: list(cluster.TaskRow) }),
   clusterHaStatus: define({ method: 'GET', path: '/cluster/ha/status/current', reply: list(cluster.HaStatusRow) }),
   clusterHaManager: define({
@@ -19,7 +19,7 @@ export const clusterCalls = {
     path: '/cluster/ha/status/manager_status',
     reply: cluster.HaManagerStatus,
   }),
-  clusterConfigNodes: define({ method: 'GET', path: '/cluster/config/nodes', reply: list(cluster.ConfigNode) }),
+  clusterConfigNodes: define({ method: 'GET', path: '/cluster/config/nodes', reply: cluster.ConfigNodes }),
   clusterConfigTotem: define({ method: 'GET', path: '/cluster/config/totem', reply: cluster.Totem }),
   clusterConfigJoin: define({
     method: 'GET',

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { flag, list, maybe, numeric, text } from '../wire.ts'
+import { flag, maybe, numeric, text } from '../wire.ts'
 
 /** A small part of `ceph status`. Its shape is Ceph's own and changes with its releases. */
 export const CephStatus = z.object({
@@ -18,7 +18,7 @@ export const CephStatus = z.object({
     z.object({
       num_pgs: maybe(numeric),
       /** A state is a list such as `active+undersized+degraded`. */
-      pgs_by_state: maybe(list(z.object({ state_name: text, count: numeric }))),
+      pgs_by_state: maybe(z.array(z.object({ state_name: text, count: numeric }))),
     }),
   ),
 })

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { flag, longList, maybe, numeric, text } from '../wire.ts'
+import { flag, list, longList, maybe, numeric, text } from '../wire.ts'
 
 /**
  * One row of /cluster/resources. The keys depend on `type` and on the age of the statistics (docs/pve-behaviour.md §7);
@@ -95,7 +95,7 @@ function kinds<K extends 'string' | 'number'>(kind: K, keys: readonly string[]):
 }
 
 /** One row of /cluster/status: the cluster (absent on a standalone node) or a node. */
-export const ClusterStatusRow = z.object({
+const ClusterStatusRow = z.object({
   id: text,
   type: text,
   name: text,
@@ -109,6 +109,9 @@ export const ClusterStatusRow = z.object({
   ip: maybe(text),
   level: maybe(text),
 })
+
+/** Without one of its rows, the quorum would be judged wrongly. */
+export const ClusterStatus = z.array(ClusterStatusRow)
 
 /** A row of either task list. In /cluster/tasks a running task has no `status`; in a node's list it says RUNNING. */
 export const TaskRow = z.object({
@@ -173,13 +176,16 @@ export const HaStatusRow = z.object({
   failback: maybe(flag),
 })
 
-export const ConfigNode = z.looseObject({
+const ConfigNode = z.looseObject({
   name: maybe(text),
   node: text,
   nodeid: numeric,
   quorum_votes: maybe(numeric),
   ring0_addr: maybe(text),
 })
+
+/** Without one of its rows, votes would be counted wrongly. */
+export const ConfigNodes = z.array(ConfigNode)
 
 /** Null on a standalone node. */
 export const Totem = z
@@ -238,6 +244,7 @@ export const BackupJob = z.looseObject({
   exclude: maybe(text),
   node: maybe(text),
   comment: maybe(text),
+  script: maybe(text),
   'next-run': maybe(numeric),
   'prune-backups': maybe(z.union([text, z.record(z.string(), text)])),
 })
@@ -251,7 +258,7 @@ export const NotBackedUp = z.object({ vmid: numeric, type: text, name: maybe(tex
 
 /** `name` of a disk is its volume; a guest in the job that does not exist has the type `unknown`. */
 export const BackupVolumes = z.object({
-  children: z.array(
+  children: list(
     z.looseObject({
       id: numeric,
       type: text,
@@ -317,4 +324,4 @@ export const HaGroup = z.looseObject({
   comment: maybe(text),
 })
 
-export const Vnet = z.object({ vnet: text, zone: maybe(text) })
+export const Vnet = z.object({ vnet: text, zone: maybe(text), vlanaware: maybe(flag) })

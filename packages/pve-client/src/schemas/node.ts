@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { flag, maybe, numeric, text } from '../wire.ts'
+import { flag, list, maybe, numeric, text } from '../wire.ts'
 
 const usage = z.object({
   total: maybe(numeric),
@@ -79,7 +79,9 @@ export const Disk = z.object({
 export const DiskSmart = z.looseObject({
   health: maybe(text),
   text: maybe(text),
-  attributes: maybe(z.array(z.looseObject({ id: maybe(text), name: maybe(text), raw: maybe(text) }))),
+  attributes: maybe(
+    list(z.looseObject({ id: maybe(text), name: maybe(text), raw: maybe(text), value: maybe(numeric) })),
+  ),
 })
 
 export const ZfsPool = z.object({
@@ -216,13 +218,13 @@ const Repository = z.looseObject({
 
 export const Repositories = z.object({
   digest: maybe(text),
-  errors: z.array(z.object({ path: text, error: text })),
-  files: z.array(
-    z.object({ path: text, 'file-type': maybe(text), digest: maybe(z.unknown()), repositories: z.array(Repository) }),
+  errors: list(z.object({ path: text, error: text })),
+  files: list(
+    z.object({ path: text, 'file-type': maybe(text), digest: maybe(z.unknown()), repositories: list(Repository) }),
   ),
-  infos: z.array(z.object({ path: text, index: numeric, kind: text, message: text, property: maybe(text) })),
+  infos: list(z.object({ path: text, index: numeric, kind: text, message: text, property: maybe(text) })),
   /** `status`: 1 enabled, 0 configured but disabled, absent: not configured. */
-  'standard-repos': z.array(z.object({ handle: text, name: text, description: maybe(text), status: maybe(flag) })),
+  'standard-repos': list(z.object({ handle: text, name: text, description: maybe(text), status: maybe(flag) })),
 })
 
 export const Subscription = z.object({
@@ -343,4 +345,4 @@ export const TaskStatus = z.object({
 })
 
 /** Line number from 1, and its text. */
-export const TaskLog = z.array(z.object({ n: numeric, t: text }))
+export const TaskLog = list(z.object({ n: numeric, t: text }))
