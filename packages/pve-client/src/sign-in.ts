@@ -31,7 +31,7 @@ export type SignInOptions = {
   username: string
   realm: string
   password: string
-  /** Second factor of a TOTP user, if it is already known: saves one request. */
+  /** A TOTP code or a recovery key, if it is already known: saves one request. */
   otp?: string
 }
 
@@ -48,9 +48,13 @@ export async function signIn(transport: PveTransport, options: SignInOptions): P
     password,
     // 7.x needs it to return the challenge for the next step; later versions ignore it (PVE::API2::AccessControl).
     'new-format': true,
-    ...(otp !== undefined && { otp: `totp:${otp}` }),
+    ...(otp !== undefined && { otp: withKind(otp.trim()) }),
   })
 }
+
+/** PVE's recovery keys are four groups of four hexadecimal digits. */
+const withKind = (code: string): string =>
+  /^[0-9a-f]{4}(?:-[0-9a-f]{4}){3}$/i.test(code) ? `recovery:${code.toLowerCase()}` : `totp:${code}`
 
 /** Answers the challenge of a sign-in. Recovery codes are refused while the cluster has no quorum. @throws PveError */
 export async function answerTfa(

@@ -20,7 +20,7 @@ export function RootFields({ given, onChange }: { given: RootGiven; onChange: (g
       <TextField
         label={t('run:rootOtp')}
         hint={t('run:rootOtpHint')}
-        inputMode="numeric"
+        autoCapitalize="none"
         autoComplete="one-time-code"
         value={given.otp}
         onChange={({ target }) => onChange({ ...given, otp: target.value })}

@@ -66,7 +66,7 @@ export const settings = {
   proofCode: 'code from Steward’s log',
   proofCodeHint: 'Restart Steward: its log then shows a new code. Also for OpenID users, who have no password.',
   proofOtp: 'Two-factor code',
-  proofOtpHint: 'if enabled for root@pam',
+  proofOtpHint: 'TOTP or a recovery key, if enabled for root@pam',
   proofPassword: 'Password of root@pam',
   parts: 'Data updates',
   partsSmall_one: '{{used}} request per minute, {{budget}} at most in the background',

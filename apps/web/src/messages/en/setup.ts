@@ -59,7 +59,7 @@ export const setup = {
   adminLead:
     'Sign in as an administrator. The password is not stored. If you only have an OpenID account, use an existing API token.',
   otp: 'Two-factor code',
-  otpHint: 'TOTP, if enabled',
+  otpHint: 'TOTP or a recovery key, if enabled',
   makeGo: 'Sign in and create',
   token: 'API token',
   tokenHint: 'user@realm!name=secret, stored encrypted',

@@ -66,7 +66,7 @@ export const settings = translationOf<typeof english>()({
   proofRoot: 'root@pam（旧地址）',
   proofCodeHint: '重启 Steward，其日志会显示新代码。没有密码的 OpenID 用户也可使用',
   proofOtp: '两步验证码',
-  proofOtpHint: '如果 root@pam 已启用',
+  proofOtpHint: 'TOTP 或恢复密钥（如 root@pam 已启用）',
   proofCode: 'Steward 日志中的代码',
   proofPassword: 'root@pam 的密码',
   parts: '数据更新',

@@ -59,7 +59,7 @@ export const setup = translationOf<typeof english>()({
   'outcome-not-tried': '已跳过',
   adminLead: '请以管理员身份登录，密码不会保存。如果只有 OpenID 账户，请使用现有 API 令牌。',
   otp: '两步验证码',
-  otpHint: 'TOTP（如已启用）',
+  otpHint: 'TOTP 或恢复密钥（如已启用）',
   makeGo: '登录并创建',
   token: 'API 令牌',
   tokenHint: 'user@realm!name=secret，加密保存',

@@ -51,7 +51,7 @@ export function ProofForm({ error, busy, onProof }: Props) {
         <TextField
           label={t('settings:proofOtp')}
           hint={t('settings:proofOtpHint')}
-          inputMode="numeric"
+          autoCapitalize="none"
           value={otp}
           onChange={({ target }) => setOtp(target.value)}
         />

@@ -5,7 +5,7 @@ import { api, q, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Loading, TextField } from '../../ui/index.ts'
-import { CredentialFields, type Credentials, proposeUser, splitUser, useChosenRealm } from '../sign-in/index.ts'
+import { CredentialFields, type Credentials, proposeUser, useTypedUser } from '../sign-in/index.ts'
 import { PlannedCalls } from './PlannedCalls.tsx'
 
 type Props = { cluster: string; onDone: (check: PermissionCheck | null) => void }
@@ -50,9 +50,9 @@ function AdminSignIn({ cluster, onReply }: { cluster: string; onReply: (reply: R
   const t = useT()
   const [typed, setTyped] = useState<Credentials>({ username: 'root', realm: 'pam', password: '' })
   const [otp, setOtp] = useState('')
-  const realm = useChosenRealm(cluster, typed.realm)
+  const user = useTypedUser(cluster, typed)
   const submit = useSubmit(async () => {
-    const body = { ...splitUser(typed.username, realm), password: typed.password, ...(otp && { otp: otp.trim() }) }
+    const body = { ...user, password: typed.password, ...(otp && { otp: otp.trim() }) }
     onReply(await api.makeReader({ params: { cluster }, body }))
     proposeUser(cluster, body)
   })

@@ -1,5 +1,6 @@
 import { useT } from '../../messages/index.ts'
 import { SelectField, TextField } from '../../ui/index.ts'
+import { splitUser } from './split-user.ts'
 import { useRealms } from './use-realms.ts'
 
 export type Credentials = { username: string; realm: string | null; password: string }
@@ -7,9 +8,15 @@ export type Credentials = { username: string; realm: string | null; password: st
 type Props = { cluster: string; value: Credentials; onChange: (value: Credentials) => void }
 
 /** The realm that the form means: the chosen one, or PVE's default as long as none was chosen. */
-export function useChosenRealm(cluster: string, chosen: string | null): string {
+function useChosenRealm(cluster: string, chosen: string | null): string {
   const { first } = useRealms(cluster)
   return chosen ?? first
+}
+
+/** The user and realm to send for what was typed. */
+export function useTypedUser(cluster: string, { username, realm }: Credentials): ReturnType<typeof splitUser> {
+  const names = useRealms(cluster).realms.map((one) => one.realm)
+  return splitUser(username, useChosenRealm(cluster, realm), names)
 }
 
 /** User name, password and realm, as in PVE. */

@@ -18,7 +18,7 @@ export function DemoAccounts({ demo, onFill }: { demo: DemoInfo; onFill: (filled
   return (
     <Entries>
       {demo.accounts.map((account) => {
-        const { username, realm } = splitUser(account.username, 'pve')
+        const { username, realm } = splitUser(account.username, 'pve', ['pam', 'pve'])
         return (
           <Entry
             key={account.username}

@@ -5,11 +5,10 @@ import { FormError } from '../../facts/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { Button, Notice, SelectField } from '../../ui/index.ts'
-import { CredentialFields, type Credentials, useChosenRealm } from './CredentialFields.tsx'
+import { CredentialFields, type Credentials, useTypedUser } from './CredentialFields.tsx'
 import type { Filled } from './DemoAccounts.tsx'
 import { OpenIdButtons } from './OpenId.tsx'
 import { proposedUser } from './proposed-user.ts'
-import { splitUser } from './split-user.ts'
 import type { Challenge } from './SecondFactorForm.tsx'
 
 type Props = {
@@ -30,9 +29,8 @@ export function PasswordForm({ clusters, cluster: first, filled, from, onDone, o
       ? { username: filled.username, realm: filled.realm, password: filled.password }
       : { ...proposedUser(first), password: '' },
   )
-  const realm = useChosenRealm(cluster, typed.realm)
+  const user = useTypedUser(cluster, typed)
   const submit = useSubmit(async () => {
-    const user = splitUser(typed.username, realm)
     const reply = await api.signIn({ body: { cluster, ...user, password: typed.password } })
     if (reply.kind === 'signed-in') await onDone(reply.session)
     else onChallenge({ ...reply, user: `${user.username}@${user.realm}` })

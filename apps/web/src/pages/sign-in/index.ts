@@ -1,4 +1,3 @@
-export { CredentialFields, type Credentials, useChosenRealm } from './CredentialFields.tsx'
+export { CredentialFields, type Credentials, useTypedUser } from './CredentialFields.tsx'
 export { OpenIdAddress } from './OpenId.tsx'
 export { proposeUser } from './proposed-user.ts'
-export { splitUser } from './split-user.ts'

@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest'
 import { splitUser } from './split-user.ts'
 
+const split = (typed: string) => splitUser(typed, 'pve', ['pam', 'pve', 'ldap'])
+
 test('a realm typed after the name counts', () => {
-  expect(splitUser('lena', 'pve')).toEqual({ username: 'lena', realm: 'pve' })
-  expect(splitUser('root@pam', 'pve')).toEqual({ username: 'root', realm: 'pam' })
-  expect(splitUser('lena@example.com@ldap', 'pve')).toEqual({ username: 'lena@example.com', realm: 'ldap' })
-  expect(splitUser('lena@', 'pve')).toEqual({ username: 'lena@', realm: 'pve' })
+  expect(split('lena')).toEqual({ username: 'lena', realm: 'pve' })
+  expect(split(' root@pam ')).toEqual({ username: 'root', realm: 'pam' })
+  expect(split('lena@example.com@ldap')).toEqual({ username: 'lena@example.com', realm: 'ldap' })
+})
+
+test('an ending that is no realm belongs to the name', () => {
+  expect(split('lena@example.com')).toEqual({ username: 'lena@example.com', realm: 'pve' })
+  expect(split('lena@')).toEqual({ username: 'lena@', realm: 'pve' })
 })

@@ -1,6 +1,14 @@
-/** "lena@pve" typed as the user name means the realm too, as PVE's own page understands it. */
-export function splitUser(username: string, realm: string): { username: string; realm: string } {
-  const at = username.lastIndexOf('@')
-  if (at <= 0 || at === username.length - 1) return { username: username.trim(), realm }
-  return { username: username.slice(0, at).trim(), realm: username.slice(at + 1).trim() }
+/**
+ * "lena@pve" typed as the user name means the realm too. Any other ending is part of the name: users of LDAP and Active
+ * Directory often have their mail address as their name.
+ */
+export function splitUser(
+  typed: string,
+  chosen: string,
+  realms: readonly string[],
+): { username: string; realm: string } {
+  const [, username, realm = ''] = /^(.+)@([^@]+)$/.exec(typed.trim()) ?? []
+  return username !== undefined && realms.includes(realm)
+    ? { username, realm }
+    : { username: typed.trim(), realm: chosen }
 }
