@@ -103,6 +103,9 @@ async function signInAsRoot(
 ): Promise<PveApi> {
   const result = await signIn(cluster.transport, { username: 'root', realm: 'pam', password, ...(otp ? { otp } : {}) })
   if (result.kind === 'tfa')
-    throw new AppError('second-factor-refused', 'This account has a second factor: enter the current six digits too.')
+    throw new AppError(
+      'second-factor-refused',
+      'This account has a second factor: enter the current six digits or a recovery key too.',
+    )
   return cluster.api(result.auth)
 }

@@ -1,8 +1,11 @@
+import { probeCertificate } from '@steward/pve-client'
 import { seconds } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
+import { isAllowedAddress } from './allowed-addresses.ts'
 import { createAddresses } from './cluster-addresses.ts'
 import { learnEndpoints } from './learn-endpoints.ts'
 import { createReading } from './reading.ts'
+import { renewedCertificates } from './renewed-certificates.ts'
 import type { ConnectionDeps, ConnectionService, Note } from './service.ts'
 
 export function createConnections(deps: ConnectionDeps): ConnectionService {
@@ -19,5 +22,23 @@ export function createConnections(deps: ConnectionDeps): ConnectionService {
     if (learned) await registry.change(cluster.record.id, learned)
   }
 
-  return { ...createAddresses(deps, note), ...createReading(deps, note, learnNodes), learnNodes }
+  async function acceptRenewed(cluster: Cluster): Promise<void> {
+    const { record } = cluster
+    const renewed = await renewedCertificates(record.endpoints, ({ host, port }) =>
+      probeCertificate({ host, port, isAllowedAddress }),
+    )
+    if (record !== cluster.record) return acceptRenewed(cluster)
+    if (renewed.size === 0) return
+    const endpoints = record.endpoints.map((one) => ({ ...one, fingerprint: renewed.get(one) ?? one.fingerprint }))
+    await registry.change(record.id, { endpoints })
+    for (const [{ host, port }, fingerprint] of renewed) {
+      const detail = `${host}:${port} ${fingerprint}`
+      await note(
+        { cluster: record.id, action: 'certificate-confirmed', outcome: 'done', detail },
+        { user: 'Steward', address: 'localhost' },
+      )
+    }
+  }
+
+  return { ...createAddresses(deps, note), ...createReading(deps, note, learnNodes), learnNodes, acceptRenewed }
 }

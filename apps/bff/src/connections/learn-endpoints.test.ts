@@ -52,3 +52,14 @@ test('a removed node is forgotten after 90 days', async () => {
   const known = record(alder, { ...birch, removedAt: 500 })
   expect((await learnEndpoints(known, clusterOf([alder]), 500 + 91 * 86_400))?.endpoints).toEqual([alder])
 })
+
+test('nodes behind a proxy are learnt with the port of PVE, also those that got the port of the proxy before', async () => {
+  const proxy: StoredEndpoint = { node: null, host: 'pve.example.org', port: 443, fingerprint: null, from: 'system' }
+  const learnt = await learnEndpoints(record(proxy, { ...alder, port: 443 }), clusterOf([alder, birch]), 500)
+  expect(learnt?.endpoints).toEqual([proxy, alder, birch])
+})
+
+test('nodes are learnt with the port at which the first of them answers', async () => {
+  const learnt = await learnEndpoints(record({ ...alder, port: 9006 }), clusterOf([alder, birch]), 500)
+  expect(learnt?.endpoints[1]).toEqual({ ...birch, port: 9006 })
+})

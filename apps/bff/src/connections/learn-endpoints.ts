@@ -3,6 +3,7 @@ import type { StoredConnection, StoredEndpoint } from '../store/connections.ts'
 
 /** A removed node is watched for this long, in case it starts again with its old configuration. */
 const removedKeptSec = 90 * 24 * 3600
+const pvePort = 8006
 
 /**
  * Reads the other nodes' addresses (`/cluster/status`) and certificates (`ssl_fingerprint` in `/nodes`) over the pinned
@@ -26,7 +27,19 @@ export async function learnEndpoints(
       ? { ...endpoint, node: nodes.find((node) => node.ssl_fingerprint === endpoint.fingerprint)?.node ?? null }
       : endpoint,
   )
-  const held = named.flatMap((endpoint): StoredEndpoint[] => {
+  // The port of a proxy in front of PVE says nothing about the nodes behind it.
+  const isNode = first?.port !== 443 && nodes.some((node) => node.ssl_fingerprint === first?.fingerprint)
+  const portOfNodes = isNode && first ? first.port : pvePort
+  const withPort = (endpoint: StoredEndpoint): StoredEndpoint =>
+    // Earlier releases gave learnt addresses the proxy's port.
+    first?.port === 443 &&
+    endpoint.port === 443 &&
+    endpoint.host !== first.host &&
+    endpoint.from === 'cluster' &&
+    rows.some(({ ip }) => ip === endpoint.host)
+      ? { ...endpoint, port: pvePort }
+      : endpoint
+  const held = named.map(withPort).flatMap((endpoint): StoredEndpoint[] => {
     const told = nodes.find((node) => node.node === endpoint.node)
     if (told) {
       const { removedAt: _, ...member } = endpoint
@@ -50,7 +63,7 @@ export async function learnEndpoints(
         learned.push({
           node: node.node,
           host: address,
-          port: first.port,
+          port: portOfNodes,
           fingerprint: node.ssl_fingerprint,
           from: 'cluster',
         })

@@ -13,7 +13,7 @@ test('the other nodes are learnt again every ten minutes, and within seconds whe
   const due = learnWhenDue({
     clock: { now: () => now } as never,
     log: {} as Log,
-    service: { learnNodes } as unknown as ConnectionService,
+    service: { learnNodes, acceptRenewed: async () => {} } as unknown as ConnectionService,
   })
   const timesAfter = async (seconds: number) => {
     now += seconds * 1000
@@ -29,4 +29,22 @@ test('the other nodes are learnt again every ten minutes, and within seconds whe
   expect(await timesAfter(3)).toBe(3)
   state = { ...state, changed: { endpoint: 'alder', seen: 'CC', pinned: 'AA' } }
   expect(await timesAfter(3)).toBe(4)
+})
+
+test('a new certificate of the only node is checked at once, and again every ten minutes', async () => {
+  let now = 0
+  const state: ConnectionState = { state: 'certificate-changed', since: 1, endpoint: 'pve', seen: 'BB', pinned: 'AA' }
+  const acceptRenewed = vi.fn(async () => {})
+  const cluster = { connection: () => ({ state }) } as unknown as Cluster
+  const service = { acceptRenewed } as unknown as ConnectionService
+  const due = learnWhenDue({ clock: { now: () => now } as never, log: {} as Log, service })
+  for (const [seconds, times] of [
+    [0, 1],
+    [300, 1],
+    [600, 2],
+  ] as const) {
+    now = seconds * 1000
+    await due(cluster)
+    expect(acceptRenewed).toHaveBeenCalledTimes(times)
+  }
 })

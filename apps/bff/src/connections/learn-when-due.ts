@@ -15,11 +15,25 @@ const lookAgainMs = 3_000
 export function learnWhenDue({ clock, log, service }: { clock: Clock; log: Log; service: ConnectionService }) {
   const learned = new WeakMap<Cluster, { since: number; members: string; seen: string | undefined; atMs: number }>()
   const lookedMs = new WeakMap<Cluster, number>()
+  const checked = new WeakMap<Cluster, { seen: string; atMs: number }>()
+
+  /** Also without a connection: on a single node, no other address can vouch for the new certificate. */
+  async function checkCertificate(cluster: Cluster, seen: string | undefined) {
+    const last = checked.get(cluster)
+    if (seen === undefined || (last?.seen === seen && clock.now() - last.atMs < everyMs)) return
+    checked.set(cluster, { seen, atMs: clock.now() })
+    await service.acceptRenewed(cluster).catch((error: unknown) => {
+      log.info({ err: error, cluster: cluster.record.id }, 'a new certificate could not be checked')
+    })
+  }
+
   return async (cluster: Cluster) => {
     if (learned.has(cluster) && Math.abs(clock.now() - (lookedMs.get(cluster) ?? 0)) < lookAgainMs) return
     lookedMs.set(cluster, clock.now())
     const connection = cluster.connection().state
+    if (connection.state === 'certificate-changed') await checkCertificate(cluster, connection.seen)
     if (connection.state !== 'connected') return
+    await checkCertificate(cluster, connection.changed?.seen)
     const last = learned.get(cluster)
     const members = cluster.members().join()
     const seen = connection.changed?.seen

@@ -152,7 +152,10 @@ async function adminApi(cluster: Cluster, { username, realm, password, otp }: Cr
   try {
     const result = await signIn(cluster.transport, { username, realm, password, ...(otp ? { otp } : {}) })
     if (result.kind === 'tfa')
-      throw new AppError('second-factor-refused', 'This account has a second factor: enter the current six digits too.')
+      throw new AppError(
+        'second-factor-refused',
+        'This account has a second factor: enter the current six digits or a recovery key too.',
+      )
     return cluster.api(result.auth)
   } catch (error) {
     if (error instanceof PveError && error.kind === 'unauthorized')

@@ -59,6 +59,8 @@ export type ConnectionService = AddressService &
   ReadingService & {
     /** Learns the other nodes' addresses and certificates from the cluster itself, over the pinned connection. */
     learnNodes(cluster: Cluster): Promise<void>
+    /** Pins new certificates that the system trusts for the names of their addresses. */
+    acceptRenewed(cluster: Cluster): Promise<void>
   }
 
 export type ConnectionDeps = {
