@@ -4,10 +4,14 @@ import { fill, homeLab, routes } from './routes.ts'
 import { expect } from './world.ts'
 
 /** Opens each route, waits for its heading, and hands it to the check. */
-export async function onEveryRoute(page: Page, check: (route: string) => Promise<void>) {
-  const values = { ...homeLab, task: await latestTask(page) }
+export async function onEveryRoute(
+  page: Page,
+  check: (route: string) => Promise<void>,
+  { place = homeLab, only = routes }: { place?: typeof homeLab; only?: readonly string[] } = {},
+) {
+  const values = { ...place, task: await latestTask(page, place.cluster) }
   let before = ''
-  for (const route of routes) {
+  for (const route of only) {
     const path = fill(route, values)
     // Like following a link: loading the whole app for each page would take longer than all checks together.
     const isNear = before !== '' && kindOf(route) !== kindOf(before) && ![route, before].includes('/board')
@@ -21,8 +25,8 @@ export async function onEveryRoute(page: Page, check: (route: string) => Promise
   }
 }
 
-async function latestTask(page: Page): Promise<string> {
-  const answer = await page.request.get(`/api/clusters/${homeLab.cluster}/tasks`)
+async function latestTask(page: Page, cluster: string): Promise<string> {
+  const answer = await page.request.get(`/api/clusters/${cluster}/tasks`)
   const { rows }: { rows: { id: string }[] } = await answer.json()
   return encodeURIComponent(rows[0]?.id ?? '')
 }

@@ -6,7 +6,7 @@ import { UsageError } from './usage-error.ts'
 import { readFileSync } from 'node:fs'
 import { SshPort } from './shell/ssh-port.ts'
 import { Listener } from './protocol/listener.ts'
-import { scenarios } from './scenarios/index.ts'
+import { ownVersions, scenarios } from './scenarios/index.ts'
 import { accountNotes, demoPassword, ottoCodes, ottoSecret, readingToken } from './world/accounts.ts'
 import { buildWorld } from './world/build.ts'
 import { certificateFor } from './world/certificates.ts'
@@ -141,7 +141,7 @@ export class Simulator {
 
   #build(name: string, { description: sent, quiet = false, pve: wanted }: Change = {}): World {
     const file = sent === undefined && this.#given?.name === name ? this.#given : undefined
-    const pve = wanted ?? file?.pve ?? this.#pve
+    const pve = wanted ?? file?.pve ?? ownVersions.get(name) ?? this.#pve
     const description = sent ?? file?.description ?? scenarios[name]?.({ pve, guests: this.#guests })
     if (!description) throw new UsageError(`There is no scenario "${name}".`)
     const world = buildWorld(description, { scenario: name, pve, speed: this.#speed })

@@ -52,6 +52,11 @@ export function DemoStrip({ demo }: { demo: DemoInfo }) {
 const known = [
   'home-lab',
   'healthy',
+  'first-installation',
+  'zfs-at-home',
+  'two-nodes',
+  'small-firm',
+  'upgraded',
   'broken-everything',
   'neglected',
   'worn',

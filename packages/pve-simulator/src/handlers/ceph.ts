@@ -43,7 +43,6 @@ function stateOfGroups({ down, degradedHosts }: CephView): string {
 
 /** The part of `ceph status` that clients read. */
 function status(call: Call): Row {
-  if (call.world.ceph) return call.world.ceph
   const [ceph, view] = connect(call)
   const checks = [...checksOf(ceph, view)]
   const fails = checks.some(([name]) => !ceph.muted.has(name))

@@ -25,5 +25,12 @@ export const sdnHandlers: Handlers = {
   'GET /cluster/sdn/vnets': (call) =>
     call.world.vnets
       .filter((one) => call.may(pathOf(one), 'SDN.Audit', 'SDN.Allocate'))
-      .map(({ vnet, zone, tag, alias }) => ({ vnet, zone, tag, alias, type: 'vnet' })),
+      .map(({ vnet, zone, tag, alias, vlanaware }) => ({
+        vnet,
+        zone,
+        tag,
+        alias,
+        type: 'vnet',
+        ...(vlanaware && { vlanaware: 1 }),
+      })),
 }

@@ -56,7 +56,7 @@ export const brokenEverything: Scenario = () => ({
           action: "Replace the device using 'zpool replace'.",
           children: [
             { name: 'sda', state: 'UNAVAIL', msg: 'was /dev/sdb1' },
-            { name: 'sdc', state: 'ONLINE' },
+            { name: 'sdc', state: 'ONLINE', cksum: 12 },
           ],
         },
       ],

@@ -1,5 +1,7 @@
+import type { PveVersion } from '../world/description.ts'
 import { brokenEverything } from './broken-everything.ts'
 import { deadStorage } from './dead-storage.ts'
+import { firstInstallation } from './first-installation.ts'
 import { ghostNode } from './ghost-node.ts'
 import { halfRepaired } from './half-repaired.ts'
 import { healthy } from './healthy.ts'
@@ -12,15 +14,24 @@ import { neglected } from './neglected.ts'
 import { poorToken } from './poor-token.ts'
 import type { Scenario } from './scenario.ts'
 import { singleNode } from './single-node.ts'
+import { smallFirm } from './small-firm.ts'
 import { split } from './split.ts'
 import { staleLocks } from './stale-locks.ts'
 import { threeNodesOneDead } from './three-nodes-one-dead.ts'
 import { twoNodesOneDown } from './two-nodes-one-down.ts'
+import { twoNodes } from './two-nodes.ts'
+import { upgraded } from './upgraded.ts'
 import { worn } from './worn.ts'
+import { zfsAtHome } from './zfs-at-home.ts'
 
 export const scenarios: Readonly<Record<string, Scenario>> = {
   'home-lab': homeLab,
   healthy,
+  'first-installation': firstInstallation,
+  'zfs-at-home': zfsAtHome,
+  'two-nodes': twoNodes,
+  'small-firm': smallFirm,
+  upgraded,
   'broken-everything': brokenEverything,
   neglected,
   worn,
@@ -38,3 +49,6 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   joinable,
   large,
 }
+
+/** Scenarios that are about one version of PVE. */
+export const ownVersions: ReadonlyMap<string, PveVersion> = new Map([['upgraded', '8.4']])

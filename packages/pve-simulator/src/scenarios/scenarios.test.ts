@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { testBench } from '../testing.ts'
 import { nodeFigures } from '../stats/publish.ts'
-import { scenarios } from './index.ts'
+import { ownVersions, scenarios } from './index.ts'
 
 describe('every scenario', () => {
   it.each(Object.keys(scenarios).flatMap((name) => [[name, '9.2'] as const, [name, '8.4'] as const]))(
@@ -13,7 +13,7 @@ describe('every scenario', () => {
       expect(reply.status).toBe(200)
       expect((reply.data as unknown[]).length).toBeGreaterThan(0)
       const version = (await bench.ask('GET', '/version', { node: open?.name ?? '' })).data
-      expect(version).toMatchObject({ release: pve })
+      expect(version).toMatchObject({ release: ownVersions.get(scenario) ?? pve })
       await bench.advance(scenario === 'large' ? 20 : 400)
       bench.simulator.stop()
     },

@@ -59,6 +59,7 @@ function addCluster(world: World, description: WorldDescription): void {
   world.cluster = {
     name: cluster.name,
     version: cluster.version ?? description.nodes.length,
+    ringnumbers: cluster.ringnumbers,
     qdevice: cluster.qdevice && {
       host: cluster.qdevice.host,
       connected: cluster.qdevice.connected ?? true,

@@ -33,6 +33,8 @@ const vmid = z.int().min(100).max(999_999_999)
 const Cluster = z.strictObject({
   name: z.string(),
   version: amount.exactOptional(),
+  /** corosync.conf has `ringnumber` for `linknumber`, as in clusters that were created before PVE 6. */
+  ringnumbers: z.boolean().exactOptional(),
   qdevice: z
     .strictObject({
       host: z.string(),

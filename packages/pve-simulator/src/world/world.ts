@@ -27,6 +27,7 @@ interface Qdevice {
 export interface Cluster {
   readonly name: string
   version: number
+  readonly ringnumbers?: boolean | undefined
   qdevice: Qdevice | undefined
   /** The version in /etc/pve/corosync.conf, while corosync runs with a newer local file. */
   sharedVersion?: number | undefined
@@ -111,8 +112,6 @@ export class World {
   readonly heldLocks = new Set<string>()
   /** Undefined if Ceph is installed on no node. */
   cephCluster: Ceph | undefined
-  /** Replaces the output of `ceph status`. */
-  ceph: Readonly<Record<string, unknown>> | undefined
   /** Trouble at the hosts of distributions, by a part of their addresses. */
   readonly vendorTroubles = new Map<string, VendorTrouble>()
   /** Images with a new build under the same name. */

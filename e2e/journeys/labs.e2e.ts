@@ -1,0 +1,65 @@
+import { onEveryRoute } from '../every-route.ts'
+import { routes } from '../routes.ts'
+import { expect, test } from '../world.ts'
+
+const labs = [
+  { cluster: 'first-installation', node: 'pve', guest: '122', container: '107' },
+  { cluster: 'zfs-at-home', node: 'proxmox', guest: '100', container: '103' },
+  { cluster: 'two-nodes', node: 'pve1', guest: '100', container: '101' },
+  { cluster: 'small-firm', node: 'node1', guest: '100', container: '104' },
+  { cluster: 'upgraded', node: 'px2', guest: '101', container: '103' },
+]
+
+/** The pages that show a cluster. No change has run yet, so there is none with the number 1. */
+const ofCluster = routes.filter((route) => route.startsWith('/c/') && !route.endsWith('/runs/1'))
+
+test.describe.configure({ mode: 'parallel' })
+
+for (const lab of labs)
+  test.describe(lab.cluster, () => {
+    test.use({ scenario: lab.cluster })
+    test('every page loads all its sections', async ({ page, signIn }) => {
+      test.setTimeout(180_000)
+      const refused: string[] = []
+      page.on('response', (response) => {
+        if (response.url().includes('/api/') && response.status() >= 400)
+          refused.push(`${response.status()} ${response.url()}`)
+      })
+      await signIn(page)
+      await page.waitForURL(`**/c/${lab.cluster}`)
+      const plan = encodeURIComponent(JSON.stringify({ vmid: Number(lab.guest), action: 'stop' }))
+      await onEveryRoute(page, (route) => expect(page.getByText('Could not load data'), route).toHaveCount(0), {
+        place: { ...lab, plan },
+        only: ofCluster,
+      })
+      expect(refused).toEqual([])
+    })
+  })
+
+test.describe('a user of Active Directory', () => {
+  test.use({ scenario: 'small-firm' })
+  test('signs in with a mail address, and can connect a guest to a VNet', async ({ page }) => {
+    await page.goto('/sign-in')
+    await page.getByLabel('User name').fill('anna.berg@example.org')
+    await page.getByLabel('Realm').selectOption('office')
+    await page.getByLabel('Password').fill('steward-demo')
+    await page.getByRole('button', { name: 'Sign in', exact: true }).click()
+    await page.waitForURL('**/c/small-firm')
+    await page.goto('/c/small-firm/runs/ask?runbook=guest-network&vmid=101')
+    await expect(page.getByLabel('Bridge').getByRole('option')).toContainText(['vmbr0', 'dmz · VNet', 'staff · VNet'])
+  })
+})
+
+test.describe('a node with hard disks', () => {
+  test.use({ scenario: 'first-installation' })
+  test('is asked for SMART values only on request', async ({ page, signIn }) => {
+    await signIn(page)
+    await page.waitForURL('**/c/first-installation')
+    await page.goto('/c/first-installation/nodes/pve')
+    const read = page.getByRole('button', { name: 'Read SMART values' })
+    await expect(read).toBeVisible()
+    await expect(page.getByText('PASSED')).toHaveCount(0)
+    await read.click()
+    await expect(page.getByText('PASSED')).toHaveCount(3)
+  })
+})
