@@ -98,7 +98,10 @@ export type NodeRow = {
   startedAt: number | null
   cpu: number | null
   cpuMax: number | null
+  /** Used bytes, without `arc`. */
   memory: number | null
+  /** Bytes of ZFS's cache, which PVE counts as used although ZFS frees them when needed. Absent: none, or not known. */
+  arc?: number
   memoryMax: number | null
   rootUsed: number | null
   rootMax: number | null

@@ -22,7 +22,7 @@ export const passThrough = {
   nodeServices: { path: '/nodes/{node}/services' },
   nodeDisks: { path: '/nodes/{node}/disks/list', query: ['skipsmart'] },
   nodeTemplates: { path: '/nodes/{node}/aplinfo' },
-  nodeNetwork: { path: '/nodes/{node}/network' },
+  nodeNetwork: { path: '/nodes/{node}/network', query: ['type'] },
   nodeCertificates: { path: '/nodes/{node}/certificates/info' },
   nodePackages: { path: '/nodes/{node}/apt/versions' },
   nodeUsb: { path: '/nodes/{node}/hardware/usb' },

@@ -22,8 +22,8 @@ function belowOf(item: NetworkInterface): string[] {
   return raw === item.iface ? [] : [raw]
 }
 
-/** Names that the kernel gives to network cards. All others (VLANs, bonds, tunnels) depend on the configuration. */
-const card = /^(eth|en|ib|usb|wl)\w+$/
+/** Names that the kernel or PVE's pinning gives to network cards. All others (VLANs, bonds, tunnels) depend on the configuration. */
+const card = /^(?:(?:eth|en|ib|usb|wl)\w+|(?:nic|if)\d+)$/
 
 /**
  * A port without its card. PVE lists every card of the host; one that is only in the configuration is missing from the

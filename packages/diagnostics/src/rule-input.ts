@@ -72,6 +72,16 @@ export type CephStatus = {
 export type Pvestatd = { node: string; runs: boolean; waitsFor: readonly string[] }
 /** A backup that Proxmox Backup Server has verified and found to be damaged. */
 export type BrokenBackup = { volid: string; vmid: number | null; takenAt: number | null }
+/** The time of each guest's newest backup on one storage that has not failed verification (Unix seconds). */
+export type NewestBackups = readonly { vmid: number; takenAt: number }[]
+/** A pool with the output of `zpool status`, if that could be read. */
+export type ZfsPoolStatus = ZfsPool & {
+  /** ZFS's sentence, such as "No known data errors". */
+  errors?: string | undefined
+  /** `errors`: the sum of its read, write and checksum errors. */
+  devices?: readonly { name: string; state: string; errors: number }[] | undefined
+}
+export type Vnet = { vnet: string; zone?: string | undefined; vlanaware?: number | undefined }
 export type User = { userid: string; enable?: number | undefined; expire?: number | undefined }
 /** Since when a state has been unchanged, as observed by Steward (Unix seconds); saved across restarts. */
 export type Observed = {
@@ -79,6 +89,7 @@ export type Observed = {
   nodeOfflineSince: ReadonlyMap<string, number>
   /** Nodes that the cluster sees but that do not answer Steward. Not saved. */
   silentSince?: ReadonlyMap<string, number>
+  /** By `vmid:state`. `vmid:new`: since when a guest that Steward saw appear has existed without ever running. */
   stateSince: ReadonlyMap<string, number>
   /**
    * Guests that are off and were seen running right before. Not saved: while Steward was not running, anything may have
@@ -133,6 +144,7 @@ export type RuleInput = {
   /** null: no Ceph is installed. */
   ceph: Read<CephStatus | null>
   clusterOptions: Read<Readonly<Record<string, unknown>>>
+  vnets: Read<readonly Vnet[]>
   users: Read<readonly User[]>
   /** Names of removed nodes that are online and still have this cluster's configuration. */
   strangers: Read<readonly string[]>
@@ -141,6 +153,8 @@ export type RuleInput = {
   agents: ByKey<Agent>
   /** By storage; only for Proxmox Backup Server, because only it verifies backups. */
   brokenBackups: ByKey<readonly BrokenBackup[]>
+  /** By storage if it is shared, otherwise by `node/storage`. */
+  newestBackups: ByKey<NewestBackups>
   /** Whether QEMU itself answers; only checked if the guest's usage data casts doubt on it. */
   qemuAnswers: ByKey<boolean>
   /** The present content of the cloud-init drive, and the content that PVE would write now. */
@@ -150,7 +164,7 @@ export type RuleInput = {
   nodeStatus: ByKey<PveNodeStatus>
   nodeServices: ByKey<readonly Service[]>
   nodeDisks: ByKey<readonly (NodeDisk & { celsius?: number | null })[]>
-  nodeZfs: ByKey<readonly ZfsPool[]>
+  nodeZfs: ByKey<readonly ZfsPoolStatus[]>
   nodeThinPools: ByKey<readonly ThinPool[]>
   nodeNetwork: ByKey<NodeNetwork>
   nodeCertificates: ByKey<readonly Certificate[]>

@@ -1,32 +1,40 @@
 import { customPartsOf, driveOf, ipConfigsOf } from './cloud-init.ts'
 import type { RuleInput } from './rule-input.ts'
-import { type Network, parseCidr } from '@steward/pve-format'
+import { type Network, plainAddress } from '@steward/pve-format'
 import { netsOf } from './guest-config.ts'
 import type { Inspected } from './inspected-guests.ts'
 import { remember } from './remember.ts'
 import { scanContainers, scanVms, some, type Scanned } from './scan-configs.ts'
 
-type Fixed = { key: string; address: string; /** Bridge and VLAN. */ place: string }
+type Fixed = {
+  key: string
+  address: string
+  /** One notation for each address. */ plain: string
+  /** Bridge and VLAN. */ place: string
+}
 export type StaticAddress = Fixed & { item: Inspected }
 
 function fixed(key: string, ip: string | null | undefined, net: Network | undefined): Fixed[] {
-  if (net === undefined || parseCidr(ip) === null) return []
-  return [{ key, address: (ip ?? '').split('/')[0] ?? '', place: `${net.bridge ?? ''} ${net.options['tag'] ?? ''}` }]
+  const plain = ip?.includes('/') ? plainAddress(ip) : null
+  if (net === undefined || plain === null) return []
+  return [
+    { key, plain, address: (ip ?? '').split('/')[0] ?? '', place: `${net.bridge ?? ''} ${net.options['tag'] ?? ''}` },
+  ]
 }
 
 const ofMachines = scanVms((config) =>
   driveOf(config) === null || customPartsOf(config)['network'] !== undefined
     ? null
-    : some(ipConfigsOf(config).flatMap(({ key, ip, net }) => fixed(key, ip, net))),
+    : some(ipConfigsOf(config).flatMap(({ key, ip, ip6, net }) => [ip, ip6].flatMap((one) => fixed(key, one, net)))),
 )
 const ofContainers = scanContainers((config) =>
-  some(netsOf(config).flatMap((net) => fixed(net.key, net.options['ip'], net))),
+  some(netsOf(config).flatMap((net) => ['ip', 'ip6'].flatMap((option) => fixed(net.key, net.options[option], net)))),
 )
 const spread = remember((all: readonly Scanned<readonly Fixed[]>[]): readonly StaticAddress[] =>
   all.flatMap(({ item, held }) => held.map((one) => ({ ...one, item }))),
 )
 
-/** The static IPv4 addresses that PVE assigns, to VMs by cloud-init and to containers directly, sorted by VMID. */
+/** The static addresses that PVE assigns, to VMs by cloud-init and to containers directly, sorted by VMID. */
 export const staticAddressesOf = (facts: Pick<RuleInput, 'guests' | 'guestConfigs'>): readonly StaticAddress[] =>
   [...spread(ofMachines(facts)), ...spread(ofContainers(facts))].toSorted(
     (a, b) => a.item.guest.vmid - b.item.guest.vmid,

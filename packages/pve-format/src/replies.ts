@@ -115,6 +115,8 @@ export type BackupJob = {
   exclude?: string | undefined
   node?: string | undefined
   comment?: string | undefined
+  /** The hook script. */
+  script?: string | undefined
   'prune-backups'?: unknown
   'next-run'?: number | undefined
 }
@@ -138,6 +140,8 @@ export type StorageConfig = {
 }
 /** `/nodes/{node}/status`. */
 export type PveNodeStatus = {
+  /** Bytes of ZFS's cache, which are part of the used memory. From the node's history; PVE 8 does not report it. */
+  arc?: number | undefined
   uptime: number
   cpu?: number | undefined
   wait?: number | undefined

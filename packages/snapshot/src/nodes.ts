@@ -117,7 +117,7 @@ function toNode(
     startedAt: tells ? (moved?.startedAt ?? null) : null,
     cpu: tells ? settleLoad(before?.cpu, raw.cpu) : null,
     cpuMax: raw.maxcpu ?? before?.cpuMax ?? null,
-    memory: tells ? settleBytes(before?.memory, raw.mem, raw.maxmem) : null,
+    ...(tells ? memoryOf(raw, details, before) : { memory: null }),
     memoryMax: raw.maxmem ?? before?.memoryMax ?? null,
     rootUsed: tells ? settleBytes(before?.rootUsed, raw.disk, raw.maxdisk) : null,
     rootMax: raw.maxdisk ?? before?.rootMax ?? null,
@@ -130,6 +130,17 @@ function toNode(
         : null,
     maintenance: inMaintenance(name, context.ha),
   }
+}
+
+function memoryOf(
+  { mem, maxmem }: PveResource,
+  details: PveNodeStatus | undefined,
+  before: NodeRow | undefined,
+): Pick<NodeRow, 'memory' | 'arc'> {
+  // The two figures are read at different times. A cache that is larger than all used memory has shrunk since.
+  const arc = mem !== undefined && details?.arc && details.arc < mem ? details.arc : 0
+  const memory = settleBytes(before?.memory, mem === undefined ? mem : mem - arc, maxmem)
+  return arc === 0 ? { memory } : { memory, arc: settleBytes(before?.arc, arc, maxmem) ?? arc }
 }
 
 /** Its usage data, if there is any, dates from before the failure. */

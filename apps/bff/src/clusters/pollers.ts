@@ -67,6 +67,7 @@ export function createPollers(deps: Deps) {
       onPicture: (from) => deps.onPicture(from),
       wantedAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
       backupViewerOf: (storage) => (prefix === sharedPrefix ? backupViewerOf(storage) : null),
+      isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,
       onHistory: () => deps.onHistory(prefix),
       restored,
     })

@@ -5,7 +5,7 @@ import { rules, type Outcome } from '@steward/diagnostics'
 const warnings = new Set(rules.filter((rule) => rule.severity !== 'notice').map((rule) => rule.id))
 
 /** Read last, in a large cluster guest by guest for hours. Problems in these parts have lasted long and can wait. */
-const lastRead = new Set(['snapshots', 'agents', 'cloudInit', 'brokenBackups'])
+const lastRead = new Set(['snapshots', 'agents', 'cloudInit', 'brokenBackups', 'newestBackups'])
 
 /** These parts change within seconds; the others remain valid after a restart. */
 const volatile = new Set(['guests', 'nodes', 'guestUsage', 'nodeUsage', 'storages', 'tasks', 'quorum', 'ha'])

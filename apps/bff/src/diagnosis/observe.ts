@@ -23,7 +23,7 @@ type Seen = Pick<Picture, 'nodes' | 'storages' | 'quorum'> & { guests: ReadonlyM
  */
 export function observe(before: Observed, seen: Seen, now: number, guestsBefore?: Seen['guests']): Observed {
   const next: Observed = {
-    ...(seen.guests === guestsBefore ? before : observeGuests(before, seen.guests, now)),
+    ...(seen.guests === guestsBefore ? before : observeGuests(before, seen.guests, now, guestsBefore)),
     nodeOfflineSince: since(before.nodeOfflineSince, offlineNodes(seen), now),
     silentSince: since(before.silentSince ?? noTimes, silentNodes(seen), now),
     storageUsed: usage(before.storageUsed, seen, now),
@@ -36,7 +36,7 @@ export function observe(before: Observed, seen: Seen, now: number, guestsBefore?
   return isSame ? before : next
 }
 
-function observeGuests(before: Guests, guests: Seen['guests'], now: number): Guests {
+function observeGuests(before: Guests, guests: Seen['guests'], now: number, guestsBefore?: Seen['guests']): Guests {
   const lockSince = new Map<string, number>()
   const stateSince = new Map<string, number>()
   const wentOff = new Set<string>()
@@ -44,6 +44,9 @@ function observeGuests(before: Guests, guests: Seen['guests'], now: number): Gue
     if (guest.lock !== null)
       lockSince.set(`${guest.id}:${guest.lock}`, before.lockSince.get(`${guest.id}:${guest.lock}`) ?? now)
     stateSince.set(`${guest.id}:${guest.state}`, before.stateSince.get(`${guest.id}:${guest.state}`) ?? now)
+    const isNew = guestsBefore?.has(guest.id) === false
+    const newSince = isNew ? now : before.stateSince.get(`${guest.id}:new`)
+    if (newSince !== undefined && guest.state !== 'running') stateSince.set(`${guest.id}:new`, newSince)
     const ranBefore = before.wentOff.has(guest.id) || before.stateSince.has(`${guest.id}:running`)
     if (guest.state === 'stopped' && ranBefore) wentOff.add(guest.id)
   }

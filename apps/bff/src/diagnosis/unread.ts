@@ -4,9 +4,10 @@ import type { Picture } from '@steward/snapshot'
 import { backupServers } from '../readers/broken-backups.ts'
 import { silentMachines } from '../readers/fact-rounds.ts'
 import type { FactPart } from '../readers/fact-store.ts'
-import { facts, type FactName } from '../readers/facts.ts'
+import { facts, type FactName, type FactPer } from '../readers/facts.ts'
 import { outdatedConfigs } from '../readers/config-round.ts'
 import type { Gathered } from '../readers/gathered.ts'
+import { backupStorages } from '../readers/newest-backups.ts'
 
 export const notRead: Missing = { reason: 'not-read-yet', message: 'not read yet' }
 
@@ -21,8 +22,9 @@ export function unreadOf(name: FactName, gathered: Gathered, picture: Picture): 
     if (!part.read.has(key) && !part.missing.has(key)) unread.set(key, why)
   }
   const { per } = facts[name]
-  if (per === 'backup-server') {
-    for (const [storage, row] of backupServers(picture))
+  const storages = storagesPer(per, picture)
+  if (storages) {
+    for (const [storage, row] of storages)
       note(storage, row ? notRead : { reason: 'read-failed', message: `${storage} is not available` })
   } else if (per === 'guest') {
     for (const guest of picture.guests.values())
@@ -38,11 +40,14 @@ export function unreadOf(name: FactName, gathered: Gathered, picture: Picture): 
 export function goneFrom(name: FactName, part: FactPart, picture: Picture): Set<string> {
   const { guests, nodes } = picture
   const { per } = facts[name]
-  const servers = per === 'backup-server' ? backupServers(picture) : null
+  const servers = storagesPer(per, picture)
   const perGuest = per === 'guest' || per === 'some-guests'
   const isThere = (id: string) => servers?.has(id) ?? (perGuest ? guests.has(id) : nodes.get(id)?.ghost === false)
   return new Set([...part.read.keys(), ...part.missing.keys()].filter((id) => !isThere(id)))
 }
+
+const storagesPer = (per: FactPer, picture: Picture) =>
+  per === 'backup-server' ? backupServers(picture) : per === 'backup-storage' ? backupStorages(picture) : null
 
 const whyUnread = (node: NodeRow | undefined): Missing =>
   node !== undefined && node.state === 'offline'

@@ -145,7 +145,8 @@ const ofNode = (node: NodeRow): Thing => ({
   disk: node.rootMax,
   diskUsed: node.rootUsed,
   memory: node.memoryMax,
-  memoryUsed: node.memory,
+  // As PVE's own exporter reports it.
+  memoryUsed: node.memory === null ? null : node.memory + (node.arc ?? 0),
   cpu: node.cpu,
   cpus: node.cpuMax,
   startedAt: node.startedAt,

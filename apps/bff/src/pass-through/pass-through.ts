@@ -63,7 +63,8 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
   // Health and wear need the disks themselves to answer, so this slow call is made only on demand.
   nodeDisks: (api, { node }, query) => api.call('nodeDisks', { node, skipsmart: query['skipsmart'] === '1' }),
   nodeTemplates: (api, { node }) => api.call('nodeTemplates', { node }),
-  nodeNetwork: (api, { node }) => api.call('nodeNetwork', { node }),
+  nodeNetwork: (api, { node }, query) =>
+    api.call('nodeNetwork', { node, type: query['type'] === 'any_bridge' ? 'any_bridge' : undefined }),
   nodeCertificates: (api, { node }) => api.call('nodeCertificates', { node }),
   nodePackages: (api, { node }) => api.call('nodeAptVersions', { node }),
   nodeUsb: (api, { node }) => api.call('nodeUsb', { node }),
@@ -104,7 +105,7 @@ const segment: Record<keyof Params, RegExp> = {
   node: /^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/,
   kind: /^(qemu|lxc)$/,
   vmid: /^[1-9][0-9]{2,8}$/,
-  storage: /^[A-Za-z][A-Za-z0-9_.-]{0,99}$/,
+  storage: /^[A-Za-z][A-Za-z0-9_.-]*$/,
   upid: /^UPID:[A-Za-z0-9-]+:[0-9A-F]{8}:[0-9A-F]{8,9}:[0-9A-F]{8}:[^:\s/]+:[^:\s]*:[^:\s]+:$/,
 }
 

@@ -22,19 +22,22 @@ export const serversToRead = ({ picture, backupViewerOf }: RoundContext): Target
   })
 
 /**
- * Keeps only the damaged backups of a long list. PVE silently leaves out backups that the account may not see
- * (pve-storage: src/PVE/Storage.pm, check_volume_access), so an empty list would look like one without failures.
+ * PVE silently leaves out backups that the account may not see (pve-storage: src/PVE/Storage.pm, check_volume_access),
+ * so an empty list would look like one without failures.
  */
-export async function readBrokenBackups(storage: string, { api, backupViewerOf, signal, picture }: RoundContext) {
-  const row = backupServers(picture).get(storage)
-  if (!row) return []
+export async function listAllBackups({ node, storage }: StorageRow, { api, backupViewerOf, signal }: RoundContext) {
   const seer = backupViewerOf(storage)
   const rights = seer ? null : (await api.call('accessPermissions', {}, { signal })).data
   if (rights && !may(rights, `/storage/${storage}`, 'Datastore.Allocate'))
     throw new NotYet(`waits until somebody with Datastore.Allocate on ${storage} is signed in`)
-  const place = { node: row.node, storage, content: 'backup' }
-  const { data } = await (seer ?? api).call('storageContent', place, { signal })
-  return data.flatMap(({ volid, vmid, ctime, verification }): BrokenBackup[] =>
+  return (await (seer ?? api).call('storageContent', { node, storage, content: 'backup' }, { signal })).data
+}
+
+/** Keeps only the damaged backups of a long list. */
+export async function readBrokenBackups(storage: string, context: RoundContext) {
+  const row = backupServers(context.picture).get(storage)
+  if (!row) return []
+  return (await listAllBackups(row, context)).flatMap(({ volid, vmid, ctime, verification }): BrokenBackup[] =>
     verification?.state === 'failed' ? [{ volid, vmid: vmid ?? null, takenAt: ctime ?? null }] : [],
   )
 }

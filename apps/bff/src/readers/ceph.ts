@@ -1,19 +1,8 @@
 import type { CephStatus } from '@steward/diagnostics'
-import { PveError } from '@steward/pve-client'
-import { z } from 'zod'
+import { PveError, type CallReply } from '@steward/pve-client'
 import { whole } from './fact-store.ts'
+import { nodesThere } from './pvestatd.ts'
 import type { RoundContext, Target } from './round.ts'
-
-/** Only the judged part of Ceph's long answer. Its shape is Ceph's own and changes with its releases. */
-const Status = z.object({
-  health: z.object({
-    status: z.string(),
-    checks: z
-      .record(z.string(), z.object({ severity: z.string(), summary: z.object({ message: z.string() }).optional() }))
-      .default({}),
-  }),
-  osdmap: z.object({ num_osds: z.number().optional(), num_up_osds: z.number().optional() }).optional(),
-})
 
 /** PVE reports an error if Ceph was never installed or never set up. Neither is a problem. */
 const isAbsent = (error: unknown) =>
@@ -27,25 +16,34 @@ export function whereCephMayBe({ gathered, nowSec }: Pick<RoundContext, 'gathere
   return known?.value === null && nowSec() - known.readAt < absentForSec ? [] : [{ id: whole }]
 }
 
-export async function readCeph(
-  _: string,
-  { api, signal }: Pick<RoundContext, 'api' | 'signal'>,
-): Promise<CephStatus | null> {
-  try {
-    const { data } = await api.callRaw({ method: 'GET', path: '/cluster/ceph/status' }, { signal })
-    const { health, osdmap } = Status.parse(data)
-    return {
-      health: health.status,
-      checks: Object.entries(health.checks).map(([name, { severity, summary }]) => ({
-        name,
-        severity,
-        message: summary?.message ?? '',
-      })),
-      osds: osdmap?.num_osds ?? null,
-      osdsUp: osdmap?.num_up_osds ?? null,
-    }
-  } catch (error) {
-    if (isAbsent(error)) return null
-    throw error
+export async function readCeph(_: string, context: RoundContext): Promise<CephStatus | null> {
+  const status = await askUntilFound(context)
+  if (!status) return null
+  const { health, osdmap } = status
+  return {
+    health: health.status,
+    checks: Object.entries(health.checks ?? {}).flatMap(([name, { severity, summary, muted }]) =>
+      muted ? [] : [{ name, severity, message: summary?.message ?? '' }],
+    ),
+    osds: osdmap?.num_osds ?? null,
+    osdsUp: osdmap?.num_up_osds ?? null,
   }
+}
+
+/** The cluster's call runs on the node that answers, which may be one without Ceph (pve-manager: PVE/Ceph/Tools.pm). */
+async function askUntilFound(context: RoundContext): Promise<CallReply<'cephStatus'> | null> {
+  const { api, signal, picture } = context
+  const isUsed = [...picture.storages.values()].some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
+  const calls = [
+    () => api.call('clusterCephStatus', {}, { signal }),
+    ...(isUsed ? nodesThere(context) : []).map((node) => () => api.call('cephStatus', { node }, { signal })),
+  ]
+  for (const call of calls) {
+    try {
+      return (await call()).data
+    } catch (error) {
+      if (!isAbsent(error)) throw error
+    }
+  }
+  return null
 }

@@ -27,6 +27,7 @@ export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
   onPicture(poller: ClusterPoller): void
   onHistory(): void
   backupViewerOf: RoundContext['backupViewerOf']
+  isRuleOff?: RoundContext['isRuleOff']
   restored: { picture: Picture; readAt: number; gathered: Pick<Gathered, 'guestConfigs'> } | null
 }
 
@@ -100,6 +101,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     context: () => ({
       api: deps.api,
       backupViewerOf: deps.backupViewerOf,
+      isRuleOff: deps.isRuleOff,
       signal: stop.signal,
       nowSec,
       picture: picture.latest(),

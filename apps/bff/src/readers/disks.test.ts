@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { celsiusOf } from './disks.ts'
+import { celsiusOf, countsUp } from './disks.ts'
 
 test("reads the temperature from smartctl's output for ATA, NVMe and SAS", () => {
   expect(celsiusOf({ attributes: [{ id: '194', raw: '34 (Min/Max 19/52)' }] })).toBe(34)
@@ -12,4 +12,19 @@ test('a disk without a sensor has no temperature', () => {
   expect(celsiusOf({})).toBeNull()
   expect(celsiusOf({ attributes: [{ id: '194', raw: '0' }] })).toBeNull()
   expect(celsiusOf({ text: 'Temperature:  - Celsius' })).toBeNull()
+})
+
+test('a wearout that PVE took from attribute 230 is not believed', () => {
+  expect(countsUp({ wearout: 1 }, { attributes: [{ id: '230', value: 1 }] })).toBe(true)
+  expect(
+    countsUp(
+      { wearout: 1 },
+      {
+        attributes: [
+          { id: '233', value: 1 },
+          { id: '230', value: 100 },
+        ],
+      },
+    ),
+  ).toBe(false)
 })

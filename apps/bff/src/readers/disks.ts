@@ -1,10 +1,28 @@
 import { PveError } from '@steward/pve-client'
-import type { NodeDisk } from '@steward/pve-format'
-import type { RoundContext } from './round.ts'
+import { maySleep, type NodeDisk } from '@steward/pve-format'
+import { nodesThere } from './pvestatd.ts'
+import { targetsOf, type RoundContext, type Target } from './round.ts'
 
 type Smart = {
   text?: string | undefined
-  attributes?: readonly { id?: string | undefined; raw?: string | undefined }[] | undefined
+  attributes?: readonly { id?: string | undefined; raw?: string | undefined; value?: number | undefined }[] | undefined
+}
+
+const daySec = 86_400
+
+/**
+ * PVE can only ask all disks of a node at once, which wakes those that sleep. So a node with hard disks is asked once a
+ * day, and no node is asked while both rules about SMART values are off.
+ */
+export function nodesForSmart(context: RoundContext): Target[] {
+  const { gathered, nowSec, isRuleOff } = context
+  if (isRuleOff?.('disk-health-failed') && isRuleOff('disk-worn')) return []
+  return targetsOf(
+    nodesThere(context).filter((node) => {
+      const last = gathered.facts.nodeDisks.read.get(node)
+      return !last?.value.some(maySleep) || nowSec() - last.readAt >= daySec
+    }),
+  )
 }
 
 /**
@@ -22,10 +40,18 @@ export async function readDisks(node: string, { api, signal }: RoundContext) {
           throw error
         })
       : null
-    measured.push({ ...disk, celsius: smart && celsiusOf(smart.data) })
+    const wearout = smart && countsUp(disk, smart.data) ? 'N/A' : disk.wearout
+    measured.push({ ...disk, wearout, celsius: smart && celsiusOf(smart.data) })
   }
   return measured
 }
+
+/**
+ * PVE takes `Media_Wearout_Indicator` for the remaining life. As attribute 230 it counts up from 0 on some SSDs and down
+ * on others, so a low value may be a new disk.
+ */
+export const countsUp = ({ wearout }: Pick<NodeDisk, 'wearout'>, { attributes = [] }: Smart): boolean =>
+  attributes.some(({ id, value }) => id?.trim() === '230' && value === Number(wearout))
 
 const hasSmart = ({ health }: NodeDisk) => health !== undefined && health !== 'UNKNOWN'
 

@@ -6,14 +6,16 @@ import { noRightRetryMs } from './backoff.ts'
 import { readBrokenBackups, serversToRead } from './broken-backups.ts'
 import { readCeph, whereCephMayBe } from './ceph.ts'
 import { currentOf } from './current.ts'
-import { readDisks } from './disks.ts'
+import { nodesForSmart, readDisks } from './disks.ts'
 import { noteMissing, noteRead, whole } from './fact-store.ts'
 import { factNames, facts, intervalsOf, type Base, type FactName, type FactPer, type FactValues } from './facts.ts'
 import { readGoneStorages, whenUnlisted } from './gone-storages.ts'
+import { readNewestBackups, storagesToRead } from './newest-backups.ts'
 import { isThere } from './own-views.ts'
 import { readNodeTime } from './node-time.ts'
 import { nodesThere, readPvestatd, silentFor, whenSilent, wroteAt } from './pvestatd.ts'
 import { targetsOf, type Round, type RoundContext, type Target } from './round.ts'
+import { readZfs } from './zfs.ts'
 
 type Reading<Name extends FactName> = {
   /** By default every node, guest or storage that the fact is read for. */
@@ -41,6 +43,7 @@ const readings: Readings = {
     source: () => 'GET /cluster/status (removed nodes)',
     read: readStrangers,
   },
+  vnets: { source: () => 'GET /cluster/sdn/vnets', read: readVnets },
   nodeTime: { source: ofNode('time'), read: readNodeTime },
   nodeServices: { targets: nodesForServices },
   nodeReplication: { targets: nodesWithQuorum },
@@ -58,7 +61,7 @@ const readings: Readings = {
       return { interfaces: reply.data, changes: reply.changes ?? null }
     },
   },
-  nodeDisks: { source: ofNode('disks/list'), read: readDisks },
+  nodeDisks: { targets: nodesForSmart, source: ofNode('disks/list'), read: readDisks },
   snapshots: { source: (id) => `GET /nodes/…/${id}/snapshot`, read: readSnapshots },
   qemuAnswers: {
     targets: ({ picture }) => targetsOf(silentMachines(picture)),
@@ -79,6 +82,11 @@ const readings: Readings = {
     targets: serversToRead,
     source: (storage) => `GET /nodes/…/storage/${storage}/content`,
     read: readBrokenBackups,
+  },
+  newestBackups: {
+    targets: storagesToRead,
+    source: (id) => `GET /nodes/…/storage/${id.split('/').at(-1)}/content`,
+    read: readNewestBackups,
   },
   agents: { targets: agentsToAsk, source: (id) => `POST /nodes/…/qemu/${id}/agent/ping`, read: readAgent },
 }
@@ -247,12 +255,12 @@ async function readStrangers(_: string, context: RoundContext): Promise<string[]
   return (await Promise.all(told)).flat()
 }
 
-/** A node without the ZFS tools reports an error; it simply has no pools. */
-async function readZfs(node: string, { api, signal }: RoundContext) {
+/** PVE 8.0 and older have this call only with an additional package. */
+async function readVnets(_: string, { api, signal }: RoundContext) {
   try {
-    return (await api.call('nodeZfs', { node }, { signal })).data
+    return (await api.call('sdnVnets', {}, { signal })).data
   } catch (error) {
-    if (error instanceof PveError && /zfsutils-linux not installed|binary not installed/.test(error.reason)) return []
+    if (error instanceof PveError && error.kind === 'not-in-this-version') return []
     throw error
   }
 }

@@ -29,7 +29,7 @@ export type FactValues = {
 
 export type Base = {
   /** `some-guests`: only guests whose configuration gives a reason to ask. */
-  per: 'cluster' | 'node' | 'guest' | 'some-guests' | 'backup-server'
+  per: 'cluster' | 'node' | 'guest' | 'some-guests' | 'backup-server' | 'backup-storage'
   everySec: number
   /** Instead, while the cluster is well and no page is open: only people change it, or it changes slowly. */
   calmSec?: number
@@ -57,6 +57,7 @@ export const facts = {
   strangers: { per: 'cluster', everySec: 60, urgent: true },
   clusterOptions: { per: 'cluster', everySec: hour, call: 'clusterOptions' },
   users: { per: 'cluster', everySec: hour, call: 'users' },
+  vnets: { per: 'cluster', everySec: 1800 },
   nodeStatus: { per: 'node', everySec: 60, calmSec: 300, call: 'nodeStatus' },
   nodeTime: { per: 'node', everySec: 600, calmSec: 1800 },
   nodeServices: { per: 'node', everySec: 600, slow: true, call: 'nodeServices' },
@@ -76,6 +77,7 @@ export const facts = {
   qemuAnswers: { per: 'some-guests', everySec: 60, slow: true },
   cloudInit: { per: 'some-guests', everySec: hour, last: true },
   brokenBackups: { per: 'backup-server', everySec: hour, slow: true, last: true },
+  newestBackups: { per: 'backup-storage', everySec: 12 * hour, slow: true, last: true },
   // A dead agent blocks a worker of the node for three seconds, so it is asked once in six hours, one node at a time.
   agents: { per: 'some-guests', everySec: 6 * hour, slow: true, last: true },
 } as const satisfies { [Name in FactName]: Fact<Name> }

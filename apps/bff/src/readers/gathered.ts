@@ -18,6 +18,8 @@ export type Gathered = {
   nodeDetails: Map<string, PveNodeStatus>
   /** When each node's details were read (Unix seconds). */
   detailsReadAt: Map<string, number>
+  /** The size of ZFS's cache on each node; undefined if PVE does not report it. */
+  arc: Map<string, { bytes: number | undefined; readAt: number }>
   guestConfigs: Map<string, GuestConfigFacts>
   /** Why each guest's configuration was due when it was read. A newer reason makes the reading outdated. */
   configReadAs: Map<string, string>
@@ -50,6 +52,7 @@ export const nothingGathered = (): Gathered => ({
   agentEnabled: new Set(),
   nodeDetails: new Map(),
   detailsReadAt: new Map(),
+  arc: new Map(),
   guestConfigs: new Map(),
   configReadAs: new Map(),
   madeAt: new Map(),

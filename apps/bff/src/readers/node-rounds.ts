@@ -1,5 +1,6 @@
 import { PveError } from '@steward/pve-client'
 import { afterFailures, lastTroubles } from '@steward/snapshot'
+import { arcOf, lastArc } from './arc.ts'
 import { noRightRetryMs } from './backoff.ts'
 import { noteMissing, noteRead } from './fact-store.ts'
 import { facts, intervalsOf } from './facts.ts'
@@ -38,8 +39,9 @@ export const historyRound: Round = {
   everySec: { watched: 300, idle: 600, calm: 1800 },
   refusedRetryMs: noRightRetryMs * 5,
   targets: (context) => targetsOf(nodesThere(context)),
-  async read({ id: node }, { api, signal, gathered }) {
+  async read({ id: node }, { api, signal, gathered, nowSec }) {
     const rows = (await api.call('nodeRrd', { node, timeframe: 'day', cf: 'AVERAGE' }, { signal })).data
+    gathered.arc.set(node, { bytes: lastArc(rows), readAt: nowSec() })
     gathered.history.set(node, toHistory(rows))
   },
 }
@@ -47,9 +49,11 @@ export const historyRound: Round = {
 /** Older load figures are worthless, and a figure without an age would be taken for the current one. */
 const detailsLifeSec = 60
 
-async function readDetails({ id: node }: Target, { api, signal, nowSec, gathered }: RoundContext) {
+async function readDetails({ id: node }: Target, context: RoundContext) {
+  const { api, signal, nowSec, gathered } = context
   try {
-    const { data: value } = await api.call('nodeStatus', { node }, { signal })
+    const { data } = await api.call('nodeStatus', { node }, { signal })
+    const value = { ...data, arc: await arcOf(node, data, context) }
     gathered.nodeDetails.set(node, value)
     gathered.detailsReadAt.set(node, nowSec())
     noteRead(gathered.facts.nodeStatus, node, { value, readAt: nowSec(), call: `GET /nodes/${node}/status` })
@@ -84,6 +88,7 @@ function toHistory(
     cpu?: number | undefined
     memused?: number | undefined
     memtotal?: number | undefined
+    arcsize?: number | undefined
   }[],
 ) {
   const every = Math.max(1, Math.round(rows.length / 144))
@@ -96,7 +101,9 @@ function toHistory(
     step: Math.round(step),
     cpu: picked.map((row) => round(row.cpu)),
     memory: picked.map((row) =>
-      row.memused === undefined || !row.memtotal ? null : round(row.memused / row.memtotal),
+      row.memused === undefined || !row.memtotal
+        ? null
+        : round(Math.max(0, row.memused - (row.arcsize ?? 0)) / row.memtotal),
     ),
   }
 }

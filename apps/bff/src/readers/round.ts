@@ -12,6 +12,8 @@ export type RoundContext = {
    * see them.
    */
   backupViewerOf: (storage: string) => PveApi | null
+  /** Whether a user has switched this rule off. */
+  isRuleOff?: ((rule: string) => boolean) | undefined
   signal: AbortSignal
   nowSec: () => number
   picture: Picture

@@ -1,6 +1,6 @@
 import { noRightRetryMs } from './backoff.ts'
 import { nodesThere, wroteAt } from './pvestatd.ts'
-import { targetsOf, type Round, type RoundContext } from './round.ts'
+import type { Round, RoundContext } from './round.ts'
 
 /**
  * For this call PVE asks all storages of the node, and one that hangs would block a worker. pvestatd also asks them
@@ -10,6 +10,12 @@ const answeredWithinSec = 5
 const wroteJustNow = (context: RoundContext) => (node: string) =>
   context.nowSec() - wroteAt(node, context) <= answeredWithinSec
 
+const storagesOn = (node: string, { picture }: RoundContext): string =>
+  [...picture.storages.values()]
+    .flatMap((row) => (row.node === node && row.state === 'available' ? [row.storage] : []))
+    .toSorted()
+    .join()
+
 /** Space that can never be used. Neither the cluster's list nor the history has it, and it hardly ever changes. */
 export const storageRoom: Round = {
   id: 'storageRoom',
@@ -17,7 +23,11 @@ export const storageRoom: Round = {
   everySec: { watched: 600, idle: 1800 },
   slow: true,
   refusedRetryMs: noRightRetryMs * 5,
-  targets: (context) => targetsOf(nodesThere(context).filter(wroteJustNow(context))),
+  // A new storage is asked for at once: until then its size would include the reserved space, unlike the others'.
+  targets: (context) =>
+    nodesThere(context)
+      .filter(wroteJustNow(context))
+      .map((node) => ({ id: node, due: storagesOn(node, context) })),
   async read({ id: node }, { api, signal, gathered }) {
     const { data } = await api.call('nodeStorage', { node, enabled: true }, { signal })
     for (const { storage, active, total, used, avail } of data)

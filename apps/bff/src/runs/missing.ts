@@ -4,6 +4,10 @@ import { grantLines, heldAt, readRoles } from '../access/grants.ts'
 import { asTrouble } from './errors.ts'
 import { holds, type Person } from './person.ts'
 import type { SharedGuests } from './reader/shared-guests.ts'
+import { inItsZone } from './vnet-needs.ts'
+
+const inZones = ({ clusterView }: Person, needs: readonly Need[]): Need[] =>
+  needs.flatMap((need) => inItsZone(need, clusterView.poller.gathered().facts) ?? [])
 
 /** The rights that a run's person lacks, each with the commands that add it without removing others. */
 export async function missingOf(
@@ -11,7 +15,7 @@ export async function missingOf(
   needs: readonly Need[],
   shared?: SharedGuests,
 ): Promise<RunPlan['missing']> {
-  const missing = needs.filter((need) => !holds(person, need))
+  const missing = inZones(person, needs).filter((need) => !holds(person, need))
   if (missing.length === 0) return []
   const api = person.cluster.api(person.auth)
   try {
@@ -35,11 +39,11 @@ export async function missingOf(
 }
 
 /** Whether PVE grants the person all these rights now. */
-export async function hasNow({ cluster, auth }: Person, needs: readonly Need[]): Promise<boolean> {
-  const api = cluster.api(auth)
+export async function hasNow(person: Person, needs: readonly Need[]): Promise<boolean> {
+  const api = person.cluster.api(person.auth)
   const rightsOn = async (path: string) => (await api.call('accessPermissions', { path })).data[path] ?? {}
   const held = await Promise.all(
-    needs.map(async ({ path, privilege, or, orOn }) => {
+    inZones(person, needs).map(async ({ path, privilege, or, orOn }) => {
       const rights = await rightsOn(path)
       if (privilege in rights || (or !== undefined && or in rights)) return true
       return orOn !== undefined && privilege in (await rightsOn(orOn))

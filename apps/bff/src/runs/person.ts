@@ -4,6 +4,7 @@ import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterView } from '../clusters/views.ts'
 import { may } from '../access/visibility.ts'
 import { holdsOf, type StoredRun } from '../store/runs.ts'
+import { inItsZone } from './vnet-needs.ts'
 
 /** A person who views a cluster. */
 export type Viewer = { user: string; cluster: Cluster; clusterView: ClusterView }
@@ -19,14 +20,17 @@ export type Person = Viewer & {
 export type Holder = {
   user: string
   cluster: Pick<Cluster, 'userAccess'>
-  clusterView: { poller: Pick<ClusterView['poller'], 'picture'> }
+  clusterView: { poller: Pick<ClusterView['poller'], 'picture' | 'gathered'> }
 }
 
 const rightsOf = ({ cluster, user }: Pick<Holder, 'cluster' | 'user'>) => cluster.userAccess.get(user)?.rights ?? {}
 export const isAdmin = (viewer: Viewer): boolean => may(rightsOf(viewer), '/', 'Sys.Modify')
 
 /** Rights as PVE checks them, including those from the guest's pool. */
-export function holds(viewer: Holder, { path, privilege, or, orOn }: Need): boolean {
+export function holds(viewer: Holder, need: Need): boolean {
+  const placed = inItsZone(need, viewer.clusterView.poller.gathered().facts)
+  if (!placed) return true
+  const { path, privilege, or, orOn } = placed
   if (or !== undefined && holds(viewer, { path, privilege: or })) return true
   if (orOn !== undefined && holds(viewer, { path: orOn, privilege })) return true
   if (may(rightsOf(viewer), path, privilege)) return true

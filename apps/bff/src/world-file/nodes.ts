@@ -16,6 +16,8 @@ type Context = {
 /** Longer than any test or person waits. */
 const someTime = 3600
 
+const zfsStates = ['ONLINE', 'DEGRADED', 'FAULTED', 'OFFLINE', 'REMOVED', 'UNAVAIL', 'SUSPENDED']
+
 export function writeNode(row: NodeRow, context: Context): Part {
   const { source, facts, names, now } = context
   const { name } = row
@@ -46,6 +48,7 @@ export function writeNode(row: NodeRow, context: Context): Part {
     cpuFlags: status?.cpuinfo?.flags?.split(' ').filter(isKnownFlag).join(' '),
     memory: row.memoryMax,
     ...ownLoad(row, context),
+    arc: row.arc,
     swap: row.swapMax,
     swapUsed: row.swapUsed,
     root: row.rootMax,
@@ -73,13 +76,19 @@ export function writeNode(row: NodeRow, context: Context): Part {
         wearout: typeof wearout === 'number' ? wearout : null,
       }),
     ),
-    zfs: pools?.map(({ name: pool, health, size = 0, alloc = 0, frag }) =>
+    zfs: pools?.map(({ name: pool, health, size = 0, alloc = 0, frag, errors, devices }) =>
       given({
         name: names.name('zfs-pool', pool),
         size,
         alloc,
         frag,
-        health: oneOf(health, ['ONLINE', 'DEGRADED', 'FAULTED', 'OFFLINE', 'REMOVED', 'UNAVAIL', 'SUSPENDED']),
+        health: oneOf(health, zfsStates),
+        errors: /^\d+ data errors?/.exec(errors ?? '')?.[0],
+        children: devices?.map(({ state, errors: cksum }, at) => ({
+          name: `disk${at}`,
+          state: oneOf(state, zfsStates) ?? 'AVAIL',
+          cksum,
+        })),
       }),
     ),
     thinPools: thin?.map((pool) => ({

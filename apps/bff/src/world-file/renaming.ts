@@ -28,7 +28,7 @@ export type Kind =
 const usual: Partial<Record<Kind, RegExp>> = {
   storage: /^local(-lvm|-zfs|-btrfs)?$/,
   // Without enx…, which contains the network card's address.
-  interface: /^(lo|(vmbr|bond|eth|eno|ens|wlan)\d{1,4}|(en|wl)(o\d+|(p\d+)?s\d+)(f\d+)?(np\d+|d\d+)?)$/,
+  interface: /^(lo|(vmbr|bond|nic|eth|eno|ens|wlan)\d{1,4}|(en|wl)(o\d+|(p\d+)?s\d+)(f\d+)?(np\d+|d\d+)?)$/,
   'volume-group': /^(pve|data)$/,
   'zfs-pool': /^rpool$/,
   user: /^root@pam$/,

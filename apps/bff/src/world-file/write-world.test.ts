@@ -52,7 +52,7 @@ test('a missing OSD of Ceph is also missing in the copy', async () => {
   const healthy = await simulator.ask<Ready>('/scenario', { name: 'healthy', quiet: true })
   await simulator.event('ceph-set', { status: 'HEALTH_WARN', check: 'OSD_DOWN', message: '1 osds down', up: 5 })
   const { file } = writeWorld(await readWorld(healthy), seconds(systemClock))
-  expect(file.world['ceph']).toEqual({ health: 'HEALTH_WARN', checks: ['OSD_DOWN'], osds: 6, osdsUp: 5 })
+  expect(file.world['ceph']).toEqual({ health: 'HEALTH_WARN', checks: ['OSD_DOWN', 'PG_DEGRADED'], osds: 6, osdsUp: 5 })
   const copy = await readWorld(await play(simulator, file.world, file.pve))
   expect(problemsOf(copy)).toEqual(['ceph-unhealthy cluster/ceph warning'])
 })

@@ -58,6 +58,7 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
         node: job.node === undefined ? null : names.name('node', job.node),
         pool: job.pool === undefined ? null : names.name('pool', job.pool),
         'prune-backups': keepOf(job['prune-backups']),
+        script: job.script === undefined ? null : '/usr/local/bin/backup-hook',
       }),
     })),
     replications: [...facts.nodeReplication.read].flatMap(([node, { value }]) =>

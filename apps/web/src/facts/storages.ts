@@ -12,6 +12,8 @@ export type FoldedStorage = {
   kind: string | null
   used: number | null
   max: number | null
+  /** Bytes that PVE counts in its size although they cannot be used. */
+  reserved: number
   fraction: number | null
   unknown: UnknownReason | null
 }
@@ -42,6 +44,7 @@ function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): Folde
     kind: seen.kind,
     used: seen.used,
     max: capacityOf(seen),
+    reserved: (seen.max ?? 0) - (capacityOf(seen) ?? 0),
     fraction: known ? filledPart(seen) : null,
     unknown: seen.unknown ?? (known ? null : 'not-read-yet'),
   }
@@ -61,6 +64,7 @@ export function foldByName(storages: readonly FoldedStorage[]): StorageLine[] {
         ...fullest,
         parts,
         nodes: parts.flatMap((part) => part.nodes),
+        reserved: known.reduce((sum, part) => sum + part.reserved, 0),
         used: known.length === 0 ? null : known.reduce((sum, part) => sum + (part.used ?? 0), 0),
         max: known.length === 0 ? fullest.max : known.reduce((sum, part) => sum + (part.max ?? 0), 0),
       },

@@ -15,20 +15,23 @@ const refetchInterval = ({ state }: { state: { status: string } }) => (state.sta
 const unreadOf = ({ status, fetchStatus }: { status: string; fetchStatus: string }): ChoiceProps['unread'] =>
   status === 'error' ? 'failedTitle' : status === 'pending' && fetchStatus !== 'idle' ? 'asking' : undefined
 
-/** The bridges of the chosen node. */
+/** The bridges and VNets of the chosen node. */
 export function BridgeField({ node, ...rest }: Omit<ChoiceProps, 'options'> & { node: string | null }) {
   const cluster = useClusterId()
   const query = useQuery({
-    ...pve(cluster, 'nodeNetwork', { node: node ?? '' }),
+    ...pve(cluster, 'nodeNetwork', { node: node ?? '' }, { type: 'any_bridge' }),
     enabled: node !== null,
     refetchInterval,
   })
-  const bridges = (query.data?.data ?? []).filter(({ type }) => type === 'bridge' || type === 'OVSBridge')
+  const bridges = (query.data?.data ?? []).toSorted(
+    (a, b) =>
+      Number(a.type === 'vnet') - Number(b.type === 'vnet') || a.iface.localeCompare(b.iface, 'en', { numeric: true }),
+  )
   return (
     <ChoiceField
       {...rest}
       unread={unreadOf(query)}
-      options={bridges.map(({ iface }) => ({ value: iface, label: iface }))}
+      options={bridges.map(({ iface, type }) => ({ value: iface, label: type === 'vnet' ? `${iface} · VNet` : iface }))}
     />
   )
 }

@@ -27,7 +27,7 @@ export const forms = {
     params: cluster,
     body: z.object({
       node: z.string().max(63),
-      storage: z.string().max(100),
+      storage: z.string().max(400),
       content: z.enum(['iso', 'vztmpl', 'import']),
       name: z.string().min(1).max(1000),
       bytes: z.number().int().min(1).max(Number.MAX_SAFE_INTEGER),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../testing/facts.ts'
+import { paramsOf, read, subjectsOf, task } from '../testing/facts.ts'
 import { backupStorageMissing } from './backup-storage-missing.ts'
 
 const job = (more = {}) => ({ id: 'backup-1', enabled: 1, schedule: 'daily', storage: 'nas', ...more })
@@ -18,4 +18,10 @@ test('reports a removed or disabled storage', () => {
 })
 test('handles a job with a dump directory instead of a storage', () => {
   expect(subjectsOf(backupStorageMissing, facts(job({ storage: undefined })))).toEqual([])
+})
+test('accepts a disabled storage that the script of the job enables, until a backup fails', () => {
+  const asleep = facts(job({ script: '/usr/local/bin/wake-pbs' }), { disable: 1 })
+  const after = (state: 'ok' | 'failed') => ({ ...asleep, tasks: read([task({ type: 'vzdump', state })]) })
+  expect(subjectsOf(backupStorageMissing, after('ok'))).toEqual([])
+  expect(subjectsOf(backupStorageMissing, after('failed'))).toEqual(['job/backup-1'])
 })

@@ -1,6 +1,6 @@
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
-import { jobSubject } from '../backup-jobs.ts'
+import { jobSubject, wakesItsStorage } from '../backup-jobs.ts'
 
 /** The job will fail every time. */
 export const backupStorageMissing = defineRule({
@@ -9,14 +9,17 @@ export const backupStorageMissing = defineRule({
   severity: 'critical',
   effects: 'none',
   needs: ['backupJobs', 'storageConfig'],
+  wants: ['tasks'],
   fix: 'mend-backup-job',
-  check: ({ backupJobs, storageConfig }) =>
+  check: ({ backupJobs, storageConfig, tasks }) =>
     backupJobs.value
       .filter(
         (job) =>
           job.enabled !== 0 &&
           job.storage !== undefined &&
-          !storageConfig.value.some((storage) => storage.storage === job.storage && storage.disable !== 1),
+          !storageConfig.value.some(
+            (storage) => storage.storage === job.storage && (storage.disable !== 1 || wakesItsStorage(job, tasks)),
+          ),
       )
       .map((job) => ({
         subject: jobSubject(job),

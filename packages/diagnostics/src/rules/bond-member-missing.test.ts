@@ -33,3 +33,7 @@ test('ignores interfaces that are not physical cards', () => {
 test('handles empty and missing lists', () => {
   for (const ports of ['none', '', undefined]) expect(subjectsOf(bondMemberMissing, network([of(ports)]))).toEqual([])
 })
+
+test.each(['nic1', 'if1'])('reports a missing card with the pinned name %s', (name) => {
+  expect(subjectsOf(bondMemberMissing, network([card('nic0'), of(`nic0 ${name}`)]))).toHaveLength(1)
+})

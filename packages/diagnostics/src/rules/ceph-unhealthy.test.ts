@@ -33,3 +33,8 @@ test('reports errors and full pools as critical', () => {
 test('handles missing numbers of OSDs', () => {
   expect(found(status({ health: 'HEALTH_WARN', osds: null, osdsUp: null }))).toMatchObject([{ params: { osds: '?' } }])
 })
+
+test('the flag noout alone is a notice', () => {
+  const checks = [check('OSDMAP_FLAGS', 'noout flag(s) set')]
+  expect(found(status({ health: 'HEALTH_WARN', checks }))).toMatchObject([{ severity: 'notice' }])
+})

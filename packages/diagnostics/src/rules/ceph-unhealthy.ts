@@ -19,10 +19,13 @@ export const cephUnhealthy = defineRule({
     const status = ceph.value
     if (status === null || status.health === 'HEALTH_OK') return []
     const isGrave = status.health === 'HEALTH_ERR' || status.checks.some(({ name }) => full.test(name))
+    // Set on purpose for maintenance, also by a rolling update.
+    const isOnlyNoout =
+      status.checks.length > 0 && status.checks.every(({ message }) => message === 'noout flag(s) set')
     return [
       {
         subject: { kind: 'cluster', id: 'ceph' },
-        severity: isGrave ? ('critical' as const) : ('warning' as const),
+        severity: isGrave ? ('critical' as const) : isOnlyNoout ? ('notice' as const) : ('warning' as const),
         params: {
           health: status.health,
           up: status.osdsUp ?? '?',

@@ -41,3 +41,10 @@ test('reports one problem for a guest with several addresses, and handles odd in
   expect(subjectsOf(rule, pair(two, two))).toEqual(['guest/101'])
   for (const ip of odd) expect(subjectsOf(rule, pair(of(ip), of(ip)))).toEqual([])
 })
+
+const v6 = (address: string) => ({ ...same, ipconfig0: `ip=dhcp,ip6=${address}` })
+
+test('reports a shared IPv6 address in any notation', () => {
+  expect(subjectsOf(rule, pair(v6('fd00::a/64'), v6('FD00:0::0A/64')))).toEqual(['guest/101'])
+  expect(subjectsOf(rule, pair(v6('auto'), v6('auto')))).toEqual([])
+})

@@ -16,7 +16,7 @@ export const cloudInitAddressDuplicate = defineRule({
     const reported = new Set<string>()
     return staticAddressesOf(facts).flatMap((own) => {
       const { guest } = own.item
-      const place = `${own.address} ${own.place}`
+      const place = `${own.plain} ${own.place}`
       const other = first.get(place)
       if (!other) first.set(place, own)
       if (!other || other.item.guest.id === guest.id || reported.has(guest.id)) return []

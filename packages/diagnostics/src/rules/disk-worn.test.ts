@@ -22,6 +22,7 @@ test('ignores disks without a value, and hard disks', () => {
   expect(subjectsOf(diskWorn, disks([disk(0, 'hdd')]))).toEqual([])
 })
 
-test('handles values above 100 and below 0', () => {
-  expect(subjectsOf(diskWorn, disks([disk(-1), disk(101), disk(255)]))).toEqual([])
+test('ignores values above 100, and reports a disk that is worn beyond its rating', () => {
+  expect(subjectsOf(diskWorn, disks([disk(101), disk(255)]))).toEqual([])
+  expect(findingsOf(diskWorn, disks([disk(-12)]))).toMatchObject([{ severity: 'critical', params: { percent: 112 } }])
 })

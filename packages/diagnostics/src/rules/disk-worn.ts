@@ -37,9 +37,9 @@ export const diskWorn = defineRule({
     ),
 })
 
-/** PVE returns the remaining life; "N/A" and hard disks have none. */
+/** PVE returns the remaining life, which is negative for an NVMe disk beyond its rating; "N/A" and hard disks have none. */
 function wornOf({ wearout, type }: NodeDisk): number | null {
   if (wearout === undefined || wearout === '' || type === 'hdd') return null
   const left = Number(wearout)
-  return left >= 0 && left <= 100 ? 100 - left : null
+  return left <= 100 ? 100 - left : null
 }

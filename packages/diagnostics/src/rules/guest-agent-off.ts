@@ -15,6 +15,8 @@ export const guestAgentOff = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
+  // It ends as soon as the guest stops.
+  atOnce: true,
   fix: 'install-guest-agent',
   learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',
   check: (facts) =>

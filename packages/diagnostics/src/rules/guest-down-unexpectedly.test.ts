@@ -81,3 +81,13 @@ test('ignores HA guests and locked guests, which have their own rules, and unrea
 test('handles garbage in onboot', () => {
   expect(found({}, { onboot: 'maybe' })).toEqual([])
 })
+
+test('ignores a guest that has never run, until its node has booted without starting it', () => {
+  const given = facts()
+  const since = (at: number) => {
+    const stateSince = new Map([...given.observed.value.stateSince, ['101:new', at]])
+    return subjectsOf(guestDownUnexpectedly, { ...given, observed: read({ ...given.observed.value, stateSince }) })
+  }
+  expect(since(now - 60)).toEqual([])
+  expect(since(1)).toEqual(['guest/101'])
+})

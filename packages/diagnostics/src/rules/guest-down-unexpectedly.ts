@@ -36,6 +36,8 @@ export const guestDownUnexpectedly = defineRule({
       if (hasTask(guest, { tasks, observed, offSince })) return []
       const lastWork = lastWorkOn(guest, tasks, offSince)
       const booted = bootedAt.get(guest.node) ?? null
+      // A new guest, such as a clone, is not expected to run before its node boots again.
+      if ((observed.value.stateSince.get(`${guest.id}:new`) ?? 0) > (booted ?? 0)) return []
       const crashed =
         observed.value.wentOff.has(guest.id) && lastWork === 0 && booted !== null && passed(booted, slowSec)
       return [
@@ -43,7 +45,11 @@ export const guestDownUnexpectedly = defineRule({
           subject: guestSubject(guest),
           began: offSince,
           unsure: !crashed && !passed(Math.max(offSince, lastWork, booted ?? 0), slowSec),
-          params: { ...guestParams(guest), ...(hasBrokenMigration(guest, tasks) && { context: 'migration' }) },
+          params: {
+            ...guestParams(guest),
+            ...(guest.kind === 'lxc' && { context: 'container' }),
+            ...(hasBrokenMigration(guest, tasks) && { context: 'migration' }),
+          },
           evidence: [seen(guests, 'state', guest.rawState), seen(config, 'onboot', config.value.values['onboot'])],
         },
       ]

@@ -37,7 +37,11 @@ export const guestStartFailed = defineRule({
         {
           subject: guestSubject(guest),
           began: last.endedAt ?? last.startedAt,
-          params: { ...guestParams(guest), error: last.exit ?? '–' },
+          params: {
+            ...guestParams(guest),
+            error: last.exit ?? '–',
+            ...(guest.kind === 'lxc' && { context: 'container' }),
+          },
           evidence: [seen(tasks, last.id, last.exit), seen(guests, 'state', guest.rawState)],
         },
       ]

@@ -57,6 +57,7 @@ import { evenVotesWithoutQdevice } from './even-votes-without-qdevice.ts'
 import { expectedVotesLowered } from './expected-votes-lowered.ts'
 import { guestAgentOff } from './guest-agent-off.ts'
 import { guestAgentSilent } from './guest-agent-silent.ts'
+import { guestBackupOld } from './guest-backup-old.ts'
 import { guestChangesPending } from './guest-changes-pending.ts'
 import { guestDownUnexpectedly } from './guest-down-unexpectedly.ts'
 import { guestFilesystemFull } from './guest-filesystem-full.ts'
@@ -175,6 +176,7 @@ import { votesUneven } from './votes-uneven.ts'
 import { windows11WithoutTpm } from './windows11-without-tpm.ts'
 import { wirelessInBridge } from './wireless-in-bridge.ts'
 import { zfsPoolDegraded } from './zfs-pool-degraded.ts'
+import { zfsPoolErrors } from './zfs-pool-errors.ts'
 import { zfsPoolFilling } from './zfs-pool-filling.ts'
 import { zfsPoolFragmented } from './zfs-pool-fragmented.ts'
 
@@ -236,6 +238,7 @@ export const rules: readonly AnyRule[] = [
   expectedVotesLowered,
   guestAgentOff,
   guestAgentSilent,
+  guestBackupOld,
   guestChangesPending,
   guestDownUnexpectedly,
   guestFilesystemFull,
@@ -354,6 +357,7 @@ export const rules: readonly AnyRule[] = [
   windows11WithoutTpm,
   wirelessInBridge,
   zfsPoolDegraded,
+  zfsPoolErrors,
   zfsPoolFilling,
   zfsPoolFragmented,
 ]

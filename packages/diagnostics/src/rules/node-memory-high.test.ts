@@ -32,3 +32,13 @@ test('handles odd input', () => {
   expect(subjectsOf(nodeMemoryHigh, facts({ total: 10, available: 20 }))).toEqual([])
   expect(subjectsOf(nodeMemoryHigh, facts({ total: gib, available: 0 }, 'offline'))).toEqual([])
 })
+
+test('does not count the ARC as used', () => {
+  const withArc = (arc: number) => {
+    const memory = { total: 128 * gib, available: 2 * gib }
+    const nodeStatus = byKey<PveNodeStatus>({ alder: { uptime: 1, loadavg: [], pveversion: '', memory, arc } })
+    return findingsOf(nodeMemoryHigh, { ...facts(memory), nodeStatus })
+  }
+  expect(withArc(96 * gib)).toEqual([])
+  expect(withArc(6 * gib)).toMatchObject([{ severity: 'warning', params: { used: 120 } }])
+})

@@ -18,8 +18,9 @@ export const nodeMemoryHigh = defineRule({
   fix: 'relieve-node',
   check: ({ nodes, nodeStatus }, { settings }) =>
     readOnline(nodeStatus, nodes).flatMap(({ node, part }) => {
-      const { memory } = part.value
-      const used = inUse(memory)
+      const { memory, arc } = part.value
+      const withArc = inUse(memory)
+      const used = withArc === null ? null : withArc - (arc ?? 0)
       const percent = percentOf(used, memory?.total)
       if (used === null || percent === null || percent < settings.high) return []
       return [
@@ -31,11 +32,13 @@ export const nodeMemoryHigh = defineRule({
             percent: Math.floor(percent),
             used: gib(used),
             total: gib(memory?.total ?? 0),
+            ...(arc !== undefined && { context: 'without-arc' }),
           },
           evidence: [
             seen(part, 'memory.total', memory?.total),
             seen(part, 'memory.available', memory?.available),
             seen(part, 'memory.used', memory?.used),
+            seen(part, 'arcsize', arc),
           ],
         },
       ]

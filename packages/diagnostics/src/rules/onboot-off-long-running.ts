@@ -14,6 +14,8 @@ export const onbootOffLongRunning = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   settings: { running: { unit: 'days', home: 7, production: 7, min: 1, max: 365 } },
+  // It ends as soon as the guest stops.
+  atOnce: true,
   fix: 'start-with-node',
   check: (facts, { now, settings }) =>
     unset(facts).flatMap(({ item }) => {

@@ -21,7 +21,7 @@ test('reports a disabled storage with a disk', () => {
   })
 })
 
-test('ignores CD drives and empty lines', () => {
-  expect(subjectsOf(storageDisabledInUse, facts(1, 'old:iso/x.iso,media=cdrom'))).toEqual([])
+test('reports an ISO image in a drive, which also prevents the start, and ignores empty lines', () => {
+  expect(subjectsOf(storageDisabledInUse, facts(1, 'old:iso/x.iso,media=cdrom'))).toEqual(['storage/old'])
   expect(subjectsOf(storageDisabledInUse, facts(1, ''))).toEqual([])
 })

@@ -1,9 +1,9 @@
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
-import { dataDisksOf } from '../guest-config.ts'
+import { disksOf } from '../guest-config.ts'
 import { guestParams } from '../guest-facts.ts'
 
-/** A disabled storage is missing from all lists, and guests with a disk on it cannot start. */
+/** A disabled storage is missing from all lists, and guests with a disk or an ISO image on it cannot start. */
 export const storageDisabledInUse = defineRule({
   id: 'storage-disabled-in-use',
   area: 'storage',
@@ -17,7 +17,10 @@ export const storageDisabledInUse = defineRule({
       .flatMap((storage) => {
         const users = guests.value.filter((guest) => {
           const config = guestConfigs.read.get(guest.id)
-          return config !== undefined && dataDisksOf(config.value).some((disk) => disk.storage === storage.storage)
+          return (
+            config !== undefined &&
+            disksOf(config.value).some((disk) => disk.storage === storage.storage && disk.role !== 'unused')
+          )
         })
         const [first] = users
         if (!first) return []

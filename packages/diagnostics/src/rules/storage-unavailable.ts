@@ -1,8 +1,10 @@
 import type { StorageRow } from '@steward/contracts'
+import { wakesItsStorage } from '../backup-jobs.ts'
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
 import { listed } from '../figures.ts'
 import { nodeSubject, onlineOf } from '../node-facts.ts'
+import { isMissing } from '../rule-input.ts'
 import { hungIn, storageId, storageParams, storageSubject, usersOf } from '../storage-facts.ts'
 
 /**
@@ -15,10 +17,10 @@ export const storageUnavailable = defineRule({
   severity: 'warning',
   effects: { warns: ['starts-guest', 'takes-space', 'relies-on-backup', 'deletes-disks'], scope: 'storage' },
   needs: ['storages', 'nodes', 'guests', 'guestConfigs'],
-  wants: ['pvestatd'],
+  wants: ['pvestatd', 'backupJobs', 'tasks'],
   atOnce: true,
   fix: 'find-dead-storage',
-  check: ({ storages, nodes, guests, guestConfigs, pvestatd }) => {
+  check: ({ storages, nodes, guests, guestConfigs, pvestatd, backupJobs, tasks }) => {
     const hangs = hungIn(pvestatd)
     const online = new Set(onlineOf(nodes).map((node) => node.name))
     const isMissed = (row: StorageRow) =>
@@ -27,10 +29,19 @@ export const storageUnavailable = defineRule({
       const [first] = rows
       if (!first) return []
       const users = rows.flatMap((row) => usersOf(row, guests, guestConfigs))
+      const jobs = isMissing(backupJobs) ? [] : backupJobs.value
+      const isAsleep =
+        users.length === 0 &&
+        !rows.some(hangs) &&
+        jobs.some((job) => job.storage === first.storage && wakesItsStorage(job, tasks))
       return [
         {
           subject: storageSubject(first),
-          severity: users.some((guest) => guest.state !== 'stopped') ? ('critical' as const) : ('warning' as const),
+          severity: isAsleep
+            ? ('notice' as const)
+            : users.some((guest) => guest.state !== 'stopped')
+              ? ('critical' as const)
+              : ('warning' as const),
           params: {
             ...storageParams(first),
             nodes: listed(rows.map(({ node }) => node)),

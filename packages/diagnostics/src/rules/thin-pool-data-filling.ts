@@ -2,7 +2,7 @@ import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
 import { percentOf } from '../figures.ts'
 import { nodeSubject, readOnline } from '../node-facts.ts'
-import { storageOfPool } from '../thin-pools.ts'
+import { storagesOnThinPool } from '../pool-storages.ts'
 
 /** A full thin pool immediately stops every guest that writes to it. */
 export const thinPoolDataFilling = defineRule({
@@ -11,12 +11,13 @@ export const thinPoolDataFilling = defineRule({
   severity: 'warning',
   effects: { blocksIfCritical: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'storages', 'nodeThinPools'],
+  wants: ['storageConfig'],
   settings: {
     filling: { unit: 'percent', home: 85, production: 80, min: 50, max: 99 },
     nearlyFull: { unit: 'percent', home: 95, production: 95, min: 60, max: 100 },
   },
   fix: 'free-thin-pool',
-  check: ({ nodes, storages, nodeThinPools }, { settings }) =>
+  check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
     readOnline(nodeThinPools, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((pool) => {
         const percent = percentOf(pool.used, pool.lv_size)
@@ -27,7 +28,7 @@ export const thinPoolDataFilling = defineRule({
             severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
             params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: Math.floor(percent) },
             evidence: [seen(part, 'used', pool.used), seen(part, 'lv_size', pool.lv_size)],
-            explains: storageOfPool(node.name, part.value, storages),
+            explains: storagesOnThinPool(node.name, pool, part.value, { storages, storageConfig }),
           },
         ]
       }),

@@ -2,7 +2,7 @@ import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
 import { percentOf } from '../figures.ts'
 import { nodeSubject, readOnline } from '../node-facts.ts'
-import { storageOfPool } from '../thin-pools.ts'
+import { storagesOnThinPool } from '../pool-storages.ts'
 
 /**
  * No other page shows it: a pool with full metadata becomes read-only, and may need repair, even with half of its space
@@ -14,12 +14,13 @@ export const thinPoolMetadataFilling = defineRule({
   severity: 'warning',
   effects: { blocksIfCritical: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'storages', 'nodeThinPools'],
+  wants: ['storageConfig'],
   settings: {
     filling: { unit: 'percent', home: 85, production: 75, min: 50, max: 99 },
     nearlyFull: { unit: 'percent', home: 95, production: 95, min: 60, max: 100 },
   },
   fix: 'free-thin-pool',
-  check: ({ nodes, storages, nodeThinPools }, { settings }) =>
+  check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
     readOnline(nodeThinPools, nodes).flatMap(({ node, part }) =>
       part.value.flatMap((pool) => {
         const percent = percentOf(pool.metadata_used, pool.metadata_size)
@@ -33,7 +34,7 @@ export const thinPoolMetadataFilling = defineRule({
               seen(part, 'metadata_used', pool.metadata_used),
               seen(part, 'metadata_size', pool.metadata_size),
             ],
-            explains: storageOfPool(node.name, part.value, storages),
+            explains: storagesOnThinPool(node.name, pool, part.value, { storages, storageConfig }),
           },
         ]
       }),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../testing/facts.ts'
+import { paramsOf, read, subjectsOf } from '../testing/facts.ts'
 import { odd, stopped, template, vm } from '../testing/guests.ts'
 import { bridge, card, network } from '../testing/network.ts'
 import { vlanTagOnUnawareBridge as rule } from './vlan-tag-on-unaware-bridge.ts'
@@ -36,4 +36,10 @@ test('ignores running guests, templates and missing bridges', () => {
 
 test('handles odd input', () => {
   for (const tag of odd) expect(subjectsOf(rule, of(on('vmbr1', `,tag=${tag}`)))).toEqual([])
+})
+
+test('reports a tag on a VNet unless it is VLAN aware', () => {
+  const vnets = read([{ vnet: 'dmz' }, { vnet: 'trunk', vlanaware: 1 }])
+  expect(paramsOf(rule, { ...of(on('dmz')), vnets })).toMatchObject({ bridges: 'dmz' })
+  expect(subjectsOf(rule, { ...of(on('trunk')), vnets })).toEqual([])
 })

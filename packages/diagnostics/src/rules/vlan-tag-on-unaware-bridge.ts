@@ -1,37 +1,41 @@
 import { portsOf } from '@steward/pve-format'
-import { interfacesFor, isPlainBridge } from '../bridges.ts'
+import { interfacesFor } from '../bridges.ts'
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
 import { listed } from '../figures.ts'
 import { netsOf } from '../guest-config.ts'
 import { foundIn } from '../inspected-guests.ts'
+import { isMissing, type Network, type NetworkInterface } from '../rule-input.ts'
 import { scanConfigs, some } from '../scan-configs.ts'
 
 const tagged = scanConfigs((config) =>
   some(
     netsOf(config).flatMap((net) =>
-      isPlainBridge(net.bridge) && /^\d+$/.test(net.options['tag'] ?? '') ? [{ net, bridge: net.bridge }] : [],
+      net.bridge !== null && /^\d+$/.test(net.options['tag'] ?? '') ? [{ net, bridge: net.bridge }] : [],
     ),
   ),
 )
 
 /**
  * On a bridge that is not VLAN aware, PVE creates another bridge for the tag on the physical port, which works. Without
- * a port, the start fails: "no physical interface on bridge 'vmbr1'".
+ * a port, the start fails: "no physical interface on bridge 'vmbr1'". A VNet that is not VLAN aware takes no tag at all.
  */
 export const vlanTagOnUnawareBridge = defineRule({
   id: 'vlan-tag-on-unaware-bridge',
   area: 'guest',
   severity: 'warning',
-  effects: 'none',
+  effects: { warns: ['starts-guest'] },
   needs: ['guests', 'guestConfigs', 'nodeNetwork'],
+  wants: ['vnets'],
   fix: 'mend-guest-network',
   learnMore: 'https://pve.proxmox.com/wiki/Network_Configuration#sysadmin_network_vlan',
   check: (facts) =>
     tagged(facts).flatMap(({ item, held }) => {
       const interfaces = interfacesFor(item, facts)
       if (!interfaces) return []
-      const stuck = held.flatMap(({ net, bridge: name }) => {
+      const stuck = held.flatMap(({ net, bridge: name }): { net: Network; bridge: NetworkInterface }[] => {
+        const vnet = isMissing(facts.vnets) ? undefined : facts.vnets.value.find((one) => one.vnet === name)
+        if (vnet) return vnet.vlanaware ? [] : [{ net, bridge: { iface: name, type: 'vnet' } }]
         const bridge = interfaces.find(name)
         if (bridge?.type !== 'bridge' || bridge.bridge_vlan_aware) return []
         return portsOf(bridge.bridge_ports).length === 0 ? [{ net, bridge }] : []

@@ -29,3 +29,14 @@ test('handles unknown and missing states, and offline nodes', () => {
   ).toEqual([])
   expect(subjectsOf(zfsPoolDegraded, zfs([{ name: 'tank', health: 'DEGRADED' }], 'offline'))).toEqual([])
 })
+
+test('names the failed disk, and no idle spare', () => {
+  const devices = ['ONLINE', 'FAULTED', 'AVAIL'].map((state, at) => ({
+    name: `/dev/sd${'abc'[at]}1`,
+    state,
+    errors: 0,
+  }))
+  expect(paramsOf(zfsPoolDegraded, zfs([{ name: 'tank', health: 'DEGRADED', devices }]))).toMatchObject({
+    disks: 'sdb1',
+  })
+})

@@ -1,5 +1,6 @@
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
+import { listed } from '../figures.ts'
 import { nodeSubject, readOnline } from '../node-facts.ts'
 
 const bad = new Set(['DEGRADED', 'FAULTED', 'UNAVAIL', 'SUSPENDED', 'REMOVED', 'OFFLINE'])
@@ -16,10 +17,24 @@ export const zfsPoolDegraded = defineRule({
     readOnline(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value
         .filter((pool) => bad.has(pool.health))
-        .map((pool) => ({
-          subject: nodeSubject(node.name, `zfs-${pool.name}`),
-          params: { node: node.name, pool: pool.name, health: pool.health },
-          evidence: [seen(part, `health of ${pool.name}`, pool.health)],
-        })),
+        .map((pool) => {
+          const failed = (pool.devices ?? []).filter(({ state }) => bad.has(state))
+          return {
+            subject: nodeSubject(node.name, `zfs-${pool.name}`),
+            params: {
+              node: node.name,
+              pool: pool.name,
+              health: pool.health,
+              ...(failed.length > 0 && {
+                context: 'disks',
+                disks: listed(failed.map(({ name }) => name.replace(/^.*\//, ''))),
+              }),
+            },
+            evidence: [
+              seen(part, `health of ${pool.name}`, pool.health),
+              ...failed.map(({ name, state }) => seen(part, name, state)),
+            ],
+          }
+        }),
     ),
 })

@@ -2,6 +2,7 @@ import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
 import { gib, percentOf } from '../figures.ts'
 import { nodeSubject, readOnline } from '../node-facts.ts'
+import { storagesOnZfsPool } from '../pool-storages.ts'
 
 /** ZFS never overwrites blocks, so a pool becomes slow long before it is full. */
 export const zfsPoolFilling = defineRule({
@@ -10,12 +11,13 @@ export const zfsPoolFilling = defineRule({
   severity: 'warning',
   effects: { warns: ['takes-space'], scope: 'storage' },
   needs: ['nodes', 'nodeZfs'],
+  wants: ['storages', 'storageConfig'],
   settings: {
     filling: { unit: 'percent', home: 80, production: 80, min: 50, max: 99 },
     nearlyFull: { unit: 'percent', home: 90, production: 90, min: 60, max: 100 },
   },
   fix: 'free-zfs',
-  check: ({ nodes, nodeZfs }, { settings }) =>
+  check: ({ nodes, nodeZfs, storages, storageConfig }, { settings }) =>
     readOnline(nodeZfs, nodes).flatMap(({ node, part }) =>
       part.value.flatMap(({ name, alloc, size }) => {
         const percent = percentOf(alloc, size)
@@ -31,6 +33,7 @@ export const zfsPoolFilling = defineRule({
               free: gib((size ?? 0) - (alloc ?? 0)),
             },
             evidence: [seen(part, `alloc of ${name}`, alloc), seen(part, `size of ${name}`, size)],
+            explains: storagesOnZfsPool(node.name, name, { storages, storageConfig }),
           },
         ]
       }),

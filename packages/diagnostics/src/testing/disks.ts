@@ -1,4 +1,4 @@
-import type { NodeDisk, ThinPool, ZfsPool } from '../rule-input.ts'
+import type { NodeDisk, ThinPool, ZfsPoolStatus } from '../rule-input.ts'
 import { byKey, node, read, storage } from './facts.ts'
 
 type State = 'online' | 'offline'
@@ -7,7 +7,7 @@ export const disks = (list: readonly NodeDisk[], state: State = 'online') => ({
   nodes: read([node('alder', { state })]),
   nodeDisks: byKey({ alder: list }),
 })
-export const zfs = (list: readonly ZfsPool[], state: State = 'online') => ({
+export const zfs = (list: readonly ZfsPoolStatus[], state: State = 'online') => ({
   nodes: read([node('alder', { state })]),
   nodeZfs: byKey({ alder: list }),
 })

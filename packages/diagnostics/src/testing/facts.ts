@@ -88,6 +88,8 @@ export function partsOf(values: Partial<RuleInput>): Parts {
     'ceph',
     'clusterOptions',
     'users',
+    'vnets',
+    'newestBackups',
     'strangers',
     'guestConfigs',
     'snapshots',

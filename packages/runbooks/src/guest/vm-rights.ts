@@ -14,13 +14,12 @@ export const createVmPrivileges = [
 
 /**
  * PVE requires permission for the present bridge of a card and for its new one, or only for the VLAN if it has one
- * (pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access). Networks of an SDN zone have their own permissions,
- * which PVE checks.
+ * (pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access). The server replaces the zone for a VNet.
  */
 export const bridgeNeeds = (cards: readonly (string | null | undefined)[]): Need[] =>
   cards.flatMap((card) => {
     const { bridge, tag } = parseProperty(card ?? '').options
-    if (bridge === undefined || !/^vmbr\d+$/.test(bridge)) return []
+    if (bridge === undefined) return []
     const path = `/sdn/zones/localnetwork/${bridge}${tag === undefined ? '' : `/${tag}`}`
     return [{ path, privilege: 'SDN.Use' }]
   })

@@ -165,6 +165,8 @@ export const findings = {
   'part-brokenBackups': 'Verification of backups',
   'part-nodeStatus': 'Node status',
   'part-nodeServices': 'Node services',
+  'part-newestBackups': 'Age of backups',
+  'part-vnets': 'SDN VNets',
   'part-nodeDisks': 'Physical disks',
   'part-nodeZfs': 'ZFS pools',
   'part-nodeThinPools': 'LVM thin pools',

@@ -30,6 +30,8 @@ export const nodes = {
   cpu: 'CPU, 24 hours',
   cpuShort: 'CPU',
   memory: 'Memory',
+  arc: 'plus {{size}} ZFS ARC',
+  readSmart: 'Read SMART values',
   load: 'Load average',
   guests: 'Guests',
   guestsOf: '{{running}} of {{all}} running',

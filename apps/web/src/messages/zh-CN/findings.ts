@@ -158,6 +158,8 @@ export const findings = translationOf<typeof english>()({
   'part-brokenBackups': '备份验证',
   'part-nodeStatus': '节点状态',
   'part-nodeServices': '节点服务',
+  'part-newestBackups': '备份时间',
+  'part-vnets': 'SDN VNet',
   'part-nodeDisks': '物理磁盘',
   'part-nodeZfs': 'ZFS 池',
   'part-nodeThinPools': 'LVM 精简池',

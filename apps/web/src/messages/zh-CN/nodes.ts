@@ -31,6 +31,8 @@ export const nodes = translationOf<typeof english>()({
   cpu: 'CPU，24 小时',
   cpuShort: 'CPU',
   memory: '内存',
+  arc: '另有 {{size}} ZFS ARC',
+  readSmart: '读取 SMART 数据',
   load: '平均负载',
   guests: '客户机',
   guestsOf: '{{running}}/{{all}} 台运行中',

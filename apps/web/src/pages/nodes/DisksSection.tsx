@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { PveAnswer, rootRight } from '../../facts/index.ts'
 import { formatPercent, sizeFigure } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { type Column, DataTable, FigureText, Quote, Section, State } from '../../ui/index.ts'
+import { Button, type Column, DataTable, FigureText, Quote, Section, State } from '../../ui/index.ts'
 import type { NodeParts } from './use-node-parts.ts'
 import { isFailing } from './worst.ts'
 
@@ -19,7 +19,14 @@ export function DisksSection({ parts, node }: { parts: NodeParts; node: string }
           ) : (
             <>
               <DataTable label={t('node:disks')} columns={columns} rows={disks} keyOf={({ devpath }) => devpath} />
-              {disks.some(isUnread) && <p className="text-xs text-ink-3 pt-2.5">{t('node:healthUnreadWhy')}</p>}
+              {parts.readSmart && (
+                <div className="flex flex-wrap items-center gap-3 pt-2.5">
+                  <Button busy={parts.isReadingSmart} onClick={parts.readSmart}>
+                    {t('nodes:readSmart')}
+                  </Button>
+                  <p className="text-xs text-ink-3">{t('node:healthUnreadWhy')}</p>
+                </div>
+              )}
             </>
           )
         }

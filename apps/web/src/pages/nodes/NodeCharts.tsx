@@ -62,6 +62,12 @@ const bytes = (value: number) => formatSize(value)
 const rate = (value: number) => join(rateFigure(value))
 const plain = (value: number) => value.toFixed(2)
 
+/** ZFS frees its cache when memory is needed. */
+function withoutArc(reading: Reading): Reading {
+  const { memused, arcsize } = reading
+  return memused === undefined || !arcsize ? reading : { ...reading, memused: Math.max(0, memused - arcsize) }
+}
+
 function Charts({ readings, memoryMax, span }: { readings: readonly Reading[]; memoryMax: number | null; span: Span }) {
   const t = useT()
   const tables = useMemo(
@@ -69,7 +75,7 @@ function Charts({ readings, memoryMax, span }: { readings: readonly Reading[]; m
       cpu: toTable(readings, ['cpu']),
       wait: toTable(readings, ['iowait']),
       load: toTable(readings, ['loadavg']),
-      memory: toTable(readings, ['memused']),
+      memory: toTable(readings.map(withoutArc), ['memused']),
       net: toTable(readings, ['netin', 'netout']),
     }),
     [readings],

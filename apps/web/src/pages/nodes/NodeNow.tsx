@@ -39,6 +39,7 @@ export function NodeNow({ node, parts, findings }: Props) {
       >
         {[
           used(node.memory, node.memoryMax),
+          node.arc !== undefined && t('nodes:arc', { size: formatSize(node.arc) }),
           swapMax === 0 && t('node:noSwap'),
           swapMax !== null &&
             swapMax > 0 &&

@@ -1,5 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
+import { maySleep } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
 import { pve } from '../../api/index.ts'
 import { useClusterId } from '../../facts/index.ts'
 
@@ -31,9 +33,31 @@ export function useNodeParts(row: NodeRow) {
   const quickDone = [status, network, certificates, repositories, subscription].every(({ isFetched }) => isFetched)
   const slow = (enabled: boolean) => ({ enabled: mayAsk && enabled, staleTime: 5 * minute })
   const services = useQuery({ ...pve(cluster, 'nodeServices', node), ...slow(quickDone) })
-  const disks = useQuery({ ...pve(cluster, 'nodeDisks', node), ...slow(services.isFetched) })
-  const packages = useQuery({ ...pve(cluster, 'nodePackages', node), ...slow(disks.isFetched) })
-  return { mayAsk, status, network, certificates, repositories, subscription, services, disks, packages }
+  const listed = useQuery({ ...pve(cluster, 'nodeDisks', node, { skipsmart: '1' }), ...slow(services.isFetched) })
+  // SMART values wake sleeping disks, so a node that may have some is only asked on request.
+  const [smartOf, setSmartOf] = useState<string | null>(null)
+  const isAwake = listed.data?.data.some(maySleep) === false
+  const smart = useQuery({
+    ...pve(cluster, 'nodeDisks', node),
+    ...slow(isAwake || smartOf === row.name),
+    staleTime: isAwake ? 5 * minute : Infinity,
+  })
+  const disks = smart.isFetched ? smart : listed
+  const readSmart = smart.isFetched || isAwake ? null : () => setSmartOf(row.name)
+  const packages = useQuery({ ...pve(cluster, 'nodePackages', node), ...slow(listed.isFetched && !smart.isLoading) })
+  return {
+    mayAsk,
+    status,
+    network,
+    certificates,
+    repositories,
+    subscription,
+    services,
+    disks,
+    readSmart,
+    isReadingSmart: smart.isLoading,
+    packages,
+  }
 }
 export type NodeParts = ReturnType<typeof useNodeParts>
 

@@ -86,7 +86,7 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
   return columns.map((column) => ({ ...column, sortBy: sorted }))
 }
 
-function Used({ line: { used, max, unknown } }: { line: StorageLine }) {
+function Used({ line: { used, max, reserved, unknown } }: { line: StorageLine }) {
   const t = useT()
   if (unknown !== null && (used === null || max === null)) return <Unknown why={whyUnknown(unknown, t)} />
   return (
@@ -95,6 +95,12 @@ function Used({ line: { used, max, unknown } }: { line: StorageLine }) {
       <span className="text-ink-3">
         {t('of')} {max === null ? '?' : formatSize(max)}
       </span>
+      {/* More than the usual 5 % for root: without a word, the size would seem to contradict PVE's. */}
+      {max !== null && reserved > max / 10 && (
+        <small className="block text-xs leading-[1.35] text-ink-3">
+          {t('storage:reserved', { size: formatSize(reserved) })}
+        </small>
+      )}
       {unknown !== null && (
         <small className="block text-xs leading-[1.35]">
           {t('storage:lastKnown', { why: whyUnknown(unknown, t) })}

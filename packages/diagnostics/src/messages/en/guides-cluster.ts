@@ -105,6 +105,9 @@ export const guidesCluster = {
   'replace-disk.title': 'Replace disk',
   'replace-disk.steps':
     'Back up the data on the disk first.\nOn {{node}}, find the disk by its serial number:\n$ lsblk -o NAME,SIZE,MODEL,SERIAL\nIn a ZFS pool, use zpool replace. For a single disk, move the guest disks to another storage first.\nCheck the serial number before you remove the disk.',
+  'repair-zfs-errors.title': 'Check the ZFS pool',
+  'repair-zfs-errors.steps':
+    'On {{node}}, list the affected disks and files:\n$ zpool status -v {{pool}}\nRestore damaged files or guests from a backup.\nCheck the cables and the SMART values of the disks, then check all data:\n$ zpool scrub {{pool}}\nWhen the scrub has ended without errors, reset the counters:\n$ zpool clear {{pool}}\nIf the errors return, replace the disk.',
   'repair-zfs.title': 'Repair ZFS pool',
   'repair-zfs.steps':
     'On {{node}}, check which disk is affected:\n$ zpool status -v\nCheck the cables first, then run zpool clear and check again.\nIf the disk is defective, replace it with one of at least the same size and run zpool replace. For a boot pool, also copy the boot partitions with proxmox-boot-tool.\nUntil then, avoid reboots and keep current backups.',

@@ -18,6 +18,8 @@ export const guidesGuest = {
   'end-shut-guest.title': 'Stop the QEMU process',
   'end-shut-guest.steps': 'The guest has already shut down, so no data is lost. On {{node}}:\n$ qm stop {{guest}}',
   'look-at-start.title': 'Find out why the guest is stopped',
+  'look-at-start.steps_container':
+    'Start the container on {{node}} with a detailed log:\n$ pct start {{guest}} --debug\nCommon causes: a missing directory of a bind mount, a missing device or bridge, a wrong lxc.* line, a full storage.\nIf the container stopped later, check its logs and the memory of the node:\n$ journalctl -b -g oom-kill',
   'look-at-start.steps':
     'Check the log of the last start task.\nStart the guest on {{node}} and check the output:\n$ {{tool}} start {{guest}}\nCommon causes: full storage, missing ISO image or bridge, not enough memory, no quorum.\nIf the guest stopped later, check its logs and the memory of the node:\n$ journalctl -b -g oom-kill',
   'give-container-more.title': 'Increase memory or disk size',
@@ -48,6 +50,9 @@ export const guidesGuest = {
     'If the storage is not the same disk for all nodes (as with iSCSI or Fibre Channel):\n$ pvesm set {{storage}} --shared 0',
   'mend-storage-nodes.title': 'Update the node restriction',
   'mend-storage-nodes.steps': 'In Datacenter, Storage, edit {{storage}} and remove the missing node.',
+  'look-at-old-backup.title': 'Find out why there is no newer backup',
+  'look-at-old-backup.steps':
+    'Back up {{name}} now. If that fails, the log of the task names the cause.\nCheck the schedule and the storage of the job:\n$ pvesh get /cluster/backup/{{job}}\nIf the node is off at that time, enable Repeat missed in the job.',
   'mend-backup-job.title': 'Fix the backup job',
   'mend-backup-job.steps':
     'Check the backup job:\n$ pvesh get /cluster/backup/{{job}}\nIn Datacenter, Backup, enable the job and set a schedule and an available storage. Run it once and check the result.\nRemove the job if it is not needed.',

@@ -67,6 +67,8 @@ export const node = {
   'node-memory-high.says': '{{node}}: memory usage {{percent}} %',
   'node-memory-high.detail':
     '{{node}}: {{used}} of {{total}} GiB used ({{percent}} %), including the ZFS ARC, without cache',
+  'node-memory-high.detail_without-arc':
+    '{{node}}: {{used}} of {{total}} GiB used ({{percent}} %), without cache and ZFS ARC',
   'node-memory-high.cost': 'Out of memory, the kernel kills a guest',
   'node-swap-heavy.title': 'High swap usage',
   'node-swap-heavy.says': '{{node}}: swap usage {{swap}} %',

@@ -20,8 +20,9 @@ export const storage = {
   'storage-disabled-in-use.title': 'Disabled storage in use',
   'storage-disabled-in-use.says': 'Storage {{storage}} is disabled but in use',
   'storage-disabled-in-use.detail':
-    'Storage {{storage}} is disabled, but contains disks of {{count}} guests, for example {{first}}',
-  'storage-disabled-in-use.detail_one': 'Storage {{storage}} is disabled, but contains disks of guest {{first}}',
+    'Storage {{storage}} is disabled, but contains disks or ISO images of {{count}} guests, for example {{first}}',
+  'storage-disabled-in-use.detail_one':
+    'Storage {{storage}} is disabled, but contains disks or ISO images of guest {{first}}',
   'storage-disabled-in-use.cost': 'Running guests keep running, but cannot be started again',
   'storage-shared-but-local.title': 'Local storage marked as shared',
   'storage-shared-but-local.says': 'Storage {{storage}} is local but marked as shared',

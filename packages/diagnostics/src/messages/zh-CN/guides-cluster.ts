@@ -106,6 +106,9 @@ export const guidesCluster = translationOf<typeof english>()({
   'replace-disk.title': '更换磁盘',
   'replace-disk.steps':
     '先备份该磁盘上的数据。\n在 {{node}} 上按序列号查找磁盘：\n$ lsblk -o NAME,SIZE,MODEL,SERIAL\n属于 ZFS 池时，使用 zpool replace。单独的磁盘：先将客户机磁盘移动到其他存储。\n拔出磁盘前，请核对序列号。',
+  'repair-zfs-errors.title': '检查 ZFS 池',
+  'repair-zfs-errors.steps':
+    '在 {{node}} 上列出受影响的磁盘和文件：\n$ zpool status -v {{pool}}\n从备份还原损坏的文件或客户机。\n检查线缆和磁盘的 SMART 数据，然后校验全部数据：\n$ zpool scrub {{pool}}\n校验结束且没有错误后，重置计数器：\n$ zpool clear {{pool}}\n如果错误再次出现，请更换磁盘。',
   'repair-zfs.title': '修复 ZFS 池',
   'repair-zfs.steps':
     '在 {{node}} 上检查受影响的磁盘：\n$ zpool status -v\n先检查线缆，然后运行 zpool clear 并再次检查。\n如果磁盘损坏，请换上不小于原容量的磁盘，并运行 zpool replace。引导池还需使用 proxmox-boot-tool 复制引导分区。\n修复之前，避免重启，并保留最新备份。',

@@ -17,6 +17,8 @@ export const guidesGuest = {
   'end-shut-guest.title': '停止 QEMU 进程',
   'end-shut-guest.steps': '客户机已关机，不会丢失数据。在 {{node}} 上：\n$ qm stop {{guest}}',
   'look-at-start.title': '查找客户机停止的原因',
+  'look-at-start.steps_container':
+    '在 {{node}} 上启动容器并输出详细日志：\n$ pct start {{guest}} --debug\n常见原因：绑定挂载的目录不存在、缺少设备或网桥、lxc.* 配置行有误、存储已满。\n如果容器是后来停止的，请检查其日志和节点内存：\n$ journalctl -b -g oom-kill',
   'look-at-start.steps':
     '检查最近一次启动任务的日志。\n在 {{node}} 上启动客户机并检查输出：\n$ {{tool}} start {{guest}}\n常见原因：存储已满、缺少 ISO 镜像或网桥、内存不足、无仲裁。\n如果客户机是后来停止的，请检查其日志和节点内存：\n$ journalctl -b -g oom-kill',
   'give-container-more.title': '增加内存或磁盘大小',
@@ -46,6 +48,9 @@ export const guidesGuest = {
     '如果该存储不是所有节点共用的同一磁盘（例如 iSCSI 或光纤通道）：\n$ pvesm set {{storage}} --shared 0',
   'mend-storage-nodes.title': '更新节点限制',
   'mend-storage-nodes.steps': '在 数据中心 → 存储 中编辑 {{storage}}，移除不存在的节点。',
+  'look-at-old-backup.title': '查找没有新备份的原因',
+  'look-at-old-backup.steps':
+    '立即备份 {{name}}。如果失败，任务日志会给出原因。\n检查作业的计划和存储：\n$ pvesh get /cluster/backup/{{job}}\n如果节点在该时间处于关机状态，请在作业中启用 Repeat missed。',
   'mend-backup-job.title': '修复备份作业',
   'mend-backup-job.steps':
     '检查备份作业：\n$ pvesh get /cluster/backup/{{job}}\n在 数据中心 → 备份 中启用作业，并设置计划和可用的存储。运行一次并检查结果。\n如不需要，请删除该作业。',

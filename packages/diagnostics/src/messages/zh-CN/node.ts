@@ -61,6 +61,7 @@ export const node = translationOf<typeof english>()({
   'node-memory-high.title': '内存使用率过高',
   'node-memory-high.says': '{{node}} 内存使用率 {{percent}}%',
   'node-memory-high.detail': '{{node}}：已用 {{used}} / {{total}} GiB（{{percent}}%），含 ZFS ARC，不含缓存',
+  'node-memory-high.detail_without-arc': '{{node}}：已用 {{used}} / {{total}} GiB（{{percent}}%），不含缓存和 ZFS ARC',
   'node-memory-high.cost': '内存耗尽时，内核会终止某台客户机',
   'node-swap-heavy.title': 'Swap 使用率过高',
   'node-swap-heavy.says': '{{node}} Swap 使用率 {{swap}}%',

@@ -14,7 +14,8 @@ export const storage = {
   'storage-full-soon.cost': '写满后，客户机会暂停，备份会失败',
   'storage-disabled-in-use.title': '已禁用的存储仍在使用',
   'storage-disabled-in-use.says': '存储 {{storage}} 已禁用但仍在使用',
-  'storage-disabled-in-use.detail': '存储 {{storage}} 已禁用，但有 {{count}} 台客户机的磁盘在其上，例如 {{first}}',
+  'storage-disabled-in-use.detail':
+    '存储 {{storage}} 已禁用，但有 {{count}} 台客户机的磁盘或 ISO 镜像在其上，例如 {{first}}',
   'storage-disabled-in-use.cost': '运行中的客户机继续运行，但停止后无法再启动',
   'storage-shared-but-local.title': '本地存储被标为共享',
   'storage-shared-but-local.says': '存储 {{storage}} 是本地存储，却标为共享',
