@@ -12,6 +12,7 @@ import {
 } from '@steward/runbooks/forms'
 import { isDataDisk, parseDisks, parseNetworks, type ConfigValues } from '@steward/pve-format'
 import type { Draw } from './draw.ts'
+import type { Truth } from './kept.ts'
 import type { Rows } from './place.ts'
 
 /** A possible change: a runbook with an input that its form accepts or a page's button sends. */
@@ -25,6 +26,21 @@ export type World = Rows & {
   files: readonly string[]
   pools: readonly string[]
 }
+
+export const worldOf = (rows: Rows, { guests, storages }: Truth): World => ({
+  ...rows,
+  configs: new Map(
+    guests.map(({ vmid, config }) => [
+      String(vmid),
+      Object.fromEntries(Object.entries(config).map(([key, value]) => [key, String(value)])),
+    ]),
+  ),
+  snapshots: new Map(
+    guests.flatMap(({ vmid, snapshots }) => (snapshots.length > 0 ? [[String(vmid), snapshots]] : [])),
+  ),
+  files: storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`)),
+  pools: [...new Set(rows.guests.flatMap(({ pool }) => pool ?? []))],
+})
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGZ0b2lzdGhpc2FrZXlmb3J0ZXN0c29ubHkwMTIz lena@laptop'
 
@@ -102,6 +118,15 @@ const forms = [
 
 export const offered: readonly string[] = [...Object.keys(buttons), ...forms]
 
+/** Changes to a node or to many guests. They take long, so they are only planned. */
+export const nodeWishes = (node: string, draw: Draw, world: World): Wish[] => [
+  { runbook: 'node-power', input: { node, command: 'reboot' } },
+  { runbook: 'node-maintenance', input: { node, on: true } },
+  ...['node-empty', 'node-update', 'cluster-update', 'save-point', 'network-bridge', 'network-vlan'].flatMap(
+    (runbook) => wishFor(runbook, draw, { ...world, nodes: world.nodes.filter(({ name }) => name === node) }) ?? [],
+  ),
+]
+
 /** null if this world offers nothing suitable, or if the form finds an error. */
 export function wishFor(runbook: string, draw: Draw, world: World): Wish | null {
   try {
@@ -175,7 +200,7 @@ function choose(field: FormField, draw: Draw, { world, about }: Choosing): Typed
     case 'pool':
       return draw.one(world.pools)
     case 'bridge':
-      return 'vmbr0'
+      return draw.one(['vmbr0', ...vnetsIn(world)])
     case 'switch':
       return draw.chance(0.5)
     case 'number':
@@ -211,6 +236,12 @@ function choose(field: FormField, draw: Draw, { world, about }: Choosing): Typed
   }
 }
 
+/** The VNets that guests are connected to. */
+const vnetsIn = ({ configs }: World): string[] =>
+  [...configs.values()]
+    .flatMap(parseNetworks)
+    .flatMap(({ bridge }) => (bridge === null || bridge.startsWith('vmbr') ? [] : [bridge]))
+
 function chooseFile(field: FormField & { kind: 'file' }, draw: Draw, { world, about }: Choosing) {
   const to = field.to(about)
   const there = world.files.filter((file) => to !== null && file.startsWith(`${to.storage}:${to.content}/`))
@@ -222,6 +253,7 @@ const chooseText = ({ name }: FormField, draw: Draw): string | undefined =>
     name: draw.one(['before', 'vor-dem-update']),
     description: 'before the update, 100 %',
     time: draw.one(['02:30', '23:00']),
+    label: 'Before the update',
     user: 'lena',
     nameserver: draw.one(['1.1.1.1', '192.168.1.2 1.1.1.1']),
     url: 'https://downloads.example.org/some.iso',

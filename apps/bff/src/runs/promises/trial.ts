@@ -8,7 +8,7 @@ import { sendCall } from '../send.ts'
 import { createTaskWatch } from '../task-watch.ts'
 import type { Draw } from './draw.ts'
 import { brokenPromises, type Truth } from './kept.ts'
-import { offered, wishFor, type Wish, type World } from './offers.ts'
+import { offered, wishFor, worldOf, type Wish } from './offers.ts'
 import { visit, type Place } from './place.ts'
 import { randomWorld, type RandomWorld } from './worlds.ts'
 
@@ -35,7 +35,7 @@ export async function tryWorld(
     for (let at = 0; at < changes; at += 1) {
       const place = await visitor.look()
       const before = await simulator.ask<Truth>('/world')
-      const wish = wishFor(draw.one(offered), draw, worldOf(place, before))
+      const wish = wishFor(draw.one(offered), draw, worldOf(place.rows, before))
       if (!wish) continue
       tried.wishes += 1
       const addBroken = (kind: BrokenPromise['kind'], what: string[]) => {
@@ -56,21 +56,6 @@ export async function tryWorld(
   }
   return { ...tried, world }
 }
-
-const worldOf = ({ rows }: Place, { guests, storages }: Truth): World => ({
-  ...rows,
-  configs: new Map(
-    guests.map(({ vmid, config }) => [
-      String(vmid),
-      Object.fromEntries(Object.entries(config).map(([key, value]) => [key, String(value)])),
-    ]),
-  ),
-  snapshots: new Map(
-    guests.flatMap(({ vmid, snapshots }) => (snapshots.length > 0 ? [[String(vmid), snapshots]] : [])),
-  ),
-  files: storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`)),
-  pools: ['team'],
-})
 
 type Outcome = { kind: BrokenPromise['kind']; broken: string[] }
 

@@ -1,8 +1,9 @@
 import type { Draw } from './draw.ts'
+import { oddNames, renamed } from './names.ts'
 
 /**
  * Random clusters like those of real people: storages of several types and contents, guests with snapshots, devices,
- * HA, several network cards and addresses, templates with linked clones, and a person with some rights.
+ * HA, ZFS, Ceph, VNets, several network cards and addresses, templates with linked clones, and a person with some rights.
  */
 export type RandomWorld = {
   pve: string
@@ -35,23 +36,24 @@ const files = [
 
 const others: readonly ((draw: Draw) => RandomStorage)[] = [
   () => ({
-    id: 'local-lvm',
+    id: 'thinone',
     type: 'lvmthin',
     content: 'images,rootdir',
     total: 350 * gib,
     used: 140 * gib,
     config: { thinpool: 'data', vgname: 'pve' },
   }),
-  () => ({
-    id: 'tank',
+  (draw) => ({
+    id: 'zfsone',
     type: 'zfspool',
     content: 'images,rootdir',
     total: 900 * gib,
     used: 300 * gib,
-    config: { pool: 'tank' },
+    config: { pool: 'tank', ...(draw.chance(0.5) && { sparse: 1 }) },
+    ...(draw.chance(0.3) && { foreignSnapshotsEvery: 3600 }),
   }),
   () => ({
-    id: 'thick',
+    id: 'thickone',
     type: 'lvm',
     content: 'images,rootdir',
     total: 500 * gib,
@@ -59,7 +61,7 @@ const others: readonly ((draw: Draw) => RandomStorage)[] = [
     config: { vgname: 'thick' },
   }),
   (draw) => ({
-    id: 'nas',
+    id: 'nasone',
     type: draw.one(['nfs', 'cifs']),
     content: draw.one(['images,iso,backup', 'images,rootdir,iso,backup,vztmpl,import', 'backup']),
     shared: true,
@@ -68,7 +70,7 @@ const others: readonly ((draw: Draw) => RandomStorage)[] = [
     config: { server: '192.168.1.5', 'prune-backups': draw.one(['keep-all=1', 'keep-last=2', 'keep-daily=7']) },
   }),
   () => ({
-    id: 'ceph',
+    id: 'cephone',
     type: 'rbd',
     content: 'images,rootdir',
     shared: true,
@@ -88,6 +90,9 @@ function volume(storage: RandomStorage, vmid: number, { at, format }: { at: numb
   return isFolder(storage) ? `${storage.id}:${vmid}/${name}.${format}` : `${storage.id}:${name}`
 }
 
+/** By default, the simulator derives these from the guest's name. */
+const steady = { memoryUse: 0.5, diskUsed: 0.5, uptime: 3600 }
+
 const address = (vmid: number) => `192.168.1.${vmid % 250}`
 
 function machine(draw: Draw, place: { vmid: number; node: string; storages: readonly RandomStorage[] }): RandomGuest {
@@ -102,12 +107,12 @@ function machine(draw: Draw, place: { vmid: number; node: string; storages: read
     cores: draw.one([1, 2, 4]),
     memory: draw.one([512, 2048, 4096]),
     scsihw: draw.one(['virtio-scsi-single', 'virtio-scsi-pci', 'lsi']),
-    agent: draw.one(['0', '1', 'enabled=1,fstrim_cloned_disks=1']),
+    agent: draw.one(['0', '1', 'enabled=1', 'enabled=1,fstrim_cloned_disks=1']),
     scsi0: `${disk(0)},size=${draw.one([4, 32])}G${draw.one(['', ',iothread=1', ',discard=on,ssd=1', ',backup=0'])}`,
     net0: `virtio=BC:24:11:00:${hex(vmid)}:00,bridge=vmbr0${draw.one(['', ',firewall=1', ',tag=20', ',link_down=1'])}`,
     ...(draw.chance(0.3) && { [draw.one(['virtio1', 'sata1', 'scsi1'])]: `${disk(1)},size=8G` }),
     ...(draw.chance(0.3) && {
-      net1: `e1000=BC:24:11:00:${hex(vmid)}:01,bridge=${draw.one(['vmbr0', 'vmbr1', 'vmbr1,tag=30', 'vmbr2,tag=30'])}`,
+      net1: `e1000=BC:24:11:00:${hex(vmid)}:01,bridge=${draw.one(['vmbr0', 'vmbr1', 'vmbr1,tag=30', 'vmbr2,tag=30', 'vnetone'])}`,
     }),
     ...(isUefi && { bios: 'ovmf', efidisk0: `${disk(2)},efitype=4m,pre-enrolled-keys=1,size=4M` }),
     ...(draw.chance(0.25) && {
@@ -128,9 +133,18 @@ function machine(draw: Draw, place: { vmid: number; node: string; storages: read
       ciuser: 'lena',
     }),
     ...(!isTemplate && draw.chance(0.1) && { hostpci0: '0000:01:00.0' }),
+    ...(!isTemplate && draw.chance(0.1) && { usb0: 'host=10c4:ea60' }),
+    ...(!isTemplate && draw.chance(0.1) && { scsi2: `/dev/disk/by-id/ata-DISK_${vmid},backup=0,size=1000G` }),
+    ...(isUefi &&
+      draw.chance(0.5) && {
+        ostype: 'win11',
+        tpmstate0: `${volume(draw.one(onImages), vmid, { at: 3, format: 'raw' })},size=4M,version=v2.0`,
+      }),
+    // As PVE 6 wrote it.
+    ...(draw.chance(0.15) && { boot: 'cdn', bootdisk: 'scsi0' }),
     ...(draw.chance(0.1) && { protection: 1 }),
     ...(draw.chance(0.3) && { onboot: 1 }),
-    ...(draw.chance(0.2) && { tags: draw.one(['home', 'home;prod']) }),
+    ...(draw.chance(0.2) && { tags: draw.one(['tagone', 'tagone;tagtwo']) }),
     ...(draw.chance(0.2) && { description: draw.one(['Kept by Lena', '# Title\n\n* a 100 % list']) }),
     ...(isTemplate && { template: 1 }),
   }
@@ -140,9 +154,10 @@ function machine(draw: Draw, place: { vmid: number; node: string; storages: read
     vmid,
     type: 'qemu',
     node,
-    name: `vm${vmid}`,
+    name: `guest${vmid}`,
     run: isTemplate ? 'stopped' : draw.one(['running', 'running', 'stopped']),
     agent: draw.one(['alive', 'dead']),
+    ...steady,
     config: Object.fromEntries(Object.entries(config).map(([key, value]) => [key, asBase(value)])),
   }
 }
@@ -156,7 +171,7 @@ function container(draw: Draw, place: { vmid: number; node: string; storages: re
   }
   const isTemplate = draw.chance(0.15)
   const config: Config = {
-    hostname: `ct${vmid}`,
+    hostname: `guest${vmid}`,
     ostype: 'debian',
     arch: 'amd64',
     cores: draw.one([1, 2]),
@@ -168,6 +183,8 @@ function container(draw: Draw, place: { vmid: number; node: string; storages: re
     ...(draw.chance(0.3) && { features: 'nesting=1' }),
     ...(!isTemplate && draw.chance(0.25) && { mp0: `${disk(1)},mp=/srv/data,size=4G${draw.one(['', ',backup=1'])}` }),
     ...(!isTemplate && draw.chance(0.15) && { mp1: '/mnt/media,mp=/media' }),
+    ...(!isTemplate && draw.chance(0.1) && { dev0: '/dev/dri/renderD128,gid=104' }),
+    ...(draw.chance(0.2) && { description: "<div align='center'><h2>App</h2></div>", tags: 'tagone' }),
     ...(draw.chance(0.3) && { onboot: 1 }),
     ...(isTemplate && { template: 1 }),
   }
@@ -182,6 +199,8 @@ function container(draw: Draw, place: { vmid: number; node: string; storages: re
     type: 'lxc',
     node,
     run: isTemplate ? 'stopped' : draw.one(['running', 'stopped']),
+    ...steady,
+    ...(draw.chance(0.2) && { lxc: ['lxc.cgroup2.devices.allow: c 10:200 rwm', 'lxc.cap.drop:'] }),
     config: Object.fromEntries(Object.entries(config).map(([key, value]) => [key, asBase(value)])),
   }
 }
@@ -190,7 +209,7 @@ const hex = (vmid: number) => (vmid % 256).toString(16).padStart(2, '0').toUpper
 
 /** One bridge with a port, one without, and on some nodes one that is VLAN-aware. */
 const network = (draw: Draw, at: number) => [
-  { iface: 'enp2s0', type: 'eth', active: 1, exists: 1, priority: 3 },
+  { iface: 'nic0', type: 'eth', active: 1, exists: 1, priority: 3 },
   {
     iface: 'vmbr0',
     type: 'bridge',
@@ -200,9 +219,17 @@ const network = (draw: Draw, at: number) => [
     method: 'static',
     cidr: `192.168.1.${11 + at}/24`,
     gateway: '192.168.1.1',
-    bridge_ports: 'enp2s0',
+    bridge_ports: 'nic0',
   },
-  { iface: 'vmbr1', type: 'bridge', active: 1, autostart: 1, priority: 5, method: 'manual', bridge_ports: '' },
+  {
+    iface: 'vmbr1',
+    type: 'bridge',
+    active: 1,
+    autostart: 1,
+    priority: 5,
+    bridge_ports: '',
+    ...(draw.chance(0.3) ? { families: '' } : { method: 'manual' }),
+  },
   ...(draw.chance(0.7)
     ? [
         {
@@ -224,7 +251,7 @@ function withSnapshots(draw: Draw, guest: RandomGuest, storages: readonly Random
   if (guest.config.template === 1 || !draw.chance(0.3)) return guest
   const lines = Object.entries(guest.config).filter(
     ([key, value]) =>
-      /^(scsi|virtio|sata|ide|efidisk|rootfs|mp)\d*$/.test(key) && !String(value).includes('media=cdrom'),
+      /^(scsi|virtio|sata|ide|efidisk|tpmstate|rootfs|mp)\d*$/.test(key) && !String(value).includes('media=cdrom'),
   )
   const fits = lines.every(([, value]) => {
     const [id = ''] = String(value).split(':')
@@ -232,7 +259,7 @@ function withSnapshots(draw: Draw, guest: RandomGuest, storages: readonly Random
     return ['lvmthin', 'zfspool', 'rbd'].includes(type) || (guest.type === 'qemu' && /\.qcow2/.test(String(value)))
   })
   if (!fits) return guest
-  const names = draw.one([['before'], ['before', 'after']])
+  const names = draw.one([['snapone'], ['snapone', 'snaptwo']])
   return {
     ...guest,
     snapshots: names.map((name, at) => ({ name, age: 86_400 * (3 - at), ...(at > 0 && { parent: names[at - 1] }) })),
@@ -244,11 +271,17 @@ const grants: readonly { path: string; roleid: string }[] = [
   { path: '/storage', roleid: 'PVEDatastoreUser' },
   { path: '/storage', roleid: 'PVEDatastoreAdmin' },
   { path: '/sdn', roleid: 'PVESDNUser' },
+  { path: '/sdn/zones/zoneone', roleid: 'PVESDNUser' },
   { path: '/nodes', roleid: 'PVESysAdmin' },
-  { path: '/pool/team', roleid: 'PVEAdmin' },
+  { path: '/pool/poolone', roleid: 'PVEAdmin' },
 ]
 
-export function randomWorld(draw: Draw): RandomWorld {
+export const randomWorld = (draw: Draw): RandomWorld => renamed(plainWorld(draw), oddNames(draw))
+
+const user = 'userone@office'
+
+/** A world with the plain names of names.ts. */
+export function plainWorld(draw: Draw): RandomWorld {
   const pve = draw.one(['9.2', '9.2', '9.1', '8.4'])
   const names = ['ash', 'beech', 'chestnut'].slice(0, draw.one([1, 2, 3, 3]))
   const isCluster = names.length > 1
@@ -258,24 +291,29 @@ export function randomWorld(draw: Draw): RandomWorld {
     const place = { vmid: 101 + at, node: draw.one(names), storages }
     return withSnapshots(draw, draw.chance(0.65) ? machine(draw, place) : container(draw, place), storages)
   })
+  const has = (kind: string) => storages.some(({ type }) => type === kind)
+  const hosts = names.map((node) => ({ node, osds: 2, monitor: true }))
   const isRoot = draw.chance(0.6)
   const managed = isCluster && draw.chance(0.3) ? guests.filter(({ config }) => config.template !== 1).slice(0, 1) : []
   return {
     pve,
-    user: isRoot ? 'root@pam' : 'jo@pve',
+    user: isRoot ? 'root@pam' : user,
     world: {
-      ...(isCluster && { cluster: { name: 'random' } }),
+      ...(isCluster && { cluster: { name: 'clusterone' } }),
       nodes: names.map((name, at) => ({
         name,
         network: network(draw, at),
         cpus: 8,
         memory: 32 * gib,
+        ...(has('zfspool') && { arc: 8 * gib, zfs: [{ name: 'tank', size: 930 * gib, alloc: 300 * gib }] }),
         root: 94 * gib,
         rootUsed: 20 * gib,
         uptime: 86_400,
       })),
       storages,
       guests,
+      vnets: [{ vnet: 'vnetone', zone: 'zoneone', tag: 20 }],
+      ...(has('rbd') && names.length === 3 && { ceph: { health: 'HEALTH_OK', hosts } }),
       ha: {
         resources: managed.map(({ vmid, type, run }) => ({
           sid: `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}`,
@@ -283,13 +321,14 @@ export function randomWorld(draw: Draw): RandomWorld {
         })),
       },
       access: {
-        users: [{ userid: 'jo@pve', password: 'steward-demo' }],
-        pools: [{ poolid: 'team', guests: guests.filter(() => draw.chance(0.4)).map(({ vmid }) => vmid) }],
+        directories: [{ realm: 'office', type: 'ad' }],
+        users: [{ userid: user, password: 'steward-demo' }],
+        pools: [{ poolid: 'poolone', guests: guests.filter(() => draw.chance(0.4)).map(({ vmid }) => vmid) }],
         acl: grants
           .filter(() => draw.chance(0.6))
           .flatMap(({ path, roleid }) => [
-            { path, ugid: 'jo@pve', roleid },
-            { path, ugid: 'jo@pve', roleid: 'PVEAuditor' },
+            { path, ugid: user, roleid },
+            { path, ugid: user, roleid: 'PVEAuditor' },
           ]),
       },
     },

@@ -1,0 +1,20 @@
+import { findRunbook, makePlan, ReadRefused, type Planned } from '@steward/runbooks'
+import { openCase } from '../harness-rig.ts'
+import type { Wish } from './offers.ts'
+import type { Place } from './place.ts'
+
+/** Plans a change without carrying it out; null if the person may not read what the plan needs. */
+export async function planOnly({ rig }: Place, wish: Wish): Promise<Planned | null> {
+  const book = findRunbook(wish.runbook)
+  if (!book) throw new Error(`no runbook ${wish.runbook}`)
+  // The harness opens only runbooks with steps of their own, but any of them gives the same reader.
+  const { pve, input } = await openCase(rig, book.parts ? anyCase : { ...wish, scenario: '' })
+  try {
+    return await makePlan(book, book.parts ? book.input.parse(wish.input) : input, pve)
+  } catch (error) {
+    if (error instanceof ReadRefused) return null
+    throw error
+  }
+}
+
+const anyCase = { runbook: 'guest-power', input: { vmid: 101, action: 'start' }, scenario: '' }
