@@ -9,6 +9,7 @@ export { readConfigText } from './config-text.ts'
 export { devicesIn, type Device, type MappingRow, type PciRow, type UsbRow } from './devices.ts'
 export { isDataDisk, isDiskKey, parseDisk, parseDisks, type Disk, type DiskRole } from './disks.ts'
 export { agentAddresses, fixedAddress } from './guest-address.ts'
+export { ownValue } from './own-value.ts'
 export { maySleep } from './node-disks.ts'
 export { identityIn, isSameGuest, nameIn } from './identity.ts'
 export {

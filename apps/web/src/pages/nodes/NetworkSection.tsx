@@ -38,7 +38,7 @@ export function NetworkSection({ parts, node, name }: { parts: NodeParts; node: 
               <Entries>
                 {layout.roots.map((one) => (
                   <Entry key={one.name} aside={canChange && <Acts one={one} node={name} />}>
-                    <Shown one={one} layout={layout} guests={guests[one.name] ?? []} />
+                    <Shown one={one} layout={layout} guests={ownValue(guests, one.name) ?? []} />
                     <Advice one={one} layout={layout} node={name} canChange={canChange} />
                   </Entry>
                 ))}

@@ -26,7 +26,7 @@ export const guidesCluster = {
     'PVE refreshes its cluster status only when members change. No repair is needed.\nShow the current status on a node:\n$ pvecm status\n$ ha-manager status',
   'correct-corosync-address.title': 'Correct the address',
   'correct-corosync-address.steps':
-    'Show the addresses of {{node}} in its shell:\n$ ip -brief address\nOn the Cluster page, choose Edit links and votes, and enter the right one. This also works without quorum.',
+    'Show the addresses of {{node}} in its shell:\n$ ip -brief address\nOn the Quorum page, choose Edit links and votes, and enter the right one. This also works without quorum.',
   'wait-for-node.title': 'Wait for the change',
   'wait-for-node.steps':
     'Change R-{{run}} shows its progress. If {{node}} is still missing after 10 minutes, it is reported as offline.',

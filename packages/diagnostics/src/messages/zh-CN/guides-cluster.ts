@@ -28,7 +28,7 @@ export const guidesCluster = translationOf<typeof english>()({
     'PVE 仅在成员变化时更新集群状态，无需修复。\n在节点上查看当前状态：\n$ pvecm status\n$ ha-manager status',
   'correct-corosync-address.title': '更正地址',
   'correct-corosync-address.steps':
-    '在 {{node}} 的 Shell 中查看其地址：\n$ ip -brief address\n在集群页面选择编辑链路和票数，并填写正确的地址。没有仲裁时也可以这样做。',
+    '在 {{node}} 的 Shell 中查看其地址：\n$ ip -brief address\n在仲裁页面选择编辑链路和票数，并填写正确的地址。没有仲裁时也可以这样做。',
   'wait-for-node.title': '等待操作完成',
   'wait-for-node.steps': '操作 R-{{run}} 会显示进度。如果 10 分钟后 {{node}} 仍未恢复，将报告为离线。',
   'add-corosync-link.title': '添加第二条 corosync 链路',
