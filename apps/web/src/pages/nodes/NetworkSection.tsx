@@ -1,5 +1,5 @@
 import type { BridgeGuests } from '@steward/contracts'
-import type { Interface } from '@steward/pve-format'
+import { ownValue, type Interface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { q, useSession } from '../../api/index.ts'
