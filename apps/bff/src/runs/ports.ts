@@ -119,14 +119,15 @@ export function createPorts(deps: PortDeps, taken: Taken): Ports {
   }
 }
 
-/** The node of a task, or the one that it sends a guest to, if the cluster has lost it and it does not answer. */
+/** The node of a task if it is offline. A task that sends a guest to another node also needs their connection. */
 function offlineOf(cluster: Cluster, { user, steps }: RunRecord, upid: string): string | null {
   const step = steps.find((one) => one.upid === upid || one.back?.upid === upid)
   const act = (step?.back?.intent ?? step?.intent)?.act
   const target = act?.kind === 'pve' ? act.parameters['target'] : undefined
   const nodes = cluster.clusterView(user)?.poller.picture().nodes
   const needed = [parseUpid(upid)?.node, target].filter((name) => typeof name === 'string')
-  return needed.find((name) => nodes?.get(name)?.state === 'offline') ?? null
+  const lost = new Set(new Set(needed).size > 1 ? ['offline', 'cut-off'] : ['offline'])
+  return needed.find((name) => lost.has(nodes?.get(name)?.state ?? '')) ?? null
 }
 
 /** After another run has replaced this one, results of earlier calls no longer matter. */

@@ -1,4 +1,4 @@
-import type { GuestRow, RunReply } from '@steward/contracts'
+import type { GuestRow, RunReply, TaskRow } from '@steward/contracts'
 import { say, type Json, type NextRun, type RunRecord } from '@steward/runbooks'
 import type { StoredRun } from '../store/runs.ts'
 import type { Viewer } from './person.ts'
@@ -28,14 +28,16 @@ export function whereaboutsOf(
   if (!stopped.has(record.state)) return null
   const records = [record, ...parts.map((part) => part.record)]
   const named = records.flatMap(({ input, facts }) => [...guestsIn(input), ...guestsIn(facts)])
-  const { guests } = clusterView.poller.picture()
+  const { guests, tasks } = clusterView.poller.picture()
   const rows = [...new Set(named.map(({ vmid }) => vmid))].flatMap((vmid) => {
     const row = guests.get(String(vmid))
     return (row && clusterView.view.access.row.guests(row)) ?? []
   })
   if (!records.some(isInterrupted) && !rows.some(isOnOfflineNode)) return null
   const ran = (row: GuestRow) => row.lostWithNode || named.some(({ vmid, ran: did }) => vmid === row.vmid && did)
-  return { guests: rows.map(toGuest), next: rows.flatMap((row) => repairOf(row, ran(row))) }
+  const migrationOf = ({ id }: GuestRow) =>
+    [...tasks.values()].find(({ subject, type, state, unconfirmed }) => subject === id && type.endsWith('migrate') && state === 'running' && !unconfirmed)
+  return { guests: rows.map(toGuest), next: rows.flatMap((row) => repairOf(row, ran(row), migrationOf(row))) }
 }
 
 /** Every runbook saves the guests that it has read with their VMID, and their status at that time. */
@@ -64,8 +66,11 @@ function stateOf(row: GuestRow): RunGuest['state'] {
 }
 
 /** HA recovers its own guests. Those on an offline node are recovered on its page, which knows their disks and backups. */
-function repairOf(row: GuestRow, ran: boolean): NextRun[] {
+function repairOf(row: GuestRow, ran: boolean, migration: TaskRow | undefined): NextRun[] {
   const { vmid, name, state } = toGuest(row)
+  // A migration whose target is gone keeps its lock until SSH gives up, which takes many minutes.
+  if (state === 'locked' && migration)
+    return [{ runbook: 'guest-end-task', input: { vmid, upid: migration.id }, title: say('end.title', { name, type: migration.type }) }]
   if (state === 'locked') return [{ runbook: 'guest-clear-lock', input: { vmid }, title: say('lock.title', { name }) }]
   if (state !== 'stopped' || !ran || row.template || row.ha !== null) return []
   return [{ runbook: 'guest-power', input: { vmid, action: 'start' }, title: say('power.title-start', { name }) }]

@@ -2,6 +2,7 @@ import type { Said } from '@steward/contracts'
 import { isSameGuest } from '@steward/pve-format'
 import type { Target } from '../acts.ts'
 import type { Step, Undo } from '../define-runbook.ts'
+import { takesSpace } from '../effects/effect.ts'
 import { backupAct, newBackup, newestBackup } from '../guest/backup.ts'
 import { destroyStep } from '../guest/delete.ts'
 import { powerStep } from '../guest/power.ts'
@@ -125,6 +126,7 @@ function backupStep(guest: GuestNow, storage: string): Step {
     id: idOf('backup', guest),
     title: say('bring.backup', { name, storage }),
     act: backupAct(guest, { storage, mode: backupMode, compress: 'zstd', ...keep }),
+    effects: [takesSpace({ node, storage }, 'backup', null)],
     ...newBackup({ vmid, node, storage }),
     outputs: { volume: async (pve) => (await newestBackup(pve, { vmid, node, storage })) ?? '' },
     undo: 'nothing-to-undo',
@@ -138,6 +140,7 @@ function removeStep({ guest }: MovingGuest, storage: string, { known }: MoveOut)
   const destroyGuard = async (pve: PveReader) => (await destroy.guard?.(pve)) ?? null
   return {
     ...destroy,
+    effects: [{ kind: 'deletes-disks', guest, by: 'restore', isElsewhere: true }],
     async guard(pve) {
       const held = await pve.storage.backupConfig({ node, volid: known(volumeOf(guest)) })
       const isOwn = held !== null && isSameGuest(held, (await pve.guest.config(guest)).values) !== false

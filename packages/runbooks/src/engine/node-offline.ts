@@ -4,6 +4,7 @@ import { mayHaveChanged, type RunRecord } from '../record.ts'
 import { say } from '../say.ts'
 import { PveAway, wasNeverSent, type Ports } from './ports.ts'
 import { end, enter, recordOf } from './states.ts'
+import type { Doing } from './step-end.ts'
 import { isLasting, releaseTemporary } from './temporary.ts'
 
 /**
@@ -44,9 +45,11 @@ async function isOffline(node: string, step: Step | undefined, { proof }: Ports)
 /** Shorter waits end by themselves soon enough. */
 const longWaitSec = 300
 
-/** A command over SSH has no task that could fail: its effect would be awaited for hours on a node that is off. */
-export async function needShellNode({ act, waitSec = 0 }: Step, { proof }: Ports): Promise<void> {
-  if (act?.kind !== 'shell' || waitSec < longWaitSec) return
+/** A shell command has no task that could fail: its effect would be awaited for hours on a node that is off. */
+export async function needShellNode({ step: { act, waitSec = 0 }, record, ports: { proof } }: Doing): Promise<void> {
+  if (act?.kind !== 'shell' || (waitSec < longWaitSec && !record.byHand)) return
+  // These commands bring a lost node back.
+  if (/^(?:service|corosync|interfaces)-/.test(act.command.name)) return
   const { node } = act
   if ((await proof.cluster.nodes()).some(({ name, online }) => name === node && online)) return
   // An upgrade restarts the cluster's services, while the node keeps answering.

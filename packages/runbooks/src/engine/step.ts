@@ -184,6 +184,7 @@ async function waitForPerson(doing: Doing): Promise<StepResult | null> {
   if (run.cancelling) return { kind: 'cancelled' }
   const isDone = async () => (await step.verify(ports.proof, record.before)) === null
   if (!(await isDone())) {
+    await needShellNode(doing)
     // It may be on the page for hours: a command that can cost the cluster disappears with its precondition.
     const against = isRisky(step.act) ? await step.guard?.(ports.pve) : null
     if (!against) return { kind: 'paused', pausedFor: 'person' }
@@ -335,7 +336,7 @@ async function settle(doing: Doing): Promise<StepResult> {
   for (;;) {
     const problem = await step.verify(ports.proof, record.before)
     if (problem === null) return close(doing, 'done')
-    await needShellNode(step, ports)
+    await needShellNode(doing)
     // PVE can be reached again: a run that was paused for it now waits for something else.
     await enter(run, 'running', ports)
     if (run.cancelling && step.act === null) {

@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { block, warn } from '../define-runbook.ts'
+import { takesSpace, type TakesSpace } from '../effects/effect.ts'
 import type { GuestNow, LocalDisk, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -70,6 +71,14 @@ export async function readVolumes(
     volumes: local,
     mounts: now.flatMap((one) => (one.volid.startsWith('/') && !one.shared ? [`${one.key}: ${one.volid}`] : [])),
   }
+}
+
+/** The space that copies take on the target's storages. The sizes of a container's volumes are not read. */
+export function spaceFor(volumes: readonly LocalDisk[], { target, storage }: { target: string; storage: string | null }): TakesSpace[] {
+  const copied = volumes.filter((one) => !one.cdrom && !isOfNode(one))
+  return [...Map.groupBy(copied, (one) => storage ?? storageOf(one))].map(([into, disks]) =>
+    takesSpace({ node: target, storage: into }, 'growth', disks.reduce((sum, { size }) => sum + size, 0) || null),
+  )
 }
 
 const chainedStorages = async (pve: PveReader): Promise<string[]> =>

@@ -13,7 +13,7 @@ import { endAct } from './end-task.ts'
 import { present, readGuest, titleParams, type GuestFacts } from './facts.ts'
 import { afterCleanUp } from './lock-file.ts'
 import { readGoneDisks } from './next-start.ts'
-import { noVolumes, readVolumes, volumeChecks, type VolumeFacts } from './migrate-volumes.ts'
+import { noVolumes, readVolumes, spaceFor, volumeChecks, type VolumeFacts } from './migrate-volumes.ts'
 import { stillThere } from './power.ts'
 
 const Input = z.object({
@@ -173,7 +173,7 @@ function copyCheck({ disks }: Facts, { storage }: Wanted): RunCheck[] {
 /** The step of one migration, also used by other runs. */
 export function migrateStep(
   { target, storage }: Pick<Wanted, 'target' | 'storage'>,
-  { allowed }: Pick<Facts, 'allowed'>,
+  { allowed, disks }: Pick<Facts, 'allowed'> & Partial<Pick<Facts, 'disks'>>,
   guest: GuestNow,
 ): Step {
   const { node, kind, vmid } = guest
@@ -198,6 +198,11 @@ export function migrateStep(
       task: { types: ['qmigrate', 'vzmigrate', 'hamigrate'], id: String(vmid) },
     }),
     change: [{ what: 'node', from: node, to: target }],
+    effects: [
+      ...(runs && kind === 'lxc' ? [{ kind: 'stops-guest', node, guest } as const] : []),
+      // Replicated disks are there already.
+      ...(disks?.replicatedTo.includes(target) ? [] : spaceFor(disks?.volumes ?? allowed?.localDisks ?? [], { target, storage })),
+    ],
     already: async (pve) => (await pve.guest.find(vmid))?.node === target,
     guard: (pve) => stillThere(pve, guest),
     again: afterCleanUp(guest),

@@ -51,6 +51,7 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
       ...(guest.lock === null ? [] : [unlockStep(there)]),
       {
         ...destroyStep(there),
+        effects: [{ kind: 'deletes-disks', guest: there, by: 'removal', isElsewhere: true }],
         // Its name may only have been read at this point.
         guard: async (pve) => {
           const now = await pve.guest.find(guest.vmid)

@@ -5,6 +5,7 @@ import { cluster, params, pressKey, type RunWorld } from '../testing.ts'
 
 export type Wish = { runbook: string; input: unknown }
 export type ClusterTruth = Truth & {
+  tasks: { type: string; id: string; status?: string }[]
   nodes: { name: string; member: boolean; power: string; quorate: boolean; members: string[] }[]
 }
 

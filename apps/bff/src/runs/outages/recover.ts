@@ -16,6 +16,7 @@ const readLoss = (lab: Lab, node: string): Promise<NodeLoss | null> =>
 
 /** Follows the page of a node that is gone for good: quorum, its guests, its membership, and what it leaves behind. */
 export async function removeNode(lab: Lab, node: string): Promise<void> {
+  await lab.until(`${node} to be offline`, async () => (await lab.stateOf(node)) === 'offline')
   const first = await lab.until(`the page of ${node}`, async () => {
     const loss = await readLoss(lab, node)
     return loss?.alive.length && loss.quorate !== null && ['silent', 'reinstalled'].includes(loss.life) ? loss : null
@@ -54,7 +55,7 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
   }
 }
 
-const repairs = new Set(['guest-clear-lock', 'guest-delete'])
+const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete'])
 
 /** What the run and the open problems offer for a guest that is locked, or that is off although it should run. */
 export async function offeredFor(lab: Lab, id: number | null, vmid: number): Promise<Wish[]> {

@@ -123,7 +123,7 @@ async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
     const now = await lab.read(id)
     const all = [now, ...(await Promise.all(now.runs.map((part) => lab.read(part.id))))]
     const waits = all.find((one) => waitsFor(one, node))
-    if (waits && (await lab.stateOf(node)) === 'offline')
+    if (waits && (await lab.stateOf(node)) !== 'online')
       throw new Error(`${waits.runbook} still waits for its node after a minute (${waits.state})`)
     return 'still at work'
   }
@@ -167,13 +167,14 @@ async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<
   const tried = new Set<string>()
   let left = ''
   const isWell = await lab.within(400, async () => {
-    const { guests, nodes } = await lab.truth()
+    const { guests, nodes, tasks } = await lab.truth()
+    const lastTask = (vmid: number) => tasks.findLast((task) => task.id === String(vmid))
     const isMember = (name: string) => nodes.some((one) => one.name === name && one.member)
     const ill = guests.filter(
       ({ vmid, node, state, lock = 'suspended' }) =>
         !isMember(node) || lock !== 'suspended' || (shouldRun.has(vmid) && state === 'stopped'),
     )
-    left = ill.map(({ vmid, node, state, lock }) => `${vmid} on ${node} is ${state}, lock ${lock}`).join('; ')
+    left = ill.map(({ vmid, node, state, lock }) => `${vmid} on ${node} is ${state}, lock ${lock}, ${lastTask(vmid)?.type}: ${lastTask(vmid)?.status}`).join('; ')
     for (const { vmid } of ill) {
       const offer = (await offeredFor(lab, id, vmid)).find((one) => !tried.has(JSON.stringify(one)))
       const plan = offer && (await lab.plan(offer.runbook, offer.input).catch(() => null))

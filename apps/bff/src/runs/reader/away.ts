@@ -19,7 +19,7 @@ export async function readLife(
   views: readonly QuorumView[],
   endpoints: readonly (Address & { node: string | null })[] = [],
 ): Promise<NodeLife> {
-  const { data } = await api.call('clusterStatus', {})
+  const { data } = await askAbout(api, node, views)
   if (data.some((row) => row.type === 'node' && row.name === node && row.online)) return 'online'
   try {
     await api.call('version', {}, { via: node, timeoutMs: aliveMs, evenIfPaused: true })
@@ -34,6 +34,14 @@ export async function readLife(
     const isSilent = error.status === null && !error.kind.startsWith('certificate')
     return isSilent && !views.some((view) => view.node === node && isOn(view)) ? 'silent' : 'answers'
   }
+}
+
+/** A node that is cut off calls itself online, so another one is asked. */
+async function askAbout(api: PveApi, node: string, views: readonly QuorumView[]) {
+  const others = views.filter((view) => view.node !== node && view.online !== null)
+  const isCutOff = views.some((view) => view.node === node && view.quorate === false)
+  const other = isCutOff ? (others.find(({ quorate }) => quorate) ?? others[0]) : undefined
+  return api.call('clusterStatus', {}, other ? { via: other.node } : {})
 }
 
 /** The machine accepts connections, although the services behind them may not work: without pmxcfs they all wait. */
