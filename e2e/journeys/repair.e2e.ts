@@ -188,3 +188,22 @@ test.describe('corosync does not start', () => {
     await expect(headline(page)).toHaveText('Repair corosync.conf on hazel: done', { timeout: 60_000 })
   })
 })
+
+test.describe('a node dies during a migration, on a phone', () => {
+  test.use({ scenario: 'healthy', viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('the change asks, says where the guest is, and leads to the node', async ({ page, signIn, simulator }) => {
+    await signIn(page)
+    await page.goto('/c/healthy/nodes/beech')
+    await page.getByRole('link', { name: 'Migrate all guests' }).tap()
+    await page.getByRole('button', { name: /^Migrate all guests/ }).tap()
+    await expect(page).toHaveURL(/runs\/\d+$/)
+    await simulator.event('node-power-off', { node: 'beech' })
+    const guests = page.getByRole('region', { name: 'Where the guests are now' })
+    await expect(guests).toContainText('files is still on beech, which is offline', { timeout: 100_000 })
+    expect(await isNotTooWide(page)).toBe(true)
+    expect(await seriousFindings(page)).toEqual([])
+    await guests.getByRole('link', { name: 'Recover the guests of beech' }).tap()
+    await expect(page.getByRole('link', { name: 'Remove from cluster' })).toBeVisible()
+  })
+})

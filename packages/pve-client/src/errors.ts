@@ -103,7 +103,7 @@ const describeCause = (cause: unknown): string => (cause instanceof Error ? caus
 
 /**
  * The node whose address PVE does not know. After a restart, pmxcfs only has the addresses of nodes that it has seen, so
- * without DNS a call that involves an offline node fails with 500 instead of 595 (docs/pve-behaviour.md §1.4).
+ * without DNS a call that involves an offline node fails with 500 instead of 595 (docs/pve-behaviour.md §6.13).
  */
 export const unresolvedNode = ({ reason }: Pick<PveError, 'reason'>): string | null =>
   /^hostname lookup '([^']+)' failed/.exec(reason)?.[1] ?? null

@@ -230,3 +230,11 @@ test('a node whose corosync has stopped calls all others online, which is ignore
   expect(facts).toMatchObject({ state: 'lost', present: null, expected: 3, needed: 2, mayFail: 0 })
   expect(facts.votes.map((vote) => vote.present)).toEqual([null, null, null])
 })
+
+test('a cluster that was just created has not lost quorum, but one whose corosync has stopped has', () => {
+  const stateOf = (rows: PveStatusRow[]) =>
+    judgeQuorum({ answers: [answer('a', rows, ha(0))], configNodes: votes('a'), qdevice: {} }).state
+  expect(stateOf(status(0, {}))).toBe('unknown')
+  expect(stateOf(status(1, { a: 1 }))).toBe('unknown')
+  expect(stateOf(status(0, { a: 1 }))).toBe('lost')
+})

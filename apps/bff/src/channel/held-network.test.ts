@@ -41,6 +41,8 @@ test('a change that nobody confirms is taken back once, with the files that belo
     'systemctl restart steward-network.timer',
   ])
   expect(node.read(`${units}.timer`)).toContain('OnActiveSec=90\nAccuracySec=1s\n[Install]\nWantedBy=timers.target\n')
+  // The DHCP client that ifreload starts has to outlive the unit.
+  expect(node.read(`${units}.service`)).toContain('KillMode=process\n')
   node.write(file, wrong)
   node.write(sdn, 'auto sdn1\n')
   expect(state()).toMatchObject({ state: 'waiting', digest, file: sha256(wrong) })

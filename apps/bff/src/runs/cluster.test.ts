@@ -28,6 +28,10 @@ test('a standalone node becomes a cluster, and only once', async () => {
   expect(levels(wrong.checks)).toMatchObject({ link0: 'block' })
   const run = await world.run('cluster-create', { name: 'home', link0: '192.168.1.11' })
   expect(run, JSON.stringify(run)).toMatchObject({ state: 'succeeded', next: [{ runbook: 'cluster-join', ask: true }] })
+  await eventually(
+    async () => (await world.root.call('listConnections'))[0]?.name === 'home',
+    'the name of the cluster',
+  )
   const again = await world.plan('cluster-create', { name: 'other', link0: '192.168.1.11' })
   expect(levels(again.checks)).toEqual({ member: 'block' })
 })

@@ -36,7 +36,10 @@ export function whereaboutsOf(
   if (!records.some(isInterrupted) && !rows.some(isOnOfflineNode)) return null
   const ran = (row: GuestRow) => row.lostWithNode || named.some(({ vmid, ran: did }) => vmid === row.vmid && did)
   const migrationOf = ({ id }: GuestRow) =>
-    [...tasks.values()].find(({ subject, type, state, unconfirmed }) => subject === id && type.endsWith('migrate') && state === 'running' && !unconfirmed)
+    [...tasks.values()].find(
+      ({ subject, type, state, unconfirmed }) =>
+        subject === id && type.endsWith('migrate') && state === 'running' && !unconfirmed,
+    )
   return { guests: rows.map(toGuest), next: rows.flatMap((row) => repairOf(row, ran(row), migrationOf(row))) }
 }
 
@@ -70,7 +73,13 @@ function repairOf(row: GuestRow, ran: boolean, migration: TaskRow | undefined): 
   const { vmid, name, state } = toGuest(row)
   // A migration whose target is gone keeps its lock until SSH gives up, which takes many minutes.
   if (state === 'locked' && migration)
-    return [{ runbook: 'guest-end-task', input: { vmid, upid: migration.id }, title: say('end.title', { name, type: migration.type }) }]
+    return [
+      {
+        runbook: 'guest-end-task',
+        input: { vmid, upid: migration.id },
+        title: say('end.title', { name, type: migration.type }),
+      },
+    ]
   if (state === 'locked') return [{ runbook: 'guest-clear-lock', input: { vmid }, title: say('lock.title', { name }) }]
   if (state !== 'stopped' || !ran || row.template || row.ha !== null) return []
   return [{ runbook: 'guest-power', input: { vmid, action: 'start' }, title: say('power.title-start', { name }) }]

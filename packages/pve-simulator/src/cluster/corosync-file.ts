@@ -15,7 +15,7 @@ export function corosyncText(world: World): string {
     'logging {\n  debug: off\n  to_syslog: yes\n}\n\n',
     `nodelist {\n${nodes.join('')}}\n\n`,
     'quorum {\n  provider: corosync_votequorum\n}\n\n',
-    `totem {\n  cluster_name: ${name}\n  config_version: ${version}\n  interface {\n    linknumber: 0\n  }\n${second ? '  interface {\n    linknumber: 1\n  }\n' : ''}`,
+    `totem {\n  cluster_name: ${name}\n  config_version: ${version}\n  interface {\n    ${linkKeyOf(world)}: 0\n  }\n${second ? `  interface {\n    ${linkKeyOf(world)}: 1\n  }\n` : ''}`,
     '  ip_version: ipv4-6\n  link_mode: passive\n  secauth: on\n  version: 2\n}\n',
   ].join('')
 }
@@ -23,3 +23,6 @@ export function corosyncText(world: World): string {
 /** Corosync's parser stops at the first section that does not open or close. */
 export const hasBrokenCorosync = ({ corosyncFile = '' }: Node): boolean =>
   corosyncFile.split('{').length !== corosyncFile.split('}').length
+
+/** A cluster that was created before corosync 3 keeps the old name of a link's number. */
+export const linkKeyOf = ({ cluster }: World): string => (cluster?.ringnumbers ? 'ringnumber' : 'linknumber')

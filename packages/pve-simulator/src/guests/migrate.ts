@@ -106,9 +106,10 @@ async function move(
   const live = running && guest.type === 'qemu'
   if (live) await copyMemory(guest, worker, { ...wish, to: world.node(wish.target), disks })
   else if (disks.length > 0) await copyDisks(world, worker, { ...wish, to: world.node(wish.target), disks })
-  if (!world.hears(world.node(guest.node), world.node(wish.target))) {
-    // SSH notices a dead peer only after TCP has given up.
-    await worker.sleep(deadPeerSec)
+  const isConnected = () => world.hears(world.node(guest.node), world.node(wish.target))
+  if (!isConnected()) {
+    // SSH notices a dead peer only when that is back, or after TCP has given up.
+    await worker.until(isConnected, deadPeerSec)
     throw new Error("command 'ssh' failed: exit code 255")
   }
   guest.node = wish.target

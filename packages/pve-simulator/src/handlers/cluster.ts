@@ -1,4 +1,5 @@
 import { needAddress } from '../cluster/addresses.ts'
+import { linkKeyOf } from '../cluster/corosync-file.ts'
 import { failure, badParams, ApiError } from '../protocol/errors.ts'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { hash, hex, shuffled } from '../sim/random.ts'
@@ -61,8 +62,8 @@ function totem(call: Call): Row | null {
     cluster_name: world.cluster.name,
     config_version: String(world.cluster.sharedVersion ?? world.cluster.version),
     interface: {
-      '0': { linknumber: '0' },
-      ...(world.members().some((node) => node.secondIp !== undefined) ? { '1': { linknumber: '1' } } : {}),
+      '0': { [linkKeyOf(world)]: '0' },
+      ...(world.members().some((node) => node.secondIp !== undefined) ? { '1': { [linkKeyOf(world)]: '1' } } : {}),
     },
     ip_version: 'ipv4-6',
     link_mode: 'passive',

@@ -202,9 +202,10 @@ function archivedConfig(call: Call, type: Guest['type'], { config, held }: Resto
   const places = drives.map((drive) => ({ ...drive, to: call.text('storage') ?? placeOf(type, drive.storage) }))
   if (type === 'qemu') for (const { to } of places) needImages(call, to)
   const anew = places.map(({ key, to, size, volid }) => [
- key,
- // Directories and devices of the node are not in a backup, and their lines are restored as they were.
- volid.startsWith('/') ? kept[key] : `${to}:${Math.max(1, Math.round(size / 1024 ** 3))}`])
+    key,
+    // Directories and devices of the node are not in a backup, and their lines are restored as they were.
+    volid.startsWith('/') ? kept[key] : `${to}:${Math.max(1, Math.round(size / 1024 ** 3))}`,
+  ])
   return { ...others, ...Object.fromEntries(anew) }
 }
 

@@ -74,7 +74,10 @@ export async function readVolumes(
 }
 
 /** The space that copies take on the target's storages. The sizes of a container's volumes are not read. */
-export function spaceFor(volumes: readonly LocalDisk[], { target, storage }: { target: string; storage: string | null }): TakesSpace[] {
+export function spaceFor(
+  volumes: readonly LocalDisk[],
+  { target, storage }: { target: string; storage: string | null },
+): TakesSpace[] {
   const copied = volumes.filter((one) => !one.cdrom && !isOfNode(one))
   return [...Map.groupBy(copied, (one) => storage ?? storageOf(one))].map(([into, disks]) =>
     takesSpace({ node: target, storage: into }, 'growth', disks.reduce((sum, { size }) => sum + size, 0) || null),

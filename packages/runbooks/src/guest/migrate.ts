@@ -201,7 +201,9 @@ export function migrateStep(
     effects: [
       ...(runs && kind === 'lxc' ? [{ kind: 'stops-guest', node, guest } as const] : []),
       // Replicated disks are there already.
-      ...(disks?.replicatedTo.includes(target) ? [] : spaceFor(disks?.volumes ?? allowed?.localDisks ?? [], { target, storage })),
+      ...(disks?.replicatedTo.includes(target)
+        ? []
+        : spaceFor(disks?.volumes ?? allowed?.localDisks ?? [], { target, storage })),
     ],
     already: async (pve) => (await pve.guest.find(vmid))?.node === target,
     guard: (pve) => stillThere(pve, guest),

@@ -36,18 +36,26 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
 }
 
 export async function rejoin(lab: Lab, node: string): Promise<void> {
-  await succeed(lab, await lab.joinOf(node))
+  // It has its new certificate once it has booted.
+  const join = await lab.until(`${node} to answer`, async () => {
+    const wish = await lab.joinOf(node)
+    const plan = await lab.plan(wish.runbook, wish.input).catch(() => null)
+    return plan?.checks.every(({ says }) => says.key !== 'join.away') && wish
+  })
+  await succeed(lab, join)
 }
 
 /** Decides about a run that asks: once more if its node is back, otherwise it is given up. */
 export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boolean }): Promise<void> {
   const decide = (run: number, what: 'retry' | 'give-up') =>
     lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
-  const stopped = (run: number) =>
-    lab.until(`R-${run} to end or ask`, async () => {
-      const now = await lab.read(run)
-      return hasStopped(now) && now
-    })
+  async function stopped(run: number): Promise<RunReply> {
+    await lab.within(600, async () => hasStopped(await lab.read(run)))
+    const now = await lab.read(run)
+    if (hasStopped(now)) return now
+    const log = now.log.slice(-4).map(({ text }) => text)
+    throw new Error(`${now.runbook} neither ends nor asks (${now.pausedFor ?? now.state}): ${log.join(' · ')}`)
+  }
   const { runs } = await stopped(id)
   for (const run of [...runs.map((part) => part.id), id]) {
     if (mayRetry && (await lab.read(run)).may.retry) await decide(run, 'retry')

@@ -174,7 +174,12 @@ async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<
       ({ vmid, node, state, lock = 'suspended' }) =>
         !isMember(node) || lock !== 'suspended' || (shouldRun.has(vmid) && state === 'stopped'),
     )
-    left = ill.map(({ vmid, node, state, lock }) => `${vmid} on ${node} is ${state}, lock ${lock}, ${lastTask(vmid)?.type}: ${lastTask(vmid)?.status}`).join('; ')
+    left = ill
+      .map(
+        ({ vmid, node, state, lock }) =>
+          `${vmid} on ${node} is ${state}, lock ${lock}, ${lastTask(vmid)?.type}: ${lastTask(vmid)?.status}`,
+      )
+      .join('; ')
     for (const { vmid } of ill) {
       const offer = (await offeredFor(lab, id, vmid)).find((one) => !tried.has(JSON.stringify(one)))
       const plan = offer && (await lab.plan(offer.runbook, offer.input).catch(() => null))
