@@ -1,4 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
+import { ownValue } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { guestsToMoveChecks, namesOf } from './guests-to-move.ts'
@@ -97,7 +98,7 @@ function versionCheck(
   { name: node, version }: Joining,
   { peer, versions }: Pick<Facts, 'peer' | 'versions'>,
 ): RunCheck {
-  const member = peer === null ? null : (versions[peer] ?? null)
+  const member = peer === null ? null : (ownValue(versions, peer) ?? null)
   if (version === null || member === null) return warn('version', say('join.version-unread', { node }))
   const params = { node, version, peer: peer ?? '', member }
   if (version === member) return ok('version', say('join.version-same', params))

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { isAtLeast } from '@steward/pve-format'
+import { isAtLeast, ownValue } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { guest, node, storage } from '../fields.ts'
@@ -130,8 +130,7 @@ const older = (target: string | null, own: string | null | undefined): boolean =
 
 /** PVE's reasons against this target; local disks that move to another storage do not need their own one there. */
 function whyNotThere({ target, storage }: Wanted, allowed: MigrationNow | null, { volumes }: VolumeFacts): RunCheck[] {
-  // Nodes may have the names of properties that every object has.
-  const why = allowed && Object.hasOwn(allowed.refused, target) ? allowed.refused[target] : undefined
+  const why = allowed && ownValue(allowed.refused, target)
   if (!why) return []
   const local = new Set(volumes.map(({ volid }) => volid.split(':')[0]))
   return [

@@ -1,5 +1,5 @@
 import type { RunCheck, Said } from '@steward/contracts'
-import { readNetworkChanges, type Interface, type InterfaceChange } from '@steward/pve-format'
+import { ownValue, readNetworkChanges, type Interface, type InterfaceChange } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../fields.ts'
@@ -152,7 +152,7 @@ function timerChecks(node: string, { timer }: Facts): RunCheck[] {
 function riskChecks(node: string, facts: Facts): RunCheck[] {
   const cut = cutAt(facts)
   const isHeld = formerOf(facts) !== null
-  const guests = changesOf(facts).flatMap(({ name }) => facts.guests[name ?? ''] ?? [])
+  const guests = changesOf(facts).flatMap(({ name }) => ownValue(facts.guests, name ?? '') ?? [])
   return [
     ...(cut.length > 0
       ? [

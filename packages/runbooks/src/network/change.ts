@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { usersOf } from '@steward/pve-format'
+import { ownValue, usersOf } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, ports as portsField, toggle, type About } from '../fields.ts'
@@ -138,7 +138,7 @@ export function removeChecks({ name }: Removing, facts: NetworkFacts): RunCheck[
   if (now === null) return [block('name', say('network.missing', { name }))]
   if (!isEditable(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
   const users = usersOf(name, facts.interfaces).map((one) => one.name)
-  const guests = facts.guests[name] ?? []
+  const guests = ownValue(facts.guests, name) ?? []
   return [
     ...(users.length > 0 ? [block('users', say('network.in-use', { name, users: users.join(', ') }))] : []),
     ...(now.type === 'bridge'
