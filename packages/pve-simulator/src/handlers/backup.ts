@@ -107,7 +107,7 @@ function extractConfig(call: Call): string {
   const config = volume && archivedIn(call.world, volume)
   if (!config) throw failure(`unable to extract configuration from '${volid}'`)
   return Object.entries(config)
-    .map(([key, value]) => `${key}: ${value}\n`)
+    .map(([key, value]) => (key === 'lxc' ? `${value}\n` : `${key}: ${value}\n`))
     .join('')
 }
 

@@ -1,3 +1,4 @@
+import { noteReplicated, unreplicatedRollback } from '../guests/snapshot-limits.ts'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { failure } from '../protocol/errors.ts'
 import type { ReplicationDescription } from '../world/description.ts'
@@ -15,6 +16,7 @@ async function replication(call: Call): Promise<Row[]> {
     .filter((job) => job.source === call.node.name)
     .map((job) => {
       const lastTry = call.world.seconds() - (job.lastTryAge ?? 400)
+      const rolledBackAt = unreplicatedRollback(call.world, call.world.guests.get(job.guest))?.at
       return {
         id: job.id,
         guest: job.guest,
@@ -24,7 +26,7 @@ async function replication(call: Call): Promise<Row[]> {
         type: 'local',
         jobnum: job.id.split('-')[1] ?? '0',
         vmtype: call.world.guests.get(job.guest)?.type ?? 'qemu',
-        last_sync: call.world.seconds() - (job.lastSyncAge ?? 400),
+        last_sync: (rolledBackAt ?? call.world.seconds()) - (job.lastSyncAge ?? 400),
         last_try: lastTry,
         next_sync: nextSync(call, job, lastTry),
         ...(job.disable ? { disable: 1 } : {}),
@@ -68,7 +70,21 @@ function remove(call: Call): null {
   return null
 }
 
+/** PVE's scheduler starts the job within a minute (pve-manager: PVE/API2/Replication.pm, schedule_now). */
+function scheduleNow(call: Call): null {
+  const { world } = call
+  const id = call.needed('id')
+  if (world.pve !== '8.4') call.need(`/vms/${id.split('-')[0] ?? ''}`, 'VM.Replicate')
+  const job = world.replications.find((one) => one.id === id)
+  const guest = job && world.guests.get(job.guest)
+  if (!job || !guest) throw failure(`no such replication job '${id}'`)
+  if (!job.fail_count && world.nodes.get(job.target)?.power === 'on')
+    world.scheduler.after(30, () => noteReplicated(guest))
+  return null
+}
+
 export const replicationHandlers: Handlers = {
+  'POST /nodes/{node}/replication/{id}/schedule_now': scheduleNow,
   'GET /nodes/{node}/replication': replication,
   'DELETE /cluster/replication/{id}': remove,
 }

@@ -1,6 +1,7 @@
 import { digestOf } from '../guests/digest.ts'
 import { needDisks, needUnlocked, needWritable, takeFlock } from '../guests/files.ts'
 import { holdFlock, processEnds, processStarts } from '../guests/power.ts'
+import { needNewest, needNotReplicationBase, needSnapshotPossible, noteRollback } from '../guests/snapshot-limits.ts'
 import { guestHas } from '../guests/volume-features.ts'
 import { clearLock, setLock } from '../guests/start.ts'
 import type { Call, Handler, Handlers } from '../protocol/context.ts'
@@ -69,6 +70,7 @@ async function makeSnapshot(call: Call, guest: Guest, worker: Worker, name: stri
   if (guest.snapshots.some((one) => one.name === name)) throw new Error(`snapshot name '${name}' already used`)
   needFeature(call, guest)
   needDisks(world, guest)
+  needSnapshotPossible(world, guest, name)
   const withMemory = call.flag('vmstate') && isRunning(guest) && guest.type === 'qemu'
   const device = Object.keys(guest.config).find((key) => /^hostpci\d+$/.test(key))
   if (withMemory && device !== undefined)
@@ -143,7 +145,10 @@ const remove =
       await takeFlock(worker, guest)
       const snapshot = guest.snapshots.find((one) => one.name === name)
       if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
-      if (!call.flag('force')) needUnlocked(guest)
+      if (!call.flag('force')) {
+        needUnlocked(guest)
+        needNotReplicationBase(call.world, guest, name)
+      }
       setLock(call.world, guest, 'snapshot-delete')
       snapshot.snapstate = 'delete'
       worker.unlock(guest.flock)
@@ -165,7 +170,8 @@ const rollback =
       const snapshot = guest.snapshots.find((one) => one.name === name)
       if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
       needUnlocked(guest)
-      needLatest(call, guest, snapshot)
+      needNewest(call.world, guest, snapshot)
+      noteRollback(call.world, guest, name)
       setLock(call.world, guest, 'rollback')
       guest.busy = isRunning(guest)
       await worker.sleep(0.4)
@@ -185,15 +191,6 @@ const rollback =
       holdFlock(call.world, guest, 30)
     })
   }
-
-/** ZFS can only roll back to the newest snapshot. */
-function needLatest(call: Call, guest: Guest, snapshot: Snapshot): void {
-  const drives = drivesOf(guest.config).filter((one) => !one.cdrom)
-  const drive = drives.find((one) => call.world.storages.get(one.storage ?? '')?.type === 'zfspool')
-  const newest = guest.snapshots.toSorted((a, b) => b.snaptime - a.snaptime)[0]
-  if (drive && newest !== snapshot)
-    throw new Error(`can't rollback, '${snapshot.name}' is not most recent snapshot on '${drive.volid}'`)
-}
 
 function snapshotOf(call: Call, kind: Kind): Snapshot {
   const name = call.needed('snapname')

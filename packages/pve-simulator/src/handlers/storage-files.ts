@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { needVolume } from '../access/guest-rights.ts'
 import { diskNamed, volumePath } from '../guests/files.ts'
 import { importMetadata, virtualSize } from '../guests/import-source.ts'
+import { isZfs } from '../guests/snapshot-limits.ts'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { badParams, failure } from '../protocol/errors.ts'
 import { takeArrived, verifyImage } from '../protocol/upload-body.ts'
@@ -247,7 +248,11 @@ async function volumeInfo(call: Call): Promise<Row> {
   needVolume(call, volid)
   await call.storageAnswers([storage.id])
   const disk = diskNamed(call.world, call.node.name, volid)
-  if (disk) return { path: volumePath(storage, volid), size: disk.size || 4 * 1024 ** 2, used: 0, format: 'raw' }
+  if (disk) {
+    const owner = call.world.guests.get(Number(/-(\d+)-[^/]*$/.exec(volid)?.[1]))
+    const used = isZfs(storage) ? Math.floor(disk.size * (owner?.diskUsed ?? 0)) : 0
+    return { path: volumePath(storage, volid), size: disk.size || 4 * 1024 ** 2, used, format: 'raw' }
+  }
   const volume = volumesOn(storage, call.node.name).find((one) => one.name === name)
   if (!volume) throw failure(`volume_size_info on '${volid}' failed - no format\n`)
   return {
