@@ -2,8 +2,12 @@ import type { PlannedStep, RunHold, RunPlan, RunSubject } from '@steward/contrac
 import { isRisky, byHand, refsOf, toPlanned, type WayOf } from './acts.ts'
 import { commandText } from './channel/commands.ts'
 import type { Json, Need, Runbook, Step } from './define-runbook.ts'
+import { checkEffects, withOverrides, type Safety } from './effects/check.ts'
+import { toPlannedEffect, type Effect } from './effects/effect.ts'
+import { worstImpact } from './effects/impact.ts'
 import { isSecretValue } from './fields.ts'
-import type { GuestNow, PveReader } from './pve-reader.ts'
+import { offersFor } from './offers.ts'
+import type { GuestNow, ProblemNow, PveReader } from './pve-reader.ts'
 import { knownTo } from './record.ts'
 import { isSecret } from './text.ts'
 
@@ -18,18 +22,51 @@ export type Planned = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> &
   identity: string
 }
 
-/** Reads, checks and lists the steps. Sends no changes. */
-export const makePlan = async (
+/** Reads, checks and lists the steps. Sends no changes. `overrides`: keys of the blocks that the user overrides. */
+export async function makePlan(
   book: Runbook,
   input: unknown,
   pve: PveReader,
-  wayOf: WayOf = byHand,
-): Promise<Planned> => planOf(book, input, await book.read(input, pve), { wayOf })
+  { wayOf = byHand, overrides = [] }: { wayOf?: WayOf; overrides?: readonly string[] } = {},
+): Promise<Planned> {
+  const facts = await book.read(input, pve)
+  const own = planOf(book, input, facts, { wayOf })
+  if (own.blocked) return own
+  const declared = effectsOf(book, { input, facts }, book.steps(input, facts, knownTo({ steps: [] })))
+  const repairs = (problem: ProblemNow) => offersFor(problem).some(({ runbook }) => runbook === book.id)
+  const found = await checkEffects(declared, pve, { repairs })
+  const safety = { ...found, checks: withOverrides(found.checks, overrides) }
+  const isBlocked = safety.checks.some(({ level }) => level === 'block')
+  return withSafety(isBlocked ? planOf(book, input, facts, { wayOf, isBlocked }) : own, safety)
+}
+
+const effectsOf = (
+  book: Runbook,
+  { input, facts }: { input: unknown; facts: Json },
+  steps: readonly Step[],
+): Effect[] => [...steps.flatMap(({ effects = [] }) => effects), ...(book.effects?.(input, facts) ?? [])]
+
+const listed = (effects: readonly Effect[]): Pick<Planned, 'effects'> =>
+  effects.length === 0 ? {} : { effects: distinct(effects.map(toPlannedEffect)) }
+
+/** A step and its runbook may have the same check, such as quorum. */
+const distinct = <Item>(items: readonly Item[]): Item[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
+]
+
+const withSafety = (plan: Planned, { checks, impacts, effects }: Safety): Planned => ({
+  ...plan,
+  checks: distinct([...plan.checks, ...checks]),
+  impact: worstImpact(plan.impact, ...impacts),
+  ...listed(effects),
+})
 
 type Making = {
   wayOf?: WayOf
   /** Parts of the same run whose outputs it may use. */
   parts?: readonly string[]
+  /** A safety check of its effects blocks it. */
+  isBlocked?: boolean
 }
 
 /** Makes the plan from the facts. A blank of another part has that part's position as a negative number, from -1. */
@@ -37,11 +74,11 @@ export function planOf(
   book: Runbook,
   input: unknown,
   facts: Json,
-  { wayOf = byHand, parts = [] }: Making = {},
+  { wayOf = byHand, parts = [], isBlocked = false }: Making = {},
 ): Planned {
   const checks = book.checks(input, facts)
   const settled = book.settled?.(input, facts) ?? input
-  const blocked = checks.some((check) => check.level === 'block')
+  const blocked = isBlocked || checks.some((check) => check.level === 'block')
   const steps = blocked ? [] : book.steps(input, facts, knownTo({ steps: [] }))
   refuseUnknown(steps, parts)
   const toSteps = (made: readonly Step[]) => toPlannedSteps(made, () => wayOf, parts)
@@ -61,6 +98,7 @@ export function planOf(
     needsRoot: steps.some((step) => step.act?.kind === 'pve' && step.act.asRoot),
     blocked,
     ...(saves.length > 0 && { saves }),
+    ...listed(blocked ? [] : effectsOf(book, { input, facts }, steps)),
     facts,
     holds: withSubject(book.subject(input), blocked ? [] : (book.holds?.(input, facts) ?? [])),
     needs: book.needs(input, facts),

@@ -4,12 +4,14 @@ import type { Outside } from './outside.ts'
 import type { ClusterReader } from './reader/cluster.ts'
 import type { GuestReader } from './reader/guest.ts'
 import type { NodeReader } from './reader/node.ts'
+import type { SafetyReader } from './reader/safety.ts'
 import type { StorageReader } from './reader/storage.ts'
 import type { TaskReader } from './reader/task.ts'
 
 export type * from './reader/cluster.ts'
 export type * from './reader/guest.ts'
 export type * from './reader/node.ts'
+export type * from './reader/safety.ts'
 export type * from './reader/storage.ts'
 export type * from './reader/task.ts'
 
@@ -24,6 +26,7 @@ export type PveReader = {
   node: NodeReader
   storage: StorageReader
   task: TaskReader
+  safety: SafetyReader
   /** Reads another PVE, with the permissions that the person has there. */
   at(target: Target): Promise<PveReader>
   may(path: string, privilege: string): boolean
@@ -37,7 +40,7 @@ export type PveReader = {
   trustFor(url: string): string | null
   /** The guest and the node that Steward itself runs on, as far as known. */
   self: { vmid: number | null; node: string | null }
-  /** Why a read or a write failed, in Steward's words and PVE's. */
+  /** Unix seconds. */
   now(): number
 }
 

@@ -94,7 +94,8 @@ export function createRuns(deps: Deps) {
         return person
       },
     }),
-    startPart: (parent, part, shared) => service.startPart(starterOf(parent), { ...part, shared, parent: parent.id }),
+    startPart: (parent, part, shared) =>
+      service.startPart(starterOf(parent), { ...part, shared, parent: parent.id, override: parent.overrides }),
   })
   const service = createRunService({ clock, executor, roots, sessions, makePlan, store })
 

@@ -1,14 +1,16 @@
 import type { RunPlan } from '@steward/contracts'
 import { newStep, type RunRecord } from '@steward/runbooks'
 import type { StoredPlan } from '../store/runs.ts'
+import { overridesIn } from './override.ts'
 import type { Made } from './plans.ts'
 
 /** The parts of a run's record that its plan decides. */
 export function fromPlan({ plan, input, facts, holds, elsewhere }: Made): {
   plan: StoredPlan
-  record: Pick<RunRecord, 'runbook' | 'input' | 'facts' | 'elsewhere' | 'viaSsh' | 'steps'>
+  record: Pick<RunRecord, 'runbook' | 'input' | 'facts' | 'elsewhere' | 'viaSsh' | 'overrides' | 'steps'>
 } {
   const { runbook, title, subject, checks, impact, steps } = plan
+  const overrides = overridesIn(checks)
   return {
     plan: { title, subject, holds, checks, impact },
     record: {
@@ -17,6 +19,7 @@ export function fromPlan({ plan, input, facts, holds, elsewhere }: Made): {
       facts,
       elsewhere,
       viaSsh: nodesViaSsh(plan),
+      ...(overrides.length > 0 && { overrides }),
       steps: steps.map((step) => newStep(step.id)),
     },
   }

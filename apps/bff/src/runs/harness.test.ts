@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { innerChecks } from '@steward/pve-client'
-import { knownTo, type RunRecord } from '@steward/runbooks'
+import { effectsOfCall, knownTo, type Act, type RunRecord } from '@steward/runbooks'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '../../../../tools/start-simulator.ts'
 import { cases } from './harness-cases.ts'
@@ -76,6 +76,11 @@ describe.concurrent.each(cases.map((one) => [nameOf(one), one] as const))('%s', 
       expect(lasting(twice.world)).toEqual(lasting(outcome.world))
     }))
 
+  test('declares the effect of each call that it sends, and of each undo', () =>
+    inWorld(async (simulator) => {
+      expect(undeclaredEffects((await withoutFault(simulator, one)).record)).toEqual([])
+    }))
+
   test('also succeeds on the oldest release', () =>
     inWorld(async (simulator) => {
       const { record } = await tryRun(simulator, { ...one, pve: '8.4' })
@@ -111,6 +116,21 @@ describe.concurrent.each(cases.map((one) => [nameOf(one), one] as const))('%s', 
     }),
   )
 })
+
+function undeclaredEffects(record: RunRecord): string[] {
+  const book = findTested(record.runbook) ?? expect.fail('no runbook')
+  const ofRun = book.effects?.(record.input, record.facts) ?? []
+  const lacking = (id: string, act: Act | null, declared: readonly { kind: string }[]) =>
+    effectsOfCall(act).flatMap((needed) => (declared.some(({ kind }) => kind === needed) ? [] : [`${id}: ${needed}`]))
+  return book.steps(record.input, record.facts, knownTo(record)).flatMap(({ id, act, effects = [], undo }) => {
+    const before = record.steps.find((step) => step.id === id)?.before ?? null
+    const canUndo = typeof undo === 'object' && 'act' in undo
+    return [
+      ...lacking(id, act, [...effects, ...ofRun]),
+      ...(canUndo ? lacking(`undo of ${id}`, undo.act(before), undo.effects?.() ?? []) : []),
+    ]
+  })
+}
 
 async function holds(simulator: Simulator, one: Case, fault: Fault) {
   const outcome = await tryRun(simulator, one, { fault })

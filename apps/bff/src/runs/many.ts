@@ -8,6 +8,7 @@ import {
   say,
   TicketGone,
   wasSent,
+  worstImpact,
   type FanOut,
   type Found,
   type Json,
@@ -42,7 +43,11 @@ type Whole = { book: Runbook; own: RunPlan; input: Json; facts: Json; atOnce: nu
 export function planMany({ book, own, input, facts, atOnce }: Whole, parts: readonly PartPlan[]) {
   const isLoose = book.id === manyId
   const able = parts.filter(({ plan }) => !plan.blocked && plan.busyWith === null)
-  const counts = { can: able.length, count: parts.length, perNode: atOnce }
+  // A wizard may have several parts for one guest.
+  const countOf = (some: readonly PartPlan[]) =>
+    isLoose ? some.length : new Set(some.map(({ plan }) => plan.subject.id)).size
+  const unable = parts.filter((part) => !able.includes(part))
+  const counts = { can: countOf(parts) - countOf(unable), count: countOf(parts), perNode: atOnce }
   const [first] = able
   // A person must confirm something, such as that a node is off: one sentence for all parts, or none can be started
   // together.
@@ -73,6 +78,8 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
   // checked again.
   const promised = isLoose && changed.length > 0 && parts.length <= handful ? changed : able
   const saves = blocked ? [] : [...new Set(able.flatMap((part) => part.plan.saves ?? []))]
+  const impacts = able.map((part) => part.plan.impact)
+  const effects = [own, ...able.map((part) => part.plan)].flatMap((one) => one.effects ?? [])
   const plan: RunPlan = {
     runbook: book.id,
     input: isLoose
@@ -86,7 +93,9 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
     title: book.title(isLoose && first ? asRuns(promised, atOnce) : input, facts),
     checks,
     steps: stepsOf(promised, { withLooks: !isLoose }),
-    impact: isLoose && first ? first.plan.impact : book.impact(input, facts),
+    impact: isLoose
+      ? worstImpact(own.impact, ...impacts)
+      : { ...worstImpact(own.impact, ...impacts), ...(own.impact.says && { says: own.impact.says }) },
     confirm: own.confirm ?? words[0] ?? (able.some((part) => part.plan.confirm !== null) ? String(able.length) : null),
     declares: own.declares ?? declared[0]?.plan.declares ?? null,
     needsRoot: able.some((part) => part.plan.needsRoot),
@@ -94,6 +103,7 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
     blocked,
     busyWith: isLoose ? null : ([own, ...parts.map((part) => part.plan)].find(isBusy)?.busyWith ?? null),
     ...(saves.length > 0 && { saves }),
+    ...(effects.length > 0 && { effects: [...new Map(effects.map((one) => [`${one.kind} ${one.id}`, one])).values()] }),
     hash,
   }
   return { plan, kept }
@@ -157,7 +167,8 @@ function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
     .filter((check) => check.level !== 'ok')
     .map((check): RunCheck => ({
       ...check,
-      id: `${subject.id}/${check.id}`,
+      // A check about one of the part's guests keeps that VMID, by which the plan names the guest.
+      id: /^\d+\//.test(check.id) ? check.id : `${subject.id}/${check.id}`,
       level: 'warning',
     }))
   return blocked && missing.length > 0 && lifted.length === 0

@@ -11,7 +11,7 @@ beforeEach(async () => {
   world = await openWorldOf({
     nodes: [{ name: 'pve' }],
     storages: [{ id: 'local-lvm', type: 'lvmthin', content: 'images,rootdir', total: 2 ** 40, used: 0 }],
-    guests: [{ vmid: 101, name: 'web', node: 'pve', state: 'stopped', config: { memory: '192' } }],
+    guests: [{ vmid: 101, name: 'web', node: 'pve', run: 'stopped', config: { memory: '192' } }],
   })
 })
 afterEach(() => world.end())

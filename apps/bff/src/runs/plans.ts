@@ -23,6 +23,7 @@ import type { Clock } from '../clock.ts'
 import type { ChannelService } from '../channel/service.ts'
 import { may } from '../access/visibility.ts'
 import type { Moment, RunStore } from '../store/runs.ts'
+import { forOverride, refuseOverride, withOverrideKeys } from './override.ts'
 import { createPveReader } from './reader/pve-reader.ts'
 import { createReach, wayInto, type DirectConnections } from './reach.ts'
 import { storedSavePoints } from './stored-save-points.ts'
@@ -35,7 +36,8 @@ import { shellReads } from './reader/shell-reads.ts'
 import { createSharedGuests, type SharedGuests } from './reader/shared-guests.ts'
 import type { Way } from './reader/look.ts'
 
-export type Wanted = { runbook: string; input: unknown }
+/** `override`: keys of the blocks that the user overrides. */
+export type Wanted = { runbook: string; input: unknown; override?: readonly string[] | undefined }
 /** A plan with the data that is stored when it is started. */
 export type Made = {
   plan: RunPlan
@@ -97,7 +99,7 @@ export function createPlanner({
   async function finish(person: Person, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
     const { facts: _, needs, holds, identity, settled: __, ...shown } = made
     const missing = await missingIn(person, needs, shared)
-    return {
+    return withOverrideKeys({
       ...shown,
       input,
       missing,
@@ -105,12 +107,12 @@ export function createPlanner({
       blocked: shown.blocked || missing.length > 0,
       busyWith: await busyWith(person.cluster.record.id, holds, book),
       hash: createHash('sha256').update(identity).digest('hex').slice(0, 32),
-    }
+    })
   }
 
   async function planOne(
     person: Person,
-    { runbook, input }: Wanted,
+    { runbook, input, override: overrides = [] }: Wanted,
     { shared }: { shared?: SharedGuests | undefined },
   ): Promise<Omit<Made, 'since'>> {
     const { cluster, user } = person
@@ -144,8 +146,8 @@ export function createPlanner({
     // A hidden guest looks missing to the person.
     const find = () => Promise.resolve(null)
     const seen = kind === 'guest' && isHidden(person, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
-    const made = await makePlan(book, parsed, seen, await waysFor(person)).catch((error: unknown) =>
-      planUnread(book, parsed, { error, pve: seen }),
+    const made = await makePlan(book, parsed, seen, { wayOf: await waysFor(person), overrides }).catch(
+      (error: unknown) => planUnread(book, parsed, { error, pve: seen }),
     )
     const settled: Json = JSON.parse(JSON.stringify(made.settled))
     const plan = await finish(person, book, { made, shared, input: settled })
@@ -158,11 +160,11 @@ export function createPlanner({
   async function planPart(
     person: Person,
     part: Part,
-    { parts, shared }: { parts: readonly string[]; shared: SharedGuests },
+    { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<Wanted, 'override'>,
   ) {
     const book = bookOf(part.runbook)
     if (book.parts) throw new AppError('bad-input', 'A run of many cannot be a part of another one.')
-    if (part.forecast === undefined) return (await planOne(person, part, { shared })).plan
+    if (part.forecast === undefined) return (await planOne(person, { ...part, override }, { shared })).plan
     const input = await secrets.seal(
       { cluster: person.cluster.record.id, user: person.user },
       parse(book.input, part.input),
@@ -191,14 +193,28 @@ export function createPlanner({
     const names = runs.map(({ id }, at) => id ?? String(at))
     const parts = []
     for (const part of runs)
-      parts.push({ part, plan: await planPart(person, part, { parts: names, shared: together }) })
+      parts.push({
+        part,
+        plan: await planPart(person, part, { parts: names, shared: together, override: wanted.override }),
+      })
     const { plan, kept } = planMany({ book, own: own.plan, input, facts, atOnce }, parts)
-    return { plan, facts, elsewhere, input: kept, holds: book.id === manyId ? [plan.subject] : holds }
+    return {
+      plan: withOverrideKeys(
+        plan,
+        parts.map((one) => one.plan),
+      ),
+      facts,
+      elsewhere,
+      input: kept,
+      holds: book.id === manyId ? [plan.subject] : holds,
+    }
   }
 
   return async (person, wanted, shared) => {
     const since = await store.moment()
-    return { ...(await planAll(person, wanted, shared)), since }
+    if (wanted.override?.length) await refuseOverride(person)
+    const made = await planAll(person, wanted, shared)
+    return { ...made, plan: forOverride(made.plan, person), since }
   }
 }
 
@@ -237,7 +253,9 @@ async function planUnread(
 ): Promise<Planned> {
   if (!(error instanceof ReadRefused)) throw error
   const need = needIn(error)
-  if (need === null) throw new AppError('pve-refused', error.message)
+  // PVE begins the text of every 403 like this; its other errors have nothing to do with permissions.
+  const isForbidden = /^Permission check failed|^Only root/i.test(error.message)
+  if (need === null) throw new AppError(isForbidden ? 'pve-refused' : 'pve-failed', error.message)
   const subject = book.subject(input)
   // PVE's text may name other, hidden objects, so only the run's own subject is shown.
   if (need.path.startsWith('/vms/') && need.path !== `/vms/${subject.id}`)

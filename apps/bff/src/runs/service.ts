@@ -18,6 +18,7 @@ import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import { holdsOf, type RunStore, type StoredRun } from '../store/runs.ts'
 import type { Sessions } from '../sessions/sessions.ts'
+import { overridesIn } from './override.ts'
 import type { RunExecutor } from './run-executor.ts'
 import { throwUnavailable } from './errors.ts'
 import { fromPlan } from './from-plan.ts'
@@ -28,6 +29,7 @@ import type { RootTickets } from './root-tickets.ts'
 import type { SharedGuests } from './reader/shared-guests.ts'
 import { decisionsFor, needsOf, toReply, toRow } from './views.ts'
 import type { StartedPart } from './many-deps.ts'
+import { inEnglish } from './words.ts'
 
 export type Start = Wanted & {
   hash: string
@@ -38,7 +40,7 @@ export type Start = Wanted & {
   planned?: { from: number; until: number } | undefined
 }
 type Later = Pick<PlannedStart, 'from' | 'until' | 'follows'>
-export type Part = StartedPart & { parent: number; shared: SharedGuests }
+export type Part = StartedPart & Pick<Wanted, 'override'> & { parent: number; shared: SharedGuests }
 export type Decision =
   | 'confirm'
   | 'cancel'
@@ -184,7 +186,7 @@ export function createRunService({ clock, store, executor, roots, sessions, make
       // The calls depend on whether the guest is running, and PVE's list may still show the state before its last task.
       const made = await makePlan(person, wanted, { ...shared, guest: null })
       if (forecast !== undefined) refuseOtherForm(made, forecast)
-      if (made.plan.blocked) throw new AppError('run-blocked', 'A check stands against it.')
+      if (made.plan.blocked) throw new AppError('run-blocked', whyBlocked(made.plan))
       await planned?.()
       // If the run was cancelled while this plan was made, this part has not been cancelled yet.
       if (executor.live(parent)?.cancelling)
@@ -264,6 +266,12 @@ function refuseOtherForm({ plan, input }: Made, forecast: Json): void {
     throw new AppError('run-plan-changed', 'It would send something else than the plan has shown.')
 }
 
+function whyBlocked({ checks, missing: [missing] }: RunPlan): string {
+  const blocking = checks.find(({ level }) => level === 'block')
+  if (blocking) return inEnglish(blocking.says)
+  return missing ? `${missing.privilege} on ${missing.path} is missing` : 'A check blocks it.'
+}
+
 const changedSince = () =>
   new AppError('run-plan-changed', 'Something has changed since this plan was made. Read the new one.')
 
@@ -277,6 +285,8 @@ function refuseUnless(plan: RunPlan, { hash, confirm }: { hash: string; confirm:
 /** Steps that need a person, or a statement about the present moment, cannot be planned for later. */
 function refuseLater({ plan, input, facts }: Made, { from, until }: { from: number; until: number }, now: number) {
   const { steps, declares, runbook } = plan
+  if (overridesIn(plan.checks).length > 0)
+    throw new AppError('bad-input', 'A change with an override cannot be scheduled. Start it now.')
   if (findRunbook(runbook)?.parts?.(input, facts).together)
     throw new AppError('bad-input', 'This belongs to the present moment. Start it now.')
   if (declares !== null || steps.some(isByHand))

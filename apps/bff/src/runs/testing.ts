@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunPlan, RunReply } from '@steward/contracts'
-import type { Simulator } from '../../../../tools/start-simulator.ts'
+import type { Ready, Simulator } from '../../../../tools/start-simulator.ts'
 import { openSimulator } from '../../../../tools/open-simulator.ts'
 import {
   environmentOf,
@@ -36,19 +36,20 @@ export const params = { cluster }
 let pressed = 0
 export const pressKey = () => `press-${(pressed += 1).toString().padStart(6, '0')}`
 
-export const openWorld = (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
-  openWith(['--speed', String(speed), '--scenario', scenario, ...more])
+const dispatcher = ['--dispatcher', join(import.meta.dirname, '../channel/steward-dispatch.sh')]
+
+export const openWorld = async (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
+  connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))
 
 /** `description` is the `world` of a world file. */
-export function openWorldOf(description: object, { speed = 20, pve = '9.2' } = {}): Promise<RunWorld> {
-  const file = join(mkdtempSync(join(tmpdir(), 'steward-world-')), 'world.json')
-  writeFileSync(file, JSON.stringify({ format: 'steward-world', version: '1.0', pve, world: description }))
-  return openWith(['--speed', String(speed), '--world', file])
+export async function openWorldOf(description: object, { speed = 20, pve = '9.2' } = {}): Promise<RunWorld> {
+  // These simulators are not shared with scenarios, which would keep the version.
+  const simulator = await openSimulator(['--scenario', 'single-node', '--pve', pve, ...dispatcher])
+  const ready = await simulator.ask<Ready>('/world', { world: description, speed, pve })
+  return connectTo({ ...simulator, ...ready })
 }
 
-async function openWith(args: readonly string[]): Promise<RunWorld> {
-  const dispatcher = join(import.meta.dirname, '../channel/steward-dispatch.sh')
-  const simulator = await openSimulator([...args, '--dispatcher', dispatcher])
+async function connectTo(simulator: Simulator): Promise<RunWorld> {
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)
   const env = environmentOf(simulator, tokenFile)

@@ -54,7 +54,13 @@ export function createWireLog({ clock, store, audit }: { clock: Clock; store: Ru
         action: `run-${run.runbook}`,
         calls: await callsOf(run),
         outcome: run.state === 'succeeded' ? 'done' : run.state === 'failed' ? 'failed' : 'refused',
-        detail: [`R-${run.id}`, `${subject.kind}/${subject.id}`, title.params?.['name'], run.state]
+        detail: [
+          `R-${run.id}`,
+          `${subject.kind}/${subject.id}`,
+          title.params?.['name'],
+          run.state,
+          run.overrides && `override: ${run.overrides.join(', ')}`,
+        ]
           .filter(Boolean)
           .join(' '),
       })

@@ -5,6 +5,8 @@ import { cluster, nothing, password, reply, type Routes } from './fields.ts'
 const runParams = cluster.extend({ run: z.string().regex(/^[1-9][0-9]{0,8}$/) })
 const rootSignIn = z.object({ password, otp: z.string().max(64).optional() })
 const wanted = z.object({ runbook: z.string().max(60), input: z.unknown() })
+/** The plan's `mayOverride`. */
+const override = z.array(z.string().max(400)).max(1000).optional()
 
 /** All changes. */
 export const runs = {
@@ -28,7 +30,7 @@ export const runs = {
     response: reply<RunOffer[]>(),
   },
   listRuns: { params: cluster, response: reply<RunRow[]>() },
-  planRun: { params: cluster, body: wanted, response: reply<RunPlan>() },
+  planRun: { params: cluster, body: wanted.extend({ override }), response: reply<RunPlan>() },
   exportRun: {
     params: cluster,
     body: wanted.extend({ form: z.enum(['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python']) }),
@@ -41,6 +43,7 @@ export const runs = {
       // Created by the browser for each press of the button: a second request with it returns the same run.
       key: z.string().regex(/^[A-Za-z0-9-]{8,64}$/),
       confirm: z.string().max(200).optional(),
+      override,
       // For steps that require root@pam: one sign-in for the whole run.
       root: rootSignIn.optional(),
       // The run begins then, and not after `until`; the user's sign-in is kept for it.

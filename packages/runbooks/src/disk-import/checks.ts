@@ -1,6 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { sizeText } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
+import { takesSpace, type TakesSpace } from '../effects/effect.ts'
 import { exists, notATemplate, quorum, unlocked } from '../guest/checks.ts'
 import { kvmChecks } from '../guest/kvm.ts'
 import { vmidChecks } from '../guest/vmid.ts'
@@ -11,8 +12,6 @@ import { firmwareFor } from './firmware.ts'
 import type { Input } from './input.ts'
 import { placesFor, sourceName } from './machine.ts'
 import { isPackedIn, type Facts } from './read.ts'
-
-const gib = 1024 ** 3
 
 export const checksOf = (input: Input, facts: Facts): RunCheck[] => [
   ...(input.to === 'existing' ? guestChecks(facts) : []),
@@ -69,7 +68,7 @@ function fetchedChecks({ url, bytes, via, sum }: { url: string } & NonNullable<F
 
 /** The source: an old release, a guest that is running or busy, a storage that is not set up. */
 function sourceChecks(input: Input, facts: Facts): RunCheck[] {
-  const { version, owner, from, content, fetched } = facts
+  const { version, owner, from, content } = facts
   if (input.from === 'guest') {
     if (!owner) return []
     if (owner.lock !== null) return [block('owner', say('import.owner-locked', { name: owner.name, lock: owner.lock }))]
@@ -83,10 +82,8 @@ function sourceChecks(input: Input, facts: Facts): RunCheck[] {
   const isOld = isPackedIn(facts.disks) ? !takesAppliances(version) : !takesImages(version)
   if (isOld && !(input.file?.includes(':iso/') && !isPackedIn(facts.disks)))
     return [block('version', say('import.too-old', { node: facts.node, version: version ?? '?' }))]
-  const tooFull = from.free !== null && (fetched?.bytes ?? 0) > from.free
   return [
     ...(isOld ? [warn('version', say('import.by-root', { node: facts.node, version: version ?? '?' }))] : []),
-    ...(tooFull ? [block('room', say('template.full', { storage }))] : []),
     ...(neededOn(facts).every((kind) => content.includes(kind))
       ? []
       : [warn('content', say('storage.will-allow', { storage }))]),
@@ -100,14 +97,16 @@ export const neededOn = ({ fetched, disks, unpackOn }: Facts): ('import' | 'imag
   ...(isPackedIn(disks) && unpackOn === null ? ['images' as const] : []),
 ]
 
-function storageChecks({ storage }: Input, { to, disks }: Facts): RunCheck[] {
+function storageChecks({ storage }: Input, { to }: Facts): RunCheck[] {
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
-  if (to.free === null) return []
+  return []
+}
+
+export function spaceFor(input: Input, { node, from, fetched, disks }: Facts): TakesSpace[] {
   const size = disks.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0)
   return [
-    size > to.free
-      ? warn('space', say('template.tight', { storage }))
-      : ok('space', say('import.free', { storage, gib: Math.floor(to.free / gib) })),
+    ...(from && fetched ? [takesSpace({ node, storage: from.storage }, 'file', fetched.bytes)] : []),
+    takesSpace({ node, storage: input.storage }, 'disk', size),
   ]
 }

@@ -11,7 +11,7 @@ import { fetchNeeds } from '../storage/fetch-right.ts'
 import { download, fetchedVolume, placeOf } from '../storage/files.ts'
 import { isFetched } from '../template/image-source.ts'
 import type { Known } from '../text.ts'
-import { checksOf, neededOn } from './checks.ts'
+import { checksOf, neededOn, spaceFor } from './checks.ts'
 import { Input } from './input.ts'
 import { bootFrom, drivesFor, optionsFor, placesFor, sourceName } from './machine.ts'
 import { readFacts, type Facts } from './read.ts'
@@ -63,6 +63,7 @@ export const diskImport = defineRunbook<Input, Facts>({
           ...grow(input, facts, known),
         ]),
   ],
+  effects: spaceFor,
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   needs: (input, facts) => atVmid(input.newid, needsOf(input, facts)),
   next: (input, facts) => [

@@ -4,7 +4,8 @@ import type { GuestNow } from '../pve-reader.ts'
 
 export type EffectGuest = Pick<GuestNow, 'vmid' | 'kind' | 'node' | 'name' | 'status' | 'ha'>
 
-export type StopsNode = { kind: 'stops-node'; node: string }
+/** `ownGuestMoves`: if Steward runs in a guest of this node, the run migrates it first. */
+export type StopsNode = { kind: 'stops-node'; node: string; ownGuestMoves?: boolean }
 
 /** `guest` is null for a guest that the run itself creates. `forGood`: the run cannot continue if Steward runs in it. */
 export type StopsGuest = { kind: 'stops-guest'; node: string; guest: EffectGuest | null; forGood?: true }

@@ -2,14 +2,11 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import { readTooMany, tooManyCheck, type TooMany } from './processors.ts'
 import { say } from '../say.ts'
 import { agentCommands } from './agent-commands.ts'
-import { partProblemChecks, type PartProblem } from './cards.ts'
-import { exists, haHealthy, notATemplate, notSelf, quorum, unlocked } from './checks.ts'
+import { exists, notATemplate, quorum, unlocked } from './checks.ts'
 import { changeStep, factsOfChange, isSame, needsOfChange, noChange, type ChangeFacts } from './config-change.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
-import { readNextStart } from './next-start.ts'
 import { powerStep } from './power.ts'
 
 const Input = z.object({ vmid: Vmid })
@@ -21,10 +18,6 @@ type Facts = GuestFacts &
     ostype: string
     /** It has a cloud-init drive without custom vendor data. */
     vendorData: boolean
-    /** Absent in older records. */
-    tooMany?: TooMany | null
-    /** Parts that are missing for its next start. Absent in older records. */
-    starts?: PartProblem[]
   }
 
 export const agentIsOn = (line: string | null | undefined): boolean => /^(1|on|enabled=(1|on))(,|$)/.test(line ?? '')
@@ -73,9 +66,7 @@ async function readAgent(vmid: number, pve: PveReader): Promise<Facts> {
       set: { agent: switchedOn(config.pending['agent'] ?? values['agent']) },
     }),
     agent: await pve.guest.agent(guest),
-    tooMany: await readTooMany(guest, pve),
     device,
-    starts: device ? [] : await readNextStart(guest, pve),
     ostype: values['ostype'] ?? 'other',
     vendorData: lines.some((line) => /:(vm-\d+-)?cloudinit/.test(line)) && values['cicustom'] === undefined,
   }
@@ -96,9 +87,7 @@ function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
     quorum(facts),
     ...unlocked(facts),
     agent === 'answers' ? ok('agent', say('agent.answers')) : ok('agent', say('agent.plan')),
-    ...(device ? [] : tooManyCheck(guest.node, facts.tooMany)),
-    ...partProblemChecks(facts.starts),
-    ...(restarts ? [warn('restart', say('agent.restart')), ...haHealthy(facts), ...notSelf(facts)] : []),
+    ...(restarts ? [warn('restart', say('agent.restart'))] : []),
   ]
 }
 
@@ -119,7 +108,7 @@ function stepsFor(facts: Facts, guest: GuestNow): Step[] {
         }
       : { ...changeStep(guest, facts), title: say('agent.step-enable') },
     ...(guest.status === 'running' && !device ? [unlessItAnswers(powerStep('shutdown', guest))] : []),
-    ...(device ? [] : [powerStep('start', guest)]),
+    ...(device ? [] : [powerStep('start', guest, { config: 'present' })]),
     insideStep(facts, guest),
   ]
 }

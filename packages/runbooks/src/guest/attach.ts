@@ -6,7 +6,6 @@ import { say } from '../say.ts'
 import type { Text } from '../text.ts'
 import { lineDifferences, linesOf, linesOver, writeLines, type Lines } from './config-change.ts'
 import { afterCleanUp } from './lock-file.ts'
-import { othersUse } from './others-use.ts'
 
 type Attaching = {
   guest: GuestNow
@@ -60,7 +59,7 @@ export function attachStep(attaching: Attaching): Step {
       // The undo would delete volumes that were attached in these slots since.
       over: linesOver(guest, { ...none, ...others }, texts),
       verify: async (pve) => ((await isGone(pve)) ? null : say('import.still-attached')),
-      guard: (pve) => othersUse(pve, guest, slots),
+      effects: () => [{ kind: 'deletes-disks', guest, by: 'undo', keys: slots }],
       untilDone: true,
     },
   }

@@ -11,6 +11,7 @@ import {
 } from '@steward/pve-format'
 import { block, ok, type Need, warn } from '../define-runbook.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
+import { nodePartsIn } from '../repair/node-parts.ts'
 import { identityIn, type Identity } from './identity.ts'
 import { say } from '../say.ts'
 
@@ -38,6 +39,10 @@ export type Contents = {
   identity?: Identity
   /** Absent in older records. */
   startsAtBoot?: boolean
+  /** Directories and devices of a node that it uses. Absent in older records. */
+  nodeParts?: readonly string[]
+  /** The settings that refer to things on the node, which a start needs. Absent in older records. */
+  needsToStart?: ConfigValues
 }
 
 type Asked = {
@@ -70,7 +75,15 @@ export async function readContents(pve: PveReader, { kind, node, volid, own, to 
     hasFolders: kind === 'lxc' && parseDisks(config).some(isFolder),
     identity: identityIn(config),
     startsAtBoot: isOn(config['onboot']),
+    nodeParts: nodePartsIn(config),
+    needsToStart: neededToStart(config),
   }
+}
+
+function neededToStart(config: ConfigValues): ConfigValues {
+  const cds = new Set(parseDisks(config).flatMap(({ key, role }) => (role === 'cdrom' ? [key] : [])))
+  const isNeeded = (key: string) => cds.has(key) || /^(?:net\d+|hostpci\d+|hookscript|cores|sockets|kvm)$/.test(key)
+  return Object.fromEntries(Object.entries(config).filter(([key]) => isNeeded(key)))
 }
 
 /**
@@ -81,8 +94,8 @@ export const isUnsaved =
   (kind: GuestKind) =>
   ({ role, volume, options }: Disk): boolean => {
     if (role === 'unused') return true
-    if (role === 'mount') return !volume.startsWith('/') && options['backup'] !== '1'
-    return kind === 'qemu' && role === 'disk' && (options['backup'] === '0' || volume.startsWith('/'))
+    if (role === 'mount') return !volume.startsWith('/') && !isOn(options['backup'])
+    return kind === 'qemu' && role === 'disk' && (!isOn(options['backup'] ?? '1') || volume.startsWith('/'))
   }
 
 /** Compares with what was saved at that time, not with what the next backup would contain. */

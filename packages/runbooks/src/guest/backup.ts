@@ -1,7 +1,17 @@
 import type { RunCheck } from '@steward/contracts'
-import { backupLimit, backupsDeletedBy, readBackupName } from '@steward/pve-format'
+import {
+  backupLimit,
+  backupsDeletedBy,
+  isDataDisk,
+  isOn,
+  parseDisks,
+  readBackupName,
+  type ConfigValues,
+  type Disk,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
+import { takesSpace } from '../effects/effect.ts'
 import { choice, guest, storage } from '../fields.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, type Json, ok, warn } from '../define-runbook.ts'
@@ -9,12 +19,13 @@ import type { GuestNow, LiveTask, StorageNow, PveReader } from '../pve-reader.ts
 import { say } from '../say.ts'
 import { optionWords } from '../shell-words.ts'
 import { bestStorage } from '../suggest.ts'
-import { storagesOf } from './backup-contents.ts'
+import { isUnsaved, storagesOf } from './backup-contents.ts'
 import { readBackupProblems } from './backup-start.ts'
 import { partProblemChecks, type PartProblem } from './cards.ts'
 import { exists, quorum, unlocked } from './checks.ts'
 import { endAct } from './end-task.ts'
 import { present, readGuest, titleParams, type GuestFacts } from './facts.ts'
+import { readSnapshotObstacles } from './snapshot-storages.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -40,6 +51,11 @@ type Facts = GuestFacts & {
   refused?: readonly string[]
   /** Absent in older records. */
   gone?: PartProblem[]
+  /** Disks that are excluded, and bind mounts. Absent in older records. */
+  leftOut?: readonly string[]
+  bound?: readonly string[]
+  /** PVE uses suspend mode instead of the requested snapshot mode. */
+  suspends?: boolean
   /** The storage also holds the guest's disks. */
   isSame?: boolean
   /**
@@ -62,7 +78,8 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
     const running = (await pve.node.activeTasks(guest.node)).find((task) => task.type === 'vzdump')
     const storages = await pve.storage.on(guest.node)
     const found = storages.find((one) => one.storage === storage)
-    const own = storagesOf((await pve.guest.config(guest)).values)
+    const { values } = await pve.guest.config(guest)
+    const own = storagesOf(values)
     const used = guest.kind === 'lxc' ? own : []
     const isReady = found?.active === true && found.content.includes('backup')
     return {
@@ -71,6 +88,8 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
       storage: found ? { ...found, content: [...found.content] } : null,
       running: running ?? null,
       isSame: own.includes(storage),
+      ...leftOutIn(guest, values),
+      suspends: mode === 'snapshot' && (await fallsBackToSuspend(guest, values, pve)),
       gone: await readBackupProblems(guest, mode, pve),
       // PVE mounts all volumes as for a start, including those that the backup leaves out.
       refused: used.filter((id) => storages.some((one) => one.storage === id && !one.content.includes('rootdir'))),
@@ -86,10 +105,11 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
       ? [block('disks', say('backup.refused', { storages: facts.refused.join(', ') }))]
       : []),
     ...partProblemChecks(facts.gone),
-    ...roomChecks(input.storage, facts),
+    ...leftOutChecks(facts),
     ...(facts.isSame ? [warn('same', say('backup.same-storage', { storage: input.storage }))] : []),
     ...keptChecks(input.storage, facts),
     ...modeChecks(input.mode, facts),
+    ...(facts.suspends ? [warn('suspend', say('backup.suspends'))] : []),
   ],
   steps: ({ vmid, storage, mode }, facts) => {
     const { node } = present(facts)
@@ -110,8 +130,21 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
       },
     ]
   },
-  impact: ({ mode }, { guest, kept }) => ({
-    downtime: guest?.status !== 'running' || mode === 'snapshot' ? 'none' : mode === 'stop' ? 'restart' : 'maybe',
+  effects: ({ storage, mode }, facts) => {
+    const guest = present(facts)
+    const stops = mode === 'stop' && guest.status === 'running'
+    return [
+      takesSpace({ node: guest.node, storage }, 'backup', facts.kept?.lastBytes ?? null),
+      ...(stops ? [{ kind: 'stops-guest', node: guest.node, guest } as const] : []),
+    ]
+  },
+  impact: ({ mode }, { guest, kept, suspends }) => ({
+    downtime:
+      guest?.status !== 'running' || (mode === 'snapshot' && !suspends)
+        ? 'none'
+        : mode === 'stop'
+          ? 'restart'
+          : 'maybe',
     data: kept && kept.deletes.length > 0 ? 'old-backups' : 'none',
     says: say('backup.costs'),
   }),
@@ -132,18 +165,31 @@ function storageChecks(name: string, { storage, running }: Facts): RunCheck[] {
   ]
 }
 
-/** The size is estimated from the last backup. */
-function roomChecks(name: string, { storage, kept }: Facts): RunCheck[] {
-  const free = storage?.free ?? null
-  if (free === null) return []
-  const last = kept?.lastBytes ?? null
-  const params = { storage: name, free: inGib(free) }
-  if (last !== null) return last > free ? [warn('room', say('backup.tight', { ...params, last: inGib(last) }))] : []
-  return free < gibibyte * 4 ? [warn('room', say('backup.full', params))] : []
+/** PVE names these only in its log. */
+function leftOutChecks({ leftOut = [], bound = [] }: Facts): RunCheck[] {
+  return [
+    ...(leftOut.length > 0 ? [warn('left-out', say('backup.left-out', { disks: leftOut.join(', ') }))] : []),
+    ...(bound.length > 0 ? [warn('bind-mounts', say('backup.left-out-bind', { disks: bound.join(', ') }))] : []),
+  ]
 }
 
-const gibibyte = 1024 ** 3
-const inGib = (bytes: number): number => Math.round((bytes / gibibyte) * 10) / 10
+const nameOf = ({ key, options }: Disk): string => (options['mp'] === undefined ? key : `${key} (${options['mp']})`)
+
+function leftOutIn({ kind }: GuestNow, values: ConfigValues): Pick<Facts, 'leftOut' | 'bound'> {
+  const disks = parseDisks(values).filter(isDataDisk)
+  const isBound = ({ role, storage }: Disk) => role === 'mount' && storage === null
+  // A disk of the node is saved like any other, unless it is excluded.
+  const isLeftOut = (disk: Disk) => (kind === 'qemu' ? !isOn(disk.options['backup'] ?? '1') : isUnsaved(kind)(disk))
+  return { leftOut: disks.filter(isLeftOut).map(nameOf), bound: disks.filter(isBound).map(nameOf) }
+}
+
+/** vzdump asks only about the volumes that it saves (pve-container: src/PVE/VZDump/LXC.pm, prepare). */
+async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, pve: PveReader): Promise<boolean> {
+  if (guest.kind !== 'lxc' || guest.status !== 'running') return false
+  const saved = parseDisks(values).filter((disk) => isDataDisk(disk) && !isUnsaved('lxc')(disk))
+  const { unable } = await readSnapshotObstacles(guest, saved, pve)
+  return unable.length > 0
+}
 
 async function readKept(
   { vmid, node, kind }: GuestNow,

@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import { block, ok, warn } from '../define-runbook.ts'
+import type { GuestNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { GuestFacts } from './facts.ts'
 
@@ -36,7 +37,7 @@ export const unprotected = (isProtected: boolean): RunCheck[] =>
   isProtected ? [block('protection', say('hardware.protected'))] : []
 
 /** HA accepts requests for a guest in its error state but ignores them (docs/pve-behaviour.md §14.1). */
-export function haHealthy({ guest }: GuestFacts): RunCheck[] {
+export function haHealthy({ guest }: { guest: Pick<GuestNow, 'ha'> | null }): RunCheck[] {
   if (!guest?.ha.managed) return []
   const state = guest.ha.state ?? '?'
   if (state === 'error') return [block('ha', say('check.ha-error'))]

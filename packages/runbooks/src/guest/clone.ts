@@ -4,6 +4,7 @@ import { fixedAddress, isOn, keysOf, parseDisk, parseProperty, sizeText, type Co
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { defineRunbook, type Need, type Step } from '../define-runbook.ts'
+import { takesSpace } from '../effects/effect.ts'
 import { secret, type Secret } from '../fields.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -13,7 +14,6 @@ import { lineDifferences, writeLines } from './config-change.ts'
 import { rightFor } from './config-keys.ts'
 import { isDataDisk } from './drive-line.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
-import { othersUse } from './others-use.ts'
 import { notGrownInside, growAct, sizeNow, sizeOf } from './disk.ts'
 import { bridgeNeeds, isRootsCopy, mappingNeeds, unlike } from './vm-rights.ts'
 
@@ -70,6 +70,11 @@ export const guestClone = defineRunbook<Clone, CloneFacts>({
       ...(wanted.start ? [startStep(made, signInLater(wanted, config)), ...addressStep(made, wanted, config)] : []),
     ]
   },
+  // The wizard counts the space of all its clones together.
+  effects: ({ full }, facts) =>
+    disksIn(facts.config).map(({ storage }) =>
+      takesSpace({ node: present(facts).node, storage: full?.storage ?? storage }, 'growth', null),
+    ),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   needs: cloneNeeds,
   next: ({ newid, name, lines, start }, { config }) =>
@@ -193,7 +198,7 @@ function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted
         }),
       // If this VMID was taken by another guest first, that guest is not touched.
       verify: async (pve) => ((await pve.guest.find(made.vmid))?.name === made.name ? say('delete.still-there') : null),
-      guard: (pve) => othersUse(pve, made),
+      effects: () => [{ kind: 'deletes-disks', guest: made, by: 'undo' }],
       untilDone: true,
     },
   }
@@ -291,6 +296,7 @@ const startStep = ({ node, kind, vmid }: GuestNow, remark: Said | null): Step =>
     shell: [tool(kind), 'start', String(vmid)],
     task: { types: ['qmstart', 'vzstart'], id: String(vmid) },
   }),
+  effects: [{ kind: 'starts-guest', node, guest: null }],
   already: async (pve) => (await pve.guest.find(vmid))?.status === 'running',
   verify: async (pve) => ((await pve.guest.find(vmid))?.status === 'running' ? null : say('clone.not-running')),
   remark: async () => remark,

@@ -1,37 +1,29 @@
 import type { RunCheck } from '@steward/contracts'
 import { addressAfter, type ConfigValues } from '@steward/pve-format'
-import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import type { Effect } from '../effects/effect.ts'
 import { say } from '../say.ts'
 import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from './addresses.ts'
 import { agentIsOn } from './agent.ts'
-import { partProblemChecks, type PartProblem } from './cards.ts'
 import { exists, quorum, unlocked } from './checks.ts'
 import { allAddresses, waysOf } from './clone-addresses.ts'
-import { boundIn, linkedRoom, roomChecks, snippetStorages } from './clone-sources.ts'
+import { boundIn, snippetStorages, spaceForCopies } from './clone-sources.ts'
 import { accessIn, bootDisk, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
 import { ClonesInput, cloudInitIn, isUntouchedImage, type ClonesWanted as Wanted } from './clones-form.ts'
 import { present, readGuest } from './facts.ts'
 import { dhcpInstead, withAddresses, withAutomatic6, withSecondAddress } from './fresh-network.ts'
-import { readHvm, usesKvm } from './kvm.ts'
 import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
-import { readStart } from './next-start.ts'
-import { tooManyCheck, tooManyIn } from './processors.ts'
 import { needsQcow2 } from './slots.ts'
 
 type Facts = CloneFacts & {
   vmids: readonly number[]
-  /** Free bytes on the storages of the source's node; null if that is not known. */
-  storages: Readonly<Record<string, { free: number | null; shared: boolean; linkable: boolean; qcow2?: boolean }>>
+  /** The storages of the source's node. */
+  storages: Readonly<Record<string, { shared: boolean; linkable: boolean; qcow2?: boolean }>>
   addresses: AddressFacts
   /** DNS servers of the node, if the clones inherit them. Absent in older records. */
   dns?: readonly string[] | null
-  lacksKvm?: boolean
-  /** CPUs of the target node. Absent in older records. */
-  cpus?: number | null
   /** In PVE's format. Absent in older records. */
   tags?: string
-  /** Parts that are missing for a clone's start. Absent in older records. */
-  starts?: PartProblem[]
 }
 
 const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
@@ -67,23 +59,20 @@ export const guestClones = defineRunbook<Wanted, Facts>({
       config: values,
       vmids: [...(await pve.cluster.freeVmids(count, first))],
       storages: Object.fromEntries(
-        (await pve.storage.on(guest.node)).map(({ storage, free, shared, kind }) => [
+        (await pve.storage.on(guest.node)).map(({ storage, shared, kind }) => [
           storage,
-          { free, shared, linkable: linksOn(guest.kind, kind), qcow2: guest.kind === 'qemu' && needsQcow2(kind) },
+          { shared, linkable: linksOn(guest.kind, kind), qcow2: guest.kind === 'qemu' && needsQcow2(kind) },
         ]),
       ),
       addresses: await readAddressFacts(allAddresses(wanted), pve),
       ...(wanted.tags && { tags: await pve.cluster.storedTags(wanted.tags.join(';')) }),
-      cpus: (await pve.cluster.nodes()).find(({ name }) => name === (wanted.target ?? guest.node))?.cpus ?? null,
-      // The source counts as another guest that may use the same device.
-      starts: await readStart(values, { kind: guest.kind, node: wanted.target ?? guest.node, vmid: 0 }, pve),
       dns: nameserver === undefined && values['nameserver'] === undefined ? await pve.node.dns(guest.node) : null,
-      ...(guest.kind === 'qemu' && { lacksKvm: usesKvm(values) && (await readHvm(guest.node, pve)) === false }),
     }
   },
   title: ({ vmid, count }, { guest }) => say('clone.title', { name: guest?.name ?? String(vmid), vmid, count }),
   checks: (wanted, facts) => [exists(facts), ...(facts.guest ? checksFor(wanted, facts) : [])],
   steps: () => [],
+  effects: effectsOf,
   parts: (wanted, facts) => ({
     // PVE locks a running guest, and any container, while it is cloned.
     atOnce: facts.guest?.kind === 'qemu' && facts.guest.status !== 'running' ? atOnceMost : 1,
@@ -182,22 +171,33 @@ function checksFor(wanted: Wanted, facts: Facts): RunCheck[] {
     quorum(facts),
     ...unlocked(facts),
     ...copyChecks(wanted, facts),
-    ...(wanted.start ? tooManyCheck(wanted.target ?? present(facts).node, tooManyOf(wanted, facts)) : []),
     ...accessChecks(wanted, facts),
     ...networkChecks(wanted, facts),
-    ...partProblemChecks(facts.starts, wanted.start),
-    ...(facts.lacksKvm && wanted.start ? [block('kvm', say('kvm.missing', { node: present(facts).node }))] : []),
   ]
 }
 
-const tooManyOf = ({ cores }: Wanted, { guest, config, cpus = null }: Facts) =>
-  guest?.kind === 'qemu' ? tooManyIn({ ...config, ...(cores !== undefined && { cores: String(cores) }) }, cpus) : null
+/** Clones that are not started now are checked too, because they are made to be started. */
+function effectsOf(wanted: Wanted, facts: Facts): Effect[] {
+  const { storage: to, count, gib, cores, start } = wanted
+  const { node } = present(facts)
+  const disks = disksIn(facts.config, gib === undefined ? {} : { [facts.disk ?? '']: gib * 1024 ** 3 })
+  const values = { ...facts.config, ...(cores !== undefined && { cores: String(cores) }) }
+  return [
+    ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, facts) }),
+    {
+      kind: 'starts-guest',
+      node: wanted.target ?? node,
+      guest: null,
+      config: { values },
+      ...(!start && { optional: true }),
+    },
+  ]
+}
 
 function copyChecks(wanted: Wanted, facts: Facts): RunCheck[] {
   const { config, storages } = facts
   const source = present(facts)
-  const { storage, target, count, gib } = wanted
-  const disks = disksIn(config, gib === undefined ? {} : { [facts.disk ?? '']: gib * 1024 ** 3 })
+  const { storage, target } = wanted
   const away = target !== undefined && target !== source.node
   const local = storagesIn(config).find((id) => !storages[id]?.shared)
   const full = isFull(wanted, facts)
@@ -217,7 +217,7 @@ function copyChecks(wanted: Wanted, facts: Facts): RunCheck[] {
     ...(full && source.kind === 'lxc' && source.status === 'running'
       ? [block('runs', say('clone.container-runs'))]
       : []),
-    ...(full ? roomChecks({ disks, to: storage, count }, storages) : linkedRoom(disks, storages)),
+    ...(full ? [] : [ok('copy', say('clone.is-linked'))]),
     ...(source.template ? [] : [warn('identity', say('clone.identity', { name: source.name }))]),
     ...(source.status === 'running' && source.kind === 'qemu'
       ? [warn('runs', say(agentIsOn(config['agent']) ? 'clone.runs-frozen' : 'clone.runs'))]

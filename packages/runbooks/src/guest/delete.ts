@@ -4,11 +4,10 @@ import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
-import type { BackupNow, GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
+import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import { say } from '../say.ts'
-import { backupCheck } from './backup-check.ts'
-import { exists, notSelf, unlocked } from './checks.ts'
+import { exists, unlocked } from './checks.ts'
 import { clearStep, creationLocks, readLock, type LockFacts } from './clear-lock.ts'
 import { displayName, nameWithVmid, present, Vmid } from './facts.ts'
 import { beforeRemoval, isStill, type BeforeRemoval } from './identity.ts'
@@ -20,22 +19,15 @@ const Input = z.object({
   halfMade: z.literal(true).optional(),
 })
 type Facts = LockFacts & {
-  backup: BackupNow | null
   protectedNow: boolean
   tasks: readonly LiveTask[]
-  /** Its disks that other guests also use; PVE deletes them anyway. Absent in older records. */
-  usedBy?: readonly { volid: string; guests: readonly string[] }[]
   /** Absent in older records. */
   doomed?: BeforeRemoval
   /** Linked clones that depend on this template's disks. */
   neededBy: readonly string[]
 }
 
-/**
- * Removes a guest with its disks. Without quorum, PVE destroys the disks and then fails at the configuration
- * (docs/pve-behaviour.md §6.3), so quorum must be certain. An incomplete guest is unlocked first, if its lock is proven
- * to be left over.
- */
+/** Removes a guest with its disks. An incomplete guest is unlocked first, if its lock is proven to be left over. */
 export const guestDelete = defineRunbook<z.infer<typeof Input>, Facts>({
   id: 'guest-delete',
   rights: [{ privilege: 'VM.Allocate' }],
@@ -44,17 +36,15 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Facts>({
   async read({ vmid }, pve) {
     const facts = await readLock(vmid, pve)
     const { guest } = facts
-    if (!guest) return { ...facts, backup: null, protectedNow: false, tasks: [], neededBy: [] }
+    if (!guest) return { ...facts, protectedNow: false, tasks: [], neededBy: [] }
     const config = await pve.guest.config(guest)
     const { values } = config
     const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(vmid))
     return {
       ...facts,
-      backup: await pve.guest.lastBackup(vmid),
       doomed: beforeRemoval(config),
       protectedNow: values['protection'] === '1',
       tasks: [...tasks],
-      usedBy: await othersOn(guest, values, pve),
       neededBy: guest.template ? await clonesOn(guest, values, pve) : [],
     }
   },
@@ -76,9 +66,8 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Facts>({
 })
 
 function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
-  const { quorate, protectedNow, backup, tasks, neededBy } = facts
+  const { protectedNow, tasks, neededBy } = facts
   return [
-    quorate === true ? ok('quorum', say('check.quorum-ok')) : block('quorum', say('delete.no-quorum')),
     guest.status === 'stopped' ? ok('off', say('delete.off')) : block('off', say('delete.runs')),
     ...(protectedNow ? [block('protection', say('delete.protected'))] : []),
     ...tasks.map((task) => block('task', say('delete.task', { type: task.type, user: task.user }))),
@@ -89,34 +78,7 @@ function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
       : guest.template
         ? [warn('template', say('delete.template'))]
         : []),
-    ...(facts.usedBy ?? []).map(({ volid, guests }) =>
-      block(`disk-${volid}`, say('delete.disk-used', { volid, guests: guests.join(', ') })),
-    ),
-    backupCheck(backup),
-    ...notSelf(facts).map((check): RunCheck => ({ ...check, level: 'block' })),
   ]
-}
-
-/**
- * PVE deletes every volume with the guest's VMID in its name, even if another guest uses it (qemu-server:
- * src/PVE/QemuServer.pm, destroy_vm).
- */
-async function othersOn(
-  { vmid }: GuestNow,
-  values: ConfigValues,
-  pve: PveReader,
-): Promise<NonNullable<Facts['usedBy']>> {
-  const own = parseDisks(values).flatMap(({ volume }) => (volume && ownerOf(volume) === String(vmid) ? [volume] : []))
-  const shared = await Promise.all(
-    own.map(async (volid) => {
-      const others = (await pve.storage.usersOf(volid)).filter((user) => user !== vmid)
-      return {
-        volid,
-        guests: await Promise.all(others.map(async (id) => (await pve.guest.find(id))?.name ?? String(id))),
-      }
-    }),
-  )
-  return shared.filter(({ guests }) => guests.length > 0)
 }
 
 /** PVE would destroy all other disks before it fails at one that clones need, so this is checked first. */
@@ -177,6 +139,7 @@ export function destroyStep(guest: GuestNow, doomed?: BeforeRemoval): Step {
       shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
       task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
     }),
+    effects: [{ kind: 'deletes-disks', guest, by: 'removal' }],
     ...(doomed && { deletes: [doomed.digest] }),
     already: async (pve) => (await pve.guest.find(vmid)) === null,
     stake: guestStake(guest),

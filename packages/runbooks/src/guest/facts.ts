@@ -43,3 +43,8 @@ export const titleParams = (vmid: number, guest: GuestNow | null): { name: strin
   name: displayName(vmid, guest),
   vmid,
 })
+
+export const listOf = (guests: readonly Pick<GuestNow, 'name'>[]): string => {
+  const names = guests.map((guest) => guest.name)
+  return names.length > 8 ? `${names.slice(0, 8).join(', ')} …` : names.join(', ')
+}

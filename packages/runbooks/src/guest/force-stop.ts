@@ -7,11 +7,9 @@ import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { agentIsOn } from './agent.ts'
-import { partProblemChecks, type PartProblem } from './cards.ts'
-import { exists, haHealthy, notSelf } from './checks.ts'
+import { exists } from './checks.ts'
 import { endAct } from './end-task.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
-import { readNextStart } from './next-start.ts'
 import { powerStep, stillThere, stopOf } from './power.ts'
 
 const Input = z.object({ vmid: Vmid, after: z.enum(['off', 'start']) })
@@ -33,8 +31,6 @@ type Facts = GuestFacts & {
   /** PVE accepts `overrule-shutdown` here. */
   overrule: boolean
   agentOn: boolean
-  /** Parts that are missing for its next start. Absent in older records. */
-  starts?: PartProblem[]
 }
 
 /**
@@ -61,7 +57,8 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Facts>({
         ? [overrule(guest, waiting)]
         : [...(waiting ? [endTask(guest, waiting)] : []), forceOff(guest)]),
       staysOff(guest, after),
-      ...(after === 'start' ? [powerStep('start', guest)] : []),
+      // It hangs already, and must be stopped even if it cannot start again.
+      ...(after === 'start' ? [powerStep('start', guest, { config: 'present', optional: true })] : []),
       ...(after === 'start' && facts.agentOn ? [agentAnswers(guest)] : []),
     ]
   },
@@ -90,7 +87,7 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Facts>({
   ],
 })
 
-async function readForceStop({ vmid, after }: z.infer<typeof Input>, pve: PveReader): Promise<Facts> {
+async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): Promise<Facts> {
   const facts = await readGuest(vmid, pve)
   const { guest } = facts
   if (!guest) return { ...facts, waiting: null, others: [], own: false, overrule: false, agentOn: false }
@@ -108,7 +105,6 @@ async function readForceStop({ vmid, after }: z.infer<typeof Input>, pve: PveRea
       !guest.ha.managed &&
       isAtLeast((await pve.node.version(guest.node)) ?? '', '8.2'),
     agentOn: guest.kind === 'qemu' && agentIsOn((await pve.guest.config(guest)).values['agent']),
-    starts: after === 'start' ? await readNextStart(guest, pve) : [],
   }
 }
 
@@ -124,10 +120,6 @@ function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
       ? [ok('way', say(oneCall ? 'rescue.one-call' : guest.ha.managed ? 'rescue.by-ha' : 'rescue.two-calls'))]
       : []),
     ...(own ? [ok('own', say('rescue.own'))] : []),
-    ...haHealthy(facts),
-    // It hangs already, and must be stopped in any case.
-    ...partProblemChecks(facts.starts, false),
-    ...notSelf(facts),
   ]
 }
 

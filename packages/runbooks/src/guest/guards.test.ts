@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Step } from '../define-runbook.ts'
+import { withSafetyChecks } from '../effects/guards.ts'
 import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
 import { knownTo } from '../record.ts'
 import { exists } from './checks.ts'
@@ -90,17 +91,21 @@ test('a failed hibernation leaves a lock, so the run never reports that nothing 
   expect(powerStep('start', guest).atomic).toBe(true)
 })
 
-test('a restored guest is not removed while another guest uses its disk', async () => {
-  const { undo } = restoreStep(guest, 'nas:backup/vzdump-qemu-101-2026_12_01-00_00_00.vma.zst', { contents: undefined })
-  const pve = (users: number[]) =>
+test('a restored guest is not removed while another guest uses its disk, or without quorum', async () => {
+  const step = restoreStep(guest, 'nas:backup/vzdump-qemu-101-2026_12_01-00_00_00.vma.zst', { contents: undefined })
+  const undo = withSafetyChecks([step], {})[0]?.undo
+  const pve = (users: number[], quorate = true) =>
     readerWith(lookAt(guest), {
+      self: { vmid: null, node: null },
+      cluster: { quorate: async () => quorate },
       guest: {
         config: async () => ({ digest: 'd1', pending: {}, values: { scsi0: 'nas:101/vm-101-disk-0.qcow2,size=8G' } }),
       },
       storage: { usersOf: async () => users },
     })
-  const guard = async (users: number[]) =>
-    typeof undo === 'object' && 'act' in undo ? undo.guard?.(pve(users)) : 'there is no way back'
+  const guard = async (users: number[], quorate = true) =>
+    typeof undo === 'object' && 'act' in undo ? undo.guard?.(pve(users, quorate)) : 'there is no way back'
   expect(await guard([101, 102])).toMatchObject({ key: 'storage.in-use', params: { vmids: '102' } })
   expect(await guard([101])).toBeNull()
+  expect(await guard([101], false)).toMatchObject({ key: 'delete.no-quorum' })
 })

@@ -4,7 +4,6 @@ import type { Step } from '../define-runbook.ts'
 import type { PveReader, TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { disksOn } from '../storage/guest-volumes.ts'
-import { othersUse } from './others-use.ts'
 import { call } from '../template/calls.ts'
 import { output, path, text, type Known, type Text } from '../text.ts'
 
@@ -76,7 +75,7 @@ export function createGuest(making: Making): Step {
           task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${made}` },
         }),
       verify: async (pve) => ((await isOwn(pve)) ? say('template.still-there', { name, vmid: known(made) }) : null),
-      guard: (pve) => othersUse(pve, { kind, node, vmid: known(made) }),
+      effects: () => [{ kind: 'deletes-disks', guest: { kind, node, name, vmid: known(made) }, by: 'undo' }],
       untilDone: true,
     },
   }
@@ -96,6 +95,7 @@ export const startGuest = ({
     node,
     task: { types: ['qmstart', 'vzstart'], id: text`${made}` },
   }),
+  effects: [{ kind: 'starts-guest', node, guest: null }],
   already: async (pve) => (await pve.guest.find(known(made)))?.status === 'running',
   verify: async (pve) => ((await pve.guest.find(known(made)))?.status === 'running' ? null : say('clone.not-running')),
   undo: 'nothing-to-undo',

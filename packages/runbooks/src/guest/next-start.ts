@@ -47,6 +47,8 @@ async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): 
     if (away.has(storage)) return { part: key, isSure: false, says: say('power.storage-away', { key, storage, node }) }
     const state = await pve.storage.findVolume({ node, storage, volid })
     if (state === 'no-storage') return { part: key, isSure: true, says: say('power.no-storage', { storage }) }
+    if (state === 'disabled')
+      return { part: key, isSure: true, says: say('power.storage-disabled', { key, storage, node }) }
     if (state !== 'missing') return null
     return {
       part: key,
@@ -67,7 +69,7 @@ async function readFiles({ node }: Place, lines: ConfigValues, pve: PveReader): 
   ]
   const found = files.map(async ({ part, volid }) => {
     const state = await pve.storage.findVolume({ node, storage: volid.split(':')[0] ?? '', volid })
-    const isGone = state === 'missing' || state === 'no-storage'
+    const isGone = state !== null && state !== 'there'
     return isGone ? [{ part, isSure: true, says: say('power.no-file', { part, volid, node }) }] : []
   })
   return (await Promise.all(found)).flat()

@@ -1,17 +1,14 @@
 import { shutdownPatienceSec, type RunCheck, type RunImpact, type Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type ActValue, type PveAct } from '../acts.ts'
+import { takesSpace, type Effect, type StartsGuest } from '../effects/effect.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, ok, type Json, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader, TaskEndNow } from '../pve-reader.ts'
 import { say, type RunKey } from '../say.ts'
-import { partProblemChecks, type PartProblem } from './cards.ts'
-import { exists, haHealthy, notATemplate, notSelf, quorum, unlocked } from './checks.ts'
+import { exists, notATemplate, quorum, unlocked } from './checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
-import { lacksKvm } from './kvm.ts'
 import { heldByCleanUp } from './lock-file.ts'
-import { readNextStart } from './next-start.ts'
-import { readTooMany, tooManyCheck, type TooMany } from './processors.ts'
 import { readStatePlace, type StatePlace } from './vmstate.ts'
 
 export const powerActions = ['start', 'shutdown', 'stop', 'reboot', 'reset', 'pause', 'hibernate', 'resume'] as const
@@ -26,11 +23,6 @@ type Facts = GuestFacts & {
   atWorkSec?: number
   /** Only for hibernating. */
   state?: StatePlace
-  /** Only for starting: the VM needs hardware virtualization, which its node lacks. */
-  lacksKvm?: boolean
-  tooMany?: TooMany | null
-  /** Parts that are missing for its next start. Absent in older records. */
-  starts?: PartProblem[]
 }
 
 type Way = {
@@ -147,21 +139,17 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Facts>({
       atWork,
       // The node's clock may be ahead.
       ...(atWork && { atWorkSec: Math.max(0, pve.now() - atWork.startedAt) }),
-      ...((action === 'start' || action === 'reboot') && {
-        lacksKvm: await lacksKvm(guest, pve),
-        tooMany: await readTooMany(guest, pve),
-        ...(willStart(action, guest) && { starts: await readNextStart(guest, pve) }),
-      }),
       ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readStatePlace(guest, pve) }),
     }
   },
   title: ({ vmid, action }, { guest }) => say(`power.title-${action}`, titleParams(vmid, guest)),
-  checks: ({ action }, facts) => [
-    exists(facts),
-    ...(facts.guest ? checksFor(action, facts, facts.guest) : []),
-    ...(action === 'start' || action === 'resume' ? [] : notSelf(facts)),
-  ],
-  steps: ({ action }, facts) => [powerStep(action, present(facts))],
+  checks: ({ action }, facts) => [exists(facts), ...(facts.guest ? checksFor(action, facts, facts.guest) : [])],
+  steps({ action }, facts) {
+    const guest = present(facts)
+    return [powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})]
+  },
+  effects: (_, { guest, state }) =>
+    guest && state ? [takesSpace({ node: guest.node, storage: state.storage }, 'memory', guest.memory)] : [],
   impact: ({ action }, { guest }) =>
     isOffAlready(action, guest)
       ? quiet
@@ -213,8 +201,6 @@ function checksFor(action: PowerAction, facts: Facts, guest: GuestNow): RunCheck
     ...(action === 'reboot' && guest.kind === 'lxc' && guest.lock !== null
       ? [block('restart', say('power.locked-container'))]
       : []),
-    ...haHealthy(facts),
-    ...partProblemChecks(facts.starts),
     ...stateFits(action, facts, guest),
   ]
 }
@@ -265,13 +251,9 @@ function stateFits(action: PowerAction, facts: Facts, guest: GuestNow): RunCheck
   const sleeps = action === 'resume' && guest.lock === 'suspended'
   if (status !== 'running' && !sleeps && ['reboot', 'reset', 'pause', 'hibernate', 'resume'].includes(action))
     return [block('state', say('power.is-off'))]
-  if (facts.lacksKvm && willStart(action, guest)) return [block('kvm', say('kvm.missing', { node: guest.node }))]
-  if (facts.tooMany && willStart(action, guest)) return tooManyCheck(guest.node, facts.tooMany)
   if (facts.state && facts.state.devices.length > 0)
     return [block('devices', say('power.passthrough', { devices: facts.state.devices.join(', ') }))]
   if (isOffAlready(action, guest)) return [ok('state', say('power.off-already'))]
-  if (facts.state && (facts.state.free ?? Infinity) < guest.memory)
-    return [warn('room', say('power.state-tight', { storage: facts.state.storage }))]
   if ((action === 'start' || action === 'resume') && runs(guest)) return [ok('state', say('power.on-already'))]
   const busy = busyChecks(action, facts, guest)
   if (busy.length > 0) return busy
@@ -317,8 +299,16 @@ const listens = (kind: GuestNow['kind'], agent: Facts['agent']): RunCheck =>
       ? ok('listens', say(agent === 'answers' ? 'power.agent-listens' : 'power.agent-asked'))
       : warn('listens', say(agent === 'silent' ? 'power.agent-silent' : 'power.acpi-only'))
 
+type StartOptions = Pick<StartsGuest, 'config' | 'optional'>
+
+function effectsOf(action: PowerAction, guest: GuestNow, start: StartOptions): Effect[] {
+  const stops = { kind: 'stops-guest', node: guest.node, guest } as const
+  const starts = { kind: 'starts-guest', node: guest.node, guest, ...start } as const
+  return action === 'start' || action === 'resume' ? [starts] : action === 'reboot' ? [stops, starts] : [stops]
+}
+
 /** The step of one power action, also used by other runs. */
-export function powerStep(action: PowerAction, guest: GuestNow): Step {
+export function powerStep(action: PowerAction, guest: GuestNow, start: StartOptions = {}): Step {
   const way = ways[action]
   const { vmid, node, kind } = guest
   // If the storage is still full, QEMU pauses again within a second: one check is not enough.
@@ -331,6 +321,7 @@ export function powerStep(action: PowerAction, guest: GuestNow): Step {
     id: action,
     title: say(`power.title-${action}`, titleParams(vmid, guest)),
     act: powerAct(way, guest),
+    effects: effectsOf(action, guest, start),
     already: async (pve) => {
       if (action === 'reboot' || action === 'reset') return false
       const now = await pve.guest.find(vmid)

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { Runbook } from '../define-runbook.ts'
 import { firstTyped, formOf } from '../form.ts'
 import { vmCreate } from '../new-guest/vm.ts'
+import { makePlan } from '../plan.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { downloadChecks } from '../storage/download.ts'
 import { fetchNeeds, mayFetchAt } from '../storage/fetch-right.ts'
@@ -163,19 +164,22 @@ test('a guest that HA keeps off can be backed up in stop mode', async () => {
 
 test('a disk that another guest also uses is reported before its owner is removed', async () => {
   const volume = 'nas:101/vm-101-disk-1.qcow2'
-  const removed = (users: number[]) =>
-    against(
+  const removed = async (users: number[]) => {
+    const { checks } = await makePlan(
       guestDelete,
-      {},
+      { vmid: 101 },
       holding(
         { scsi1: `${volume},shared=1,size=8G` },
         { status: 'stopped' },
         {
           storage: { usersOf: async () => users, files: async () => [] },
-          guest: { lastBackup: async () => null },
+          guest: { lastBackup: async () => null, ownerOf: async () => ({ name: 'other' }) },
+          safety: { problems: async () => ({ open: [], unchecked: [] }) },
         },
       ),
     )
+    return checks.map(({ level, says }) => `${level} ${says.key}`)
+  }
   expect(await removed([101, 305])).toContain('block delete.disk-used')
   expect(await removed([101])).not.toContain('block delete.disk-used')
 })

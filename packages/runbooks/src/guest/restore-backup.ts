@@ -5,12 +5,13 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { backup as backupField, freeVmid, guestName, node, storage, toggle, type About } from '../fields.ts'
 import type { GuestNow, NodeNow } from '../pve-reader.ts'
 import { ageOf } from '../repair/age.ts'
+import { nodePartChecks, withNodeParts } from '../repair/node-parts.ts'
 import { say } from '../say.ts'
 import { chosen } from '../suggest.ts'
 import { contentNeeds, diskContent, ownChecks, readContents, storageChecks, type Contents } from './backup-contents.ts'
 import { quorum } from './checks.ts'
 import { powerStep } from './power.ts'
-import { restoreStep, staysOff, twinChecks } from './restore.ts'
+import { restoreStep, startOf, staysOff, twinChecks } from './restore.ts'
 
 const ownerOf = readBackupName
 
@@ -64,6 +65,7 @@ type Facts = {
   isTaken: boolean
   /** Name of the guest that now has the VMID in the backup. */
   owner?: string | null
+  ownerNode?: string | null
   /** Absent in older records. */
   contents?: Contents
   takenBy?: string | null
@@ -110,6 +112,7 @@ export const backupRestore = defineRunbook<Wanted, Facts>({
       unique: unique ?? owner !== null,
       maySetOptions: pve.may(`/vms/${vmid}`, 'VM.Config.Options'),
       owner: owner?.name ?? null,
+      ownerNode: owner?.node ?? null,
       ...(backup && { contents: await readContents(pve, { kind, node: name, volid: archive, own, to }) }),
     }
   },
@@ -141,7 +144,9 @@ export const backupRestore = defineRunbook<Wanted, Facts>({
         called: name,
         staysOff: owner !== null && staysOff(facts),
       }),
-      ...(start ? [powerStep('start', guest)] : []),
+      ...(start
+        ? [withNodeParts(powerStep('start', guest, startOf(contents)), contents?.nodeParts ?? [], target)]
+        : []),
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
@@ -183,6 +188,7 @@ function contentChecks({ archive, target }: Pick<Wanted, 'archive' | 'target'>, 
     ...(owner ? ownChecks(contents, owner, { isOver: false }) : []),
     ...(owner ? twinChecks(facts) : []),
     ...storageChecks({ contents, kind, node: target }),
+    ...(facts.ownerNode === target ? [] : nodePartChecks(contents?.nodeParts ?? [], target)),
   ]
 }
 

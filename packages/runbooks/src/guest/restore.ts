@@ -3,8 +3,11 @@ import { isOn, isSameGuest } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
-import type { FileNow, GuestNow } from '../pve-reader.ts'
+import { takesSpace, type StartsGuest } from '../effects/effect.ts'
+import type { FileNow, GuestNow, PveReader } from '../pve-reader.ts'
 import { ageOf } from '../repair/age.ts'
+import { nodePartChecks } from '../repair/node-parts.ts'
+import { savePointOf } from '../save-point/mark.ts'
 import { say } from '../say.ts'
 import { optionWords } from '../shell-words.ts'
 import { path, type Text } from '../text.ts'
@@ -17,10 +20,9 @@ import {
   type Contents,
 } from './backup-contents.ts'
 import { creationLocks } from './clear-lock.ts'
-import { exists, notATemplate, notSelf, quorum, unlocked } from './checks.ts'
+import { exists, notATemplate, quorum, unlocked } from './checks.ts'
 import { displayName, nameWithVmid, present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
 import { beforeRemoval, keptIdentity, type BeforeRemoval } from './identity.ts'
-import { othersUse } from './others-use.ts'
 import { powerStep } from './power.ts'
 import { guestStake } from './stake.ts'
 
@@ -43,6 +45,8 @@ type Facts = GuestFacts & {
   /** Absent in older records. */
   contents?: Contents
   snapshots?: number
+  /** Labels of the save points among them. */
+  savePoints?: readonly string[]
   /** A copy next to its original gets its own identity. */
   unique?: boolean
   /** The guest to be replaced, as it was when that was decided. */
@@ -83,7 +87,7 @@ export const guestRestore = defineRunbook<Wanted, Facts>({
       isInReach,
       unique: !over,
       ...(asked && { contents: await readContents(pve, asked) }),
-      ...(over && facts.guest && { snapshots: (await pve.guest.snapshots(facts.guest)).length }),
+      ...(over && facts.guest && (await readLostSnapshots(facts.guest, pve))),
       ...(over && now && { doomed: beforeRemoval(now) }),
     }
   },
@@ -118,7 +122,7 @@ export const guestRestore = defineRunbook<Wanted, Facts>({
     return [
       ...(runs ? [powerStep('shutdown', guest)] : []),
       overStep(guest, archive, facts),
-      ...(runs ? [powerStep('start', guest)] : []),
+      ...(runs ? [powerStep('start', guest, startOf(facts.contents))] : []),
     ]
   },
   impact: ({ over }, { guest }) =>
@@ -131,6 +135,10 @@ export const guestRestore = defineRunbook<Wanted, Facts>({
     ...contentNeeds(contents, { archive, owner: vmid, vmid: over ? vmid : newid }),
   ],
 })
+
+/** The backup may name a bridge, an image or a device that is gone. Its disks are new, so they are left out. */
+export const startOf = (contents: Contents | undefined): Pick<StartsGuest, 'config' | 'optional'> =>
+  contents?.needsToStart ? { config: { values: contents.needsToStart }, optional: true } : {}
 
 type Twin = { contents?: Contents; maySetOptions?: boolean }
 const startsToo = ({ contents }: Twin): boolean => contents?.startsAtBoot === true && contents.isOwn !== false
@@ -153,6 +161,7 @@ const contentChecks = (
   ...ownChecks(contents, name, { isOver: over }),
   ...storageChecks({ contents, kind, node: over ? node : from }),
   ...(over ? replaceChecks(contents, { name, kind, snapshots }) : []),
+  ...(over || from === node ? [] : nodePartChecks(contents?.nodeParts ?? [], from)),
 ]
 
 function backupChecks({ backup, ageSec, isInReach, guest }: Facts): RunCheck[] {
@@ -162,9 +171,15 @@ function backupChecks({ backup, ageSec, isInReach, guest }: Facts): RunCheck[] {
   return backup.takenAt === null ? [] : [ok('backup', say(`restore.age-${unit}`, { count }))]
 }
 
+async function readLostSnapshots(guest: GuestNow, pve: PveReader): Promise<Pick<Facts, 'snapshots' | 'savePoints'>> {
+  const all = await pve.guest.snapshots(guest)
+  const savePoints = all.flatMap((one) => savePointOf(one)?.label ?? [])
+  return { snapshots: all.length - savePoints.length, savePoints }
+}
+
 const overChecks = (facts: Facts): RunCheck[] => [
+  ...(facts.savePoints ?? []).map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
   ...unlocked(facts),
-  ...notSelf(facts),
   ...(facts.isProtected ? [block('protection', say('delete.protected'))] : []),
   ...notATemplate(facts),
 ]
@@ -202,7 +217,7 @@ const overStep = (
 })
 
 type How = {
-  contents: Pick<Contents, 'places' | 'hasFolders' | 'identity'> | undefined
+  contents: (Pick<Contents, 'places' | 'hasFolders' | 'identity'> & Partial<Pick<Contents, 'storages'>>) | undefined
   force?: true
   /** With new MAC addresses and a new UUID. */
   unique?: boolean
@@ -218,7 +233,8 @@ export function restoreStep(
   archive: Text,
   { contents = { places: {}, hasFolders: false }, force, unique = false, called, staysOff = false }: How,
 ): Step {
-  const { places, hasFolders, identity } = contents
+  const { places, hasFolders, identity, storages = [] } = contents
+  const guest = { vmid, kind, node: at, name }
   const nameKey = kind === 'qemu' ? 'name' : 'hostname'
   const others = {
     ...(unique && { unique: '1' }),
@@ -245,6 +261,16 @@ export function restoreStep(
       task: { types: ['qmrestore', 'vzrestore'], id: String(vmid) },
       asRoot: hasFolders,
     }),
+    effects: [
+      {
+        kind: 'relies-on-backup',
+        node: at,
+        volid: typeof archive === 'string' ? archive : null,
+        ...(force && { replaces: vmid }),
+      },
+      ...(force ? [{ kind: 'deletes-disks', guest, by: 'restore' } as const] : []),
+      ...storages.map((storage) => takesSpace({ node: at, storage }, 'disk', null)),
+    ],
     byTask: true,
     stake: guestStake({ vmid, name }),
     guard: async (pve) => ((await pve.guest.find(vmid)) === null ? null : say('clone.taken', { vmid })),
@@ -267,7 +293,7 @@ export function restoreStep(
           task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
         }),
       verify: async (pve) => ((await pve.guest.find(vmid)) === null ? null : say('delete.still-there')),
-      guard: (pve) => othersUse(pve, { kind, node: at, vmid }),
+      effects: () => [{ kind: 'deletes-disks', guest, by: 'undo' }],
       untilDone: true,
     },
   }

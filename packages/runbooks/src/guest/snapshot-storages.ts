@@ -1,52 +1,50 @@
-import { parseDisks } from '@steward/pve-format'
+import type { GuestKind, Said } from '@steward/contracts'
+import { parseDisks, type Disk } from '@steward/pve-format'
 import type { About } from '../fields.ts'
-import type { FiledDisk, GuestNow, PveReader } from '../pve-reader.ts'
+import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
 
-type Placed = { disk: FiledDisk; storage: string; kind: string | null; chained: boolean }
-
-/** The guest's disks, with the properties of their storages that matter for snapshots. */
-async function placed(guest: GuestNow, pve: PveReader): Promise<Placed[]> {
-  const [disks, storages, settings] = await Promise.all([
-    pve.guest.disks(guest),
-    pve.storage.on(guest.node),
-    pve.storage.settings(),
-  ])
-  return disks.flatMap((disk) => {
-    const storage = disk.volid.split(':')[0] ?? ''
-    if (disk.cdrom || !disk.volid.includes(':')) return []
-    const kind = storages.find((one) => one.storage === storage)?.kind ?? pve.storage.kind(guest.node, storage)
-    const chained = settings.some((one) => one.storage === storage && one.chained)
-    return [{ disk, storage, kind, chained }]
-  })
-}
+/** Keys of the disks that prevent a snapshot. `ofNode`: bind mounts and host disks, which no move can help. */
+export type SnapshotObstacles = { unable: readonly string[]; ofNode: readonly string[] }
 
 const ofFiles = new Set(['dir', 'nfs', 'cifs', 'cephfs'])
 const without = new Set(['lvm', 'iscsi', 'iscsidirect'])
+const notCopied: ReadonlySet<string> = new Set(['cdrom', 'cloudinit', 'unused'])
 
 const hasNone = (volid: string, kind: string | null) =>
   (ofFiles.has(kind ?? '') || without.has(kind ?? '')) && !volid.endsWith('.qcow2')
 
+function obstaclesIn(all: readonly Disk[], kindOf: (storage: string) => string | null): SnapshotObstacles {
+  const disks = all.filter(({ role }) => !notCopied.has(role))
+  return {
+    unable: disks.flatMap(({ key, volume, storage }) =>
+      storage !== null && hasNone(volume, kindOf(storage)) ? [key] : [],
+    ),
+    ofNode: disks.flatMap(({ key, volume }) => (volume.startsWith('/') ? [key] : [])),
+  }
+}
+
+export async function readSnapshotObstacles(
+  { node }: GuestNow,
+  disks: readonly Disk[],
+  pve: PveReader,
+): Promise<SnapshotObstacles> {
+  const storages = await pve.storage.on(node)
+  return obstaclesIn(disks, (id) => storages.find(({ storage }) => storage === id)?.kind ?? pve.storage.kind(node, id))
+}
+
+/** null if no disk explains it. */
+export function sayObstacles(kind: GuestKind, { unable, ofNode }: SnapshotObstacles): Said | null {
+  if (ofNode.length > 0)
+    return say(kind === 'lxc' ? 'snapshot.not-able-bind' : 'snapshot.not-able-host', { disks: ofNode.join(', ') })
+  return unable.length > 0 ? say('snapshot.not-able-disks', { disks: unable.join(', ') }) : null
+}
+
 /** The same check with the data of a form, to report it when the form opens. */
-export function withoutSnapshotsIn({ guest, config, storages }: About): string[] {
+export function whyNoSnapshot({ guest, config, storages }: About): Said | null {
   const kinds = new Map(storages.filter(({ node }) => node === guest?.node).map((row) => [row.storage, row.kind]))
-  return parseDisks(config ?? {}).flatMap(({ key, role, volume, storage }) =>
-    storage !== null && !notCopied.has(role) && hasNone(volume, kinds.get(storage) ?? null) ? [key] : [],
+  return sayObstacles(
+    guest?.kind ?? 'qemu',
+    obstaclesIn(parseDisks(config ?? {}), (id) => kinds.get(id) ?? null),
   )
 }
-const notCopied: ReadonlySet<string> = new Set(['cdrom', 'cloudinit', 'unused'])
-
-/** Disks that prevent a snapshot: a file that is not qcow2, or a storage without snapshots. */
-export const disksWithoutSnapshots = async (guest: GuestNow, pve: PveReader): Promise<string[]> =>
-  (await placed(guest, pve)).flatMap(({ disk, kind }) => (hasNone(disk.volid, kind) ? [disk.key] : []))
-
-/**
- * Its storages that can only roll back to the newest snapshot (pve-storage: volume_rollback_is_possible of
- * ZFSPoolPlugin.pm, and of Plugin.pm and LVMPlugin.pm for chains of volumes).
- */
-export const newestOnly = async (guest: GuestNow, pve: PveReader): Promise<string[]> => [
-  ...new Set(
-    (await placed(guest, pve)).flatMap(({ storage, kind, chained }) =>
-      kind === 'zfspool' || chained ? [storage] : [],
-    ),
-  ),
-]

@@ -1,53 +1,46 @@
 import type { RunCheck } from '@steward/contracts'
-import { isSnapshotName, suggestSnapshotName } from '@steward/pve-format'
+import { isSnapshotName, parseDisks, suggestSnapshotName } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { guest as guestField, text, toggle } from '../fields.ts'
 import { wrong } from '../form.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
-import type { BackupNow, GuestNow, PveReader, SnapshotNow } from '../pve-reader.ts'
+import type { GuestNow, PveReader, SnapshotNow } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
 import { partProblemChecks, type PartProblem } from './cards.ts'
-import { exists, notSelf, quorum, unlocked } from './checks.ts'
-import { backupCheck } from './backup-check.ts'
-import { displayName, nameWithVmid, present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
+import { exists, quorum, unlocked } from './checks.ts'
+import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
 import { afterCleanUp } from './lock-file.ts'
 import { readGoneDisks } from './next-start.ts'
-import { disksWithoutSnapshots, newestOnly, withoutSnapshotsIn } from './snapshot-storages.ts'
-import { guestStake } from './stake.ts'
+import { readSnapshotObstacles, sayObstacles, whyNoSnapshot } from './snapshot-storages.ts'
 import { unsavedIn } from './vmstate.ts'
 
 /** PVE's names for the present state and for pending changes (PVE/AbstractConfig.pm). */
 const reserved: ReadonlySet<string> = new Set(['current', 'pending'])
 
-const Name = text({
+export const SnapshotName = text({
   max: 40,
   rule: say('snapshot.name-rule'),
   label: 'snapshot.name',
   first: (now) => suggestSnapshotName(new Date(now)),
   byConfig: true,
-  remark(_, about) {
-    const disks = withoutSnapshotsIn(about)
-    return disks.length === 0 ? null : say('snapshot.not-able-disks', { disks: disks.join(', ') })
-  },
+  remark: (_, about) => whyNoSnapshot(about),
 })
   .refine((name) => !reserved.has(name), wrong(say('snapshot.name-reserved')))
   .refine(isSnapshotName)
 
 export type SnapshotFacts = GuestFacts & {
   snapshots: readonly SnapshotNow[]
-  backup: BackupNow | null
   /** Absent in older records, and if no snapshot is taken. */
   able?: boolean
   /** Missing disks. Absent in older records. */
   gone?: PartProblem[]
   /** Disks of which PVE cannot take a snapshot. */
   unable?: readonly string[]
+  ofNode?: readonly string[]
   /** Parts that prevent saving the memory. Absent in older records. */
   unsaved?: readonly string[]
-  /** Storages that can only roll back to the newest snapshot. */
-  newestOnly?: readonly string[]
   /** Only for a snapshot that has to be taken soon after. */
   readAt?: number
 }
@@ -56,22 +49,22 @@ type Facts = SnapshotFacts
 export async function readSnapshots(vmid: number, pve: PveReader): Promise<Facts> {
   const facts = await readGuest(vmid, pve)
   const snapshots = facts.guest ? await pve.guest.snapshots(facts.guest) : []
-  return { ...facts, snapshots: snapshots.map((one) => ({ ...one })), backup: null }
+  return { ...facts, snapshots: snapshots.map((one) => ({ ...one })) }
 }
 
-const subject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
+export const guestSubject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
 /** Complete: neither its creation nor its removal is active or was aborted. */
 const isWhole = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
   (await pve.guest.snapshots(guest)).some((one) => one.name === name && one.state === null)
 const isThere = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
   (await pve.guest.snapshots(guest)).some((one) => one.name === name)
-const base = ({ node, kind, vmid }: GuestNow) => path`/nodes/${node}/${kind}/${vmid}/snapshot`
-const tool = ({ kind }: GuestNow) => (kind === 'qemu' ? 'qm' : 'pct')
-const tasks = (guest: GuestNow, qemu: string, lxc: string) => ({ types: [qemu, lxc], id: String(guest.vmid) })
+export const snapshotsPath = ({ node, kind, vmid }: GuestNow) => path`/nodes/${node}/${kind}/${vmid}/snapshot`
+export const toolOf = ({ kind }: GuestNow) => (kind === 'qemu' ? 'qm' : 'pct')
+export const tasksOf = (guest: GuestNow, qemu: string, lxc: string) => ({ types: [qemu, lxc], id: String(guest.vmid) })
 
 const Take = z.object({
   vmid: guestField(),
-  name: Name,
+  name: SnapshotName,
   description: text({ label: 'snapshot.description' }).default(''),
   memory: toggle({
     label: 'snapshot.memory',
@@ -91,7 +84,7 @@ export async function readToTake({ vmid, memory, within }: Take, pve: PveReader)
     ...facts,
     able,
     gone: await readGoneDisks(guest, pve),
-    ...(!able && { unable: await disksWithoutSnapshots(guest, pve) }),
+    ...(!able && (await readSnapshotObstacles(guest, parseDisks((await pve.guest.config(guest)).values), pve))),
     ...(memory && guest.kind === 'qemu' && { unsaved: unsavedIn((await pve.guest.config(guest)).values) }),
     ...(within !== undefined && { readAt: pve.now() }),
   }
@@ -115,7 +108,7 @@ export const guestSnapshot = defineRunbook<Take, Facts>({
   rights: [{ privilege: 'VM.Snapshot' }],
   input: Take,
   form: { title: 'snapshot.form' },
-  subject,
+  subject: guestSubject,
   read: readToTake,
   title: ({ vmid, name }, { guest }) => say('snapshot.title-take', { ...titleParams(vmid, guest), snapshot: name }),
   checks: checksToTake,
@@ -128,11 +121,8 @@ export const guestSnapshot = defineRunbook<Take, Facts>({
   needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
 })
 
-const notAble = ({ unable = [] }: Facts): RunCheck =>
-  block(
-    'able',
-    unable.length > 0 ? say('snapshot.not-able-disks', { disks: unable.join(', ') }) : say('snapshot.not-able'),
-  )
+const notAble = ({ guest, unable = [], ofNode = [] }: Facts): RunCheck =>
+  block('able', sayObstacles(guest?.kind ?? 'qemu', { unable, ofNode }) ?? say('snapshot.not-able'))
 
 function memoryChecks({ guest, unsaved = [] }: Facts): RunCheck[] {
   if (guest?.kind === 'lxc') return [block('memory', say('snapshot.no-memory-lxc'))]
@@ -145,7 +135,7 @@ function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Ta
   return {
     id: 'take',
     title: say('snapshot.step-take'),
-    act: pveAct('POST', base(guest), {
+    act: pveAct('POST', snapshotsPath(guest), {
       node: guest.node,
       parameters: {
         snapname: name,
@@ -153,15 +143,16 @@ function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Ta
         ...(withMemory && { vmstate: true }),
       },
       shell: [
-        tool(guest),
+        toolOf(guest),
         'snapshot',
         String(guest.vmid),
         name,
         ...(description === '' ? [] : ['--description', description]),
         ...(withMemory ? ['--vmstate', '1'] : []),
       ],
-      task: tasks(guest, 'qmsnapshot', 'vzsnapshot'),
+      task: tasksOf(guest, 'qmsnapshot', 'vzsnapshot'),
     }),
+    effects: [{ kind: 'takes-snapshot', guest }],
     already: (pve) => isWhole(pve, guest, name),
     ...(readAt !== undefined && {
       guard: async (pve: PveReader) => (pve.now() > readAt + within ? say('snapshot.too-late') : null),
@@ -171,6 +162,7 @@ function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Ta
     undo: {
       says: say('snapshot.undo-take'),
       act: () => deleteAct(guest, name, false),
+      effects: () => [{ kind: 'deletes-snapshot', guest }],
       verify: async (pve) => ((await isThere(pve, guest, name)) ? say('snapshot.still-there') : null),
       // Another snapshot may have been taken under this name since.
       over: {
@@ -188,20 +180,20 @@ function takenAt(snapshots: readonly SnapshotNow[], name: string): string | null
 }
 
 const deleteAct = (guest: GuestNow, name: string, force: boolean) =>
-  pveAct('DELETE', `${base(guest)}${path`/${name}`}`, {
+  pveAct('DELETE', `${snapshotsPath(guest)}${path`/${name}`}`, {
     node: guest.node,
     parameters: force ? { force: true } : {},
-    shell: [tool(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
-    task: tasks(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
+    shell: [toolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
+    task: tasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
   })
 
-const Delete = z.object({ vmid: Vmid, name: Name, force: z.boolean().default(false) })
+const Delete = z.object({ vmid: Vmid, name: SnapshotName, force: z.boolean().default(false) })
 
 export const checksToDelete = ({ name, force }: { name: string; force: boolean }, facts: Facts): RunCheck[] => [
   exists(facts),
   quorum(facts),
   ...unlocked(facts),
-  named(facts, name),
+  snapshotExists(facts, name),
   ...(force ? [warn('force', say('snapshot.force'))] : []),
 ]
 
@@ -209,7 +201,7 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Facts>(
   id: 'guest-snapshot-delete',
   rights: [{ privilege: 'VM.Snapshot' }],
   input: Delete,
-  subject,
+  subject: guestSubject,
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),
   title: ({ vmid, name }, { guest }) => say('snapshot.title-delete', { ...titleParams(vmid, guest), snapshot: name }),
   checks: checksToDelete,
@@ -220,6 +212,9 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Facts>(
         id: 'delete',
         title: say('snapshot.step-delete'),
         act: deleteAct(guest, name, force),
+        effects: [{ kind: 'deletes-snapshot', guest }],
+        failure: ({ words }) =>
+          /needed by replication job/.test(words) ? say('snapshot.needed-by-replication') : null,
         already: async (pve) => !(await isThere(pve, guest, name)),
         stake: {
           says: say('snapshot.other', { snapshot: name }),
@@ -239,93 +234,10 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Facts>(
   needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
 })
 
-const named = ({ snapshots }: Facts, name: string): RunCheck =>
+export const snapshotExists = ({ snapshots }: Facts, name: string): RunCheck =>
   snapshots.some((one) => one.name === name)
     ? ok('snapshot', say('snapshot.there', { snapshot: name }))
     : block('snapshot', say('snapshot.missing', { snapshot: name }))
 
-const Rollback = z.object({ vmid: Vmid, name: Name, start: z.boolean().default(false) })
-
-export async function readToRollBack(vmid: number, pve: PveReader): Promise<Facts> {
-  const facts = await readSnapshots(vmid, pve)
-  return {
-    ...facts,
-    backup: await pve.guest.lastBackup(vmid),
-    ...(facts.guest && facts.snapshots.length > 1 && { newestOnly: await newestOnly(facts.guest, pve) }),
-  }
-}
-
-export const checksToRollBack = ({ name }: { name: string }, facts: Facts): RunCheck[] => [
-  exists(facts),
-  quorum(facts),
-  ...unlocked(facts),
-  ...noTemplate(facts),
-  named(facts, name),
-  ...newest(facts, name),
-  backupCheck(facts.backup),
-  ...notSelf(facts),
-]
-
-/** All later changes are lost, so the plan shows the last backup and needs a typed confirmation. */
-export const guestRollback = defineRunbook<z.infer<typeof Rollback>, Facts>({
-  id: 'guest-rollback',
-  rights: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
-  input: Rollback,
-  subject,
-  read: ({ vmid }, pve) => readToRollBack(vmid, pve),
-  title: ({ vmid, name }, { guest }) =>
-    say('snapshot.title-rollback', { name: nameWithVmid(vmid, guest), vmid, snapshot: name }),
-  checks: checksToRollBack,
-  steps: ({ name, start }, facts) => [rollbackStep(present(facts), name, start)],
-  impact: ({ name, start }, { guest, snapshots }) => ({
-    downtime: guest?.status !== 'running' ? 'none' : start || holdsMemory(snapshots, name) ? 'restart' : 'off',
-    data: 'lost',
-    says: say('snapshot.rollback-costs'),
-  }),
-  confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
-  needs: ({ vmid, start }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' },
-    // Checked inside the method (qemu-server: src/PVE/API2/Qemu.pm, rollback).
-    ...(start ? [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }] : []),
-  ],
-})
-
-/** With its memory, the guest continues from that moment; without, it is off afterwards. */
-const holdsMemory = (snapshots: readonly SnapshotNow[], name: string): boolean =>
-  snapshots.some((one) => one.name === name && one.memory)
-
-const noTemplate = ({ guest }: Facts): RunCheck[] =>
+export const noTemplate = ({ guest }: Facts): RunCheck[] =>
   guest?.template ? [block('template', say('snapshot.template'))] : []
-
-function newest({ snapshots, newestOnly: only = [] }: Facts, name: string): RunCheck[] {
-  if (only.length === 0) return []
-  const last = snapshots.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
-  return last && last.name !== name
-    ? [block('newest', say('snapshot.not-newest', { snapshot: last.name, storages: only.join(', ') }))]
-    : []
-}
-
-function rollbackStep(guest: GuestNow, name: string, start: boolean): Step {
-  return {
-    id: 'rollback',
-    title: say('snapshot.step-rollback'),
-    act: pveAct('POST', `${base(guest)}${path`/${name}`}/rollback`, {
-      node: guest.node,
-      parameters: start ? { start: true } : {},
-      shell: [tool(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
-      task: tasks(guest, 'qmrollback', 'vzrollback'),
-    }),
-    once: say('snapshot.once-rollback'),
-    stake: guestStake(guest),
-    again: afterCleanUp(guest),
-    async verify(pve) {
-      const now = await pve.guest.find(guest.vmid)
-      if (!now || now.lock === 'rollback') return say('snapshot.rollback-unfinished')
-      if ((await pve.guest.config(now)).values['parent'] !== name) return say('snapshot.rollback-unfinished')
-      return start && now.status !== 'running' ? say('clone.not-running') : null
-    },
-    // PVE starts it in a separate task.
-    ...(start && { waitSec: 60 }),
-    undo: { notPossible: say('snapshot.undo-rollback') },
-  }
-}

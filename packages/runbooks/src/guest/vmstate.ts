@@ -5,8 +5,6 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 export type StatePlace = {
   /** The storage for the memory. */
   storage: string
-  /** Bytes; null if not known. Absent in older records. */
-  free?: number | null
   /** Devices whose state cannot be saved. */
   devices: string[]
 }
@@ -28,9 +26,5 @@ export async function readStatePlace(guest: GuestNow, pve: PveReader): Promise<S
     .filter(({ storage }) => used.has(storage))
     .toSorted((a, b) => (a.storage < b.storage ? -1 : 1))
   const storage = values['vmstatestorage'] ?? (places.find(({ shared }) => shared) ?? places[0])?.storage ?? 'local'
-  return {
-    storage,
-    free: storages.find((one) => one.storage === storage)?.free ?? null,
-    devices: unsavedIn(values),
-  }
+  return { storage, devices: unsavedIn(values) }
 }

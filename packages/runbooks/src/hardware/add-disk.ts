@@ -1,7 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
 import { isOn } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook } from '../define-runbook.ts'
+import { takesSpace, type TakesSpace } from '../effects/effect.ts'
 import { choice, guest as guestField, size, storage as storageField, text, toggle } from '../fields.ts'
 import { attachStep } from '../guest/attach.ts'
 import { exists, notATemplate, quorum, unlocked, unprotected } from '../guest/checks.ts'
@@ -100,6 +101,7 @@ export const guestDiskAdd = defineRunbook<Wanted, Facts>({
       }),
     ]
   },
+  effects: (input, facts) => [spaceForDisk(present(facts).node, input)],
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',
@@ -126,17 +128,15 @@ const gibibyte = 1024 ** 3
 
 function placeChecks(wanted: Wanted, { guest, to, slot }: Facts): RunCheck[] {
   if (guest?.kind === 'lxc' && wanted.path === undefined) return [block('path', say('hardware.path-rule'))]
-  return slot === null ? [block('slot', say('import.no-place'))] : roomChecks(wanted, to)
+  return slot === null ? [block('slot', say('import.no-place'))] : storageChecks(wanted, to)
 }
 
 /** Whether a storage accepts a new disk. */
-export function roomChecks({ storage, gib }: Pick<Wanted, 'storage' | 'gib'>, to: StorageNow | null): RunCheck[] {
+export function storageChecks({ storage }: Pick<Wanted, 'storage'>, to: StorageNow | null): RunCheck[] {
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
-  if (to.free === null) return []
-  return [
-    gib * gibibyte > to.free
-      ? warn('space', say('template.tight', { storage }))
-      : ok('space', say('import.free', { storage, gib: Math.floor(to.free / gibibyte) })),
-  ]
+  return []
 }
+
+export const spaceForDisk = (node: string, { storage, gib }: Pick<Wanted, 'storage' | 'gib'>): TakesSpace =>
+  takesSpace({ node, storage }, 'disk', gib * gibibyte)

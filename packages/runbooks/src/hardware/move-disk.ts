@@ -2,7 +2,8 @@ import type { RunCheck } from '@steward/contracts'
 import { parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, type Step } from '../define-runbook.ts'
+import { takesSpace } from '../effects/effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField } from '../fields.ts'
 import { exists, quorum, unlocked } from '../guest/checks.ts'
 import { endAct } from '../guest/end-task.ts'
@@ -83,14 +84,11 @@ export const guestDiskMove = defineRunbook<Wanted, Facts>({
   ],
 })
 
-const gibibyte = 1024 ** 3
-
 function moveChecks({ disk, storage }: Wanted, facts: Facts, guest: GuestNow): RunCheck[] {
-  const { from, size, snapshots, to } = facts
+  const { from, snapshots, to } = facts
   if (from === null) return [block('disk', say('disk.missing', { disk }))]
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
-  const room = to.free === null || size === null ? null : to.free - size
   return [
     // PVE only reports this after it has begun (pve-container: src/PVE/API2/LXC.pm, move_volume).
     ...(guest.kind === 'lxc' && guest.status === 'running' ? [block('runs', say('hardware.move-runs'))] : []),
@@ -99,13 +97,6 @@ function moveChecks({ disk, storage }: Wanted, facts: Facts, guest: GuestNow): R
     ...(snapshots.length > 0
       ? [block('snapshots', say('hardware.in-snapshots', { names: snapshots.join(', ') }))]
       : []),
-    ...(room === null
-      ? []
-      : [
-          room < 0
-            ? warn('space', say('template.tight', { storage }))
-            : ok('space', say('import.free', { storage, gib: Math.floor((to.free ?? 0) / gibibyte) })),
-        ]),
   ]
 }
 
@@ -116,6 +107,7 @@ function moveStep({ disk, storage }: Wanted, facts: Facts): Step {
     id: 'move',
     title: say('hardware.move-step', { disk, storage }),
     act: moveAct(guest, { disk, storage, format: formatFor(disk, facts.to?.kind ?? null), digest: facts.digest }),
+    effects: [takesSpace({ node: guest.node, storage }, 'disk', facts.size)],
     change: [{ what: disk, from: facts.from, to: storage }],
     already: async (pve) => (await lies(pve)) === storage,
     guard: async (pve) => ((await pve.guest.config(guest)).digest === facts.digest ? null : say('config.changed')),

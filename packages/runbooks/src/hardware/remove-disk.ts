@@ -7,7 +7,7 @@ import { configBook, readChange, type ConfigFacts } from '../guest/config.ts'
 import { noChange, writeLines } from '../guest/config-change.ts'
 import { displayName, present, readGuest, titleParams, Vmid, type GuestFacts } from '../guest/facts.ts'
 import { busOf, freeSlots, usualOptions } from '../guest/slots.ts'
-import type { PveReader } from '../pve-reader.ts'
+import type { GuestPlace, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
 const DetachInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), disk: diskField() })
@@ -129,6 +129,7 @@ function deleteStep(disk: string, facts: DeleteFacts): Step {
     id: 'delete',
     title: say('hardware.delete-step', { volume }),
     act: writeLines(guest, { [disk]: null }, digest),
+    effects: [{ kind: 'deletes-disks', guest, by: 'unused', keys: [disk] }],
     already: async (pve) => !(await isThere(pve)),
     guard: async (pve) => ((await pve.guest.config(guest)).digest === digest ? null : say('config.changed')),
     verify: async (pve) => ((await isThere(pve)) ? say('hardware.still-there', { volume }) : null),
@@ -137,11 +138,7 @@ function deleteStep(disk: string, facts: DeleteFacts): Step {
 }
 
 /** Snapshots whose configuration contains a volume. */
-export async function snapshotsWith(
-  guest: Parameters<PveReader['guest']['snapshots']>[0] & Parameters<PveReader['guest']['snapshotConfig']>[0],
-  volume: string,
-  pve: PveReader,
-): Promise<string[]> {
+export async function snapshotsWith(guest: GuestPlace, volume: string, pve: PveReader): Promise<string[]> {
   const names = (await pve.guest.snapshots(guest)).map(({ name }) => name).filter((name) => name !== 'current')
   const configs = await Promise.all(names.map((name) => pve.guest.snapshotConfig(guest, name)))
   return names.filter((_, at) =>

@@ -23,6 +23,7 @@ import { power } from './en/power.ts'
 import { imported } from './en/import.ts'
 import { putBack } from './en/put-back.ts'
 import { repair } from './en/repair.ts'
+import { safety } from './en/safety.ts'
 import { savePointTexts } from './en/save-point.ts'
 import { storage } from './en/storage.ts'
 import { template } from './en/template.ts'
@@ -53,6 +54,7 @@ export const en = {
     ...repair,
     ...exported,
     ...imported,
+    ...safety,
     ...savePointTexts,
     ...storage,
     ...hardware,

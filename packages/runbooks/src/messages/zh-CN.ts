@@ -23,6 +23,7 @@ import { power } from './zh-CN/power.ts'
 import { imported } from './zh-CN/import.ts'
 import { putBack } from './zh-CN/put-back.ts'
 import { repair } from './zh-CN/repair.ts'
+import { safety } from './zh-CN/safety.ts'
 import { savePointTexts } from './zh-CN/save-point.ts'
 import { storage } from './zh-CN/storage.ts'
 import { template } from './zh-CN/template.ts'
@@ -52,6 +53,7 @@ export const zhCN = {
     ...repair,
     ...exported,
     ...imported,
+    ...safety,
     ...savePointTexts,
     ...storage,
     ...hardware,

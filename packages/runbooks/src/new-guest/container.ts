@@ -22,7 +22,7 @@ import { isThere, type FilePlace, volidOf } from '../storage/files.ts'
 import { bestNode, bestStorage, chosen } from '../suggest.ts'
 import { call } from '../template/calls.ts'
 import { path, text } from '../text.ts'
-import { placeChecks, readPlace, type PlaceFacts } from './place.ts'
+import { placeChecks, readPlace, spaceForGuest, type PlaceFacts } from './place.ts'
 
 const nodeOf = (about: About) => chosen(about, 'node')
 const fromList = (about: About) => chosen(about, 'from') !== 'file'
@@ -187,6 +187,7 @@ export const containerCreate = defineRunbook<Input, Facts>({
     }),
     ...(input.start ? [startGuest({ kind: 'lxc', node: input.node, name: input.name, known })] : []),
   ],
+  effects: (input) => [spaceForGuest(input)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   needs: (input, facts) => atVmid(input.newid, needsOf(input, facts)),
   next: ({ name, start }) =>

@@ -1,5 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, ok, warn } from '../define-runbook.ts'
+import { block } from '../define-runbook.ts'
+import { takesSpace, type TakesSpace } from '../effects/effect.ts'
 import { quorum } from '../guest/checks.ts'
 import { readVmid, vmidChecks, type VmidFacts } from '../guest/vmid.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
@@ -48,15 +49,11 @@ export const placeChecks = (place: Place, facts: PlaceFacts): RunCheck[] =>
     ? [...storageChecks(place, facts), ...vmidChecks(place.newid, facts.number)]
     : [block('node', say('template.node-offline', { node: place.node }))]
 
-function storageChecks({ storage, gib }: Place, facts: PlaceFacts): RunCheck[] {
+function storageChecks({ storage }: Place, facts: PlaceFacts): RunCheck[] {
   const { to } = facts
   if (!to) return [quorum(facts), block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [quorum(facts), block('storage', say('template.storage-away', { storage }))]
-  if (to.free === null) return [quorum(facts)]
-  return [
-    quorum(facts),
-    gib * gibibyte > to.free
-      ? warn('space', say('template.tight', { storage }))
-      : ok('space', say('import.free', { storage, gib: Math.floor(to.free / gibibyte) })),
-  ]
+  return [quorum(facts)]
 }
+
+export const spaceForGuest = (place: Place): TakesSpace => takesSpace(place, 'disk', place.gib * gibibyte)

@@ -28,7 +28,7 @@ import { takesTpmFormat } from '../storage/versions.ts'
 import { bestNode, bestStorage, chosen } from '../suggest.ts'
 import { cpuFor, readCpus, type Cpu } from '../template/read.ts'
 import { text, type Known, type Output, type Text } from '../text.ts'
-import { coresCheck, placeChecks, readPlace, type PlaceFacts } from './place.ts'
+import { coresCheck, placeChecks, readPlace, spaceForGuest, type PlaceFacts } from './place.ts'
 
 const nodeOf = (about: About) => chosen(about, 'node')
 const isWindows = (about: About) => chosen(about, 'system') === 'windows'
@@ -230,6 +230,7 @@ export const vmCreate = defineRunbook<Input, Facts>({
     }),
     ...(input.start ? [startGuest({ node: input.node, name: input.name, known })] : []),
   ],
+  effects: (input) => [spaceForGuest(input)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   needs: (input, { download }) => {
     const { newid, storage, bridge, from, start } = input

@@ -1,10 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
+import { listOf } from '../guest/facts.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, type Json, ok, type Step, warn } from '../define-runbook.ts'
-import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy, VotesNow } from '../pve-reader.ts'
+import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { cephChecks, cephSteps, readCephBefore, type CephBefore } from '../updates/ceph.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
@@ -17,12 +19,12 @@ type Facts = {
   node: NodeNow | null
   guests: readonly GuestNow[]
   tasks: readonly LiveTask[]
-  votes: VotesNow | null
   policy: ShutdownPolicy | null
-  self: boolean
   /** The user may see every guest. */
   allSeen: boolean
   uptime: number | null
+  /** Only for a reboot. Absent in older records. */
+  ceph?: CephBefore | null
 }
 
 /**
@@ -33,23 +35,20 @@ export const nodePower = defineRunbook<Wanted, Facts>({
   rights: [{ privilege: 'Sys.PowerMgmt' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  async read({ node: name }, pve) {
+  async read({ node: name, command }, pve) {
     const node = (await pve.cluster.nodes()).find((one) => one.name === name) ?? null
     if (!node?.online)
       return {
         node: node && { ...node },
         guests: [],
         tasks: [],
-        votes: null,
         policy: null,
-        self: false,
         allSeen: true,
         uptime: null,
       }
-    const [guests, tasks, votes, uptime, policy] = await Promise.all([
+    const [guests, tasks, uptime, policy] = await Promise.all([
       pve.node.guests(name),
       pve.node.activeTasks(name),
-      pve.cluster.votes(),
       pve.node.uptime(name),
       pve.cluster.shutdownPolicy(),
     ])
@@ -57,23 +56,29 @@ export const nodePower = defineRunbook<Wanted, Facts>({
       node: { ...node },
       guests: [...guests],
       tasks: [...tasks],
-      votes,
       policy,
       uptime,
-      self: pve.self.node === name,
+      ceph: command === 'reboot' ? await readCephBefore(name, pve) : null,
       allSeen: pve.may('/vms', 'VM.Audit'),
     }
   },
   title: ({ node, command }) => say(`node-power.title-${command}`, { node }),
-  checks: (input, facts) => [...nodeCheck(input, facts), ...(facts.node?.online ? forecast(input, facts) : [])],
-  steps: (input, facts) => [nodePowerStep(input, facts)],
+  checks: (input, facts) => [
+    ...nodeCheck(input, facts),
+    ...(facts.node?.online ? forecast(input, facts) : []),
+    ...cephChecks(facts.ceph),
+  ],
+  steps(input, facts) {
+    const { before, after } = cephSteps(input.node, facts.ceph)
+    return [...before, nodePowerStep(input, facts), ...after]
+  },
   impact: ({ command }, { node, guests, policy }) => {
     const movesAway = haFate({ command, policy, node }) === 'moves'
     const stops = guests.some((guest) => guest.status === 'running' && !(guest.ha.managed && movesAway))
     return {
       downtime: !stops ? 'none' : command === 'reboot' ? 'restart' : 'off',
       data: stops ? 'unsaved-work' : 'none',
-      says: say(command === 'reboot' ? 'node-power.costs-reboot' : 'node-power.costs'),
+      says: stops ? say(command === 'reboot' ? 'node-power.costs-reboot' : 'node-power.costs') : null,
     }
   },
   confirm: ({ node }) => node,
@@ -101,19 +106,17 @@ function haFate({ command, policy, node }: Pick<Wanted, 'command'> & Pick<Facts,
   return policy === 'freeze' || (policy === 'conditional' && command === 'reboot') ? 'waits' : 'recovers'
 }
 
-function forecast(
-  { node: name, command }: Wanted,
-  { node, guests, tasks, votes, policy, self, allSeen }: Facts,
-): RunCheck[] {
+function forecast({ node: name, command }: Wanted, { node, guests, tasks, policy, allSeen }: Facts): RunCheck[] {
   const running = guests.filter((guest) => guest.status === 'running')
   const stays = running.filter((guest) => !guest.ha.managed)
   const byHa = running.filter((guest) => guest.ha.managed)
   const busy = tasks.filter((task) => !/proxy|shell/.test(task.type))
   return [
     ...(allSeen ? [] : [warn('unseen', say('node-power.unseen', { node: name }))]),
-    stays.length === 0
-      ? ok('guests', say('node-power.no-guests'))
-      : warn('guests', say('node-power.guests-stop', { count: stays.length, names: listOf(stays) })),
+    ...(running.length === 0 ? [ok('guests', say('node-power.no-guests'))] : []),
+    ...(stays.length > 0
+      ? [warn('guests', say('node-power.guests-stop', { count: stays.length, names: listOf(stays) }))]
+      : []),
     ...(byHa.length > 0
       ? [
           warn(
@@ -123,25 +126,7 @@ function forecast(
         ]
       : []),
     ...busy.map((task) => warn(`task-${task.upid}`, say('node-power.task', { type: task.type, user: task.user }))),
-    votesAfter(name, votes),
-    ...(self ? [warn('self', say('node-power.self', { node: name }))] : []),
   ]
-}
-
-export const listOf = (guests: readonly Pick<GuestNow, 'name'>[]): string => {
-  const names = guests.map((guest) => guest.name)
-  return names.length > 8 ? `${names.slice(0, 8).join(', ')} …` : names.join(', ')
-}
-
-/** The remaining votes without the node: without a majority, the cluster accepts no changes. */
-export function votesAfter(name: string, votes: VotesNow | null): RunCheck {
-  if (votes === null) return warn('quorum', say('check.quorum-unknown'))
-  if (votes.needed === null) return ok('quorum', say('node-power.single'))
-  const left = votes.present - (votes.ofNode[name] ?? 1)
-  const params = { count: left, needed: votes.needed }
-  return left >= votes.needed
-    ? ok('quorum', say('node-power.quorum-stays', params))
-    : warn('quorum', say('node-power.quorum-goes', params))
 }
 
 export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick<Facts, 'uptime'>): Step {
@@ -153,6 +138,7 @@ export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick
       parameters: { command },
       shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'],
     }),
+    effects: [{ kind: 'stops-node', node, ownGuestMoves: empty === true }],
     once: say('node-power.once'),
     async guard(pve) {
       const running = empty ? (await pve.node.guests(node)).filter(({ status }) => status === 'running') : []

@@ -47,7 +47,8 @@ export type SnapshotNow = {
   description?: string
 }
 
-export type BackupNow = { storage: string; volid: string; takenAt: number }
+/** `damaged`: its verification has failed. */
+export type BackupNow = { storage: string; volid: string; takenAt: number; damaged?: true }
 
 /** `disk`: PVE's name of the disk, `device`: the partition's name inside the guest. */
 export type FileSystemNow = { mount: string; type: string; bytes: number; disk: string | null; device: string | null }
@@ -97,6 +98,9 @@ export type FiledGuest = Pick<
   ran: boolean | null
 }
 
+/** `syncedAt`: the start of its last successful run. */
+export type ReplicationNow = { id: string; target: string; syncedAt: number | null }
+
 export type ReplicaNow = { job: string; target: string; syncedAt: number | null }
 
 export type GuestReader = {
@@ -118,12 +122,12 @@ export type GuestReader = {
 
   snapshots(guest: GuestPlace): Promise<readonly SnapshotNow[]>
   /** The configuration that was saved with a snapshot. */
-  snapshotConfig(guest: GuestNow, name: string): Promise<Readonly<Record<string, string>>>
+  snapshotConfig(guest: GuestPlace, name: string): Promise<Readonly<Record<string, string>>>
   /** Whether PVE can take a snapshot with the disks that it has now. */
   canSnapshot(guest: GuestPlace): Promise<boolean>
   /**
    * The newest backup that the person may see from a node, by default the guest's own; null when there is none. Backups of
-   * an earlier guest with the same VMID do not count.
+   * an earlier guest with the same VMID do not count. A damaged one is returned only if there is no other.
    */
   lastBackup(vmid: number, node?: string): Promise<BackupNow | null>
 
@@ -147,6 +151,8 @@ export type GuestReader = {
   migration(guest: GuestNow, target?: string): Promise<MigrationNow | null>
   /** Nodes that its disks are replicated to, asked of the guest's own node. */
   replicatedTo(guest: GuestNow): Promise<readonly string[]>
+  /** Its enabled replication jobs, asked of its own node; none if they cannot be read. */
+  replication(guest: GuestPlace): Promise<readonly ReplicationNow[]>
   /** The same from any node; `syncedAt` is from the last time that the guest's own node answered. */
   replicas(vmid: number): Promise<readonly ReplicaNow[]>
   /** Other running guests of the same node. `name`: the VMID when the person may not see the guest. */

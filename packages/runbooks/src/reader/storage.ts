@@ -24,8 +24,8 @@ export type StorageSettings = {
   chained: boolean
 }
 
-/** `path`: on the node. */
-export type VolumeNow = { bytes: number; format: string; path: string }
+/** `path`: on the node. `used`: the bytes that it holds, if its storage reports them. */
+export type VolumeNow = { bytes: number; format: string; path: string; used?: number }
 
 export type FileNow = {
   volid: string
@@ -35,6 +35,8 @@ export type FileNow = {
   vmid: number | null
   /** A backup that PVE does not delete by itself. */
   protected: boolean
+  /** A backup whose verification has failed. */
+  damaged?: true
 }
 
 type VolumePlace = { node: string; storage: string; volid: string }
@@ -45,11 +47,6 @@ export type StorageReader = {
   on(node: string): Promise<readonly StorageNow[]>
   /** PVE's type of a storage, even if the person may not see the storage: it decides what a disk there can do. */
   kind(node: string, storage: string): string | null
-  /**
-   * The used part of the metadata of a node's thin pools, 0 to 1, by the storages in them. Without a storage: unknown. A
-   * pool whose metadata is full no longer accepts writes.
-   */
-  thinMetadata(node: string): Promise<Readonly<Record<string, number>>>
   /** The content types that a storage accepts; null when there is none, or the person may not see it. */
   content(storage: string): Promise<readonly string[] | null>
   /** Files of one content type. */
@@ -59,7 +56,7 @@ export type StorageReader = {
   /** The configuration in a backup; null when it cannot be read. */
   backupConfig(place: { node: string; volid: string }): Promise<ConfigValues | null>
   /** null when it cannot be told. */
-  findVolume(place: VolumePlace): Promise<'there' | 'missing' | 'no-storage' | null>
+  findVolume(place: VolumePlace): Promise<'there' | 'missing' | 'no-storage' | 'disabled' | null>
   /** Size and format of a volume; null when it is missing or cannot be read. */
   volume(place: VolumePlace): Promise<VolumeNow | null>
   /** VMIDs whose configuration, as last read, names a volume; includes guests that the person may not see. */

@@ -1,6 +1,6 @@
 import type { PveReader } from '../pve-reader.ts'
 
-type Group = 'cluster' | 'guest' | 'node' | 'storage' | 'task'
+type Group = 'cluster' | 'guest' | 'node' | 'safety' | 'storage' | 'task'
 export type ReaderParts = Partial<Omit<PveReader, Group>> & { [Key in Group]?: Partial<PveReader[Key]> }
 
 /** A reader that answers only what a test gives it; later parts replace earlier ones. */

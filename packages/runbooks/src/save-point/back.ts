@@ -2,10 +2,13 @@ import type { RunCheck } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import type * as z from 'zod'
 import { block, defineRunbook, ok, type Part } from '../define-runbook.ts'
-import { checksToRollBack, readToRollBack, type SnapshotFacts } from '../guest/snapshot.ts'
+import { checkEffects } from '../effects/check.ts'
+import { createContext, type Context } from '../effects/result.ts'
+import { rollsBackToNewestOnly } from '../effects/snapshots.ts'
+import { checksToRollBack, readToRollBack, rollbackSteps, type RollbackFacts } from '../guest/rollback.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
-import { judgeEach, leftOutOf, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
+import { judgeEach, leftOutOf, remarks, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
 import { savePointOf } from './mark.ts'
 import { changedNetworks, networkCheck, putBackOf, type ChangedNetwork } from './networks.ts'
 import { SavePointInput } from './remove.ts'
@@ -15,12 +18,14 @@ type Input = z.infer<typeof SavePointInput>
 /** `newer`: later save points, which have to be removed first. `changed`: settings that return to their former values. */
 type Able = {
   vmid: number
-  facts: SnapshotFacts
+  facts: RollbackFacts
   runs: boolean
   /** It was running at the save point. Absent in older records. */
   ran?: boolean
   newer: readonly string[]
   changed: readonly string[]
+  /** Warnings of the safety checks. Absent in older records. */
+  notes?: readonly Remark[]
 }
 type Facts = {
   label: string | null
@@ -39,12 +44,17 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve) {
-    const judged = await judgeEach(vmids, pve, (vmid) => judge(vmid, name, pve))
     const { networks, running } = await pve.cluster.savedWith(name)
+    const context = createContext(pve)
+    const judged = await judgeEach(vmids, pve, (vmid) => judge({ vmid, name, ran: running.includes(vmid) }, context))
     const points = judged.flatMap(({ found }) => found?.point ?? [])
+    const takenAt = judged.flatMap(
+      ({ found }) => found?.facts.snapshots.find((one) => one.name === name)?.takenAt ?? [],
+    )
     return {
       label: points[0]?.label ?? null,
-      at: points[0]?.at ?? null,
+      // The name has the time of the plan, and the snapshots were taken a little later.
+      at: takenAt.length > 0 ? Math.min(...takenAt) : (points[0]?.at ?? null),
       able: await Promise.all(
         judged.flatMap(({ vmid, found, reasons }) => {
           const guest = found?.facts.guest
@@ -72,13 +82,15 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   otherwise: (_, { networks = [] }) => networks.map(putBackOf),
 })
 
-async function judge(vmid: number, name: string, pve: PveReader) {
+async function judge({ vmid, name, ran }: Pick<Found, 'vmid' | 'name' | 'ran'>, context: Context) {
+  const { pve } = context
   const facts = await readToRollBack(vmid, pve)
   const own = facts.snapshots.find((one) => one.name === name)
   const point = own ? savePointOf(own) : null
   const later = facts.snapshots.filter((one) => own && (one.takenAt ?? 0) > (own.takenAt ?? 0))
   // Snapshots of people are never removed: such a guest is left out, with the reason.
-  const mustGo = (facts.newestOnly ?? []).length > 0 && later.every((one) => savePointOf(one) !== null) ? later : []
+  const mayGo = later.length > 0 && later.every((one) => savePointOf(one) !== null)
+  const mustGo = mayGo && facts.guest && (await rollsBackToNewestOnly(facts.guest, context)) ? later : []
   const without = { ...facts, snapshots: facts.snapshots.filter((one) => !mustGo.includes(one)) }
   const against: RunCheck[] = [
     ...(own && !point ? [block('foreign', say('savepoint.foreign', { snapshot: name }))] : []),
@@ -86,9 +98,17 @@ async function judge(vmid: number, name: string, pve: PveReader) {
     // Steward would return to that moment too, and forget this change in the middle of it.
     ...(facts.self ? [block('self', say('savepoint.self'))] : []),
   ]
+  const newer = mustGo.map((one) => one.name)
+  const checks = [...against, ...checksToRollBack({ name }, without)]
+  const start = ran || facts.guest?.status === 'running'
+  const steps = checks.some(({ level }) => level === 'block') ? [] : rollbackSteps({ vmid, name, start }, without)
+  const effects = steps
+    .flatMap((step) => step.effects ?? [])
+    .map((effect) => (effect.kind === 'rolls-back-snapshot' ? { ...effect, deletedFirst: newer } : effect))
+  const safety = await checkEffects(effects, pve, { context })
   return {
-    found: { facts: without, newer: mustGo.map((one) => one.name), point },
-    checks: [...against, ...checksToRollBack({ name }, without)],
+    found: { facts: without, newer, point, notes: remarks(safety.checks, 'warning') },
+    checks: [...checks, ...safety.checks],
   }
 }
 
@@ -97,18 +117,19 @@ type Found = {
   ran: boolean
   guest: GuestNow
   name: string
-  facts: SnapshotFacts
+  facts: RollbackFacts
   newer: readonly string[]
+  notes: readonly Remark[]
 }
 
-async function withChanges({ vmid, guest, name, facts, newer, ran }: Found, pve: PveReader): Promise<Able> {
+async function withChanges({ vmid, guest, name, facts, newer, ran, notes }: Found, pve: PveReader): Promise<Able> {
   const [{ values, pending }, then] = await Promise.all([
     pve.guest.config(guest),
     pve.guest.snapshotConfig(guest, name),
   ])
   // A rollback also discards changes that wait for a restart.
   const changed = [...new Set([...changedSince(then, values), ...Object.keys(pending)])].toSorted()
-  return { vmid, facts, runs: guest.status === 'running', ran, newer, changed }
+  return { vmid, facts, runs: guest.status === 'running', ran, newer, changed, notes }
 }
 
 /** PVE keeps these at a rollback, or sets them itself (pve-guest-common: src/PVE/AbstractConfig.pm). */
@@ -125,7 +146,7 @@ function checksOf(_: Input, { able, leftOut, networks = [] }: Facts): RunCheck[]
       : ok('able', say('savepoint.returns', { count: able.length })),
     ...sayLeftOut(leftOut),
     ...networks.map(networkCheck),
-    ...able.flatMap((one) => warnOf(one.vmid, lossesOf(one))),
+    ...able.flatMap((one) => warnOf(one.vmid, [...lossesOf(one), ...(one.notes ?? [])])),
   ]
 }
 

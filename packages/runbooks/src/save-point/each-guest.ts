@@ -8,7 +8,7 @@ import { say } from '../say.ts'
 const atOnce = 5
 
 /** A check, as it is stored with a run. */
-export type Remark = { id: string; says: Said }
+export type Remark = { id: string; says: Said; problem?: NonNullable<RunCheck['problem']> }
 /** A guest that the change leaves out, with the checks that are the reason. */
 export type LeftOut = { vmid: number; reasons: readonly Remark[] }
 export type Judged<Found> = LeftOut & { found: Found | null }
@@ -53,11 +53,13 @@ export const leftOutOf = (judged: readonly Judged<unknown>[]): LeftOut[] =>
   judged.flatMap(({ vmid, reasons }) => (reasons.length > 0 ? [{ vmid, reasons: reasons.slice(0, 1) }] : []))
 
 export const remarks = (checks: readonly RunCheck[], wanted: RunCheck['level']): Remark[] =>
-  checks.flatMap(({ id, level, says }) => (level === wanted ? [{ id, says }] : []))
+  checks.flatMap(({ id, level, says, problem }) =>
+    level === wanted ? [{ id, says, ...(problem && { problem }) }] : [],
+  )
 
 /** Warnings under the guest's own number, by which the plan names it. */
 export const warnOf = (vmid: number, all: readonly Remark[]): RunCheck[] =>
-  all.map(({ id, says }) => warn(`${vmid}/${id}`, says))
+  all.map(({ id, says, problem }) => ({ ...warn(`${vmid}/${id}`, says), ...(problem && { problem }) }))
 
 export const sayLeftOut = (leftOut: readonly LeftOut[]): RunCheck[] =>
   leftOut.flatMap(({ vmid, reasons }) => warnOf(vmid, reasons))

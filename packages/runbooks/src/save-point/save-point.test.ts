@@ -1,13 +1,13 @@
 import { readInterface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
+import { takesSpace } from '../effects/effect.ts'
 import { ReadRefused } from '../engine/ports.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
-import { guest } from '../guest/testing.ts'
 import { descriptionOf, momentIn, nameAt, savePointOf } from './mark.ts'
 import { changedNetworks, markNetworks } from './networks.ts'
 import { savePointRemove } from './remove.ts'
-import { addUp, claimChecks, createRoomChecks } from './room.ts'
+import { claimsOf, spaceOf } from './room.ts'
 
 const at = Date.UTC(2026, 11, 24, 18, 45, 12) / 1000
 
@@ -27,49 +27,24 @@ test('the name contains the moment, and a snapshot belongs to a save point only 
   expect(savePointOf({ name })).toBeNull()
 })
 
-const storage = (kind: string, filled: number | null): StorageNow => ({
-  storage: 'store',
-  node: guest.node,
-  content: ['images'],
-  shared: false,
-  free: 1,
-  filled,
-  active: true,
-  kind,
-})
-
-async function roomOn(kind: string, filled: number | null, metadata: Record<string, number> = { store: 0.2 }) {
-  const checks = createRoomChecks(
-    readerWith({
-      guest: { config: async () => ({ values: { scsi0: 'store:vm-101-disk-0,size=8G' }, pending: {}, digest: '' }) },
-      storage: { on: async () => [storage(kind, filled)], thinMetadata: async () => metadata },
-    }),
+test('the disks of all guests on a storage are added up, on each node by itself unless it is shared', async () => {
+  const row = (node: string, storage: string): StorageNow => ({
+    storage,
+    node,
+    content: ['images'],
+    shared: storage === 'nas',
+    free: 1,
+    active: true,
+    kind: 'dir',
+  })
+  const pve = readerWith({ storage: { on: async (node) => [row(node, 'nas'), row(node, 'local')] } })
+  const effects = ['ash', 'elm'].flatMap((node) =>
+    ['nas', 'local'].map((storage) => takesSpace({ node, storage }, 'unattended-snapshot', 32)),
   )
-  return (await checks(guest)).checks.map(({ level, says }) => [level, says.key, says.params?.['free']])
-}
-
-test('a storage with little free space refuses a snapshot, and says how little', async () => {
-  expect(await roomOn('lvmthin', 0.5)).toEqual([])
-  expect(await roomOn('lvmthin', 0.88)).toEqual([['block', 'savepoint.full', 12]])
-  expect(await roomOn('nfs', 0.97)).toEqual([['block', 'savepoint.full', 3]])
-  expect(await roomOn('zfspool', 0.9)).toEqual([['block', 'savepoint.full', 10]])
-  expect(await roomOn('dir', 0.85)).toEqual([])
-  expect(await roomOn('lvmthin', 0.5, { store: 0.91 })).toEqual([['block', 'savepoint.metadata-full', 9]])
-})
-
-test('what could not be read is a warning, never a pass', async () => {
-  expect(await roomOn('lvmthin', 0.5, {})).toEqual([['warning', 'savepoint.metadata-unknown', undefined]])
-  expect(await roomOn('nfs', null)).toEqual([['warning', 'savepoint.room-unknown', undefined]])
-})
-
-test('the disks of all guests on a storage are counted against its free space, on each node by itself', () => {
-  const gib = 1024 ** 3
-  const claim = (name: string, place: string | null) => ({ storage: name, place, bytes: 32 * gib, free: 50 * gib })
-  const claims = addUp([claim('nas', null), claim('local', 'ash'), claim('nas', null), claim('local', 'elm')])
-  expect(claimChecks(claims).map(({ level, says }) => [level, says.params])).toEqual([
-    ['warning', { storage: 'nas', most: '64 GiB', free: '50 GiB' }],
-    ['ok', { storage: 'local (ash)', most: '32 GiB', free: '50 GiB' }],
-    ['ok', { storage: 'local (elm)', most: '32 GiB', free: '50 GiB' }],
+  expect(spaceOf(await claimsOf(effects, pve)).map(({ node, storage, bytes }) => [node, storage, bytes])).toEqual([
+    ['ash', 'nas', 64],
+    ['ash', 'local', 32],
+    ['elm', 'local', 32],
   ])
 })
 

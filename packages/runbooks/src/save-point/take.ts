@@ -1,5 +1,7 @@
 import * as z from 'zod'
-import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { checkEffects, type Safety } from '../effects/check.ts'
+import { createContext } from '../effects/result.ts'
 import { guests, number, text } from '../fields.ts'
 import { checksToTake, readToTake, type SnapshotFacts } from '../guest/snapshot.ts'
 import type { PveReader, SavedWith } from '../pve-reader.ts'
@@ -7,7 +9,7 @@ import { momentOf, say } from '../say.ts'
 import { judgeEach, leftOutOf, remarks, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
 import { daySec, descriptionOf, momentIn, nameAt, type SavePoint } from './mark.ts'
 import { markNetworks, type Networks } from './networks.ts'
-import { addUp, claimChecks, createRoomChecks, type Claim } from './room.ts'
+import { claimsOf, spaceOf, type Claim } from './room.ts'
 
 export const mostGuests = 200
 
@@ -53,11 +55,15 @@ export const savePoint = defineRunbook<Input, Facts>({
   subject: ({ name }) => ({ kind: 'bulk', id: name ?? 'save-point' }),
   holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ vmids, name }, pve) {
-    const roomFor = createRoomChecks(pve)
+    const context = createContext(pve)
     const judged = await judgeEach(vmids, pve, async (vmid) => {
       const facts = await readToTake({ vmid, ...plain }, pve)
-      const room = facts.guest ? await roomFor(facts.guest) : { checks: [], claims: [] }
-      return { found: { facts, room }, checks: [...checksToTake(plain, facts), ...room.checks] }
+      const own = checksToTake(plain, facts)
+      const { guest } = facts
+      const isPossible = guest !== null && own.every(({ level }) => level !== 'block')
+      const effects = isPossible ? [{ kind: 'takes-snapshot', guest, unattended: true } as const] : []
+      const safety = await checkEffects(effects, pve, { context })
+      return { found: { facts, safety }, checks: [...own, ...safety.checks] }
     })
     const taken = new Set(judged.flatMap(({ found }) => found?.facts.snapshots.map((one) => one.name) ?? []))
     const saved = judged.flatMap(({ found, reasons }) => (found && reasons.length === 0 ? [found] : []))
@@ -66,11 +72,14 @@ export const savePoint = defineRunbook<Input, Facts>({
       able: judged.flatMap(({ vmid, found, reasons }) =>
         // Its other snapshots are left out of the record, because there may be many.
         found && reasons.length === 0
-          ? [{ vmid, facts: { ...found.facts, snapshots: [] }, notes: remarks(found.room.checks, 'warning') }]
+          ? [{ vmid, facts: { ...found.facts, snapshots: [] }, notes: notesOf(found.safety) }]
           : [],
       ),
       leftOut: leftOutOf(judged),
-      claims: addUp(saved.flatMap(({ room }) => room.claims)),
+      claims: await claimsOf(
+        saved.flatMap(({ safety }) => safety.effects),
+        pve,
+      ),
       networks: await markNetworks(
         saved.flatMap(({ facts }) => facts.guest?.node ?? []),
         pve,
@@ -79,13 +88,13 @@ export const savePoint = defineRunbook<Input, Facts>({
   },
   settled: (input, { name }) => ({ ...input, label: input.label.trim(), name }),
   title: ({ label }) => say('savepoint.title', { label: label.trim() }),
-  checks: (input, { name, able, leftOut, claims = [], networks = {} }) => [
+  checks: (input, { name, able, leftOut, networks = {} }) => [
     able.length === 0
       ? block('able', say('savepoint.none-able'))
       : ok('able', say('savepoint.able', { count: able.length })),
     ...sayLeftOut(leftOut),
     ...able.flatMap(({ vmid, notes }) => warnOf(vmid, notes)),
-    ...claimChecks(claims),
+    ...(pauses(able) ? [warn('removal', say('savepoint.removal-pauses'))] : []),
     ...(Object.keys(networks).length > 0
       ? [ok('networks', say('savepoint.networks', { nodes: Object.keys(networks).join(', ') }))]
       : []),
@@ -94,6 +103,7 @@ export const savePoint = defineRunbook<Input, Facts>({
       : []),
   ],
   steps: () => [],
+  effects: (_, { claims = [] }) => spaceOf(claims),
   parts: (input, { name, able }) => ({
     atOnce: Math.max(1, able.length),
     together: { withinSec: togetherWithinSec },
@@ -109,7 +119,7 @@ export const savePoint = defineRunbook<Input, Facts>({
       lanes: [],
     })),
   }),
-  impact: () => ({ downtime: 'none', data: 'none', says: say('savepoint.costs') }),
+  impact: (_, { able }) => ({ downtime: pauses(able) ? 'maybe' : 'none', data: 'none', says: say('savepoint.costs') }),
   needs: () => [],
   next: (_, { name, able }) => backAndRemove(name, able),
   otherwise: (_, { name, able }) => backAndRemove(name, able),
@@ -122,6 +132,12 @@ export const savePoint = defineRunbook<Input, Facts>({
         }
       : null,
 })
+
+/** Warnings about storages are given once, for all guests together. */
+const notesOf = ({ checks }: Safety): Remark[] =>
+  remarks(checks, 'warning').filter(({ id }) => !/^(?:room|reserved|metadata|unchecked)-/.test(id))
+
+const pauses = (able: Facts['able']): boolean => able.some(({ notes }) => notes.some(({ id }) => id === 'pause'))
 
 const StoredFacts = z.object({
   name: z.string(),

@@ -3,6 +3,7 @@ import { formatBytes, formatMismatch, readChecksum } from '@steward/images'
 import { isUploadName, sizeText, uploadName, type UploadContent, keepsFiles } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Need, type Step } from '../define-runbook.ts'
+import { takesSpace } from '../effects/effect.ts'
 import { choice, node, storage, text, type About } from '../fields.ts'
 import { wrong } from '../form.ts'
 import { quorum } from '../guest/checks.ts'
@@ -141,7 +142,10 @@ export function downloadSteps(input: Download, facts: DownloadFacts, known: Know
   return place && facts.content
     ? [
         ...allowContent(input.storage, facts.content, [input.content]),
-        download(place, { url: input.url, sum: readChecksum(input.checksum ?? ''), there: facts.isThere }, known),
+        {
+          ...download(place, { url: input.url, sum: readChecksum(input.checksum ?? ''), there: facts.isThere }, known),
+          effects: [takesSpace(place, 'file', facts.found?.bytes ?? null)],
+        },
       ]
     : []
 }
@@ -237,18 +241,15 @@ function fileChecks(
 }
 
 function storageChecks({ node: at, storage: to, content }: Download, facts: DownloadFacts): RunCheck[] {
-  const { now, version, mayFetch, found } = facts
+  const { now, version, mayFetch } = facts
   if (!now || facts.content === null) return [block('storage', say('template.no-storage', { storage: to }))]
   if (!now.active) return [block('storage', say('template.storage-away', { storage: to }))]
   if (!keepsFiles(now.kind)) return [block('storage', say('storage.no-files', { storage: to }))]
   if (content === 'import' && !takesImages(version))
     return [block('version', say('template.too-old', { node: at, version: version ?? '?' }))]
-  const isFull = now.free !== null && (found?.bytes ?? 0) > now.free
   return [
     ...(mayFetch ? [] : [warn('network', say('storage.upload-instead'))]),
     ...(facts.content.includes(content) ? [] : [warn('content', say('storage.will-allow', { storage: to }))]),
-    isFull
-      ? block('room', say('template.full', { storage: to }))
-      : ok('room', say('storage.holds', { storage: to, kinds: facts.content.join(', ') })),
+    ok('room', say('storage.holds', { storage: to, kinds: facts.content.join(', ') })),
   ]
 }

@@ -7,11 +7,8 @@ import { kvmChecks } from '../guest/kvm.ts'
 import { vmidChecks } from '../guest/vmid.ts'
 import { say } from '../say.ts'
 import { takesImages } from '../storage/versions.ts'
-import { isFetched } from './image-source.ts'
 import type { Input } from './input.ts'
 import type { Facts } from './read.ts'
-
-const gib = 1024 ** 3
 
 export const checksOf = (input: Input, facts: Facts): RunCheck[] => [
   ...imageChecks(facts),
@@ -57,20 +54,13 @@ function nodeChecks({ node }: Input, { online, version }: Facts): RunCheck[] {
   return takesImages(version) ? [] : [block('version', say('template.too-old', { node, version: version ?? '?' }))]
 }
 
-function storageChecks({ source: name, storage, gib: size }: Input, { source, from, to, content }: Facts): RunCheck[] {
+function storageChecks({ source: name, storage }: Input, { from, to, content }: Facts): RunCheck[] {
   const missing = (id: string) => block('storage', say('template.no-storage', { storage: id }))
   if (!from || content === null) return [missing(name)]
   if (!to) return [missing(storage)]
   const away = [from, to].find(({ active }) => !active)
   if (away) return [block('storage', say('template.storage-away', { storage: away.storage }))]
-  const tooFull = source !== null && isFetched(source) && from.free !== null && (source.bytes ?? 0) > from.free
-  return [
-    ...(tooFull ? [block('room', say('template.full', { storage: name }))] : []),
-    ...(content.includes('import') ? [] : [warn('content', say('template.content-missing', { storage: name }))]),
-    to.free !== null && size * gib > to.free
-      ? warn('disk', say('template.tight', { storage }))
-      : ok('disk', say('template.room', { storage, gib: size })),
-  ]
+  return content.includes('import') ? [] : [warn('content', say('template.content-missing', { storage: name }))]
 }
 
 function cpuChecks({ image: id, node }: Input, { cpus }: Facts): RunCheck[] {

@@ -1,5 +1,6 @@
 import type { Said } from '@steward/contracts'
 import { defineRunbook, type Need, type Step } from '../define-runbook.ts'
+import { takesSpace } from '../effects/effect.ts'
 import { formatOn } from '../guest/slots.ts'
 import { createGuest, growDisk, made } from '../guest/new-guest.ts'
 import { allocate, atVmid, vmidHolds } from '../guest/vmid.ts'
@@ -50,6 +51,10 @@ export const templateCreate = defineRunbook<Input, Facts>({
   title: ({ name }) => say('template.title', { name }),
   checks: checksOf,
   steps: stepsOf,
+  effects: ({ node, source: files, storage, gib }, { source }) => [
+    ...(source !== null && isFetched(source) ? [takesSpace({ node, storage: files }, 'file', source.bytes)] : []),
+    takesSpace({ node, storage }, 'template', gib * 1024 ** 3),
+  ],
   impact: ({ source: storage }, { source }) => ({
     downtime: 'none',
     data: 'none',

@@ -2,26 +2,18 @@ import * as z from 'zod'
 import { choice, freeVmid, guest, guestName, text, toggle } from '../fields.ts'
 import { wrong } from '../form.ts'
 import { say } from '../say.ts'
-import type { PartProblem } from '../guest/cards.ts'
 import type { GuestFacts } from '../guest/facts.ts'
 import type { VmidFacts } from '../guest/vmid.ts'
-import type { TooMany } from '../guest/processors.ts'
 
 export type Facts = GuestFacts & {
   /** `off`: the agent is enabled, but the guest is off. */
   agent: 'runs' | 'refuses' | 'silent' | 'off' | null
   config: Readonly<Record<string, string>>
   snapshots: number
-  /** Free bytes of the storages of its disks; null if not known. */
-  free: Readonly<Record<string, number | null>>
   /** YYYY-MM-DD */
   today: string
   /** Absent in older records. */
-  tooMany?: TooMany | null
-  /** Absent in older records. */
   number?: VmidFacts | null
-  /** Parts that are missing for the start of the guest, or of its clone. Absent in older records. */
-  starts?: PartProblem[]
 }
 
 const isCopy = ({ typed }: { typed: Readonly<Record<string, unknown>> }) => typed['way'] !== 'itself'

@@ -4,7 +4,6 @@ import type { Step } from '../define-runbook.ts'
 import { present } from '../guest/facts.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { made } from '../guest/new-guest.ts'
-import { othersUse } from '../guest/others-use.ts'
 import { isWindows } from '../guest/slots.ts'
 import { isRootsCopy } from '../guest/vm-rights.ts'
 import { allocate } from '../guest/vmid.ts'
@@ -109,7 +108,7 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
       says: say('template.create-undo', { name }),
       act: () => call('DELETE', to(''), { node, parameters: { purge: '1' }, task: { types: ['qmdestroy'], id } }),
       verify: async (pve) => ((await isThere(pve)) ? say('template.still-there', { name, vmid: vmid() }) : null),
-      guard: (pve) => othersUse(pve, { kind: 'qemu', node, vmid: vmid() }),
+      effects: () => [{ kind: 'deletes-disks', guest: { kind: 'qemu', node, name, vmid: vmid() }, by: 'undo' }],
       harmless: true,
       untilDone: true,
     },
@@ -172,6 +171,7 @@ function startStep(subject: Subject): Step {
       ? {
           says: say('template.test-stop', { name }),
           act: () => call('POST', to('/status/stop'), { node, task: { types: ['qmstop'], id } }),
+          effects: () => [{ kind: 'stops-guest', node, guest: null }],
           verify: async (pve) => ((await isOff(pve, subject)) ? null : say('convert.still-runs', { name })),
           harmless: true,
         }

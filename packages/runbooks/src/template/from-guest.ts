@@ -1,14 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn, type Need } from '../define-runbook.ts'
+import type { Effect } from '../effects/effect.ts'
 import { agentIsOn } from '../guest/agent.ts'
-import { partProblemChecks } from '../guest/cards.ts'
-import { exists, notATemplate, notSelf, quorum, unlocked } from '../guest/checks.ts'
-import { roomChecks } from '../guest/clone-sources.ts'
+import { exists, notATemplate, quorum, unlocked } from '../guest/checks.ts'
+import { spaceForCopies } from '../guest/clone-sources.ts'
 import { disksIn, sourceNeeds } from '../guest/clone.ts'
 import { displayName, present, readGuest, titleParams } from '../guest/facts.ts'
-import { readStart } from '../guest/next-start.ts'
 import { vmidChecks, vmidHolds, readVmid } from '../guest/vmid.ts'
-import { tooManyCheck, tooManyIn } from '../guest/processors.ts'
 import { say } from '../say.ts'
 import { output } from '../text.ts'
 import { isNone } from './cleaning.ts'
@@ -28,35 +26,25 @@ export const templateFromGuest = defineRunbook<Input, Facts>({
     const facts = await readGuest(vmid, pve)
     const { guest: source } = facts
     const today = new Date(pve.now() * 1000).toISOString().slice(0, 10)
-    if (source?.kind !== 'qemu') return { ...facts, agent: null, config: {}, snapshots: 0, free: {}, today }
+    if (source?.kind !== 'qemu') return { ...facts, agent: null, config: {}, snapshots: 0, today }
     const { values } = await pve.guest.config(source)
     const { digest: _, ...config } = values
     const answers = await pve.guest.agent(source)
     const runs = answers === 'answers' ? await pve.guest.agentRuns(source) : null
     const isOff = source.status === 'stopped' && agentIsOn(values['agent'])
-    const needed = new Set(disksIn(values).map(({ storage }) => storage))
     return {
       ...facts,
       agent: runs === null ? (isOff ? 'off' : answers && 'silent') : runs ? 'runs' : 'refuses',
       config,
       snapshots: (await pve.guest.snapshots(source)).length,
-      free: Object.fromEntries(
-        (await pve.storage.on(source.node)).flatMap(({ storage, free }) =>
-          needed.has(storage) ? [[storage, free]] : [],
-        ),
-      ),
       today,
-      tooMany: tooManyIn(config, (await pve.cluster.nodes()).find(({ name }) => name === source.node)?.cpus ?? null),
       number: way === 'copy' ? await readVmid(newid, source.node, pve) : null,
-      starts:
-        way === 'copy' || source.status === 'stopped'
-          ? await readStart(config, way === 'copy' ? { ...source, vmid: 0 } : source, pve)
-          : [],
     }
   },
   title: ({ vmid, way }, { guest: source }) => say(`convert.title-${way}`, titleParams(vmid, source)),
   checks: (input, facts) => [exists(facts), ...(facts.guest ? checksFor(input, facts) : [])],
   steps: (input, facts, known) => stepsOf({ input, facts, known, byHand: isByHand(input, facts) }),
+  effects: effectsOf,
   impact: ({ way }) =>
     way === 'copy'
       ? { downtime: 'none', data: 'none', says: null }
@@ -83,6 +71,22 @@ export const templateFromGuest = defineRunbook<Input, Facts>({
         ],
 })
 
+function effectsOf({ way }: Input, facts: Facts): Effect[] {
+  const source = present(facts)
+  const { node } = source
+  const config = { values: facts.config }
+  if (way === 'itself')
+    return [
+      { kind: 'starts-guest', node, guest: source, ...(source.status === 'stopped' && { config }) },
+      { kind: 'stops-guest', node, guest: source, forGood: true },
+    ]
+  return [
+    ...spaceForCopies(disksIn(facts.config), { node, isFull: true }),
+    { kind: 'starts-guest', node, guest: null, config },
+    { kind: 'stops-guest', node, guest: null },
+  ]
+}
+
 /** Whether a person has to run the commands inside. */
 const isByHand = ({ inside }: Input, { agent, config }: Facts): boolean =>
   inside === 'hand' || isWindows(config['ostype'] ?? '') || (agent !== 'runs' && agent !== 'off')
@@ -96,8 +100,6 @@ function checksFor(input: Input, facts: Facts): RunCheck[] {
     ...notATemplate(facts),
     ...unlocked(facts),
     ...(input.way === 'copy' ? copyChecks(input, facts) : itselfChecks(facts)),
-    ...(input.way === 'copy' || source.status === 'stopped' ? tooManyCheck(source.node, facts.tooMany) : []),
-    ...partProblemChecks(facts.starts),
     isByHand(input, facts)
       ? warn('inside', say(`convert.hand-${facts.agent ?? 'none'}`, { name }))
       : facts.agent === 'off'
@@ -108,13 +110,11 @@ function checksFor(input: Input, facts: Facts): RunCheck[] {
 
 function copyChecks(input: Input, facts: Facts): RunCheck[] {
   const { status, name } = present(facts)
-  const storages = Object.fromEntries(Object.entries(facts.free).map(([storage, free]) => [storage, { free }]))
   const runs = status === 'running'
   return [
     ok('keeps', say('convert.keeps', { name })),
     ...vmidChecks(input.newid, facts.number),
     ...(runs && !isNone(packagesOf(input)) ? [block('packages', say('convert.no-network', { name }))] : []),
-    ...roomChecks({ disks: disksIn(facts.config), to: undefined, count: 1 }, storages),
   ]
 }
 
@@ -124,7 +124,6 @@ function itselfChecks(facts: Facts): RunCheck[] {
     warn('one-way', say('convert.one-way-or-copy', { name })),
     ...(facts.snapshots > 0 ? [block('snapshots', say('convert.snapshots', { count: facts.snapshots }))] : []),
     ...(ha.managed ? [block('ha', say('convert.ha', { name }))] : []),
-    ...notSelf(facts).map((check): RunCheck => ({ ...check, level: 'block' })),
   ]
 }
 

@@ -3,20 +3,17 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
 import { address, guest } from '../fields.ts'
 import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from '../guest/addresses.ts'
-import { partProblemChecks, type PartProblem } from '../guest/cards.ts'
 import { exists, quorum, unlocked } from '../guest/checks.ts'
-import { losesFirstAddress, sourceNeeds } from '../guest/clone.ts'
+import { spaceForCopies } from '../guest/clone-sources.ts'
+import { disksIn, losesFirstAddress, sourceNeeds } from '../guest/clone.ts'
 import { isRootsCopy } from '../guest/vm-rights.ts'
 import { dhcpInstead } from '../guest/fresh-network.ts'
-import { kvmChecks, readHvm, usesKvm } from '../guest/kvm.ts'
+import { usesKvm } from '../guest/kvm.ts'
 import { hasOwnDisk, linkedStorages, linksOn } from '../guest/linked.ts'
-import { readStart } from '../guest/next-start.ts'
 import { made } from '../guest/new-guest.ts'
-import { othersUse } from '../guest/others-use.ts'
 import { allocate, readVmid, vmidChecks, vmidField, vmidHolds, type VmidFacts } from '../guest/vmid.ts'
 import { present, readGuest, titleParams, type GuestFacts } from '../guest/facts.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { tooManyCheck, tooManyIn, type TooMany } from '../guest/processors.ts'
 import { say } from '../say.ts'
 import { output, path, text, type Known } from '../text.ts'
 import { call } from './calls.ts'
@@ -36,16 +33,12 @@ type Facts = GuestFacts & {
   network: Readonly<Record<string, string>>
   /** The template's configuration, which a clone inherits. Absent in older records. */
   config?: Readonly<Record<string, string>>
-  tooMany?: TooMany | null
   /** The name of an image that ignores a static address at its first start. */
   late: string | null
   addresses: AddressFacts
   /** Absent in older records. */
   number?: VmidFacts | null
-  hvm?: boolean | null
   kvm?: boolean
-  /** Parts that are missing for the clone's start. */
-  starts?: PartProblem[]
 }
 
 /** Starts a clone of a template, reads the greeting of its SSH server, and removes the clone. */
@@ -72,16 +65,10 @@ export const templateTest = defineRunbook<Input, Facts>({
         hasOwnDisk(values) || linkedStorages(values).some((storage) => !linksOn('qemu', kinds.get(storage) ?? null)),
       network: dhcpInstead(values),
       config: values,
-      tooMany: tooManyIn(
-        values,
-        (await pve.cluster.nodes()).find(({ name }) => name === facts.guest?.node)?.cpus ?? null,
-      ),
       late: losesFirstAddress(values),
       addresses: await readAddressFacts(given === undefined ? [] : [given], pve),
       number: await readVmid(newid, facts.guest.node, pve),
-      hvm: await readHvm(facts.guest.node, pve),
       kvm: usesKvm(values),
-      starts: await readStart(values, { ...facts.guest, vmid: 0 }, pve),
     }
   },
   title: ({ vmid }, { guest: template }) => say('template.test-title', titleParams(vmid, template)),
@@ -89,12 +76,8 @@ export const templateTest = defineRunbook<Input, Facts>({
     exists(facts),
     quorum(facts),
     ...unlocked(facts),
-    ...tooManyCheck(facts.guest?.node ?? '', facts.tooMany),
     ...vmidChecks(input.newid, facts.number),
-    ...partProblemChecks(facts.starts),
-    ...(facts.guest && facts.kvm !== undefined
-      ? kvmChecks({ kvm: facts.kvm, node: facts.guest.node, hvm: facts.hvm, starts: true })
-      : []),
+    ...(facts.kvm === false ? [warn('kvm', say('kvm.slow'))] : []),
     ...(facts.guest && !facts.guest.template
       ? [block('template', say('template.not-one', { name: facts.guest.name }))]
       : []),
@@ -110,6 +93,16 @@ export const templateTest = defineRunbook<Input, Facts>({
       : []),
   ],
   steps: stepsOf,
+  effects(_, facts) {
+    const { node } = present(facts)
+    const { config: values = {}, full } = facts
+    return [
+      ...spaceForCopies(disksIn(values), { node, isFull: full }),
+      { kind: 'starts-guest', node, guest: null, config: { values } },
+      { kind: 'stops-guest', node, guest: null },
+      { kind: 'deletes-disks', guest: null, by: 'undo' },
+    ]
+  },
   impact: () => ({ downtime: 'none', data: 'none', says: say('template.test-costs') }),
   next: ({ vmid }, { guest: template }) => [
     { runbook: 'guest-clones', input: { vmid }, title: say('clone.form', titleParams(vmid, template)), ask: true },
@@ -170,7 +163,9 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
         says: say('template.test-remove', { name: copy }),
         act: () => remove,
         verify: async (pve) => ((await clone(pve)) ? stillThere : null),
-        guard: (pve) => othersUse(pve, { kind: 'qemu', node, vmid: known(made) }),
+        effects: () => [
+          { kind: 'deletes-disks', guest: { kind: 'qemu', node, name: copy, vmid: known(made) }, by: 'undo' },
+        ],
         harmless: true,
         untilDone: true,
       },
@@ -203,6 +198,7 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
       undo: {
         says: say('template.test-stop', { name: copy }),
         act: () => stop,
+        effects: () => [{ kind: 'stops-guest', node, guest: null }],
         verify: async (pve) => ((await isOff(pve)) ? null : stillThere),
         harmless: true,
       },

@@ -1,7 +1,8 @@
 import * as z from 'zod'
 import { choice, node as nodeField } from '../fields.ts'
 import { Targets } from '../node/moves.ts'
-import type { GuestNow, LiveTask, MigrationNow, UpdateNow, VotesNow } from '../pve-reader.ts'
+import type { GuestNow, LiveTask, MigrationNow, UpdateNow } from '../pve-reader.ts'
+import type { CephBefore } from './ceph.ts'
 
 /** A guest that runs there. `target`: null if it is shut down for the reboot. */
 export type MovingGuest = { guest: GuestNow; target: string | null; allowed: MigrationNow | null }
@@ -17,12 +18,15 @@ export type UpdateFacts = {
   passengers: readonly MovingGuest[]
   /** Guests that HA moves away and back. */
   managed: readonly GuestNow[]
+  /** VMIDs of HA guests that cannot move, and are off during maintenance mode. Absent in older records. */
+  pinned?: readonly number[]
   /** The guest that Steward runs in stays until the node itself reboots, and starts with it. */
   own: GuestNow | null
   storages: readonly string[]
   tasks: readonly LiveTask[]
-  votes: VotesNow | null
   uptime: number | null
+  /** Absent in older records. */
+  ceph?: CephBefore | null
 }
 
 /** The choice for guests that run on a node during its update. */

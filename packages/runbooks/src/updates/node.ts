@@ -1,10 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/checks.ts'
-import { findMoves, targetsOf } from '../node/moves.ts'
-import { listOf, votesAfter } from '../node/power.ts'
+import { listOf } from '../guest/facts.ts'
+import { findHaMoves, findMoves, targetsOf } from '../node/moves.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { cephChecks, readCephBefore } from './ceph.ts'
 import { updateSteps } from './steps.ts'
 import { UpdateForm, type UpdateFacts, type UpdateInput } from './facts.ts'
 
@@ -47,9 +48,8 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateFacts>({
 async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pve: PveReader): Promise<UpdateFacts> {
   const nodes = await pve.cluster.nodes()
   const online = nodes.some((node) => node.name === name && node.online)
-  const [quorate, votes, updates, reboot, running, tasks, uptime] = await Promise.all([
+  const [quorate, updates, reboot, running, tasks, uptime] = await Promise.all([
     pve.cluster.quorate(),
-    pve.cluster.votes(),
     online ? pve.node.updates(name) : [],
     online ? pve.node.rebootNeeded(name) : null,
     online ? pve.node.guests(name).then((all) => all.filter(({ status }) => status === 'running')) : [],
@@ -59,7 +59,11 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
   const others = nodes.filter((node) => node.name !== name && node.online && !node.maintenance)
   const byHa = away === 'migrate' && others.length > 0
   const own = running.find(({ vmid }) => vmid === pve.self.vmid) ?? null
-  const managed = running.filter(({ ha }) => byHa && ha.managed)
+  const { moving: managed, staying } = await findHaMoves(
+    running.filter(({ ha }) => byHa && ha.managed),
+    others,
+    pve,
+  )
   const left = running.filter((guest) => !managed.includes(guest))
   const moves = away === 'migrate' ? await findMoves(left, others, pve, targets) : []
   const targetOf = (guest: GuestNow) => moves.find(({ vmid }) => vmid === guest.vmid)?.target ?? null
@@ -80,19 +84,22 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
     ssh: online && (await pve.node.printed({ name: 'packages-state' }, name)) !== null,
     passengers,
     managed,
+    pinned: managed.length > 0 ? staying.map(({ vmid }) => vmid) : [],
     own: own !== null && targetOf(own) === null && !managed.includes(own) ? own : null,
     storages: (await pve.storage.on(name)).filter(({ active }) => active).map(({ storage }) => storage),
     tasks: tasks.filter(({ type }) => !/proxy|shell/.test(type)),
-    votes,
     uptime,
+    ceph: online ? await readCephBefore(name, pve) : null,
   }
 }
 
 function checksOf({ node, guests }: UpdateInput, facts: UpdateFacts): RunCheck[] {
-  const { online, quorate, updates, reboot, ssh, passengers, managed, own, votes, tasks } = facts
+  const { online, quorate, updates, reboot, ssh, passengers, managed, tasks } = facts
   if (!online) return [block('node', say('node-power.away', { node }))]
   if (updates.length === 0 && reboot === false) return [block('packages', say('update.none', { node }))]
-  const stopping = passengers.filter(({ target }) => target === null).map(({ guest }) => guest)
+  const staying = passengers.filter(({ target }) => target === null).map(({ guest }) => guest)
+  const pinned = staying.filter(({ vmid }) => facts.pinned?.includes(vmid))
+  const stopping = staying.filter((guest) => !pinned.includes(guest))
   const moving = [...passengers.filter(({ target }) => target !== null).map(({ guest }) => guest), ...managed]
   return [
     quorum({ quorate }),
@@ -112,12 +119,12 @@ function checksOf({ node, guests }: UpdateInput, facts: UpdateFacts): RunCheck[]
           ),
         ]
       : []),
+    ...(pinned.length > 0 ? [warn('pinned', say('update.pinned', { names: listOf(pinned) }))] : []),
+    ...cephChecks(facts.ceph),
     ...tasks.map(({ upid, type, user }) => ({
       ...warn(`task-${upid}`, say('update.task', { type, user })),
       passes: true as const,
     })),
-    votesAfter(node, votes),
-    ...(own ? [warn('self', say('node-power.self', { node }))] : []),
   ]
 }
 

@@ -1,14 +1,16 @@
 import type { Said } from '@steward/contracts'
 import { packagesIn, upgradeIn, type UpgradeState } from '../channel/answers.ts'
 import type { Step } from '../define-runbook.ts'
+import { listOf } from '../guest/facts.ts'
 import { migrateStep } from '../guest/migrate.ts'
 import { powerStep } from '../guest/power.ts'
-import { emptiedStep, modeStep } from '../node/maintenance.ts'
-import { listOf, nodePowerStep } from '../node/power.ts'
+import { emptiedStep, modeStep, returnedStep } from '../node/maintenance.ts'
+import { nodePowerStep } from '../node/power.ts'
 import { refresh } from '../node/repositories.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { output } from '../text.ts'
+import { cephSteps } from './ceph.ts'
 import type { MovingGuest, UpdateFacts, UpdateInput } from './facts.ts'
 
 /** Allows for the upgrade to a new release on a slow disk. */
@@ -21,18 +23,29 @@ export function updateSteps({ node }: UpdateInput, facts: UpdateFacts): Step[] {
   const { passengers, managed, ssh } = facts
   const moving = passengers.flatMap(({ target, ...one }) => (target === null ? [] : [{ ...one, target }]))
   const stopping = passengers.filter(({ target }) => target === null).map(({ guest }) => guest)
+  // In maintenance mode, HA would try to migrate these again and again.
+  const pinned = stopping.filter(({ vmid }) => facts.pinned?.includes(vmid))
   const boots = rebootWanted(node)
+  const ceph = cephSteps(node, facts.ceph, boots)
   return [
     refresh(node),
+    ...pinned.map((guest) => off(guest, async () => true)),
     ...(managed.length > 0 ? [modeStep({ node, on: true }), emptiedStep({ node, on: true }, managed)] : []),
     ...moving.map((one) => away(node, one)),
     ...(ssh ? [listStep(node), upgradeStep(node)] : [byHandStep(node)]),
-    ...stopping.map((guest) => off(guest, boots)),
+    ...stopping.flatMap((guest) => (pinned.includes(guest) ? [] : [off(guest, boots)])),
+    ...ceph.before,
     rebootStep(node, facts, boots),
     healthyStep(node, facts),
+    ...ceph.after,
     ...(managed.length > 0 ? [{ ...modeStep({ node, on: false }), id: 'mode-end' }] : []),
     ...moving.map((one) => home(node, one)),
-    ...stopping.map((guest) => ({ ...powerStep('start', guest), id: `on-${guest.vmid}` })),
+    ...stopping.map((guest) => ({
+      ...powerStep('start', guest, { config: 'present', optional: true }),
+      id: `on-${guest.vmid}`,
+    })),
+    // Runs of earlier releases have no record of this step.
+    ...(managed.length > 0 && facts.pinned ? [returnedStep(node, managed)] : []),
   ]
 }
 
@@ -82,6 +95,7 @@ function off(guest: GuestNow, boots: (pve: PveReader) => Promise<boolean>): Step
     undo: {
       says: start.title,
       act: () => start.act,
+      effects: () => start.effects ?? [],
       verify: (pve, before) => start.verify(pve, before),
     },
   }
@@ -126,6 +140,7 @@ function upgradeStep(node: string): Step {
     id: 'upgrade',
     title: say('update.upgrade', { node }),
     act: { kind: 'shell', node, command: { name: 'packages-upgrade', digest: output('packages', 'digest') } },
+    effects: [{ kind: 'installs-packages', node }],
     already: async (pve) => (await pve.node.updates(node)).length === 0,
     once: say('update.once', { node }),
     guard: async (pve) => ((await pve.cluster.quorate(node)) === true ? null : say('check.quorum-lost')),
@@ -154,6 +169,7 @@ const byHandStep = (node: string): Step => ({
     says: say('update.type', { node }),
     commands: [{ on: node, lines: ['apt-get dist-upgrade'] }],
   },
+  effects: [{ kind: 'installs-packages', node }],
   already: async (pve) => (await pve.node.updates(node)).length === 0,
   async verify(pve) {
     const count = (await pve.node.updates(node)).length
@@ -166,6 +182,7 @@ function rebootStep(node: string, { own, uptime }: UpdateFacts, boots: (pve: Pve
   return {
     ...nodePowerStep({ node, command: 'reboot' }, { uptime }),
     title: say('update.reboot', { node }),
+    effects: [{ kind: 'stops-node', node, ownGuestMoves: own === null }],
     already: async (pve) => !(await boots(pve)),
     async guard(pve) {
       const running = (await pve.node.guests(node)).filter(

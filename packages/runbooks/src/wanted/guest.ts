@@ -11,7 +11,7 @@ import { configBook, configChecks, readChange, type ConfigFacts } from '../guest
 import { changeStep, noChange, withoutSizes, onlyNew } from '../guest/config-change.ts'
 import { growthChecks, growthSteps, readGrowing, type Growing } from '../guest/disk.ts'
 import { present, titleParams } from '../guest/facts.ts'
-import { roomChecks } from '../hardware/add-disk.ts'
+import { spaceForDisk, storageChecks } from '../hardware/add-disk.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { differenceOf, needsRestart, type Difference, type NewDisk } from './difference.ts'
@@ -42,6 +42,7 @@ export const guestWanted = defineRunbook<Wanted, WantedFacts>({
   title: ({ vmid }, { guest }) => say('wanted.title', titleParams(vmid, guest)),
   checks: (_, facts) => [...configChecks(facts).filter(({ id }) => id !== 'same'), ...differenceChecks(facts)],
   steps: (_, facts) => stepsOf(facts),
+  effects: (_, facts) => facts.add.map((one) => spaceForDisk(present(facts).node, one)),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   saves: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
   needs: (input, facts) => [...book.needs(input, facts), ...placesNeeded(input, facts)],
@@ -104,7 +105,7 @@ function differenceChecks(facts: WantedFacts): RunCheck[] {
       ? [...notATemplate(facts), ...unprotected(facts.isProtected && facts.guest.kind === 'lxc')]
       : []),
     ...facts.grow.flatMap((one) => named(growthChecks(one, one), `disks.${one.disk}.size`)),
-    ...facts.add.flatMap((one) => named(roomChecks(one, one.to), `disks.${one.slot}.storage`)),
+    ...facts.add.flatMap((one) => named(storageChecks(one, one.to), `disks.${one.slot}.storage`)),
     ...(facts.later.length > 0 ? [warn('later', say('wanted.later', { keys: facts.later.join(', ') }))] : []),
   ]
 }

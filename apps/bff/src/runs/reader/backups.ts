@@ -39,6 +39,7 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
     }
   }
 
+  /** The newest first, and damaged ones last. */
   async function listed(vmid: number, node: string | undefined): Promise<BackupNow[]> {
     const stores = [...picture().storages.values()].filter(
       (storage) => storage.node === node && storage.content.includes('backup') && storage.state === 'available',
@@ -47,14 +48,21 @@ export function backupReads({ api, clusterView, owner, user }: Deps) {
       stores.map(async ({ storage }) => {
         try {
           const { data } = await api().call('storageContent', { node: node ?? '', storage, content: 'backup', vmid })
-          return data.map((volume) => ({ storage, volid: volume.volid, takenAt: volume.ctime ?? 0 }))
+          return data.map(({ volid, ctime = 0, verification }): BackupNow => ({
+            storage,
+            volid,
+            takenAt: ctime,
+            ...(verification?.state === 'failed' && { damaged: true }),
+          }))
         } catch {
           // A storage that cannot be listed counts as one without backups, so that no plan relies on them.
           return []
         }
       }),
     )
-    return found.flat().toSorted((a, b) => b.takenAt - a.takenAt)
+    return found
+      .flat()
+      .toSorted((a, b) => Number(a.damaged ?? false) - Number(b.damaged ?? false) || b.takenAt - a.takenAt)
   }
 
   return {

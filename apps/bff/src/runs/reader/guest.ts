@@ -6,7 +6,7 @@ import type { backupReads } from './backups.ts'
 import { agentReads } from './guest-agent.ts'
 import { readConfig, textsOf } from './guest-config.ts'
 import { findGuest, guestAt } from './guest-status.ts'
-import type { Look } from './look.ts'
+import { whenUnread, type Look } from './look.ts'
 import { readMigration } from './migration.ts'
 import type { StartReads } from './start-reads.ts'
 import { readActiveTasks, readLastTask } from './tasks.ts'
@@ -70,6 +70,15 @@ export function guestReader(look: Look, { onGuest, backups, starts, vmids }: Par
           job.guest === vmid && job.target !== undefined ? [job.target] : [],
         ),
       ),
+    replication: ({ node, vmid }) =>
+      asked(async () =>
+        (await api().call('nodeReplication', { node, guest: vmid })).data.flatMap(
+          ({ id, guest, target, disable, last_sync: at }) =>
+            guest === vmid && target !== undefined && !disable ? [{ id, target, syncedAt: at ?? null }] : [],
+        ),
+      )
+        .catch(whenUnread)
+        .then((jobs) => jobs ?? []),
     replicas: (vmid) => asked(async () => (await readReplicas(api(), clusterView())).get(vmid) ?? []),
   }
 }

@@ -2,6 +2,7 @@ import { PveError, type PveApi } from '@steward/pve-client'
 import { PveAway, ReadRefused, type GuestNow, type Outside, type PveReader, type Target } from '@steward/runbooks'
 import type { Clock } from '../../clock.ts'
 import type { Cluster } from '../../clusters/cluster.ts'
+import type { Diagnosis } from '../../diagnosis/diagnosis.ts'
 import type { StuckView } from '../../diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../readers/cluster-poller.ts'
 import type { SharedGuests } from './shared-guests.ts'
@@ -9,7 +10,11 @@ import type { ShellReads } from './shell-reads.ts'
 
 /** The part of a cluster view that a run reads. */
 export type ReaderView = StuckView & {
-  poller: Pick<ClusterPoller, 'picture' | 'readings' | 'gathered'> & Partial<Pick<ClusterPoller, 'configsNow'>>
+  poller: Pick<ClusterPoller, 'picture' | 'readings' | 'gathered'> &
+    Partial<Pick<ClusterPoller, 'configsNow' | 'readNow'>>
+  /** Missing where no rules run. */
+  diagnosis: Partial<Pick<Diagnosis, 'outcomeForPlans' | 'findings'>>
+  refresh?: () => void
 }
 
 export type LookDeps = {

@@ -7,6 +7,7 @@ import { clusterReader } from './cluster.ts'
 import { guestReader } from './guest.ts'
 import type { Look, LookDeps } from './look.ts'
 import { nodeReader } from './node.ts'
+import { safetyReader } from './safety.ts'
 import { findSelf } from './self.ts'
 import { startReads } from './start-reads.ts'
 import { storageReader } from './storage.ts'
@@ -58,8 +59,11 @@ export function createPveReader({
   const starts = startReads(look)
   const vmids = vmidReads({ api, clusterView, promised })
 
+  const clusterReads = clusterReader(look, { entry, vmids, savedWith })
+
   return {
-    cluster: clusterReader(look, { entry, vmids, savedWith }),
+    cluster: clusterReads,
+    safety: safetyReader(look, clusterReads),
     guest: guestReader(look, { onGuest, backups, starts, vmids }),
     node: nodeReader(look, { onGuest, shell, starts }),
     storage: storageReader(look, { backups, starts }),

@@ -52,6 +52,7 @@ export function startReads({ api, asked, clusterView, clock, may, shared }: Look
         const isSure = error instanceof PveError && error.kind === 'failed' && clock.now() - askedMs < surelyLookedMs
         if (!isSure) return null
         if (error.reason.includes(`storage '${storage}' does not exist`)) return 'no-storage'
+        if (/^storage '[^']+' is (?:disabled|not available on node)/.test(error.reason)) return 'disabled'
         return isMissing(error.reason, volid) ? 'missing' : null
       }
     },

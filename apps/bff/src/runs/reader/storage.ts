@@ -5,7 +5,6 @@ import { readStorageSettings } from './cluster-reads.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
 import type { StartReads } from './start-reads.ts'
 import { readStoragesNow } from './storages-now.ts'
-import { readThinMetadata } from './thin-metadata.ts'
 import { configsNow } from './used-addresses.ts'
 
 type Parts = { backups: ReturnType<typeof backupReads>; starts: StartReads }
@@ -18,10 +17,6 @@ export const storageReader = (
   on: (node) => readStoragesNow(clusterView(), node, api()),
   kind: (node, storage) =>
     [...picture().storages.values()].find((row) => row.node === node && row.storage === storage)?.kind ?? null,
-  thinMetadata: (node) =>
-    asked(() => readThinMetadata(api(), node))
-      .catch(whenUnread)
-      .then((found) => found ?? {}),
   content: (storage) =>
     asked(async () => {
       const found = (await api().call('storageConfig', {})).data.find((one) => one.storage === storage)
@@ -35,6 +30,7 @@ export const storageReader = (
         takenAt: file.ctime ?? null,
         vmid: file.vmid ?? null,
         protected: file.protected === 1,
+        ...(file.verification?.state === 'failed' && { damaged: true as const }),
       })),
     ),
   keepRules: ({ node, storage }) =>
@@ -44,7 +40,7 @@ export const storageReader = (
   volume: ({ node, storage, volid }) =>
     asked(async () => {
       const { data } = await api().call('storageVolume', { node, storage, volume: volid })
-      return { bytes: data.size, format: data.format, path: data.path }
+      return { bytes: data.size, format: data.format, path: data.path, ...(data.used ? { used: data.used } : {}) }
     }).catch(whenUnread),
   usersOf: (volid) => guestsWith(clusterView(), volid),
   appliance: ({ node, storage, volid }) =>

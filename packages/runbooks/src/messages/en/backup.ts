@@ -25,4 +25,10 @@ export const backup = {
   'backup.costs': 'The guest and its node are slower during the backup',
   'backup.same-storage':
     'Disks of this guest are on {{storage}} too: if that storage fails, the backup is lost with them',
+  'check.backup-old': 'The last visible backup is old: {{day}} on {{storage}}',
+  'check.backup-damaged': 'No good backup: the one of {{day}} on {{storage}} failed verification',
+  'backup.left-out': 'Not in the backup: {{disks}}',
+  'backup.left-out-bind': 'Not in the backup, because they are directories of the node (bind mounts): {{disks}}',
+  'backup.suspends':
+    'This container cannot have snapshots. PVE pauses it briefly instead, and needs space for an uncompressed copy.',
 } as const

@@ -83,4 +83,6 @@ export const power = {
   'power.again-too-early': 'The request was lost because the guest had just started. It was sent again.',
   'power.again-clean-up':
     'The lock file of the guest is held, usually by PVE’s cleanup after a stop. The request is sent again after 20 seconds.',
+  'power.storage-disabled':
+    'Storage {{storage}} ({{key}}) is disabled on {{node}}. Enable it, or remove {{key}}, then retry.',
 } as const

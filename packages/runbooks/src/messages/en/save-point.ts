@@ -45,4 +45,7 @@ export const savePointTexts = {
   'savepoint.settings-return': 'Changed since then, and will be set back: {{settings}}',
   'savepoint.return-costs':
     'Everything that these guests have written since {{moment}} is lost. Their notes stay as they are.',
+  'savepoint.removal-pauses':
+    'The automatic removal pauses these VMs too. For a better time, schedule “Remove save point” yourself.',
+  'savepoint.lost': 'The save point “{{label}}” is lost for this guest',
 } as const

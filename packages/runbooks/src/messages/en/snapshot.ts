@@ -31,4 +31,17 @@ export const snapshot = {
   'snapshot.rollback-costs': 'All data written since the snapshot is lost',
   'snapshot.once-rollback': 'PVE does not show whether the rollback was done. Another one could discard newer data.',
   'snapshot.rollback-unfinished': 'Not at that snapshot according to PVE',
+  'snapshot.not-able-bind':
+    'PVE cannot take snapshots of a container with a bind mount ({{disks}}), on any storage. Back up the guest instead.',
+  'snapshot.not-able-host':
+    'PVE cannot take snapshots of a VM with a disk of the node ({{disks}}). Back up the guest instead.',
+  'snapshot.ha-memory':
+    'HA may shut the VM down right after the rollback and start it again. The saved memory is then not used.',
+  'snapshot.ha-not-yet': 'HA state is still {{state}}',
+  'snapshot.newer-on-storage':
+    'The storage has a newer snapshot that PVE does not list, probably of another tool. Remove it on the node, then retry.',
+  'snapshot.needed-by-replication': 'Replication still needs this snapshot. Retry after the next replication.',
+  'snapshot.step-replicate': 'Replicate to {{target}}',
+  'snapshot.not-replicated': 'Not replicated to {{target}} yet. Until then, this snapshot cannot be removed.',
+  'snapshot.replicates-later': 'The copy on {{targets}} keeps the discarded data until the next replication',
 } as const

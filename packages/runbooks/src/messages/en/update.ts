@@ -48,4 +48,5 @@ export const update = {
   'update.reboot': 'Reboot {{node}}, unless it runs the newest kernel',
   'update.healthy': 'Wait until services, quorum and storages of {{node}} are back',
   'update.storage': 'Storage not available yet on {{node}}: {{names}}',
+  'update.pinned': 'HA cannot migrate {{names}}: shut down for the whole update',
 } as const

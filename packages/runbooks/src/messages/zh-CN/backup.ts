@@ -22,4 +22,9 @@ export const backup = translationOf<typeof english>()({
   'backup.no-stop-ha': 'HA 客户机不能使用停止模式备份，因为 HA 会重新启动它们',
   'backup.costs': '备份期间客户机和所在节点会变慢',
   'backup.same-storage': '此客户机的磁盘也在 {{storage}} 上：该存储损坏时，备份会一同丢失',
+  'check.backup-old': '可见的最近备份已很旧：{{day}}，位于 {{storage}}',
+  'check.backup-damaged': '没有完好的备份：{{storage}} 上 {{day}} 的备份未通过校验',
+  'backup.left-out': '不在备份中：{{disks}}',
+  'backup.left-out-bind': '不在备份中，因为是节点上的目录（绑定挂载）：{{disks}}',
+  'backup.suspends': '该容器无法创建快照。PVE 会改为短暂暂停容器，并需要空间存放一份未压缩的副本。',
 })

@@ -39,4 +39,6 @@ export const savePointTexts = translationOf<typeof english>()({
   'savepoint.newer-removed': '存储只能回滚到最新的快照，因此将删除较新的还原点：{{snapshots}}',
   'savepoint.settings-return': '此后更改过、将恢复原值的设置：{{settings}}',
   'savepoint.return-costs': '这些客户机自 {{moment}} 以来写入的所有数据都会丢失。备注保持不变。',
+  'savepoint.removal-pauses': '自动删除时这些虚拟机同样会暂停。如需另选时间，请自行计划“删除还原点”。',
+  'savepoint.lost': '该客户机将失去还原点“{{label}}”',
 })

@@ -33,4 +33,13 @@ export const snapshot = translationOf<typeof english>()({
   'snapshot.rollback-costs': '快照之后写入的所有数据都会丢失',
   'snapshot.once-rollback': 'PVE 未显示回滚是否完成。再次回滚可能丢失之后写入的数据。',
   'snapshot.rollback-unfinished': 'PVE 显示当前不在该快照',
+  'snapshot.not-able-bind': '无论使用哪种存储，PVE 都无法为带绑定挂载（{{disks}}）的容器创建快照。请改为备份该客户机。',
+  'snapshot.not-able-host': 'PVE 无法为直通了节点磁盘（{{disks}}）的虚拟机创建快照。请改为备份该客户机。',
+  'snapshot.ha-memory': 'HA 可能在回滚后立即关闭虚拟机并重新启动，此时不会使用保存的内存。',
+  'snapshot.ha-not-yet': 'HA 状态仍为 {{state}}',
+  'snapshot.newer-on-storage': '存储上有一个 PVE 未列出的较新快照，可能由其他工具创建。请在节点上删除后重试。',
+  'snapshot.needed-by-replication': '复制任务仍需要该快照，请在下一次复制之后重试。',
+  'snapshot.step-replicate': '复制到 {{target}}',
+  'snapshot.not-replicated': '尚未复制到 {{target}}，在此之前无法删除该快照。',
+  'snapshot.replicates-later': '在下一次复制之前，{{targets}} 上的副本仍保留被丢弃的数据',
 })

@@ -43,4 +43,5 @@ export const update = translationOf<typeof english>()({
   'update.reboot': '重启 {{node}}（已运行最新内核时跳过）',
   'update.healthy': '等待 {{node}} 的服务、仲裁和存储恢复',
   'update.storage': '{{node}} 上的存储尚不可用：{{names}}',
+  'update.pinned': 'HA 无法迁移 {{names}}：将在整个更新期间保持关机',
 })

@@ -1,0 +1,56 @@
+import { PveError, type PveApi } from '@steward/pve-client'
+import type { CephNow, SafetyReader } from '@steward/runbooks'
+import { whole } from '../../readers/fact-store.ts'
+import { whenUnread, type Look } from './look.ts'
+
+/** Ceph was never installed on the node, or never set up. */
+const isAbsent = (error: unknown): boolean =>
+  error instanceof PveError && /binary not installed|configuration not (?:initialized|enabled)/.test(error.reason)
+
+export function cephReads({ api, asked, clusterView }: Look): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
+  return {
+    async ceph(node) {
+      const now = await asked(() => readCeph(api(), node)).catch(whenUnread)
+      // The user may lack the permission to ask.
+      const polled = clusterView().poller.gathered().facts.ceph.read.get(whole)
+      return now ?? (polled?.value === null ? 'none' : null)
+    },
+    cephMayStop: (node, { osds, monitors }) =>
+      asked(async () => {
+        const daemons = [
+          ...osds.map((id) => ({ service: 'osd' as const, id: String(id) })),
+          ...monitors.map((id) => ({ service: 'mon' as const, id })),
+        ]
+        for (const daemon of daemons) {
+          const { safe, status = '' } = (await api().call('cephSafety', { node, ...daemon, action: 'stop' })).data
+          if (!safe) return { reason: `${daemon.service}.${daemon.id}: ${status}`.trim() }
+        }
+        return { reason: null }
+      }).catch(whenUnread),
+  }
+}
+
+async function readCeph(api: PveApi, node: string): Promise<CephNow | 'none'> {
+  const status = await api.call('cephStatus', { node }).catch((error: unknown) => {
+    if (isAbsent(error)) return null
+    throw error
+  })
+  if (status === null) return 'none'
+  const { osds, flags } = (await api.call('cephOsds', { node })).data
+  const up = osds.filter(({ isUp }) => isUp)
+  const monitors = (await api.call('cephMonitors', { node })).data.filter(({ quorum }) => quorum === 1)
+  const groups = status.data.pgmap?.pgs_by_state ?? []
+  return {
+    osds: up.flatMap(({ id, host }) => (host === node ? [id] : [])),
+    monitors: monitors.flatMap(({ name, host = name }) => (host === node ? [name] : [])),
+    hosts: [...new Set([...up, ...monitors].flatMap(({ host }) => host ?? []))].toSorted(),
+    degraded: groups.reduce((sum, { state_name: state, count }) => sum + (isDegraded(state) ? count : 0), 0),
+    noout: flags.includes('noout'),
+  }
+}
+
+/** Scrubbing, and moving data that has all its copies, do not count. */
+function isDegraded(state: string): boolean {
+  const words = state.split('+')
+  return !words.includes('active') || words.includes('degraded') || words.includes('undersized')
+}

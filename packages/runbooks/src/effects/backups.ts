@@ -1,0 +1,43 @@
+import type { RunCheck } from '@steward/contracts'
+import { parseVolume } from '@steward/pve-format'
+import { ok, warn } from '../define-runbook.ts'
+import type { BackupNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { EffectGuest, ReliesOnBackup } from './effect.ts'
+import { overridable, type Context, type EffectResult } from './result.ts'
+
+/** A weekly job has run by then. */
+const recentDays = 8
+const daySec = 86_400
+const rules = ['backup-verification-failed']
+
+/** The backup that remains if data is lost. */
+export const lastBackupCheck = async (
+  { vmid, node }: Pick<EffectGuest, 'vmid' | 'node'>,
+  pve: PveReader,
+): Promise<RunCheck> => backupCheck(await pve.guest.lastBackup(vmid, node), pve.now())
+
+function backupCheck(backup: BackupNow | null, now: number): RunCheck {
+  if (!backup) return warn('backup', say('check.no-backup'))
+  const params = { day: new Date(backup.takenAt * 1000).toISOString().slice(0, 10), storage: backup.storage }
+  if (backup.damaged) return warn('backup', say('check.backup-damaged', params))
+  return now - backup.takenAt > recentDays * daySec
+    ? warn('backup', say('check.backup-old', params))
+    : ok('backup', say('check.backup', params))
+}
+
+/**
+ * PVE deletes a guest's disks before it reads the backup's data (qemu-server: src/PVE/QemuServer.pm,
+ * restore_proxmox_backup_archive), so a damaged backup leaves neither.
+ */
+export async function checkBackup({ node, volid, replaces }: ReliesOnBackup, { pve }: Context): Promise<EffectResult> {
+  const storage = parseVolume(volid ?? '')?.storage
+  if (volid === null || storage === undefined) return { checks: [] }
+  const files = await pve.storage.files({ node, storage, content: 'backup' })
+  const isDamaged = files.some((file) => file.volid === volid && file.damaged)
+  const result = { storages: [storage], replaces: rules }
+  if (!isDamaged) return { ...result, checks: [] }
+  if (replaces === undefined) return { ...result, checks: [{ ...warn('verified', say('safety.damaged')), rules }] }
+  const instead = { runbook: 'guest-restore', input: { vmid: replaces, archive: volid, from: node, over: false } }
+  return { ...result, checks: [{ ...overridable('verified', volid, say('safety.damaged-replaces'), rules), instead }] }
+}

@@ -1,0 +1,138 @@
+import type { RunCheck, RunImpact } from '@steward/contracts'
+import { warn } from '../define-runbook.ts'
+import type { EffectTarget, ProblemNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { checkBackup } from './backups.ts'
+import { checkDeletion } from './disks.ts'
+import type { Effect, TakesSpace } from './effect.ts'
+import { checkStart, checkStop } from './guest-power.ts'
+import { checkNodeStop, checkPackages } from './nodes.ts'
+import { createContext, type Context, type EffectResult, type SafetyCheck } from './result.ts'
+import { checkRollback, checkSnapshot, checkSnapshotDeletion } from './snapshots.ts'
+import { addUpSpace, checkSpace } from './space.ts'
+
+export function checkEffect(effect: Effect, context: Context): EffectResult | Promise<EffectResult> {
+  switch (effect.kind) {
+    case 'stops-node':
+      return checkNodeStop(effect, context)
+    case 'stops-guest':
+      return checkStop(effect, context)
+    case 'starts-guest':
+      return checkStart(effect, context)
+    case 'takes-snapshot':
+      return checkSnapshot(effect, context)
+    case 'deletes-snapshot':
+      return checkSnapshotDeletion(effect, context)
+    case 'rolls-back-snapshot':
+      return checkRollback(effect, context)
+    case 'deletes-disks':
+      return checkDeletion(effect, context)
+    case 'relies-on-backup':
+      return checkBackup(effect, context)
+    case 'takes-space':
+      return checkSpace(effect, context)
+    case 'installs-packages':
+      return checkPackages(effect, context)
+  }
+}
+
+/** `effects` includes those that follow from the declared ones. */
+export type Safety = { checks: RunCheck[]; impacts: RunImpact[]; effects: Effect[] }
+
+type Options = {
+  /** Problems that the plan repairs do not count against it. */
+  repairs?: (problem: ProblemNow) => boolean
+  /** For sharing readings between several calls. */
+  context?: Context
+}
+type Checked = EffectResult & { effect: Effect }
+
+/** The safety checks of these effects, from fresh readings and from the open problems. */
+export async function checkEffects(
+  declared: readonly Effect[],
+  pve: PveReader,
+  options: Options = {},
+): Promise<Safety> {
+  if (declared.length === 0) return { checks: [], impacts: [], effects: [] }
+  const { repairs = () => false, context = createContext(pve) } = options
+  const results: Checked[] = []
+  const check = async (effect: Effect) => void results.push({ ...(await checkEffect(effect, context)), effect })
+  // One at a time: a node's update has effects for each of its guests.
+  for (const effect of declared) if (!isSpace(effect)) await check(effect)
+  const implied = results.flatMap(({ implies = [] }) => implies)
+  for (const effect of addUpSpace([...declared, ...implied].filter(isSpace))) await check(effect)
+
+  const guests = new Set(results.flatMap(({ effect }) => vmidOf(effect) ?? []))
+  const own = results.flatMap(({ effect, checks }) => (guests.size > 1 ? perGuest(effect, checks) : checks))
+  return {
+    checks: await withProblems(own, results, { pve, repairs }),
+    impacts: results.flatMap(({ impact }) => impact ?? []),
+    effects: results.map(({ effect }) => effect),
+  }
+}
+
+const isSpace = (effect: Effect): effect is TakesSpace => effect.kind === 'takes-space'
+const vmidOf = (effect: Effect): number | null => ('guest' in effect ? (effect.guest?.vmid ?? null) : null)
+
+/** A plan names the guest of each check whose id begins with a VMID. Checks that pass would only make it longer. */
+function perGuest(effect: Effect, checks: readonly SafetyCheck[]): readonly SafetyCheck[] {
+  const vmid = vmidOf(effect)
+  if (vmid === null) return checks
+  return checks.flatMap((check) => (check.level === 'ok' ? [] : [{ ...check, id: `${vmid}/${check.id}` }]))
+}
+
+function targetOf({ effect, storages = [] }: Checked): EffectTarget {
+  const node = 'node' in effect ? effect.node : (effect.guest?.node ?? '')
+  return { kind: effect.kind, node, vmid: vmidOf(effect), storages }
+}
+
+async function withProblems(
+  checks: readonly SafetyCheck[],
+  results: readonly Checked[],
+  { pve, repairs }: { pve: PveReader } & Required<Pick<Options, 'repairs'>>,
+): Promise<RunCheck[]> {
+  const linkable: ProblemNow[] = []
+  const listed = new Map<string, RunCheck>()
+  for (const result of results) {
+    const replaced = new Set(result.replaces)
+    const { open, unchecked } = await pve.safety.problems(targetOf(result), replaced)
+    linkable.push(...open)
+    for (const problem of open) {
+      const isKnown = listed.get(problem.id)?.level === 'block'
+      if (!replaced.has(problem.rule) && !repairs(problem) && !isKnown) listed.set(problem.id, problemCheck(problem))
+    }
+    for (const rule of unchecked) {
+      const problem = { id: null, rule, params: {} }
+      listed.set(rule, { ...warn(`unchecked-${rule}`, say('safety.unchecked', { rule })), problem })
+    }
+  }
+  const linked = checks.map(({ rules = [], ...check }) => {
+    const [problem] = rules.flatMap((rule) => linkable.filter((one) => one.rule === rule && one.isVisible))
+    return problem ? { ...check, problem: linkTo(problem) } : check
+  })
+  return [...linked, ...listed.values()]
+}
+
+const linkTo = ({ id, rule, params, isListed }: ProblemNow): NonNullable<RunCheck['problem']> => ({
+  id: isListed ? id : null,
+  rule,
+  params,
+})
+
+function problemCheck(problem: ProblemNow): RunCheck {
+  const { rule, blocks, isVisible } = problem
+  // Its id would name an object that the user may not see.
+  if (!isVisible)
+    return { id: `problem-${rule}`, level: blocks ? 'block' : 'warning', says: say('safety.problem-hidden') }
+  const says = say('safety.problem', { rule })
+  const check = { ...warn(`problem-${problem.id}`, says), problem: linkTo(problem) }
+  return blocks ? { ...check, level: 'block', overrideKey: problem.id } : check
+}
+
+/** Turns the blocks that the user has overridden into warnings. */
+export const withOverrides = (checks: readonly RunCheck[], keys: readonly string[]): RunCheck[] =>
+  checks.map((check) =>
+    check.overrideKey !== undefined && keys.includes(check.overrideKey)
+      ? { ...check, level: 'warning', overridden: true }
+      : check,
+  )

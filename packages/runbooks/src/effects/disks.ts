@@ -1,0 +1,55 @@
+import type { RunCheck } from '@steward/contracts'
+import { parseDisks, type Disk } from '@steward/pve-format'
+import { block, ok } from '../define-runbook.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { sayInUse } from '../storage/in-use.ts'
+import { lastBackupCheck } from './backups.ts'
+import type { DeletesDisks } from './effect.ts'
+import { ownGuestChecks } from './guest-power.ts'
+import type { Context, EffectResult } from './result.ts'
+
+export async function checkDeletion(effect: DeletesDisks, { pve }: Context): Promise<EffectResult> {
+  const { guest, by, keys, isElsewhere } = effect
+  if (!guest) return { checks: [] }
+  const isGone = by === 'undo' && (await pve.guest.find(guest.vmid)) === null
+  const all = isElsewhere || isGone ? [] : parseDisks((await pve.guest.config(guest)).values)
+  const own = all.filter(({ key, volume }) => ownerOf(volume) === guest.vmid && (keys?.includes(key) ?? true))
+  return {
+    checks: [
+      ...(isElsewhere ? [] : [await quorumCheck(guest.node, pve)]),
+      ...(await sharedDiskChecks(own, { ...effect, guest }, pve)),
+      ...(by === 'removal' ? [await lastBackupCheck(guest, pve)] : []),
+      ...(keys === undefined ? ownGuestChecks(guest, pve, 'block') : []),
+    ],
+    storages: own.flatMap(({ storage }) => storage ?? []),
+  }
+}
+
+const ownerOf = (volid: string): number => Number(/^[^:/]+:.*?(?:vm|subvol|base|basevol)-(\d+)-[^/]*$/.exec(volid)?.[1])
+
+/** Without quorum, PVE destroys the disks and then fails at the configuration (docs/pve-behaviour.md §6.3). */
+const quorumCheck = async (node: string, pve: PveReader): Promise<RunCheck> =>
+  (await pve.cluster.quorate(node)) === true
+    ? ok('quorum', say('check.quorum-ok'))
+    : block('quorum', say('delete.no-quorum'))
+
+/**
+ * PVE deletes every volume with the guest's VMID in its name, even if another guest uses it (qemu-server:
+ * src/PVE/QemuServer.pm, destroy_vm).
+ */
+async function sharedDiskChecks(
+  disks: readonly Disk[],
+  { guest, by }: Pick<DeletesDisks, 'by'> & { guest: { vmid: number } },
+  pve: PveReader,
+): Promise<RunCheck[]> {
+  const checks = disks.map(async ({ volume: volid }) => {
+    const others = (await pve.storage.usersOf(volid)).filter((vmid) => vmid !== guest.vmid)
+    const inUse = sayInUse(others)
+    if (inUse === null) return []
+    if (by === 'undo') return [block(`disk-${volid}`, inUse)]
+    const names = await Promise.all(others.map(async (vmid) => (await pve.guest.ownerOf(vmid))?.name ?? String(vmid)))
+    return [block(`disk-${volid}`, say('delete.disk-used', { volid, guests: names.join(', ') }))]
+  })
+  return (await Promise.all(checks)).flat()
+}

@@ -1,0 +1,65 @@
+import type { RunCheck } from '@steward/contracts'
+import { parseDisks, type ConfigValues } from '@steward/pve-format'
+import { block, warn } from '../define-runbook.ts'
+import { partProblemChecks } from '../guest/cards.ts'
+import { haHealthy } from '../guest/checks.ts'
+import { usesKvm } from '../guest/kvm.ts'
+import { readStart } from '../guest/next-start.ts'
+import { tooManyCheck, tooManyIn } from '../guest/processors.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { EffectGuest, StartsGuest, StopsGuest } from './effect.ts'
+import type { Context, EffectResult, SafetyCheck } from './result.ts'
+
+const haChecks = (guest: EffectGuest): SafetyCheck[] =>
+  haHealthy({ guest }).map((check) => ({ ...check, rules: ['ha-service-error'] }))
+
+export function ownGuestChecks(
+  { vmid, name }: Pick<EffectGuest, 'vmid' | 'name'>,
+  pve: PveReader,
+  level: 'warning' | 'block',
+): RunCheck[] {
+  return pve.self.vmid === vmid ? [{ id: 'self', level, says: say('check.self', { name }) }] : []
+}
+
+export function checkStop({ guest, forGood }: StopsGuest, { pve }: Context): EffectResult {
+  if (!guest) return { checks: [] }
+  return { checks: [...haChecks(guest), ...ownGuestChecks(guest, pve, forGood ? 'block' : 'warning')] }
+}
+
+export async function checkStart(effect: StartsGuest, { pve }: Context): Promise<EffectResult> {
+  const { guest, node, config, optional } = effect
+  const ha = guest ? haChecks(guest) : []
+  if (config === undefined) return { checks: ha, replaces: ['ha-service-error'] }
+  const values = await configOf(effect, pve)
+  const known = values ?? (guest && (await pve.safety.config(guest))) ?? {}
+  // A new guest's source counts as another guest that may use the same device.
+  const place = { kind: guest?.kind ?? ('rootfs' in known ? 'lxc' : 'qemu'), node, vmid: guest?.vmid ?? 0 } as const
+  const obstacles = [
+    ...partProblemChecks(values ? await readStart(values, place, pve) : []),
+    ...(place.kind === 'qemu' ? await cpuChecks(known, node, pve) : []),
+  ]
+  return {
+    checks: [...ha, ...(optional ? obstacles.map(({ id, says }) => warn(id, says)) : obstacles)],
+    storages: parseDisks(known).flatMap(({ role, storage }) => (storage === null || role === 'unused' ? [] : storage)),
+    replaces: ['ha-service-error', 'vcpus-over-node', ...(values ? readAgain : [])],
+  }
+}
+
+const readAgain = ['bridge-missing-on-node', 'storage-gone-in-use', 'storage-unavailable', 'storage-disabled-in-use']
+
+/** null in a run of hundreds, whose parts send no requests for this. */
+async function configOf({ guest, config }: StartsGuest, pve: PveReader): Promise<ConfigValues | null> {
+  if (typeof config === 'object' && 'values' in config) return config.values
+  if (!guest || config === undefined) return null
+  return config === 'present' ? pve.guest.atNextStart(guest) : pve.guest.snapshotConfig(guest, config.snapshot)
+}
+
+/** PVE refuses both (qemu-server: src/PVE/QemuServer.pm, config_to_command). */
+async function cpuChecks(values: ConfigValues, node: string, pve: PveReader): Promise<RunCheck[]> {
+  const { cpus = null, hvm = null } = (await pve.cluster.nodes()).find(({ name }) => name === node) ?? {}
+  return [
+    ...(hvm === false && usesKvm(values) ? [block('kvm', say('kvm.missing', { node }))] : []),
+    ...tooManyCheck(node, tooManyIn(values, cpus)),
+  ]
+}

@@ -1,0 +1,104 @@
+import type { RunCheck } from '@steward/contracts'
+import { ownValue } from '@steward/pve-format'
+import { block, ok, warn } from '../define-runbook.ts'
+import { listOf } from '../guest/facts.ts'
+import type { HaNow, PveReader, VotesNow } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { InstallsPackages, StopsNode } from './effect.ts'
+import { overridable, type Context, type EffectResult } from './result.ts'
+
+const quorumRules = ['qdevice-disconnected', 'ha-with-two-nodes', 'two-nodes-without-qdevice', 'votes-fragile']
+const cephRules = ['ceph-unhealthy']
+
+export async function checkNodeStop(
+  { node, ownGuestMoves = false }: StopsNode,
+  { pve }: Context,
+): Promise<EffectResult> {
+  const [quorum, ceph] = await Promise.all([checkQuorum(node, pve), checkCeph(node, pve)])
+  const stopsSteward = pve.self.node === node && !(ownGuestMoves && pve.self.vmid !== null)
+  return {
+    ...quorum,
+    ...(ceph.impact && !quorum.impact && { impact: ceph.impact }),
+    checks: [
+      ...quorum.checks,
+      ...ceph.checks,
+      ...(stopsSteward ? [warn('self', say('node-power.self', { node }))] : []),
+    ],
+    replaces: [...(quorum.replaces ?? []), ...(ceph.replaces ?? [])],
+  }
+}
+
+/** Without a majority, the cluster accepts no changes, and HA resets the nodes that it watches. */
+async function checkQuorum(node: string, pve: PveReader): Promise<EffectResult> {
+  const votes = await pve.safety.votes()
+  if (votes === null) return { checks: [warn('quorum', say('check.quorum-unknown'))] }
+  const replaces = quorumRules
+  if (votes.needed === null) return { checks: [ok('quorum', say('node-power.single'))], replaces }
+  const params = { count: votes.present - votesOf(node, votes), needed: votes.needed }
+  if (params.count >= votes.needed) return { checks: [ok('quorum', say('node-power.quorum-stays', params))], replaces }
+  const lost = { ...warn('quorum', say('node-power.quorum-goes', params)), rules: quorumRules }
+  // If quorum is lost already, stopping this node does not cause the reset.
+  if (votes.present < votes.needed) return { checks: [lost], replaces }
+  const ha = await pve.safety.ha()
+  if (ha === null) return { checks: [lost, warn('ha-reset', say('safety.ha-unknown'))], replaces }
+  const nodes = await resetNodes(node, ha, pve)
+  if (nodes.length === 0) return { checks: [lost], replaces }
+  const running = (await Promise.all(nodes.map((name) => pve.node.guests(name))))
+    .flat()
+    .filter(({ status }) => status === 'running')
+  const names = { count: nodes.length, nodes: nodes.join(', ') }
+  const says =
+    running.length === 0
+      ? say('safety.ha-resets-empty', names)
+      : say('safety.ha-resets', { ...names, names: listOf(running) })
+  return {
+    checks: [lost, overridable('ha-reset', node, says, quorumRules)],
+    replaces,
+    impact: { downtime: 'restart', data: 'unsaved-work', says: say('safety.ha-reset-costs', names) },
+  }
+}
+
+const votesOf = (node: string, { ofNode }: VotesNow): number => ownValue(ofNode, node) ?? 1
+
+/**
+ * A node is watched while it has HA resources or is the master (pve-ha-manager: src/PVE/HA/LRM.pm, CRM.pm). Those of
+ * the stopping node may go to any other one first.
+ */
+async function resetNodes(node: string, { resources, watched }: HaNow, pve: PveReader): Promise<string[]> {
+  const others = (await pve.cluster.nodes()).flatMap(({ name, online }) => (online && name !== node ? [name] : []))
+  if (resources.some((resource) => resource.node === node)) return others
+  return others.filter((name) => watched.includes(name) || resources.some((resource) => resource.node === name))
+}
+
+async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
+  const unknown = { checks: [warn('ceph', say('safety.ceph-unknown', { node }))] }
+  const ceph = await pve.safety.ceph(node)
+  if (ceph === null) return unknown
+  // A node whose daemons are all down takes nothing more from Ceph, and its reboot may be the repair.
+  if (ceph === 'none' || ceph.osds.length + ceph.monitors.length === 0) return { checks: [], replaces: cephRules }
+  const answer = await pve.safety.cephMayStop(node, ceph)
+  if (answer === null) return unknown
+  const check =
+    answer.reason !== null
+      ? overridable('ceph', node, say('safety.ceph-unsafe', { node, words: answer.reason }), cephRules)
+      : ceph.degraded > 0
+        ? { ...warn('ceph', say('safety.ceph-degraded', { node })), rules: cephRules }
+        : ok('ceph', say('safety.ceph-safe', { node }))
+  return {
+    checks: [check],
+    replaces: cephRules,
+    ...(answer.reason !== null && { impact: { downtime: 'paused', data: 'none', says: null } }),
+  }
+}
+
+/** A new release needs its checklist first, and asks questions that an unattended update would answer blindly. */
+export async function checkPackages({ node }: InstallsPackages, { pve }: Context): Promise<EffectResult> {
+  const checks = (await pve.node.updates(node)).flatMap(({ name, from, to }): RunCheck[] => {
+    if (name !== 'pve-manager' && name !== 'proxmox-ve') return []
+    const [before, after] = [Number.parseInt(from ?? '', 10), Number.parseInt(to, 10)]
+    if (!(after > before)) return []
+    const command = `pve${before}to${before + 1} --full`
+    return [{ ...block('release', say('safety.major-upgrade', { node, from: before, to: after })), command }]
+  })
+  return { checks: checks.slice(0, 1) }
+}

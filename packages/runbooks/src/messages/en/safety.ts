@@ -1,0 +1,50 @@
+/** Safety checks of effects, and open problems in plans. */
+export const safety = {
+  'safety.problem': 'Open problem: {{rule}}',
+  'safety.problem-hidden': 'An open problem that you may not see concerns this change. Ask an administrator.',
+  'safety.unchecked': 'Could not be checked: {{rule}}',
+  'safety.nearly-full': 'Storage {{storage}} has only {{free}} % free',
+  'safety.pool-full':
+    'The thin pool of storage {{storage}} has only {{free}} % free, and all its guests stop when it is full. At least {{least}} % are needed.',
+  'safety.metadata-low': 'The thin pool of storage {{storage}} has only {{free}} % of its metadata free',
+  'safety.metadata-full':
+    'The thin pool of storage {{storage}} has only {{free}} % of its metadata free, and becomes read-only when that is full. At least {{least}} % are needed.',
+  'safety.reserved': 'Storage {{storage}} is not thin provisioned: snapshots take {{size}} at once, of {{free}} free',
+  'safety.reserved-too-much':
+    'Storage {{storage}} is not thin provisioned: snapshots need {{size}} at once, but only {{free}} is free',
+  'safety.qcow2-pauses':
+    'The VM pauses while QEMU makes or removes a snapshot in a qcow2 file ({{disks}}): for seconds, or for minutes with a large disk on NFS',
+  'safety.machine-too-old':
+    'Snapshots as a volume chain need machine version 10.0 or newer, and this VM has {{version}}. Shut it down first, or raise the version.',
+  'safety.fuse': 'FUSE is enabled. A FUSE mount can hang the container when it is frozen for the snapshot.',
+  'safety.zfs-other-tools':
+    'PVE does not list ZFS snapshots of other tools on {{storages}}. A newer one prevents the rollback, after the later save points are already removed. Check with zfs list -t snapshot.',
+  'safety.damaged': 'This backup failed verification. The restore may fail, or restore damaged data.',
+  'safety.damaged-replaces':
+    'This backup failed verification. PVE deletes the present disks before it reads the backup, so both could be lost. Restore it as a new guest instead.',
+  'safety.ha-unknown':
+    'HA could not be checked. Nodes with HA guests reset themselves about 60 s after quorum is lost.',
+  'safety.ha-resets_one':
+    'HA resets {{nodes}} about 60 s after quorum is lost, with all its guests: {{names}}. Bring back the missing vote, add a QDevice, or disarm HA first.',
+  'safety.ha-resets_other':
+    'HA resets {{nodes}} about 60 s after quorum is lost, with all their guests: {{names}}. Bring back the missing vote, add a QDevice, or disarm HA first.',
+  'safety.ha-resets-empty':
+    'HA resets {{nodes}} about 60 s after quorum is lost, with any guest that is migrated there. Bring back the missing vote, add a QDevice, or disarm HA first.',
+  'safety.ha-reset-costs': 'A reset of {{nodes}} is the same as a power failure',
+  'safety.ceph-unknown': 'Could not check whether Ceph keeps working without {{node}}',
+  'safety.ceph-safe': 'Ceph keeps working without {{node}}',
+  'safety.ceph-degraded': 'Ceph keeps working without {{node}}, but some data already has too few copies',
+  'safety.ceph-unsafe': 'Without {{node}}, Ceph would stop the disks of guests. Ceph reports: {{words}}',
+  'safety.major-upgrade':
+    'This would upgrade {{node}} from PVE {{from}} to PVE {{to}}. Follow the upgrade guide of Proxmox in the node’s shell, starting with its checklist.',
+  'ceph.noout': 'Set the Ceph flag noout, so that no data is moved during the reboot',
+  'ceph.noout-end': 'Clear the Ceph flag noout',
+  'ceph.noout-not-set': 'The Ceph flag noout is not set',
+  'ceph.noout-still-set': 'The Ceph flag noout is still set. Clear it with: ceph osd unset noout',
+  'ceph.recovery': 'Wait until Ceph has recovered',
+  'ceph.unread': 'The state of Ceph could not be read',
+  'ceph.osds-down': 'OSDs of {{node}} are still down',
+  'ceph.degraded': 'Ceph is still recovering',
+  'ceph.noout-by-hand':
+    'Steward cannot set the Ceph flag noout here: that needs Sys.Modify on / and the address of another Ceph node. Set it yourself, and clear it afterwards.',
+} as const

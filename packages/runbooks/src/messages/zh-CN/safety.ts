@@ -1,0 +1,47 @@
+import { translationOf } from '@steward/messages'
+import type { safety as english } from '../en/safety.ts'
+
+export const safety = translationOf<typeof english>()({
+  'safety.problem': '未解决的问题：{{rule}}',
+  'safety.problem-hidden': '一个你无权查看的问题与该操作有关，请联系管理员。',
+  'safety.unchecked': '无法检查：{{rule}}',
+  'safety.nearly-full': '存储 {{storage}} 仅剩 {{free}}% 可用',
+  'safety.pool-full':
+    '存储 {{storage}} 的精简池仅剩 {{free}}% 可用，写满后其上所有客户机都会停止。至少需要 {{least}}%。',
+  'safety.metadata-low': '存储 {{storage}} 的精简池元数据仅剩 {{free}}% 可用',
+  'safety.metadata-full':
+    '存储 {{storage}} 的精简池元数据仅剩 {{free}}% 可用，写满后精简池会变为只读。至少需要 {{least}}%。',
+  'safety.reserved': '存储 {{storage}} 未启用精简置备：快照会立即占用 {{size}}，当前可用 {{free}}',
+  'safety.reserved-too-much': '存储 {{storage}} 未启用精简置备：快照需要立即占用 {{size}}，但仅有 {{free}} 可用',
+  'safety.qcow2-pauses':
+    'QEMU 在 qcow2 文件（{{disks}}）中创建或删除快照时虚拟机会暂停：通常几秒，NFS 上的大磁盘可达数分钟',
+  'safety.machine-too-old': '卷链快照要求机器类型版本不低于 10.0，该虚拟机为 {{version}}。请先关机，或提高版本。',
+  'safety.fuse': '已启用 FUSE。为创建快照而冻结容器时，FUSE 挂载可能使容器卡死。',
+  'safety.zfs-other-tools':
+    'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。较新的此类快照会阻止回滚，而此时较新的还原点已被删除。请用 zfs list -t snapshot 检查。',
+  'safety.damaged': '该备份未通过校验，恢复可能失败或得到损坏的数据。',
+  'safety.damaged-replaces':
+    '该备份未通过校验。PVE 会先删除现有磁盘再读取备份，两者可能都会丢失。请改为恢复成新的客户机。',
+  'safety.ha-unknown': '无法检查 HA。失去仲裁约 60 秒后，有 HA 客户机的节点会自行重置。',
+  'safety.ha-resets_other':
+    '失去仲裁约 60 秒后，HA 会重置 {{nodes}} 及其上所有客户机：{{names}}。请先恢复缺少的投票、添加 QDevice 或解除 HA。',
+  'safety.ha-resets-empty':
+    '失去仲裁约 60 秒后，HA 会重置 {{nodes}} 及迁移到其上的客户机。请先恢复缺少的投票、添加 QDevice 或解除 HA。',
+  'safety.ha-reset-costs': '重置 {{nodes}} 等同于断电',
+  'safety.ceph-unknown': '无法检查 Ceph 在没有 {{node}} 时能否继续工作',
+  'safety.ceph-safe': '没有 {{node}} 时 Ceph 仍可继续工作',
+  'safety.ceph-degraded': '没有 {{node}} 时 Ceph 仍可继续工作，但部分数据的副本已经不足',
+  'safety.ceph-unsafe': '没有 {{node}} 时，Ceph 会停止客户机的磁盘读写。Ceph 报告：{{words}}',
+  'safety.major-upgrade':
+    '这会把 {{node}} 从 PVE {{from}} 升级到 PVE {{to}}。请在节点的 Shell 中按照 Proxmox 的升级指南操作，先运行其检查清单。',
+  'ceph.noout': '设置 Ceph 标志 noout，避免重启期间迁移数据',
+  'ceph.noout-end': '清除 Ceph 标志 noout',
+  'ceph.noout-not-set': 'Ceph 标志 noout 未设置',
+  'ceph.noout-still-set': 'Ceph 标志 noout 仍未清除。请运行：ceph osd unset noout',
+  'ceph.recovery': '等待 Ceph 恢复',
+  'ceph.unread': '无法读取 Ceph 的状态',
+  'ceph.osds-down': '{{node}} 的 OSD 仍未上线',
+  'ceph.degraded': 'Ceph 仍在恢复',
+  'ceph.noout-by-hand':
+    'Steward 在此无法设置 Ceph 标志 noout：这需要 / 上的 Sys.Modify 权限和另一个 Ceph 节点的地址。请自行设置，并在之后清除。',
+})

@@ -1,0 +1,64 @@
+import type { EffectKind, FindingSubject } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import type { VotesNow } from './cluster.ts'
+import type { GuestPlace } from './guest.ts'
+
+/** An effect with the objects that it touches. */
+export type EffectTarget = { kind: EffectKind; node: string; vmid: number | null; storages: readonly string[] }
+
+export type ProblemNow = {
+  id: string
+  rule: string
+  guide: string
+  subject: FindingSubject
+  params: Record<string, string | number>
+  blocks: boolean
+  /** The list of problems has it; false if a setting hides it there. */
+  isListed: boolean
+  /** The user may see its subject. */
+  isVisible: boolean
+}
+/** `unchecked`: rules that could block the effect, but lack their input. */
+export type ProblemsNow = { open: readonly ProblemNow[]; unchecked: readonly string[] }
+
+/** The properties of a storage that decide what a snapshot there costs. */
+export type StorageTraits = { kind: string; sparse: boolean; chained: boolean }
+
+export type HaNow = {
+  /** The node of each resource that HA manages; empty while HA is disarmed. */
+  resources: readonly { sid: string; node: string }[]
+  /** Nodes whose watchdog is running. */
+  watched: readonly string[]
+}
+
+export type CephNow = {
+  /** The node's own OSDs and monitors that are up. */
+  osds: readonly number[]
+  monitors: readonly string[]
+  /** All nodes with an OSD or a monitor that is up. */
+  hosts: readonly string[]
+  /** Placement groups that are not active, or lack a copy. */
+  degraded: number
+  noout: boolean
+}
+
+/** Readings for the safety checks of effects. Each returns null if it cannot be read. */
+export type SafetyReader = {
+  /** Open problems that concern an effect, also snoozed and ignored ones. `checked`: rules whose input was just read. */
+  problems(target: EffectTarget, checked: ReadonlySet<string>): Promise<ProblemsNow>
+  /** The present configuration; in a run of many, the one that was last read. */
+  config(guest: GuestPlace): Promise<ConfigValues | null>
+  /** By storage, also of those that the user may not see. */
+  storageTraits(): Promise<ReadonlyMap<string, StorageTraits>>
+  /** The used part of the metadata of a node's thin pools, 0 to 1, by the storages in them. */
+  thinMetadata(node: string): Promise<ReadonlyMap<string, number> | null>
+  /** Counted again, because the QDevice is rarely polled. */
+  votes(): Promise<VotesNow | null>
+  ha(): Promise<HaNow | null>
+  /** The nodes that Steward can send calls to directly. */
+  entryNodes(): Promise<readonly string[]>
+  /** `none`: the node has no Ceph. */
+  ceph(node: string): Promise<CephNow | 'none' | null>
+  /** Asks Ceph whether these daemons may stop. `reason` is Ceph's own text. */
+  cephMayStop(node: string, daemons: Pick<CephNow, 'osds' | 'monitors'>): Promise<{ reason: string | null } | null>
+}
