@@ -5,8 +5,8 @@ import { useClusterId, useGuests } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { ButtonLink, CodeLine, cx, Icon, Mark, Quote } from '../ui/index.ts'
+import { CheckText } from './CheckText.tsx'
 import { type CheckLine, groupChecks } from './group-checks.ts'
-import { sayRun } from './say-run.ts'
 import { manySearch, toSearch, type Wanted } from './wanted.ts'
 
 const marks = { ok: 'ok', warning: 'warn', block: 'critical' } as const
@@ -18,41 +18,47 @@ type Props = {
 }
 
 /** A manual step has not failed: its command is shown below. */
-const wordOf = ({ leftOut, level, command }: Pick<CheckLine, 'leftOut' | 'level'> & { command: string | undefined }) =>
-  leftOut
-    ? 'run:leftOut'
-    : level === 'block' && command !== undefined
-      ? 'run:level-hand'
-      : (`run:level-${level}` as const)
+function wordOf({ leftOut, level, command, overridden }: CheckLine) {
+  if (leftOut) return 'run:leftOut'
+  if (overridden) return 'run:level-overridden'
+  return level === 'block' && command !== undefined ? 'run:level-hand' : (`run:level-${level}` as const)
+}
 
 /** The checks of a plan with their reasons, blocking ones first. */
 export function Checks({ checks, able }: Props) {
-  const t = useT()
   return (
     <ul className="grid max-w-[74ch] gap-2 text-base">
-      {groupChecks(checks, able).map(({ key, level, says, command, instead, of, leftOut }) => (
-        <li
-          key={key}
-          className={cx(
-            'grid grid-cols-[1rem_minmax(0,1fr)] gap-2 wrap-anywhere *:[svg]:mt-[0.3em]',
-            level === 'ok' && 'text-ink-2',
-          )}
-        >
-          <Mark name={marks[level]} />
-          <span>
-            {level !== 'ok' && <b className="font-medium">{t(wordOf({ leftOut, level, command }))} · </b>}
-            {sayRun(t, says)}
-            {of.length > 0 && <SaidOf ids={of} />}
-            {command !== undefined && <CodeLine command={command} />}
-            {instead && <Instead wanted={instead} of={of} />}
-          </span>
-        </li>
+      {groupChecks(checks, able).map((line) => (
+        <Check key={line.key} line={line} />
       ))}
     </ul>
   )
 }
 
-const acts = new Map<string, 'rescue' | 'stop' | 'put-back'>([
+function Check({ line }: { line: CheckLine }) {
+  const t = useT()
+  const { level, command, instead, of } = line
+  return (
+    <li
+      className={cx(
+        'grid grid-cols-[1rem_minmax(0,1fr)] gap-2 wrap-anywhere *:[svg]:mt-[0.3em]',
+        level === 'ok' && 'text-ink-2',
+      )}
+    >
+      <Mark name={marks[level]} />
+      <span>
+        {level !== 'ok' && <b className="font-medium">{t(wordOf(line))} · </b>}
+        <CheckText check={line} />
+        {of.length > 0 && <SaidOf ids={of} />}
+        {command !== undefined && <CodeLine command={command} />}
+        {instead && <Instead wanted={instead} of={of} />}
+      </span>
+    </li>
+  )
+}
+
+const acts = new Map<string, 'rescue' | 'stop' | 'put-back' | 'restore-beside'>([
+  ['guest-restore', 'restore-beside'],
   ['guest-rescue', 'rescue'],
   ['guest-power', 'stop'],
   ['network-put-back', 'put-back'],
@@ -70,7 +76,7 @@ function Instead({ wanted, of }: { wanted: Wanted; of: readonly string[] }) {
         size="small"
         {...paths.planRun(
           cluster,
-          of.length > 0 && act !== 'put-back' ? manySearch(act, of.map(Number)) : toSearch(wanted),
+          of.length > 0 && (act === 'rescue' || act === 'stop') ? manySearch(act, of.map(Number)) : toSearch(wanted),
         )}
       >
         {t(`run:act-${act}`)}

@@ -27,6 +27,8 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
   const planned = later && toPlanned(later)
   const frozen = useCluster().facts?.freeze ?? null
   const signedIn = useSession()?.session?.mode === 'signed-in'
+  const { mayOverride } = plan
+  const isOverridden = plan.checks.some(({ overridden }) => overridden)
   const off =
     whyNot(plan, { typed, root, frozen: frozen !== null, signedIn }, t) ??
     (later !== null && planned === null ? t('run:laterWrong') : null)
@@ -47,6 +49,7 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
       {plan.confirm !== null && !plan.blocked && (
         <div className="max-w-88">
           {plan.declares !== null && <p className="pb-2 font-medium">{sayRun(t, plan.declares)}</p>}
+          {isOverridden && <p className="pb-2 font-medium">{t('run:overrideNote')}</p>}
           <TextField
             label={t('run:confirm', { text: quoted(plan.confirm) })}
             value={typed}
@@ -71,7 +74,8 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
         <Button type="submit" look="primary" wrap busy={view.busy} off={off}>
           {planned ? t('run:laterGo', { time: formatMoment(planned.from, locale) }) : sayRun(t, plan.title)}
         </Button>
-        {mayWait && !plan.blocked && (
+        {mayOverride && <Button onClick={() => view.override(mayOverride)}>{t('run:override')}</Button>}
+        {mayWait && !plan.blocked && !isOverridden && (
           <Button
             icon={later ? 'play' : 'clock'}
             off={needsPresence(plan) ? t(plan.declares === null ? 'run:laterOff' : 'run:laterDeclares') : null}

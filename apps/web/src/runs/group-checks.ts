@@ -13,7 +13,9 @@ export function groupChecks(checks: readonly RunCheck[], able?: ReadonlySet<stri
   for (const { id, ...check } of checks) {
     const of = /^(\d+)(?:\/|$)/.exec(id)?.[1]
     const leftOut = of !== undefined && able !== undefined && !able.has(of)
-    const key = of === undefined ? id : `${leftOut} ${check.level} ${JSON.stringify(check.says)}`
+    const text = JSON.stringify([check.says, check.problem?.params])
+    // Two checks may have the same id, such as quorum now and after a reboot.
+    const key = `${of === undefined ? id : leftOut} ${check.level} ${text}`
     const line = lines.get(key) ?? { ...check, key, of: [], leftOut }
     if (of !== undefined) line.of.push(of)
     lines.set(key, line)

@@ -22,8 +22,10 @@ type Given = {
  */
 export function usePlan(wanted: Wanted, onStarted: (id: number) => void) {
   const cluster = useClusterId()
+  const [override, setOverride] = useState<string[] | null>(null)
+  const asked = override ? { ...wanted, override } : wanted
   const query = useQuery({
-    ...q('planRun', { params: { cluster }, body: wanted }),
+    ...q('planRun', { params: { cluster }, body: asked }),
     // The form that leads here has just read it, and a second reading would try a wrong password twice.
     staleTime: justReadMs,
     gcTime: 0,
@@ -47,7 +49,7 @@ export function usePlan(wanted: Wanted, onStarted: (id: number) => void) {
       const { id } = await api.startRun({
         params: { cluster },
         body: {
-          ...wanted,
+          ...asked,
           input: plan.input,
           hash: plan.hash,
           key: key.current,
@@ -82,6 +84,11 @@ export function usePlan(wanted: Wanted, onStarted: (id: number) => void) {
     },
     /** It is another plan than the one that was opened. */
     isOther: plan !== undefined && read !== null && plan.hash !== read,
+    /** Plans again without the blocks of these keys. */
+    override(keys: string[]) {
+      setOverride(keys)
+      setRead(null)
+    },
     start: (given: Given) => submit.run(given),
     busy: submit.busy || isAskedAgain,
     startError: submit.error,
