@@ -45,3 +45,9 @@ test('accepts a pasted hash or its whole line', () => {
   expect(readChecksum('d41d8cd98f00b204e9800998ecf8427e')).toBeNull()
   expect(readChecksum('a'.repeat(65))).toBeNull()
 })
+
+test('takes the stronger of two checksums with different algorithms', () => {
+  const list = `SHA256 (a.img) = ${a}\nSHA512 (a.img) = ${long}`
+  expect(findChecksum(list, 'a.img')).toEqual({ algorithm: 'sha512', value: long })
+  expect(findChecksum(`${list}\nSHA256 (a.img) = ${b}`, 'a.img')).toBeNull()
+})

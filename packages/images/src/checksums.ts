@@ -30,9 +30,10 @@ export function findChecksum(list: string, file: string, { own = false } = {}): 
   const others =
     own && ofFile.length === 0 ? [...named.map(({ value }) => value), ...lines.filter((line) => bare.test(line))] : []
   const found = new Set([...ofFile.map(({ value }) => value), ...others].map((value) => value.toLowerCase()))
-  // Two different results are ambiguous.
-  const [only] = found
-  return only === undefined || found.size > 1 ? null : toSum(only)
+  // Two different hashes of one algorithm are ambiguous. One of each is not, and the stronger one is taken.
+  const byLength = [...found].toSorted((a, b) => b.length - a.length)
+  const isAmbiguous = new Set(byLength.map(({ length }) => length)).size < found.size
+  return byLength[0] === undefined || isAmbiguous ? null : toSum(byLength[0])
 }
 
 /** A typed or pasted checksum: the hash alone, or a whole line of a list. */

@@ -58,8 +58,14 @@ async function withSum(image: Image, at: Pick<Build, 'url' | 'build'>, ask: Ask)
   const cut = at.url.lastIndexOf('/') + 1
   const file = at.url.slice(cut)
   const list = at.url.slice(0, cut) + image.sums.replaceAll('{file}', file).replaceAll('{build}', at.build ?? '')
-  const sum = findChecksum(await ask(list), file, { own: image.sums.includes('{file}') })
-  if (!sum) throw new Error(`${list} does not name ${file}`)
+  const text = await ask(list)
+  const sum = findChecksum(text, file, { own: image.sums.includes('{file}') })
+  if (!sum)
+    throw new Error(
+      text.includes(file)
+        ? `${list} has no single SHA-256 or SHA-512 checksum for ${file}`
+        : `${list} does not name ${file}`,
+    )
   return { ...at, sum }
 }
 
