@@ -152,3 +152,9 @@ test('people without the right, and uploads that were not announced, are refused
   expect((await send(id, piece.length, bytes(1), auditor).answer.catch(() => ({ status: 404 }))).status).toBe(404)
   expect((await state(id)).state).toBe('ready')
 })
+
+test('a file that is shorter than announced is the fault of the request, not of PVE', async () => {
+  const { id } = await world.root.call('announceUpload', wish('short.iso', 2))
+  const { status, body } = await send(id, piece.length, bytes(1)).answer
+  expect([status, body]).toEqual([400, expect.stringContaining('1048576 bytes, but 2097152 were announced')])
+})

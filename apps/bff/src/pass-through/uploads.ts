@@ -166,6 +166,9 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
           words: isClosed ? null : messageOf(error),
         })
         await note(person, kept)
+        // The request ended in order, but too early: PVE has nothing to do with that.
+        if (file.readableEnded && kept.upload.sent < wish.bytes)
+          throw new AppError('bad-input', `The file has ${kept.upload.sent} bytes, but ${wish.bytes} were announced.`)
         throw error
       }
       follow(person, kept, kept.upload.upid ?? '')
