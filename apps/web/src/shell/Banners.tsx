@@ -1,4 +1,4 @@
-import { Link } from '@tanstack/react-router'
+import { Link, useLocation } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useAdministers, useAsTimeGoes, useIsTerminal, useNow, useSession, useStreamState } from '../api/index.ts'
 import { useCluster, useLastRead } from '../facts/index.ts'
@@ -23,9 +23,10 @@ export function Banners({ cluster }: { cluster: string | null }) {
 function SessionBanner() {
   const t = useT()
   const session = useSession()?.session
+  const from = useLocation({ select: ({ href }) => href })
   if (!session || session.mode === 'signed-in') return null
   return (
-    <Banner kind="stale" mark="frozen" end={<Link {...paths.signIn()}>{t('shell:signIn')}</Link>}>
+    <Banner kind="stale" mark="frozen" end={<Link {...paths.signIn({ from })}>{t('shell:signIn')}</Link>}>
       {session.mode === 'known' ? t('shell:bannerKnown') : t('shell:bannerTerminal')}
     </Banner>
   )
