@@ -1,5 +1,9 @@
+import { nodeRow } from '@steward/contracts/testing'
+import { emptyPicture } from '@steward/snapshot'
 import { expect, test } from 'vitest'
-import { celsiusOf, countsUp } from './disks.ts'
+import { celsiusOf, countsUp, nodesForSmart } from './disks.ts'
+import { noteRead } from './fact-store.ts'
+import { roundContext } from './testing.ts'
 
 test("reads the temperature from smartctl's output for ATA, NVMe and SAS", () => {
   expect(celsiusOf({ attributes: [{ id: '194', raw: '34 (Min/Max 19/52)' }] })).toBe(34)
@@ -27,4 +31,22 @@ test('a wearout that PVE took from attribute 230 is not believed', () => {
       },
     ),
   ).toBe(false)
+})
+
+function askedAfter(hours: number, off: readonly string[] = []): string[] {
+  const nodes = new Map(['hdd', 'ssd'].map((name) => [name, nodeRow(name)]))
+  const context = roundContext(async () => ({}), {
+    picture: { ...emptyPicture, nodes },
+    nowSec: () => hours * 3600,
+    isRuleOff: (rule) => off.includes(rule),
+  })
+  for (const type of nodes.keys())
+    noteRead(context.gathered.facts.nodeDisks, type, { value: [{ devpath: '/dev/sda', type }], readAt: 0, call: '' })
+  return nodesForSmart(context).map(({ id }) => id)
+}
+
+test('hard disks are woken once a day, and no disk is asked while both rules are off', () => {
+  expect(askedAfter(6)).toEqual(['ssd'])
+  expect(askedAfter(24, ['disk-worn'])).toEqual(['hdd', 'ssd'])
+  expect(askedAfter(24, ['disk-worn', 'disk-health-failed'])).toEqual([])
 })

@@ -25,7 +25,8 @@ export async function tryRenaming(simulator: Simulator, draw: Draw): Promise<str
   const second = await visit(simulator, renamed(world, names))
   const odd = await answersTo(renamed(questions, names), await second.look())
   await second.leave()
-  return differences(plain, odd, names)
+  // A plan that fails under both names would otherwise count as the same.
+  return [...plain.filter((line) => /^plan .*: fails: /.test(line)), ...differences(plain, odd, names)]
 }
 
 function differences(plain: readonly string[], odd: readonly string[], names: Names): string[] {
