@@ -14,6 +14,8 @@ export type CephBefore = {
   isPinned: boolean
   /** The user may set flags, and Steward reaches a node that can. */
   maySetFlags: boolean
+  /** The flag is set already. */
+  noout: boolean
 }
 
 /** Allows for backfill after a long reboot. */
@@ -23,7 +25,7 @@ const recoverySec = 3600
 export async function readCephBefore(node: string, pve: PveReader): Promise<CephBefore | null> {
   const ceph = await pve.safety.ceph(node)
   if (ceph === null || ceph === 'none' || ceph.osds.length === 0) return null
-  const { osds, degraded, hosts } = ceph
+  const { osds, degraded, hosts, noout } = ceph
   const entries = await pve.safety.entryNodes()
   const others = hosts.filter((host) => host !== node)
   const direct = others.find((host) => entries.includes(host))
@@ -33,12 +35,15 @@ export async function readCephBefore(node: string, pve: PveReader): Promise<Ceph
     degraded,
     via: direct ?? others[0] ?? node,
     isPinned,
+    noout,
     maySetFlags: pve.may('/', 'Sys.Modify') && (!isPinned || direct !== undefined),
   }
 }
 
 export const cephChecks = (ceph: CephBefore | null | undefined): RunCheck[] =>
-  ceph && !ceph.maySetFlags ? [{ ...warn('noout', say('ceph.noout-by-hand')), command: 'ceph osd set noout' }] : []
+  ceph && !ceph.noout && !ceph.maySetFlags
+    ? [{ ...warn('noout', say('ceph.noout-by-hand')), command: 'ceph osd set noout' }]
+    : []
 
 const nooutAct = ({ via, isPinned }: CephBefore, value: boolean): PveAct =>
   pveAct('PUT', '/cluster/ceph/flags/noout', {
@@ -89,7 +94,9 @@ export function cephSteps(
     undo: 'nothing-to-undo',
   }
   const recovery = recoveryStep(node, ceph)
-  return ceph.maySetFlags ? { before: [set], after: [recovery, clear] } : { before: [], after: [recovery] }
+  return ceph.maySetFlags && !ceph.noout
+    ? { before: [set], after: [recovery, clear] }
+    : { before: [], after: [recovery] }
 }
 
 /** HEALTH_OK is not required: warnings about slow operations can stay for a day. */
