@@ -63,10 +63,12 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Facts>({
           shell: ['qm', 'clone', String(vmid), text`${made}`, '--full', '1'],
           task: { types: ['qmclone'], id: String(vmid) },
         }),
+        effects: [{ kind: 'takes-space', node, storage: 'local-lvm', use: 'copy', bytes: null }],
         already: async (pve) => (await pve.guest.find(known(made)))?.lock === null,
         verify: async (pve) => ((await pve.guest.find(known(made)))?.lock === null ? null : says('no-copy')),
         undo: {
           says: says('destroy'),
+          effects: () => [{ kind: 'deletes-disks', guest: null, by: 'undo' }],
           act: () =>
             pveAct('DELETE', path`/nodes/${node}/qemu/${made}`, {
               node,

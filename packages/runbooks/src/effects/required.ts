@@ -22,6 +22,8 @@ export function effectsOfCall(act: Act | null): EffectKind[] {
   const path = fill(act.path, () => 'later')
   const call = `${act.method} ${typeof path === 'string' ? path : ''}`
   const { archive, restore, restart, force, delete: removed } = act.parameters
+  // This call of vzdump only ends the running backups.
+  if (call.endsWith('/vzdump') && 'stop' in act.parameters) return []
   const isRestore = archive !== undefined || restore !== undefined
   const deletesVolume =
     call.endsWith('/config') && (force !== undefined || /\bunused\d/.test(typeof removed === 'string' ? removed : ''))

@@ -65,6 +65,7 @@ type Moving = MovingGuest & { target: string }
 
 function away(node: string, { guest, target, allowed }: Moving): Step {
   const there = { ...guest, node: target }
+  const back = migrateStep({ target: node, storage: null }, { allowed }, there)
   const isBack = async (pve: PveReader) => (await pve.guest.find(guest.vmid))?.node === node
   return {
     ...migrateStep({ target, storage: null }, { allowed }, guest),
@@ -72,7 +73,8 @@ function away(node: string, { guest, target, allowed }: Moving): Step {
     title: say('update.away', { name: guest.name, target }),
     undo: {
       says: say('update.home', { name: guest.name, node }),
-      act: () => migrateStep({ target: node, storage: null }, { allowed }, there).act,
+      act: () => back.act,
+      effects: () => back.effects ?? [],
       verify: async (pve) => ((await isBack(pve)) ? null : say('migrate.not-moved', { node: target })),
     },
   }
