@@ -303,6 +303,8 @@ function removeVolume(call: Call, guest: Guest, volid: string, worker: Worker): 
   const storage = call.world.storages.get(volid.split(':')[0] ?? '')
   if (!storage) return
   if (guest.disksOn !== guest.node && !storage.shared) {
+    if (guest.type === 'lxc' && storage.type === 'btrfs')
+      throw new Error(`command 'btrfs subvolume delete' failed: ERROR: Could not statfs: No such file or directory`)
     worker.log(`disk image '${pathOf(storage)}/images/${volid.split(':')[1] ?? ''}' does not exist`)
     return
   }

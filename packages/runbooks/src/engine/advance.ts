@@ -1,5 +1,6 @@
 import type { Cancelling } from '@steward/contracts'
 import type { Runbook, Step } from '../define-runbook.ts'
+import { withSafetyChecks } from '../effects/guards.ts'
 import { isOver, knownTo, mayHaveChanged, wasSent, type RunRecord, type StepRecord } from '../record.ts'
 import { say } from '../say.ts'
 import { ReadRefused, Overtaken, PveAway, TicketGone, type Ports } from './ports.ts'
@@ -25,7 +26,7 @@ export async function advance(run: RunRecord, book: Runbook, ports: Ports): Prom
 }
 
 async function goOn(run: RunRecord, book: Runbook, ports: Ports): Promise<void> {
-  const steps = book.steps(run.input, run.facts, knownTo(run))
+  const steps = withSafetyChecks(book.steps(run.input, run.facts, knownTo(run)), run)
   try {
     await (run.undoing ? undoRun(run, steps, ports) : goThrough(run, steps, ports))
   } catch (error) {

@@ -3,7 +3,8 @@ import * as z from 'zod'
 import { pveAct, type Act } from '../acts.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, ok, type NextRun, type Step, warn } from '../define-runbook.ts'
-import type { GuestNow, PveReader } from '../pve-reader.ts'
+import type { GuestNow, NodeLife, PveReader } from '../pve-reader.ts'
+import { declaredOff, isGone, offCheck } from '../repair/off.ts'
 import { say, type RunKey } from '../say.ts'
 import { exists, quorum } from './checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
@@ -25,6 +26,8 @@ export type LockFacts = GuestFacts & {
   digest: string
   /** Nodes that did not report their running tasks. */
   unasked: readonly string[]
+  /** Those of them that give no sign of running: a user can declare them off. Absent in older records. */
+  off?: readonly { node: string; life: NodeLife }[]
   /** A running task on another node that may own the lock. */
   elsewhere: string | null
   /** A snapshot whose creation or removal never finished. */
@@ -46,6 +49,8 @@ export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockFacts>({
   checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
   steps: (_, facts) => [clearStep(facts, present(facts))],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  confirm: (_, facts) => declarationOf(facts)?.text ?? null,
+  declares: (_, facts) => declarationOf(facts)?.says ?? null,
   needs: () => [],
   next: ({ vmid }, facts) => followUps(vmid, facts),
 })
@@ -65,8 +70,11 @@ export async function readLock(vmid: number, pve: PveReader): Promise<LockFacts>
         async ({ name }) => (await pve.node.activeTasks(name)).find((task) => types.includes(task.type))?.upid ?? null,
       ),
   )
+  const offline = guest.lock === 'migrate' ? others.filter(({ online }) => !online) : []
+  const lives = await Promise.all(offline.map(async ({ name }) => ({ node: name, life: await pve.node.life(name) })))
   return {
     ...facts,
+    off: lives.filter(({ life }) => isGone(life)),
     digest: (await pve.guest.config(guest)).digest,
     unasked: away.map((node) => node.name),
     elsewhere: living.find((upid) => upid !== null) ?? null,
@@ -90,12 +98,43 @@ async function snapshotsBehind(
   return { openSnapshot: all.find((one) => one.state !== null)?.name ?? null, newestSnapshot: newest?.name ?? null }
 }
 
+/**
+ * A node that dies at the end of a migration leaves the lock on the guest that has arrived. If nothing else stands
+ * against it, the user's declaration that the node is off replaces the list of its tasks.
+ */
+function offNodesOf({ guest, stuck, unasked, off = [] }: LockFacts): NonNullable<LockFacts['off']> {
+  const isOff = (name: unknown) => off.some(({ node }) => node === name)
+  const isOpen =
+    stuck?.verdict === 'cannot-tell' || (stuck?.verdict === 'task-unconfirmed' && isOff(stuck.params['node']))
+  const isMovedByHa = ['migrate', 'relocate'].includes(guest?.ha.state ?? '')
+  return isOpen && !isMovedByHa && stuck.missing.every((part) => part === 'away-nodes') && unasked.every(isOff)
+    ? off
+    : []
+}
+
+function declarationOf(facts: LockFacts) {
+  const off = offNodesOf(facts)
+  return off.length === 0
+    ? null
+    : declaredOff(
+        off.map(({ node }) => node),
+        off.length === 1 ? off[0]?.life : undefined,
+      )
+}
+
 function checksFor(facts: LockFacts, guest: GuestNow): RunCheck[] {
   const { lock } = guest
   if (lock === null) return [block('lock', say('lock.none'))]
   const { verdict, params, missing } = facts.stuck ?? { verdict: 'cannot-tell', params: {}, missing: [] }
   if (lock === 'suspended') return [block('lock', say('lock.hibernated'))]
   if (lock === 'mounted') return [ok('lock', say('lock.mounted')), quorum(facts)]
+  const off = offNodesOf(facts)
+  if (off.length > 0 && !facts.elsewhere)
+    return [
+      ...off.map(({ node, life }) => ({ ...offCheck(node, life), id: `off-${node}` })),
+      quorum(facts),
+      warn('after', say('lock.after-migrate')),
+    ]
   return [
     ...(verdict === 'held-by-task'
       ? [
@@ -175,6 +214,8 @@ async function proveAgain(pve: PveReader, planned: LockFacts): Promise<Said | nu
     ? checksFor(now, now.guest).find((check) => check.level === 'block' && check.id !== 'half-made')
     : null
   if (against) return against.says
+  const undeclared = offNodesOf(now).filter(({ node }) => !offNodesOf(planned).some((one) => one.node === node))
+  if (undeclared.length > 0) return say('lock.unasked', { nodes: undeclared.map(({ node }) => node).join(', ') })
   return now.digest === planned.digest ? null : say('lock.changed')
 }
 

@@ -104,7 +104,8 @@ function checksFor(input: Wanted, facts: Facts, guest: GuestNow): RunCheck[] {
     // A running guest is started on the target, and a container that cannot start stays off.
     ...partProblemChecks(facts.gone),
     ...partProblemChecks(facts.cards, guest.status === 'running'),
-    ...notSelf(facts),
+    // A container is stopped, which has its own check.
+    ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notSelf(facts)),
   ]
 }
 

@@ -1,11 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { backupCheck } from '../guest/backup-check.ts'
 import { quorum } from '../guest/checks.ts'
 import { destroyStep } from '../guest/delete.ts'
 import { displayName, nameWithVmid, Vmid } from '../guest/facts.ts'
-import type { BackupNow, FiledGuest, NodeLife } from '../pve-reader.ts'
+import type { FiledGuest, GuestPlace, NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { declaredOff, nodeName, offCheck } from './off.ts'
 import { folderNext } from './remove-folder.ts'
@@ -17,9 +16,16 @@ type Facts = {
   guest: FiledGuest | null
   life: NodeLife
   quorate: boolean | null
-  backup: BackupNow | null
   leavesFolder: boolean
 }
+
+/**
+ * For a container PVE gives up at the first volume that it cannot free. Btrfs and thick LVM fail on a volume that only
+ * the old node had (pve-container: src/PVE/LXC.pm, destroy_lxc_container).
+ */
+const lacksDisk = /No such file or directory|Failed to find logical volume|is not available on node/
+const configFileOf = ({ node, kind, vmid }: GuestPlace): string =>
+  `/etc/pve/nodes/${node}/${kind === 'lxc' ? 'lxc' : 'qemu-server'}/${vmid}.conf`
 
 /**
  * Removes a guest that a dead or removed node has left. PVE only removes guests on their own node, so the guest is
@@ -32,13 +38,12 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, by }, pve) {
     const guest = await pve.guest.filed(vmid)
-    const [life, quorate, backup, leaves] = await Promise.all([
+    const [life, quorate, leaves] = await Promise.all([
       guest ? pve.node.life(guest.node) : ('silent' as const),
       pve.cluster.quorate(by),
-      pve.guest.lastBackup(vmid, by),
       guest ? leavesFolder(pve, guest) : false,
     ])
-    return { guest: guest && { ...guest }, life, quorate, backup, leavesFolder: leaves }
+    return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves }
   },
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest) }),
   checks: (input, facts) =>
@@ -52,6 +57,8 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
       {
         ...destroyStep(there),
         effects: [{ kind: 'deletes-disks', guest: there, by: 'removal', isElsewhere: true }],
+        failure: ({ words }) =>
+          lacksDisk.test(words) ? say('discard.disk-missing', { node: guest.node, file: configFileOf(there) }) : null,
         // Its name may only have been read at this point.
         guard: async (pve) => {
           const now = await pve.guest.find(guest.vmid)
@@ -70,7 +77,7 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
   next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [folderNext(guest.node)] : []),
 })
 
-function checksFor({ by }: Wanted, { life, quorate, backup }: Facts, guest: FiledGuest): RunCheck[] {
+function checksFor({ by }: Wanted, { life, quorate }: Facts, guest: FiledGuest): RunCheck[] {
   if (guest.node === by) return [block('node', say('migrate.same', { target: by }))]
   return [
     offCheck(guest.node, life),
@@ -86,7 +93,6 @@ function checksFor({ by }: Wanted, { life, quorate, backup }: Facts, guest: File
               : warn(`disk-${volid}`, say('discard.disk', { volid, node: guest.node })),
           )),
     ...(guest.template ? [warn('template', say('delete.template'))] : []),
-    backupCheck(backup),
     ok('by', say('discard.by', { by })),
   ]
 }

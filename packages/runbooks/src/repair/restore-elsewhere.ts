@@ -1,4 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest, node, storage } from '../fields.ts'
@@ -42,6 +43,8 @@ type Facts = {
   contents?: Contents
   /** Directories and devices of its former node. Absent in older records. */
   nodeParts?: readonly string[]
+  /** The network cards in the backup. Absent in older records. */
+  cards?: ConfigValues
 }
 
 /**
@@ -73,6 +76,8 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Facts>({
     const held = asked && (await pve.storage.backupConfig({ node: name, volid: asked.volid }))
     return {
       nodeParts: held ? nodePartsIn(held) : [],
+      // Its disks are only created by the restore, so they cannot be checked before.
+      cards: Object.fromEntries(Object.entries(held ?? {}).filter(([key]) => /^net\d+$/.test(key))),
       guest: guest && { ...guest },
       target: target && { ...target },
       quorate,
@@ -85,13 +90,13 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Facts>({
   title: ({ vmid, target }, { guest }) => say('restore.title', { name: displayName(vmid, guest), target }),
   checks: (input, facts) =>
     facts.guest ? checksFor(input, facts, facts.guest) : [block('exists', say('check.guest-missing'))],
-  steps: (input, { guest, backup, newid, contents, nodeParts = [] }) => {
+  steps: (input, { guest, backup, newid, contents, nodeParts = [], cards = {} }) => {
     if (!guest || !backup) return []
     const made = restored(guest, newid, input.target)
     const chosen = input.storage === undefined ? undefined : { places: { storage: input.storage }, hasFolders: false }
     return [
       restoreStep(made, backup.volid, { contents: contents ?? chosen }),
-      withNodeParts(powerStep('start', made), nodeParts, input.target),
+      withNodeParts(powerStep('start', made, { config: { values: cards }, optional: true }), nodeParts, input.target),
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('restore.costs') }),

@@ -53,7 +53,10 @@ test(
       { state: 'succeeded' },
     )
     await event('directory-remove', { node: 'ash', path: '/srv/media' })
-    const restored = await lab.carryOut({ runbook: 'guest-restore-elsewhere', input: { vmid: 104, target: 'ash', storage: 'local-lvm' } })
+    const restored = await lab.carryOut({
+      runbook: 'guest-restore-elsewhere',
+      input: { vmid: 104, target: 'ash', storage: 'local-lvm' },
+    })
     const parts = { parts: '/srv/media', target: 'ash' }
     expect(restored.checks).toContainEqual(
       expect.objectContaining({ says: { key: 'restore.node-parts', params: parts } }),
@@ -88,15 +91,22 @@ test(
     // The VM takes much longer to move than the container, which is put where PVE has it before its start.
     await lab.until('the migration', async () => (await truthOf(103))?.lock === 'migrate')
     await event('node-power-off', { node: 'beech' })
-    await event('guest-set', { vmid: 104, node: 'ash', state: 'stopped', lock: null })
+    await event('guest-set', { vmid: 104, node: 'ash', state: 'stopped', lock: 'migrate' })
     const run = await lab.within(60, async () => {
       const now = await lab.read(id)
-      return hasStopped(now) && now.next.some(({ runbook }) => runbook === 'guest-power') && now
+      return hasStopped(now) && now.next.some(({ runbook }) => runbook === 'guest-clear-lock') && now
     })
     expect(run?.guests?.toSorted((a, b) => a.vmid - b.vmid)).toEqual([
       { vmid: 103, name: 'files', node: 'beech', state: 'offline' },
-      { vmid: 104, name: 'paperless', node: 'ash', state: 'stopped' },
+      { vmid: 104, name: 'paperless', node: 'ash', state: 'locked' },
     ])
+    expect(await lab.plan('guest-clear-lock', { vmid: 104 })).toMatchObject({ blocked: false, confirm: 'beech' })
+    expect(await lab.carryOut({ runbook: 'guest-clear-lock', input: { vmid: 104 } })).toMatchObject({
+      state: 'succeeded',
+    })
+    await lab.until('the offer to start it', async () =>
+      (await lab.read(id)).next.some(({ runbook }) => runbook === 'guest-power'),
+    )
     expect(await lab.carryOut({ runbook: 'guest-power', input: { vmid: 104, action: 'start' } })).toMatchObject({
       state: 'succeeded',
     })

@@ -173,6 +173,8 @@ export const repair = {
     'The guest uses directories or devices of its former node: {{parts}}. It only starts if {{target}} has them too.',
   'restore.node-parts-failed':
     'Restored, but it does not start. Check that {{target}} has these directories or devices, or remove them from the guest: {{parts}}',
+  'discard.disk-missing':
+    'PVE cannot remove the guest, because its disk only existed on {{node}}. Delete {{file}} in a root shell of any node, then retry.',
   'discard.by': '{{by}} removes the guest',
   'folder.keys': 'Remove the SSH key of {{node}} from the cluster',
   'folder.keys-there': 'The SSH key of {{node}} is still accepted',

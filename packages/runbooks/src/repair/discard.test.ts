@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { knownTo } from '../record.ts'
+import { guestDiscard } from './discard.ts'
+
+const input = { vmid: 202, by: 'ash' }
+const guest = {
+  vmid: 202,
+  kind: 'lxc',
+  node: 'beech',
+  name: 'media',
+  lock: null,
+  template: false,
+  memory: 0,
+  tags: '',
+  ha: { managed: false, state: null },
+  disks: [{ key: 'mp0', volid: '/srv/media', cdrom: false }],
+  ran: true,
+}
+const facts = { guest, life: 'silent', quorate: true, leavesFolder: false }
+
+test('a directory of the old node is not said to be destroyed', () => {
+  const keys = guestDiscard.checks(input, facts).map(({ says }) => says.key)
+  expect(keys).toContain('discard.path')
+  expect(keys).not.toContain('discard.disk')
+})
+
+test('if PVE fails on a disk that only the old node had, the way on is named', () => {
+  const destroy = guestDiscard.steps(input, facts, knownTo({ steps: [] })).at(-1)
+  expect(
+    destroy?.failure?.({ outcome: 'failed', words: 'Could not statfs: No such file or directory', warnings: 0 }),
+  ).toEqual({
+    key: 'discard.disk-missing',
+    params: { node: 'beech', file: '/etc/pve/nodes/ash/lxc/202.conf' },
+  })
+})
