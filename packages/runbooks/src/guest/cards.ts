@@ -27,9 +27,13 @@ function whyNot(card: string, line: string, { node, all }: { node: string; all: 
   if (bridge === undefined) return null
   const params = { card, bridge, node, tag: tag ?? '' }
   const found = all.find(({ name }) => name === bridge)
-  // SDN networks have names of their own and are not in this list.
+  // Another name may be a VNet that the person cannot see.
   if (!found) return /^vmbr\d+$/.test(bridge) ? say('card.no-bridge', params) : null
-  if (found.type !== 'bridge' || isOn(found.settings['bridge_vlan_aware'])) return null
+  if (found.type === 'vnet' && found.missing) return say('card.no-vnet', params)
+  if (isOn(found.settings['bridge_vlan_aware'])) return null
+  // pve-network: src/PVE/Network/SDN/Zones/Plugin.pm, tap_plug
+  if (found.type === 'vnet') return (tag ?? trunks) === undefined ? null : say('card.vnet-tag', params)
+  if (found.type !== 'bridge') return null
   if (trunks !== undefined) return say('card.not-aware', params)
   if (tag === undefined) return null
   // PVE creates a VLAN interface on each port.

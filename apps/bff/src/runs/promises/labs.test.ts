@@ -48,3 +48,29 @@ test.each(['first-installation', 'zfs-at-home', 'two-nodes', 'small-firm', 'upgr
     expect(new Set(wishes.map(({ runbook }) => runbook)).size).toBeGreaterThan(25)
   },
 )
+
+const stoppedVm = (vmid: number, node: string, card: string) => ({
+  vmid,
+  node,
+  run: 'stopped',
+  config: { net0: `virtio,bridge=${card}` },
+})
+
+test('a plan knows on which nodes a VNet is, and whether it takes a VLAN tag', async () => {
+  const world = {
+    cluster: { name: 'office' },
+    nodes: [{ name: 'a' }, { name: 'b' }],
+    storages: [{ id: 'local-lvm', type: 'lvmthin', content: 'images', total: 1e12 }],
+    vnets: [{ vnet: 'dmz', zone: 'edge', nodes: ['a'] }],
+    guests: [stoppedVm(100, 'a', 'dmz'), stoppedVm(101, 'b', 'dmz'), stoppedVm(102, 'a', 'dmz,tag=5')],
+  }
+  await simulator.ask('/world', { world, pve: '9.2' })
+  const visitor = await enter(simulator, 'root@pam')
+  const place = await visitor.look()
+  const said = async (vmid: number) => {
+    const plan = await planOnly(place, { runbook: 'guest-power', input: { vmid, action: 'start' } })
+    return plan?.checks.flatMap(({ says }) => (says.key.startsWith('card.') ? [says.key] : []))
+  }
+  expect([await said(100), await said(101), await said(102)]).toEqual([[], ['card.no-vnet'], ['card.vnet-tag']])
+  await visitor.leave()
+})

@@ -11,6 +11,7 @@ import {
 import { asTrouble } from '../errors.ts'
 import { readConfig } from './guest-config.ts'
 import type { Look } from './look.ts'
+import { readVnets } from './vnets.ts'
 
 /** The conditions for a guest's start; each is null if PVE does not report it. */
 export type StartReads = Pick<GuestReader, 'atNextStart' | 'runningBeside'> &
@@ -40,7 +41,9 @@ export function startReads({ api, asked, clusterView, clock, may, shared }: Look
         ? await api().call('nodeNetwork', { node }, { timeoutMs: answersWithinMs }).catch(whenUntold)
         : known && { data: known.interfaces, changes: known.changes }
       // Pending changes are listed as if they were in use.
-      return !answer || answer.changes ? null : { all: answer.data.map(readInterface), isFresh: seesAll }
+      if (!answer || answer.changes) return null
+      const vnets = await readVnets(node, { api, clusterView, may }, answersWithinMs).catch(whenUntold)
+      return { all: [...answer.data.map(readInterface), ...(vnets ?? [])], isFresh: seesAll }
     },
     async findVolume({ node, storage, volid }) {
       const askedMs = clock.now()

@@ -44,6 +44,9 @@ export const power = {
   'power.storage-away': 'Storage {{storage}} ({{key}}) is not available on {{node}}: the start may fail',
   'power.device-in-use': 'PCI device {{device}} is in use by {{name}}. Shut that VM down first.',
   'card.no-bridge': '{{card}}: bridge {{bridge}} not found in the network configuration of {{node}}',
+  'card.no-vnet':
+    '{{card}}: VNet {{bridge}} is not available on {{node}}. Check the nodes of its zone, and apply the SDN configuration.',
+  'card.vnet-tag': '{{card}}: VNet {{bridge}} is not VLAN aware, so the card cannot have a VLAN tag',
   'card.not-aware': '{{card}}: trunks need a VLAN aware bridge, and {{bridge}} on {{node}} is not',
   'card.no-port':
     '{{card}}: PVE cannot use VLAN tag {{tag}}, because bridge {{bridge}} on {{node}} has no port. Make the bridge VLAN aware, or remove the tag.',

@@ -44,6 +44,8 @@ export const power = translationOf<typeof english>()({
   'power.storage-away': '存储 {{storage}}（{{key}}）在 {{node}} 上不可用，启动可能失败',
   'power.device-in-use': 'PCI 设备 {{device}} 正由 {{name}} 使用，请先关闭该虚拟机。',
   'card.no-bridge': '{{card}}：{{node}} 的网络配置中没有网桥 {{bridge}}',
+  'card.no-vnet': '{{card}}：VNet {{bridge}} 在 {{node}} 上不可用。请检查其区域包含的节点，并应用 SDN 配置。',
+  'card.vnet-tag': '{{card}}：VNet {{bridge}} 未启用 VLAN 感知，网卡不能设置 VLAN 标签',
   'card.not-aware': '{{card}}：trunks 需要支持 VLAN 感知的网桥，而 {{node}} 上的 {{bridge}} 未启用',
   'card.no-port':
     '{{card}}：{{node}} 上的网桥 {{bridge}} 没有端口，PVE 无法使用 VLAN 标签 {{tag}}。请为网桥启用 VLAN 感知，或去掉标签。',
