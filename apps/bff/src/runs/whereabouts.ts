@@ -63,8 +63,9 @@ const toGuest = (row: GuestRow): RunGuest => ({
 
 function stateOf(row: GuestRow): RunGuest['state'] {
   if (isOnOfflineNode(row)) return 'offline'
-  if (row.unknown !== null) return 'unknown'
+  // The lock is in the configuration, so it is known before the new node has reported on the guest.
   if (row.lock !== null && row.lock !== 'suspended') return 'locked'
+  if (row.unknown !== null) return 'unknown'
   return row.state === 'running' || row.state === 'stopped' ? row.state : 'unknown'
 }
 

@@ -110,7 +110,8 @@ const restoreInCluster = (moving: MovingGuest): Step =>
     contents: contentsOf(moving, moving.pool?.isKept === true),
   })
 
-const contentsOf = ({ places = {}, hasFolders = false, pool }: MovingGuest, hasPool: boolean) => ({
+const contentsOf = ({ places = {}, hasFolders = false, pool, storages }: MovingGuest, hasPool: boolean) => ({
+  storages,
   places: { ...places, ...(pool && hasPool && { pool: pool.name }) },
   hasFolders,
 })
@@ -177,6 +178,7 @@ function bringBack(moving: MovingGuest, storage: string, { at, hasJoined }: Move
       const isThere = hasJoined ? await isBack(pve, moving) : (await (await pve.at(at)).guest.find(vmid))?.lock === null
       return isThere ? null : notBack
     },
+    effects: () => restore.effects ?? [],
     failure: notBack,
     untilDone: true,
   }

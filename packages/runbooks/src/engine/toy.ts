@@ -64,8 +64,12 @@ export const toyUndo = (toy: () => Toy, harmless = false): Partial<Step> => ({
   },
 })
 
-/** The toy world needs no reader, except for a task's log. */
-const noReader = readerWith({ task: { log: async () => [] } })
+/** The toy world needs no reader, except for a task's log and the state of its node. */
+const noReader = readerWith({
+  task: { log: async () => [] },
+  cluster: { nodes: async () => [] },
+  node: { life: async () => 'online' },
+})
 
 /** `make` returns the same steps, with their outputs known. */
 export function openToy(steps: readonly Step[], make: (known: Known) => readonly Step[] = () => steps): Toy {

@@ -29,6 +29,9 @@ test(
     await open()
     await addToHa('ct:102', 102)
     await event('dns-remove-nodes')
+    // A new installation has no address for a second link.
+    const members = ['ash', 'beech', 'chestnut'].map((name) => ` node { name: ${name} }`).join('')
+    await event('corosync-write', { text: `config_version: 9${members}` })
     await event('guest-set', { vmid: 104, config: { mp0: '/srv/media,mp=/media' } })
     await callAsRoot(lab.simulator, {
       method: 'POST',
