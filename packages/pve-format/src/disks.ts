@@ -54,3 +54,6 @@ export const parseDisks = (values: ConfigValues): Disk[] =>
 /** Disks with a guest's data. */
 export const isDataDisk = ({ role, volume }: Pick<Disk, 'role' | 'volume'>): boolean =>
   (role === 'disk' || role === 'root' || role === 'mount') && volume !== 'none'
+
+/** A physical disk of a VM or a bind mount of a container: no storage manages it, so it cannot be grown or moved. */
+export const isHostPath = ({ volume }: Pick<Disk, 'volume'>): boolean => volume.startsWith('/')

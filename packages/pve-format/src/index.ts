@@ -2,12 +2,12 @@ export { addressAfter, isInNetwork, isHostAddress, isNear, parseCidr, parseIpv4,
 export { readAppliance, withoutStorage, type Appliance, type ApplianceDisk, type ImportMetadata } from './appliance.ts'
 export { readFetches } from './apt-log.ts'
 export { backupLimit, backupsDeletedBy, readBackupName, readKeep, type BackupName, type Keep } from './backups.ts'
-export { parseBootOrder, printBootOrder } from './boot-order.ts'
+export { bootDevices, parseBootOrder, printBootOrder, systemDisk } from './boot-order.ts'
 export type { ConfigValues } from './config.ts'
 export { numbered } from './config.ts'
 export { readConfigText } from './config-text.ts'
 export { devicesIn, type Device, type MappingRow, type PciRow, type UsbRow } from './devices.ts'
-export { isDataDisk, isDiskKey, parseDisk, parseDisks, type Disk, type DiskRole } from './disks.ts'
+export { isDataDisk, isDiskKey, isHostPath, parseDisk, parseDisks, type Disk, type DiskRole } from './disks.ts'
 export { agentAddresses, fixedAddress } from './guest-address.ts'
 export { ownValue } from './own-value.ts'
 export { maySleep } from './node-disks.ts'
@@ -28,7 +28,9 @@ export {
   aclByPath,
   inOneSpelling,
   hiddenLine,
+  isRawKey,
   keptLine,
+  rawSettings,
   withoutSecretLines,
   rolesIn,
   settingsById,
@@ -37,7 +39,7 @@ export {
 } from './kept-settings.ts'
 export { judgeKernel, type KernelState } from './kernel.ts'
 export { isNetworkKey, parseNetwork, parseNetworks, type Network } from './networks.ts'
-export { isOn, parseProperty, printProperty, withOption, type Property } from './property.ts'
+export { isOff, isOn, parseProperty, printProperty, withOption, type Property } from './property.ts'
 export type * from './pass-through-replies.ts'
 export { isAtLeast } from './releases.ts'
 export type * from './replies.ts'
@@ -51,3 +53,13 @@ export { parseUpid, printUpid, type Upid } from './upid.ts'
 export { bootDifference, type BootDifference } from './boot-difference.ts'
 export { baseOf, isCloudInitVolume, parseVolume, printVolume, type Volume } from './volume.ts'
 export { keysOf } from './ssh-keys.ts'
+export {
+  agentIsOn,
+  isEnabled,
+  isOffByDefault,
+  memoryIn,
+  parseAgent,
+  parseStartup,
+  settingOf,
+} from './guest-settings.ts'
+export { judgeGuestPutBack, putBackKeys, type Obstacle } from './put-back.ts'

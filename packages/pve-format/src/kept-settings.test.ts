@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest'
-import { aclByPath, hiddenLine, inOneSpelling, rolesIn, settingsById, settingsIn } from './kept-settings.ts'
+import {
+  aclByPath,
+  hiddenLine,
+  inOneSpelling,
+  keptLine,
+  rawSettings,
+  rolesIn,
+  settingsById,
+  settingsIn,
+} from './kept-settings.ts'
 
 test('the order in which PVE happens to print a list is no difference', () => {
   const one = { storage: 'nas', content: 'iso,backup,images', nodes: 'pve2,pve1', digest: 'a' }
@@ -50,4 +59,31 @@ test('the access list names the roles of each holder on each path', () => {
     PVEAuditor: true,
     PVEVMUser: false,
   })
+})
+
+test.each([
+  'redis-server --requirepass horse',
+  'redis-server --masterauth horse',
+  'env API_KEY=horse app',
+  'env MYSQL_PWD=horse app',
+  'app --db postgres://lena:horse@db/app',
+])('the command of a container is hidden if it has a password: %s', (line) => {
+  expect(keptLine('entrypoint', line)).toBe(hiddenLine)
+})
+
+test('of raw lines with the same key, only those with a secret are hidden', () => {
+  const tun = '/dev/net/tun dev/net/tun none bind,create=file'
+  const settings = rawSettings([
+    ['lxc.mount.entry', tun],
+    ['lxc.environment', 'A=horse'],
+    ['lxc.mount.entry', '//nas/a a cifs password=horse 0 0'],
+    ['lxc.keyring.session', '0'],
+    ['lxc.cap.drop', ''],
+  ])
+  expect(Object.entries(settings).map(([key, line]) => [key, keptLine(key, line)])).toEqual([
+    ['lxc.mount.entry', `${tun}\n${hiddenLine}`],
+    ['lxc.environment', hiddenLine],
+    ['lxc.keyring.session', '0'],
+    ['lxc.cap.drop', ''],
+  ])
 })

@@ -5,19 +5,42 @@ type Row = Readonly<Record<string, unknown>>
 /** Passwords, keys and tokens are never kept. SSH keys are public, but name people. */
 const secretKey = /pass(word|wd|phrase)?$|secret|token|(^|[-_])keys?$|keyring|^sshkeys$|^env/i
 const privateKey = /-----BEGIN [A-Z ]*PRIVATE KEY/
-/** Settings that take free options: QEMU's arguments, those of a mount or of an interface, the address of a proxy. */
-const freeOptions = /(^|\.)(args|options6?|http_proxy)$/
+/**
+ * Settings that take free options: QEMU's arguments, a container's command, those of a mount or of an interface, the
+ * address of a proxy.
+ */
+const freeOptions = /(^|\.)(args|entrypoint|options6?|http_proxy)$/
 const secretOption =
-  /(pass(word|wd|phrase)?|secret|token|psk|\bkey\d?)\s*[=:,\s]|\s(-u|--user)[\s=]*[^\s:]+:|:\/\/[^/\s]*:[^/\s]*@/i
+  /(pass(word|wd|phrase)?|pwd|secret|token|psk|auth|(\b|_|api)key\d?)\s*[=:,\s]|\s(-u|--user)[\s=]*[^\s:]+:|:\/\/[^/\s]*:[^/\s]*@/i
 
 /** Stands for free options with a password among them: they are set, but not kept. */
 export const hiddenLine = '********'
 
 /** The line as it may be kept; null: not at all. */
 export function keptLine(key: string, line: string): string | null {
+  if (isRawKey(key)) return keptRawLines(key, line)
   if (secretKey.test(key) || privateKey.test(line)) return null
   return freeOptions.test(key) && secretOption.test(line) ? hiddenLine : line
 }
+
+/** A container's `lxc.*` lines, which PVE passes on to LXC. Its API shows them, but cannot set them. */
+export const isRawKey = (key: string): boolean => key.startsWith('lxc.')
+
+/** A key may occur several times, so each gets all its values, one on each line. */
+export const rawSettings = (pairs: readonly (readonly string[])[]): KeptSettings =>
+  Object.fromEntries(
+    [...Map.groupBy(pairs, ([key = '']) => key)].map(([key, own]) => [
+      key,
+      own.map(([, line = '']) => line).join('\n'),
+    ]),
+  )
+
+/** Any variable of the environment may be a secret, whatever its name. */
+const keptRawLines = (key: string, lines: string): string =>
+  lines
+    .split('\n')
+    .map((line) => (key.startsWith('lxc.environment') || secretOption.test(line) ? hiddenLine : line))
+    .join('\n')
 
 export const withoutSecretLines = (settings: KeptSettings): KeptSettings =>
   Object.fromEntries(

@@ -28,3 +28,5 @@ export function withOption(text: string, name: string, value: string | null): st
 
 /** PVE writes 1, but accepts all of these (pve-common: src/PVE/JSONSchema.pm, parse_boolean). */
 export const isOn = (text: string | undefined): boolean => /^(1|on|yes|true)$/i.test(text ?? '')
+/** Not the opposite of `isOn`: a setting that is absent has its default, and is neither. */
+export const isOff = (text: string | undefined): boolean => /^(0|off|no|false)$/i.test(text ?? '')

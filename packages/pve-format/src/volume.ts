@@ -11,8 +11,10 @@ export const printVolume = ({ storage, name }: Volume): string => `${storage}:${
 
 /**
  * `vm-9-cloudinit`, `9/vm-9-cloudinit.qcow2` on file-based storages, and the short form `cloudinit`, which creates one.
+ * An image called `cloudinit.iso` is an ordinary CD (qemu-server: src/PVE/QemuServer/Drive.pm, drive_is_cloudinit).
  */
-export const isCloudInitVolume = (text: string): boolean => /(?:^|[:/])(?:vm-\d+-)?cloudinit(?:$|\.)/.test(text)
+export const isCloudInitVolume = (text: string): boolean =>
+  /(?:^|[:/])(?:vm-\d+-)?cloudinit(?:\.(?:raw|qcow2?|qed|vmdk|cloop))?$/.test(text)
 
 /**
  * VMID of the template that a volume depends on: `900/base-900-disk-0.qcow2/140/vm-140-disk-0.qcow2`,
