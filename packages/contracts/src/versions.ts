@@ -46,6 +46,8 @@ export type SettingsVersion = {
   after: number
   /** The person who has changed them, if PVE's tasks or Steward's own changes tell; `run`: Steward's change. */
   by: { user: string; at: number; run: number | null } | null
+  /** If no single person accounts for all of it: those whom PVE's log names for some of the settings. */
+  partlyBy?: { user: string; at: number; keys: string[] }[]
   changes: SettingChange[]
 }
 export type SettingsVersions = {

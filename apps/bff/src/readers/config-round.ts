@@ -1,6 +1,6 @@
 import type { CallReply } from '@steward/pve-client'
 import { agentEnabled, type GuestConfig } from '@steward/diagnostics'
-import { fixedAddress } from '@steward/pve-format'
+import { fixedAddress, isEnabled, isRawKey, rawSettings, type ConfigValues } from '@steward/pve-format'
 import type { Picture } from '@steward/snapshot'
 import { noRightRetryMs } from './backoff.ts'
 import { noteMissing, noteRead, TooEarly } from './fact-store.ts'
@@ -30,13 +30,20 @@ async function readConfig({ id, due = '' }: Target, { api, signal, picture, gath
   const guest = picture.guests.get(id)
   if (!guest) return
   const part = gathered.facts.guestConfigs
-  const reply = await api
-    .call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', { node: guest.node, vmid: guest.vmid }, { signal })
-    .catch((error: unknown) => {
-      noteMissing(part, id, error)
-      throw error
-    })
-  const config = configIn(reply.data)
+  const at = { node: guest.node, vmid: guest.vmid }
+  const read = async (): Promise<GuestConfig> => {
+    const found = configIn((await api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data)
+    if (guest.kind === 'qemu') return found
+    // `/pending` leaves out a container's raw lines, so they need a second request whenever its file has changed.
+    const raw =
+      unchangedRawLines(part.read.get(id)?.value.values, found.values) ??
+      rawSettings((await api.call('lxcConfig', at, { signal })).data.lxc ?? [])
+    return { ...found, values: { ...found.values, ...raw } }
+  }
+  const config = await read().catch((error: unknown) => {
+    noteMissing(part, id, error)
+    throw error
+  })
   const { values } = config
   if (isBeingMade(values['lock'])) throw new TooEarly(`${id} is still being made`)
   noteRead(part, id, {
@@ -46,13 +53,18 @@ async function readConfig({ id, due = '' }: Target, { api, signal, picture, gath
   })
   gathered.configReadAs.set(id, due)
   gathered.guestConfigs.set(id, {
-    startsAtBoot: values['onboot'] === '1',
+    startsAtBoot: isEnabled(values, 'onboot'),
     address: fixedAddress(values),
     readAt: nowSec(),
   })
   if (agentEnabled(config)) gathered.agentEnabled.add(id)
   else gathered.agentEnabled.delete(id)
 }
+
+const unchangedRawLines = (last: ConfigValues | undefined, { digest }: ConfigValues): ConfigValues | null =>
+  last && digest !== undefined && last['digest'] === digest
+    ? Object.fromEntries(Object.entries(last).filter(([key]) => isRawKey(key)))
+    : null
 
 /**
  * The configuration and its pending changes in the reply of `/pending`. PVE's order is random, and objects with the same

@@ -37,3 +37,22 @@ test('a password that an earlier release has kept is in no file after the update
   expect(textIn(folder)).not.toContain('horse')
   await database.destroy()
 })
+
+test('a password in a container’s command is removed at the update, and its raw lines are marked as unread', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'steward-secrets-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const old = await openDatabase(folder, Object.fromEntries(Object.entries(migrations).slice(0, 18)))
+  const guest = { cluster: 'home', kind: 'guest', subject: '101' } as const
+  const first = { rootfs: 'local:101/a.raw', entrypoint: 'redis-server' }
+  const second = { ...first, entrypoint: 'redis-server --requirepass horse' }
+  const id = await versionStore(old).begin(guest, first, 100)
+  await versionStore(old).add(id, second, { at: 200, after: 190, by: null, changes: changesBetween(first, second) })
+  await old.destroy()
+
+  const database = await openDatabase(folder)
+  const store = versionStore(database)
+  expect(await store.find(guest)).toMatchObject({ settings: { entrypoint: hiddenLine }, lacksRawLines: true })
+  expect(await store.versions(id)).toMatchObject([{ changes: [{ from: 'redis-server', to: hiddenLine }] }])
+  expect(textIn(folder)).not.toContain('horse')
+  await database.destroy()
+})

@@ -5,8 +5,8 @@ type Row = { id: number; text: string }
 type Change = [key: string, from: string | null, to: string | null]
 
 /**
- * The first release with versions missed passwords among free options, such as those of a mount. This runs before the
- * database is copied for a migration, so that the copy does not contain them either.
+ * Earlier releases missed passwords among free options, such as those of a mount or a container's command. This runs
+ * before the database is copied for a migration, so that the copy does not contain them either.
  */
 export function cleanVersions(sqlite: SQLite.Database): void {
   if (!sqlite.prepare("select 1 from sqlite_master where type = 'table' and name = 'versions'").get()) return

@@ -194,4 +194,12 @@ export const migrations: Record<string, Migration> = {
     },
   },
   '0018-reused-vmids': { up: separateReusedVmids },
+  '0019-raw-lines': {
+    async up(db) {
+      await sql`alter table version_subjects add column lacks_raw_lines integer not null default 0`.execute(db)
+      await sql`update version_subjects set lacks_raw_lines = 1 where kind = 'guest' and json_extract(settings, '$.rootfs') is not null`.execute(
+        db,
+      )
+    },
+  },
 }

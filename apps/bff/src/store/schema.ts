@@ -150,6 +150,8 @@ export type Tables = {
     since: number
     read_at: number
     settings: string
+    /** 1: a container that was last read by a release that kept no `lxc.*` lines. */
+    lacks_raw_lines: Generated<number>
   }
   versions: {
     id: Generated<number>

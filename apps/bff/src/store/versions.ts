@@ -20,7 +20,10 @@ export type KeptSettings = {
   /** When these settings were last read, as far as it was saved. */
   readAt: number
   settings: VersionSettings
+  /** The settings are from a release that kept no `lxc.*` lines. */
+  lacksRawLines: boolean
 }
+export type Authors = Pick<SettingsVersion, 'by' | 'partlyBy'>
 export type NewVersion = Omit<SettingsVersion, 'id'>
 export type Versioned = { cluster: string; kind: VersionKind; subject: string }
 export type FirstSettings = { object: Versioned; settings: VersionSettings; at: number }
@@ -37,14 +40,16 @@ export type VersionStore = {
   /** The newest first. */
   versions(id: number): Promise<SettingsVersion[]>
   /** Steward's own changes of an object (`guest/101`) in this time, the newest first. */
-  runsOn(cluster: string, subject: string, time: { after: number; until: number }): Promise<RunRecord[]>
+  runsOn(cluster: string, subjects: readonly string[], time: { after: number; until: number }): Promise<RunRecord[]>
   /** The changes of these objects, or of all of a kind, the newest first. `before`: the id of a version. */
   latest(
     cluster: string,
     objects: readonly { kind: VersionKind; subject?: string }[],
     page: { before: number | undefined; most: number },
   ): Promise<ObjectVersion[]>
-  setBy(version: number, by: SettingsVersion['by']): Promise<void>
+  setAuthors(version: number, authors: Authors): Promise<void>
+  /** Adds the `lxc.*` lines that an earlier release did not keep, without making a version. */
+  complete(id: number, settings: VersionSettings): Promise<void>
   /** When each object of a kind was last read, as far as it was saved. */
   readTimes(cluster: string, kind: VersionKind): Promise<Map<string, number>>
   /** Saves when settings were last read that have not changed. */
@@ -59,6 +64,21 @@ const Kind = z.enum(versionKinds)
 const Settings = z.record(z.string(), z.string())
 const Changes = z.array(z.tuple([z.string(), z.string().nullable(), z.string().nullable()]))
 const By = z.object({ user: z.string(), at: z.number(), run: z.number().nullable() }).nullable()
+const PartlyBy = z.array(z.object({ user: z.string(), at: z.number(), keys: z.array(z.string()) }))
+
+/** The column has either the one person, or the list of those who are named for a part. */
+function authorsIn(text: string | null): Authors {
+  const stored: unknown = text === null ? null : JSON.parse(text)
+  return Array.isArray(stored) ? { by: null, partlyBy: PartlyBy.parse(stored) } : { by: By.parse(stored) }
+}
+
+const toKept = (row: Selectable<Tables['version_subjects']>): KeptSettings => ({
+  id: row.id,
+  since: row.since,
+  readAt: row.read_at,
+  settings: Settings.parse(JSON.parse(row.settings)),
+  lacksRawLines: row.lacks_raw_lines === 1,
+})
 
 const toText = (changes: readonly SettingChange[]) =>
   JSON.stringify(changes.map(({ key, from, to }) => [key, from, to]))
@@ -67,7 +87,7 @@ const toVersion = (row: Selectable<Tables['versions']>): SettingsVersion => ({
   id: row.id,
   at: row.at,
   after: row.after,
-  by: By.parse(row.by === null ? null : JSON.parse(row.by)),
+  ...authorsIn(row.by),
   changes: Changes.parse(JSON.parse(row.changes)).map(([key, from, to]) => ({ key, from, to })),
 })
 
@@ -81,15 +101,13 @@ export function versionStore(database: Database): VersionStore {
     async find({ cluster, kind, subject }) {
       const row = await database
         .selectFrom('version_subjects')
-        .select(['id', 'since', 'read_at', 'settings'])
+        .selectAll()
         .where('cluster', '=', cluster)
         .where('kind', '=', kind)
         .where('subject', '=', subject)
         .orderBy('id', 'desc')
         .executeTakeFirst()
-      return row
-        ? { id: row.id, since: row.since, readAt: row.read_at, settings: Settings.parse(JSON.parse(row.settings)) }
-        : null
+      return row ? toKept(row) : null
     },
     async all() {
       const rows = await database
@@ -102,11 +120,11 @@ export function versionStore(database: Database): VersionStore {
             .groupBy(['cluster', 'kind', 'subject']),
         )
         .execute()
-      return rows.map(({ read_at: readAt, settings, kind, ...row }) => ({
-        ...row,
-        kind: Kind.parse(kind),
-        readAt,
-        settings: Settings.parse(JSON.parse(settings)),
+      return rows.map((row) => ({
+        ...toKept(row),
+        cluster: row.cluster,
+        kind: Kind.parse(row.kind),
+        subject: row.subject,
       }))
     },
     async begin(object, settings, at) {
@@ -174,11 +192,19 @@ export function versionStore(database: Database): VersionStore {
         settings: Settings.parse(JSON.parse(row.settings)),
       }))
     },
-    async setBy(version, by) {
+    async setAuthors(version, { by, partlyBy }) {
+      const authors = partlyBy ?? by
       await database
         .updateTable('versions')
-        .set({ by: by && JSON.stringify(by) })
+        .set({ by: authors && JSON.stringify(authors) })
         .where('id', '=', version)
+        .execute()
+    },
+    async complete(id, settings) {
+      await database
+        .updateTable('version_subjects')
+        .set({ settings: JSON.stringify(settings), lacks_raw_lines: 0 })
+        .where('id', '=', id)
         .execute()
     },
     async readTimes(cluster, kind) {
@@ -190,12 +216,12 @@ export function versionStore(database: Database): VersionStore {
         .execute()
       return new Map(rows.map((row) => [row.subject, row.read_at]))
     },
-    async runsOn(cluster, subject, { after, until }) {
+    async runsOn(cluster, subjects, { after, until }) {
       const rows = await database
         .selectFrom('runs')
         .select(['id', 'record'])
         .where('cluster', '=', cluster)
-        .where('subject', '=', subject)
+        .where((where) => where.or(subjects.map((one) => where('subject', one.endsWith('%') ? 'like' : '=', one))))
         .where('started_at', '>=', after - longestRunSec)
         .where('started_at', '<=', until)
         .orderBy('id', 'desc')

@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { settingsBefore, type SettingsVersion, type VersionSettings } from '@steward/contracts'
-import { hiddenLine, withoutSecretLines } from '@steward/pve-format'
+import { hiddenLine, isRawKey, withoutSecretLines } from '@steward/pve-format'
 import SQLite from 'better-sqlite3'
 import { Kysely, SqliteDialect } from 'kysely'
 import type { Tables } from '../store/schema.ts'
@@ -56,9 +56,11 @@ function toFile(kept: VersionSettings): string {
   const lines = Object.entries(settings).toSorted(([a], [b]) => (a < b ? -1 : 1))
   return [
     ...notes.map((line) => `#${encoded(line)}`),
-    ...lines.map(([key, line]) =>
-      line === hiddenLine ? `#Not kept, because it contains a password: ${key}` : `${key}: ${encoded(line)}`,
-    ),
+    ...lines
+      .flatMap(([key, line]) => (isRawKey(key) ? line.split('\n') : [line]).map((one) => [key, one] as const))
+      .map(([key, line]) =>
+        line === hiddenLine ? `#Not kept, because it contains a password: ${key}` : `${key}: ${encoded(line)}`,
+      ),
     '',
   ].join('\n')
 }

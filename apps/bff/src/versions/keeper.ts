@@ -6,9 +6,9 @@ import type { Log } from '../log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { whole } from '../readers/fact-store.ts'
 import type { FirstSettings, Versioned, VersionStore } from '../store/versions.ts'
-import { changesBetween, isAnotherGuest, withoutSpellings } from './settings.ts'
+import { changesBetween, isAnotherGuest, withRawLines, withoutSpellings } from './settings.ts'
 import { sources, type Found, type Reading, type Source } from './sources.ts'
-import { runSubjectOf, tasksOn, whoMade } from './who.ts'
+import { runSubjectsFor, tasksOn, whoMade } from './who.ts'
 
 /** One object, or without `subject` all of a kind. */
 export type Objects = { kind: VersionKind; subject?: string }
@@ -114,7 +114,9 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     const before = await store.find(object)
     const first = [{ object, settings: now, at: readAt }]
     if (!before) return first
-    const changes = withoutSpellings(kind, changesBetween(before.settings, now))
+    const stored = before.lacksRawLines ? withRawLines(before.settings, now) : before.settings
+    if (before.lacksRawLines) await store.complete(before.id, stored)
+    const changes = withoutSpellings(kind, changesBetween(stored, now))
     if (changes.length === 0) return []
     if (kind === 'guest' && isAnotherGuest(before.settings, now, removedAt(subject, seen.poller) >= before.since))
       return first
@@ -122,10 +124,10 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     const tasks = seen.tasks.filter(({ startedAt, endedAt }) =>
       former ? startedAt > former.taskAt : (endedAt ?? readAt) >= after && startedAt <= readAt,
     )
-    const runs = await store.runsOn(cluster, runSubjectOf(kind, subject), { after, until: readAt })
+    const runs = await store.runsOn(cluster, runSubjectsFor(object), { after, until: readAt })
     const change = { at: readAt, after, changes }
     const last = runs.length > 0 ? ((await store.versions(before.id))[0]?.by ?? null) : null
-    await store.add(before.id, now, { ...change, by: whoMade(kind, change, { tasks, runs, last }) })
+    await store.add(before.id, now, { ...change, by: whoMade(object, change, { tasks, runs, last }) })
     return []
   }
 

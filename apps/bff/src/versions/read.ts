@@ -52,12 +52,13 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
     const log = open.length > 0 && (await logReader?.call('clusterLog', { max: logEntries }).catch(() => null))
     if (!log) return
     for (const [vmid, version] of open) {
-      const by = whoInLog(log.data, vmid, version)
+      const authors = whoInLog(log.data, vmid, version)
       // An entry of another node needs a moment to arrive.
-      if (by !== undefined || version.at < seconds(clock) - 60) lookedUp.set(version.id, version.at)
-      if (by === undefined) continue
-      version.by = by
-      await store.setBy(version.id, by)
+      if (authors !== undefined || version.at < seconds(clock) - 60) lookedUp.set(version.id, version.at)
+      if (authors === undefined) continue
+      delete version.partlyBy
+      Object.assign(version, authors)
+      await store.setAuthors(version.id, authors)
     }
   }
 

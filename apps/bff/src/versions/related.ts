@@ -40,7 +40,9 @@ export function changedBy(run: RunRecord): Objects[] {
   if (!book) return []
   const { kind: of, id } = book.subject(run.input)
   const acts = book.steps(run.input, run.facts, knownTo(run)).flatMap(({ act }) => act ?? [])
-  return versionKinds.flatMap((kind) => {
+  return versionKinds.flatMap((kind): Objects[] => {
+    // A job is added by a run on its storage, and may get an id that the run has chosen.
+    if (kind === 'job') return acts.some((act) => writes(act, kind)) ? [{ kind }] : []
     const subject = of === 'cluster' ? id.slice(kind.length + 1) : id
     // While changes of a network are pending, the settings in use cannot be read, so the first edit counts too.
     const isWritten = kind === 'network' ? run.runbook.startsWith('network-') : acts.some((act) => writes(act, kind))

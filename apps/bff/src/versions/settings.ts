@@ -1,5 +1,5 @@
 import type { SettingChange, VersionKind, VersionSettings } from '@steward/contracts'
-import { inOneSpelling, isSameGuest, keptLine, withoutSecretLines } from '@steward/pve-format'
+import { inOneSpelling, isRawKey, isSameGuest, keptLine, withoutSecretLines } from '@steward/pve-format'
 
 /** Lines of a guest's configuration that PVE itself changes. */
 const moving = /^(digest|lock|parent|vmgenid|snaptime|snapstate|running.*)$/
@@ -18,6 +18,12 @@ export function isAnotherGuest(before: VersionSettings, now: VersionSettings, wa
 }
 const isContainer = ({ rootfs }: VersionSettings) => rootfs !== undefined
 const nameIn = ({ name, hostname }: VersionSettings) => name ?? hostname
+
+/** Raw lines that are read for the first time were not added just now. */
+export const withRawLines = (before: VersionSettings, now: VersionSettings): VersionSettings => ({
+  ...before,
+  ...Object.fromEntries(Object.entries(now).filter(([key]) => isRawKey(key))),
+})
 
 export function changesBetween(before: VersionSettings, now: VersionSettings): SettingChange[] {
   const keys = [...new Set([...Object.keys(before), ...Object.keys(now)])].toSorted()

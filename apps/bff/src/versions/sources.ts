@@ -47,9 +47,9 @@ export const sources: readonly Source[] = [
       one(
         node,
         Object.fromEntries(
-          rows.flatMap(({ Package, OldVersion, Version }) => {
+          rows.flatMap(({ Package, OldVersion, Version, CurrentState }) => {
             const installed = OldVersion ?? Version
-            return installed === undefined ? [] : [[Package, installed]]
+            return installed === undefined || isRemoved.test(CurrentState ?? '') ? [] : [[Package, installed]]
           }),
         ),
       ),
@@ -153,6 +153,9 @@ export const sources: readonly Source[] = [
       isUnfinished.test(config.values['lock'] ?? '') ? null : one(vmid, guestSettings(atNextStart(config))),
   }),
 ]
+
+/** PVE also lists such packages, with the version that could be installed (pve-manager: PVE/API2/APT.pm, versions). */
+const isRemoved = /^(NotInstalled|ConfigFiles)$/
 
 /** The locks of a guest that is being made or removed: its configuration is only a part then. */
 const isUnfinished = /^(create|clone|destroyed)$/

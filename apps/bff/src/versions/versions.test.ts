@@ -14,6 +14,7 @@ const read = (id: string, kind: VersionKind = 'guest') =>
 const until = (id: string, fits: (found: SettingsVersions) => boolean, kind: VersionKind = 'guest') =>
   eventually(async () => {
     world.steward.clock.jump(30)
+    await world.simulator.advance(30)
     const found = await read(id, kind)
     return found && fits(found) ? found : null
   }, `versions of ${id}`)
@@ -25,7 +26,11 @@ test('a change by hand is kept with its time, and with who has made it', async (
   expect(settings).toMatchObject({ name: 'jellyfin', memory: '8192' })
   await set({ net0: 'virtio=BC:24:11:00:00:67,bridge=vmbr9', cipassword: 'correct horse' })
   const found = await until('103', ({ versions }) => versions.length > 0)
-  const [version] = found.versions
+  // The task does not say which settings it has written; the log, which a fresh look reads, does.
+  expect(found.versions[0]?.by).toBeNull()
+  const query = { id: '103', fresh: '1' } as const
+  const [version] =
+    (await world.root.call('readVersions', { params: { cluster, kind: 'guest' }, query }))?.versions ?? []
   expect(version).toMatchObject({
     by: { user: 'root@pam', run: null },
     changes: [{ key: 'net0', from: settings['net0'], to: found.settings['net0'] }],

@@ -25,10 +25,25 @@ test('the log names the last person who has set the changed settings of this VM'
     entry('jo@pve', 1400, 'update VM 1011: -net0 virtio'),
     entry('jo@pve', 2005, 'update VM 101: -net0 virtio'),
   ]
-  expect(whoInLog(log, '101', change('net0'))).toEqual({ user: 'mia@pve', at: 1200, run: null })
-  expect(whoInLog(log, '101', change('tags', 'memory'))).toMatchObject({ user: 'root@pam' })
-  expect(whoInLog(log, '101', change('net0', 'memory'))).toBeNull()
+  expect(whoInLog(log, '101', change('net0'))).toEqual({ by: { user: 'mia@pve', at: 1200, run: null } })
+  expect(whoInLog(log, '101', change('tags', 'memory'))).toMatchObject({ by: { user: 'root@pam' } })
+  expect(whoInLog(log, '101', change('net0', 'memory'))).toEqual({
+    by: null,
+    partlyBy: [
+      { user: 'mia@pve', at: 1200, keys: ['net0'] },
+      { user: 'root@pam', at: 1300, keys: ['memory'] },
+    ],
+  })
   expect(whoInLog(log, '101', change('cores'))).toBeUndefined()
+})
+
+test('a person is not named for a setting that was edited in the file', () => {
+  const log = [entry('pool@pve', 1100, 'update VM 101: -onboot 1')]
+  for (const key of ['net0', 'boot'])
+    expect(whoInLog(log, '101', change(key, 'onboot'))).toEqual({
+      by: null,
+      partlyBy: [{ user: 'pool@pve', at: 1100, keys: ['onboot'] }],
+    })
 })
 
 test('stored changes that were only another order of a list are not shown', () => {

@@ -1,10 +1,12 @@
 import type { SettingChange, SettingsVersion, TaskRow, VersionKind } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
-import { inOneSpelling } from '@steward/pve-format'
+import { inOneSpelling, isDiskKey, isNetworkKey } from '@steward/pve-format'
 import type { Act, Intent, PveAct, RunRecord } from '@steward/runbooks'
 import { changesConfig } from '../readers/config-round.ts'
+import type { Authors } from '../store/versions.ts'
 
 type By = SettingsVersion['by']
+type Target = { kind: VersionKind; subject: string }
 /** A change, with the two readings that it lies between. */
 type Change = Pick<SettingsVersion, 'after' | 'at' | 'changes'>
 
@@ -28,38 +30,69 @@ export const runSubjectOf = (kind: VersionKind, id: string): string =>
         ? 'cluster/membership'
         : `cluster/${kind} ${id}`
 
+/** The subjects of all runs that may change an object, also in passing. `%` stands for any text. */
+export function runSubjectsFor({ kind, subject }: Target): string[] {
+  if (kind === 'job') return ['cluster/job %', 'storage/%']
+  return [runSubjectOf(kind, subject), ...(kind === 'ha' ? [`guest/${subject.replace(/^\w+:/, '')}`] : [])]
+}
+
 const endOf = ({ path }: PveAct) => [path].flat().findLast((part) => typeof part === 'string') ?? ''
 const movesDisks = /\/(resize|move_disk|move_volume|template|migrate)$/
+const restoresOver = (act: PveAct) => /\/(qemu|lxc)$/.test(endOf(act)) && act.parameters['force'] !== undefined
+
+/** PVE turns a start or stop of an HA guest into this request state. */
+function requestedBy(act: PveAct): string | null {
+  const [, action] = /\/status\/(start|stop|shutdown)$/.exec(endOf(act)) ?? []
+  return action === undefined ? null : action === 'start' ? 'started' : 'stopped'
+}
 
 /** Whether the call can change settings of this kind at all. */
 export function writes(act: Act, kind: VersionKind): boolean {
   if (act.kind === 'person') return kind === 'corosync'
   if (act.kind === 'shell') return act.command.name.startsWith(kind === 'network' ? 'interfaces-return' : kind)
   const path = endOf(act)
-  if (kind === 'guest') return /\/(config|rollback)$/.test(path) || movesDisks.test(path)
+  if (kind === 'guest') return /\/(config|rollback)$/.test(path) || movesDisks.test(path) || restoresOver(act)
   if (kind === 'network') return path.endsWith('/network') && act.method === 'PUT'
+  if (kind === 'job') return path.startsWith('/cluster/backup')
+  if (kind === 'ha') return path.startsWith('/cluster/ha/resources') || requestedBy(act) !== null
   return kind === 'storage' ? path.startsWith('/storage/') : kind !== 'packages'
 }
 
-/** PVE changes these lines of a guest along with others. */
-const followsOthers = /^(unused\d+|boot|meta|template|parent)$/
+const isDevice = (key: string) => isDiskKey(key) || isNetworkKey(key)
+/** PVE changes these lines of a guest by itself when a device is added or removed. */
+const followsDevices = /^(unused\d+|boot)$/
+const follows = ({ key }: SettingChange, explained: readonly SettingChange[]) =>
+  (followsDevices.test(key) && explained.some((one) => isDevice(one.key))) ||
+  (key === 'bootdisk' && explained.some((one) => one.key === 'boot'))
+const concernsDisks = (key: string) => isDiskKey(key) || key === 'template'
 
 /** Whether such a call accounts for this changed setting. */
-function explains(act: Act, kind: VersionKind, { key, from, to }: SettingChange): boolean {
+function explains(act: Act, { kind, subject }: Target, { key, from, to }: SettingChange): boolean {
   if (act.kind !== 'pve' || kind === 'network' || kind === 'corosync') return true
   const { method, parameters } = act
   const removed = typeof parameters['delete'] === 'string' ? parameters['delete'].split(',') : []
   const sent = parameters[key]
   if (kind === 'guest') {
+    if (restoresOver(act)) return true
     // A rollback keeps the notes.
     if (endOf(act).endsWith('/rollback')) return key !== 'description'
-    if (movesDisks.test(endOf(act))) return followsOthers.test(key) || [from, to].some((line) => line?.includes(':'))
+    if (movesDisks.test(endOf(act))) return concernsDisks(key)
     return to === null ? removed.includes(key) : sent !== undefined
   }
   if (kind === 'acl')
     return key.replace(/^@/, '') === (parameters['users'] ?? parameters['groups'] ?? parameters['tokens'])
+  if (requestedBy(act) !== null) return key === 'state' && to === requestedBy(act)
+  if (kind === 'job' && parameters['id'] !== subject && !endOf(act).endsWith(`/${encodeURIComponent(subject)}`))
+    return false
   if (method !== 'PUT') return method === 'POST' ? from === null : to === null
   return to === null ? removed.includes(key) : typeof sent === 'string' && inOneSpelling(key, sent) === to
+}
+
+/** A task does not say which settings it has written, so an edit (`qmconfig`) accounts for none: the log does. */
+function taskExplains({ type }: TaskRow, { key }: SettingChange): boolean {
+  if (type === 'qmconfig') return false
+  if (type.endsWith('rollback')) return key !== 'description'
+  return /^(resize|move_volume|qmmove|qmtemplate)$/.test(type) ? concernsDisks(key) : true
 }
 
 type Witnesses = {
@@ -83,17 +116,19 @@ function callsOf({ id, steps }: RunRecord, kind: VersionKind, { after, at }: Cha
  * The person behind a change, by Steward's own calls and PVE's tasks. null unless a single person was active, and
  * accounts for all of it: another one may have left no trace.
  */
-export function whoMade(kind: VersionKind, change: Change, { tasks, runs, last }: Witnesses): By {
-  const calls = runs.flatMap((run) => callsOf(run, kind, change, last))
+export function whoMade(target: Target, change: Change, { tasks, runs, last }: Witnesses): By {
+  const calls = runs.flatMap((run) => callsOf(run, target.kind, change, last))
   const own = new Set(runs.flatMap(({ steps }) => steps.flatMap(({ upid, back }) => [upid, back?.upid])))
-  const others = tasks
-    .filter(({ id }) => !own.has(id))
-    .map(({ user, startedAt, endedAt }) => ({ user, at: endedAt ?? startedAt, run: null }))
-  const causes = calls.filter(({ act }) => change.changes.some((one) => explains(act, kind, one)))
-  const isExplained = (one: SettingChange) =>
-    causes.some(({ act }) => explains(act, kind, one)) || (kind === 'guest' && followsOthers.test(one.key))
-  if (others.length === 0 && !change.changes.every(isExplained)) return null
-  return onlyOne([...newestFirst(causes.map(({ user, at, run }) => ({ user, at, run }))), ...newestFirst(others)])
+  const others = tasks.filter(({ id }) => !own.has(id))
+  const causes = calls.filter(({ act }) => change.changes.some((one) => explains(act, target, one)))
+  const explained = change.changes.filter(
+    (one) => causes.some(({ act }) => explains(act, target, one)) || others.some((task) => taskExplains(task, one)),
+  )
+  if (!change.changes.every((one) => explained.includes(one) || follows(one, explained))) return null
+  return onlyOne([
+    ...newestFirst(causes.map(({ user, at, run }) => ({ user, at, run }))),
+    ...newestFirst(others.map(({ user, startedAt, endedAt }) => ({ user, at: endedAt ?? startedAt, run: null }))),
+  ])
 }
 
 const newestFirst = (all: readonly NonNullable<By>[]) => all.toSorted((a, b) => b.at - a.at)
@@ -107,7 +142,11 @@ const skewSec = 10
  * PVE's own page and `qm set` change a VM without a task, but the cluster's log names the person and the settings
  * (qemu-server: src/PVE/API2/Qemu.pm, update_vm_api). undefined: the log does not mention this change.
  */
-export function whoInLog(log: CallReply<'clusterLog'>, vmid: string, { after, at, changes }: Change): By | undefined {
+export function whoInLog(
+  log: CallReply<'clusterLog'>,
+  vmid: string,
+  { after, at, changes }: Change,
+): Authors | undefined {
   const entries = log
     .filter(({ msg, time }) => msg.startsWith(`update VM ${vmid}: `) && time >= after - skewSec && time <= at + skewSec)
     .toSorted((a, b) => b.time - a.time)
@@ -115,7 +154,19 @@ export function whoInLog(log: CallReply<'clusterLog'>, vmid: string, { after, at
     to === null ? (/ -delete (\S+)/.exec(msg)?.[1] ?? '').split(',').includes(key) : msg.includes(` -${key} `)
   // An entry just outside of the two readings may belong to the next change, so those between them come first.
   const inTurn = [...entries.filter(({ time }) => time >= after && time <= at), ...entries]
-  const last = changes.flatMap((change) => inTurn.find(({ msg }) => sets(msg, change)) ?? [])
-  if (last.length === 0) return undefined
-  return onlyOne(newestFirst(last.map(({ user = '?', time }) => ({ user, at: time, run: null }))))
+  const named = changes.flatMap((change) => {
+    const entry = inTurn.find(({ msg }) => sets(msg, change))
+    return entry ? [{ change, user: entry.user ?? '?', time: entry.time }] : []
+  })
+  if (named.length === 0) return undefined
+  const partlyBy = [...Map.groupBy(named, ({ user }) => user)].map(([user, own]) => ({
+    user,
+    at: Math.max(...own.map(({ time }) => time)),
+    keys: own.map(({ change }) => change.key),
+  }))
+  const explained = named.map(({ change }) => change)
+  const [first, ...others] = partlyBy
+  return first && others.length === 0 && changes.every((one) => explained.includes(one) || follows(one, explained))
+    ? { by: { user: first.user, at: first.at, run: null } }
+    : { by: null, partlyBy }
 }

@@ -26,7 +26,7 @@ export function ChangedLines({ changes, atMost = 8 }: Props) {
 const Lines = ({ shown }: { shown: readonly ShownChange[] }) => (
   <ul>
     {shown.map(({ what, from, to }) => (
-      <li key={what} className="flex flex-wrap gap-x-3 py-0.5">
+      <li key={`${what} ${from} ${to}`} className="flex flex-wrap gap-x-3 py-0.5">
         <span className="text-ink-2">
           <Quote text={what} max={80} mono />
         </span>

@@ -1,4 +1,5 @@
 import { cameOrWent, type ObjectVersion } from '@steward/contracts'
+import { isRawKey } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../api/index.ts'
 import { useClusterId } from '../facts/index.ts'
@@ -23,7 +24,22 @@ export function VersionEntry({ version, named, atMost }: Props) {
   const { kind, by, changes } = version
   const part = kind === 'network' && interfacesCameOrWent(changes)
   const did = part ? (`${part}Part` as const) : (cameOrWent(kind, changes) ?? 'changed')
-  const words = { what: sayWhat(version, kind, t), time: sayWhen(version, { t, locale, now }) }
+  const speech = { t, locale, now }
+  const { partlyBy = [] } = version
+  const unnamed = changes.filter(({ key }) => !partlyBy.some(({ keys }) => keys.includes(key)))
+  const words = { what: sayWhat({ changes: unnamed }, kind, t), time: sayWhen(version, speech) }
+  const sentences = [
+    ...partlyBy.map(({ user, at, keys }) =>
+      t('versions:changedBy', {
+        user: inSentence(user, 60),
+        what: sayWhat({ changes: changes.filter(({ key }) => keys.includes(key)) }, kind, t),
+        time: sayWhen({ ...version, after: at, at }, speech),
+      }),
+    ),
+    ...(unnamed.length === 0
+      ? []
+      : [by ? t(`versions:${did}By`, { ...words, user: inSentence(by.user, 60) }) : t(`versions:${did}`, words)]),
+  ]
   return (
     <Entry aside={<PutBack version={version} />}>
       <p className="flex flex-wrap gap-x-3 text-sm wrap-anywhere">
@@ -32,9 +48,11 @@ export function VersionEntry({ version, named, atMost }: Props) {
             {nameOf(version)}
           </Link>
         )}
-        <span className={named ? undefined : 'font-medium'}>
-          {by ? t(`versions:${did}By`, { ...words, user: inSentence(by.user, 60) }) : t(`versions:${did}`, words)}
-        </span>
+        {sentences.map((sentence) => (
+          <span key={sentence} className={named ? undefined : 'font-medium'}>
+            {sentence}
+          </span>
+        ))}
         {typeof by?.run === 'number' && (
           <Link {...paths.run(cluster, by.run)} className="link">
             {runName(by.run)}
@@ -42,6 +60,9 @@ export function VersionEntry({ version, named, atMost }: Props) {
         )}
       </p>
       <ChangedLines changes={changes} {...(atMost !== undefined && { atMost })} />
+      {kind === 'guest' && changes.some(({ key }) => isRawKey(key)) && (
+        <p className="text-sm wrap-anywhere text-ink-2">{t('versions:rawLines', { vmid: version.subject })}</p>
+      )}
     </Entry>
   )
 }

@@ -1,5 +1,5 @@
 import { cameOrWent, type ObjectVersion, type SettingChange } from '@steward/contracts'
-import { hiddenLine } from '@steward/pve-format'
+import { hiddenLine, judgeGuestPutBack, putBackKeys } from '@steward/pve-format'
 import { toSearch, type Wanted } from '../runs/index.ts'
 
 /** An address holds no more. Chinese notes are nine times as long there. */
@@ -7,20 +7,33 @@ const longestInput = 12_000
 
 type Version = Pick<ObjectVersion, 'kind' | 'subject' | 'changes' | 'settings'>
 
+/** The settings of a change that differ from the present ones, and that a run can put back. */
+export function possibleChanges({ kind, changes, settings }: Version): SettingChange[] {
+  if (kind === 'guest') {
+    const { possible } = judgeGuestPutBack(Object.fromEntries(changes.map(({ key, from }) => [key, from])), settings)
+    return changes.filter(({ key }) => key in possible)
+  }
+  const keys = kind === 'storage' || kind === 'ha' || kind === 'job' ? putBackKeys[kind] : null
+  return changes.filter(
+    ({ key, from }) =>
+      (settings[key] ?? null) !== from && ![from, settings[key]].includes(hiddenLine) && (keys?.has(key) ?? true),
+  )
+}
+
+/** The settings of a network or of corosync only work together, and an object is added or removed as a whole. */
+export const isChoosable = ({ kind, changes }: Version): boolean =>
+  kind === 'guest' || kind === 'acl' || (kind !== 'network' && kind !== 'corosync' && !cameOrWent(kind, changes))
+
 /**
- * The run that gives an object the settings from before a change. null: they are in use, no run can put them back, or
- * they are too long for a plan's address.
+ * The run that gives an object the settings from before a change, except those that are `omitted`. null: they are in
+ * use, no run can put them back, or they are too long for a plan's address.
  */
-export function putBackInput(version: Version): Wanted | null {
-  const { changes, settings } = version
-  if (changes.every(({ key, from }) => (settings[key] ?? null) === from)) return null
-  if (changes.every(isLost)) return null
+export function putBackInput(whole: Version, omitted: readonly string[] = []): Wanted | null {
+  const version = { ...whole, changes: whole.changes.filter(({ key }) => !omitted.includes(key)) }
+  if (possibleChanges(version).length === 0) return null
   const wanted = runFor(version)
   return wanted && encodeURIComponent(toSearch(wanted).input ?? '').length <= longestInput ? wanted : null
 }
-
-/** Hidden options are not kept, and no run sets QEMU's arguments. */
-const isLost = ({ key, from, to }: SettingChange) => key === 'args' || from === hiddenLine || to === hiddenLine
 
 function runFor({ kind, subject, changes, settings }: Version): Wanted | null {
   const lines = Object.fromEntries(changes.map(({ key, from }) => [key, from]))

@@ -1,5 +1,5 @@
 import type { SettingChange } from '@steward/contracts'
-import { isNetworkKey, parseNetwork, parseProperty } from '@steward/pve-format'
+import { isNetworkKey, isRawKey, parseNetwork, parseProperty } from '@steward/pve-format'
 
 /** `what`: a setting, or one option of it, as in "net0 bridge". */
 export type ShownChange = { what: string; from: string | null; to: string | null }
@@ -16,6 +16,7 @@ const isRepeated = (key: string, keys: ReadonlySet<string>) =>
 
 function inParts({ key, from, to }: SettingChange): ShownChange[] {
   const whole = [{ what: key, from, to }]
+  if (isRawKey(key)) return rawLinesOf({ key, from, to })
   if (from === null || to === null || !hasOptions(key, from) || !hasOptions(key, to)) return whole
   const [was, is] = [optionsOf(key, from), optionsOf(key, to)]
   const names = [...new Set([...Object.keys(was), ...Object.keys(is)])].filter((name) => was[name] !== is[name])
@@ -28,7 +29,16 @@ function inParts({ key, from, to }: SettingChange): ShownChange[] {
   }))
 }
 
-const freeText = new Set(['description', 'args'])
+/** Of the lines with the same key, those that were removed or added; all of them if only their order differs. */
+function rawLinesOf({ key, from, to }: SettingChange): ShownChange[] {
+  const [was, is] = [from?.split('\n') ?? [], to?.split('\n') ?? []]
+  const [removed, added] = [was.filter((line) => !is.includes(line)), is.filter((line) => !was.includes(line))]
+  const length = Math.max(removed.length, added.length)
+  if (length === 0) return [{ what: key, from, to }]
+  return Array.from({ length }, (_, at) => ({ what: key, from: removed[at] ?? null, to: added[at] ?? null }))
+}
+
+const freeText = new Set(['description', 'args', 'entrypoint'])
 const hasOptions = (key: string, line: string): boolean =>
   !freeText.has(key) && line.includes('=') && !/\s/.test(line) && /^[^,]+(,[\w-]+=[^,]*)*$/.test(line)
 

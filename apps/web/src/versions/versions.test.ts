@@ -34,6 +34,7 @@ test.each([
   ['scsi0', 'nas:1/a.raw,size=8G', 'nas:1/b.raw,size=8G', [['scsi0', 'nas:1/a.raw', 'nas:1/b.raw']]],
   ['description', 'a=1,b=2', 'a=1,b=3', [['description', 'a=1,b=2', 'a=1,b=3']]],
   ['net1', null, 'virtio=BC:24:11:00:00:68', [['net1', null, 'virtio=BC:24:11:00:00:68']]],
+  ['lxc.mount.entry', 'a b\nc d', 'a b\nc d\ne f', [['lxc.mount.entry', null, 'e f']]],
   ['nodes', 'alder,birch', 'alder', [['nodes', 'alder,birch', 'alder']]],
 ])('of a line with options, only those are shown that differ: %s', (key, from, to, shown) => {
   expect(shownChanges([{ key, from, to }])).toEqual(shown.map(([what, was, is]) => ({ what, from: was, to: is })))
@@ -132,5 +133,19 @@ test('no plan is offered for settings that none can put back', () => {
   const settings = { type: 'cifs', options: hiddenLine, content: 'backup' }
   expect(back('storage', 'nas', [options], settings)).toBeNull()
   expect(back('storage', 'nas', [content, options], settings)).toMatchObject({ runbook: 'settings-put-back' })
-  expect(back('guest', '101', [{ key: 'args', from: '-S', to: null }], { name: 'web' })).toBeNull()
+  expect(back('storage', 'nas', [{ key: 'server', from: 'a', to: 'b' }], settings)).toBeNull()
+  for (const [key, from] of [
+    ['args', hiddenLine],
+    ['lxc.cap.drop', 'sys_time'],
+    ['scsi1', 'local-lvm:vm-101-disk-1,size=8G'],
+    ['unused0', 'local-lvm:vm-101-disk-1'],
+  ] as const)
+    expect(back('guest', '101', [{ key, from, to: null }], { name: 'web' })).toBeNull()
+})
+
+test('only the chosen settings are put back', () => {
+  const changes = [...version().changes, { key: 'tags', from: null, to: 'a' }]
+  const whole = { kind: 'guest', subject: '103', changes, settings: { memory: '4096', tags: 'a' } } as const
+  expect(putBackInput(whole, ['memory'])?.input).toEqual({ vmid: 103, lines: { tags: null }, replaced: { tags: 'a' } })
+  expect(putBackInput(whole, ['memory', 'tags'])).toBeNull()
 })

@@ -242,6 +242,9 @@ export const backupHandlers: Handlers = {
   'GET /nodes/{node}/vzdump/extractconfig': extractConfig,
   'GET /cluster/backup': ({ world }) => world.jobs.map(jobRow),
   'POST /cluster/backup': (call) => {
+    const given = call.text('id')
+    // PVE generates ids that it would not accept here (pve-manager: PVE/API2/Backup.pm, create_job).
+    if (given !== undefined && !/^[a-z][\w-]+$/i.test(given)) throw failure(`invalid configuration ID '${given}'`)
     const job = jobFrom(call)
     if (call.world.jobs.some(({ id }) => id === job.id)) throw failure(`Job '${job.id}' already exists`)
     return replaceJob(call, job.id, job)

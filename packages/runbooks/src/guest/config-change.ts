@@ -1,5 +1,16 @@
 import type { GuestKind, RunCheck } from '@steward/contracts'
-import { isNetworkKey, parseNetwork, withOption } from '@steward/pve-format'
+import {
+  isDiskKey,
+  isNetworkKey,
+  isOff,
+  isOffByDefault,
+  isOn,
+  parseAgent,
+  parseDisk,
+  parseNetwork,
+  printProperty,
+  withOption,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { path, type Text } from '../text.ts'
@@ -108,7 +119,7 @@ export const isSame = (facts: ChangeFacts): boolean => Object.keys(onlyNew(facts
 /** Possible costs of changing these lines. */
 export const lineWarnings = ({ wanted }: ChangeFacts): RunCheck[] => [
   ...(/^host(,|$)/.test(wanted['cpu'] ?? '') ? [warn('cpu', say('config.cpu-host'))] : []),
-  ...(wanted['protection'] === '0' || wanted['protection'] === null
+  ...(isOff(wanted['protection'] ?? undefined) || wanted['protection'] === null
     ? [warn('protection', say('config.unprotected'))]
     : []),
 ]
@@ -126,6 +137,23 @@ export function needsOfChange(
   })
   const cards = Object.keys(wanted).filter(isNetworkKey)
   return unlike([...needs, ...bridgeNeeds(cards.flatMap((key) => [before[key], wanted[key]]))])
+}
+
+/** The same step and its undo with the ticket of root@pam. */
+export function withRoot(step: Step): Step {
+  const { act, undo } = step
+  if (act?.kind !== 'pve' || typeof undo !== 'object' || !('act' in undo)) return step
+  return {
+    ...step,
+    act: { ...act, asRoot: true },
+    undo: {
+      ...undo,
+      act: (before, digest) => {
+        const back = undo.act(before, digest)
+        return back?.kind === 'pve' ? { ...back, asRoot: true } : back
+      },
+    },
+  }
 }
 
 /**
@@ -188,8 +216,9 @@ export const linesOver = (guest: GuestNow, wrote: Lines, back: WrittenOver['back
 
 /** For a disk or a network card, only the options that change are shown. */
 function shownChange(key: string, from: string | null, to: string | null) {
-  if (!(isDrive(key) || isNetworkKey(key)) || from === null || to === null || isCdrom(to))
+  if (!(isDiskKey(key) || isNetworkKey(key)) || from === null || to === null || isCdrom(to))
     return [{ what: key, from, to }]
+  if (isDiskKey(key) && parseDisk(key, from).volume !== parseDisk(key, to).volume) return [{ what: key, from, to }]
   const names = [...from.split(','), ...to.split(',')].flatMap((part) => /^([a-z0-9_]+)=/.exec(part)?.[1] ?? [])
   return [...new Set(names)].flatMap((name) => {
     const [was, is] = [optionOf(from, name), optionOf(to, name)]
@@ -222,28 +251,37 @@ export async function lineDifferences(pve: PveReader, guest: GuestNow, wanted: L
 
 /** PVE sorts tags, may write them in lower case, assigns MAC addresses, and records volume sizes. */
 export function sameValue(key: string, now: string | null, wanted: string | null): boolean {
+  // The file may leave out a setting that is off, but `balloon: 0` or `swap: 0` differ from their defaults.
+  if (now === null) return wanted === null || wanted.trim() === '' || (isOff(wanted) && isOffByDefault(key))
   if (key === 'tags') return sameLine(tagsIn(now), tagsIn(wanted))
-  if (key === 'description') return (now ?? '').trim() === (wanted ?? '').trim()
-  const anySize = isDrive(key) && now !== null && wanted !== null && optionOf(wanted, 'size') === null
+  if (key === 'description') return now.trim() === (wanted ?? '').trim()
+  if (wanted === null) return false
+  if (key === 'agent') return sameLine(agentLine(now), agentLine(wanted))
+  // PVE names the volume of a new cloud-init drive itself.
+  if (isDrive(key) && isCloudInitDrive(now) && isCloudInitDrive(wanted))
+    return parseDisk(key, now).storage === parseDisk(key, wanted).storage
+  const anySize = isDiskKey(key) && optionOf(wanted, 'size') === null
   if (anySize) return sameLine(withOption(now, 'size', null), wanted)
-  const anyMac = /^net\d+$/.test(key) && now !== null && wanted !== null && parseNetwork(key, wanted).mac === null
+  const anyMac = /^net\d+$/.test(key) && parseNetwork(key, wanted).mac === null
   return sameLine(anyMac ? withoutMac(now) : now, wanted)
 }
 /** `virtio=BC:24:…` of a VM equals `virtio` if no MAC address was requested. */
 const withoutMac = (line: string) => withOption(line, 'hwaddr', null).replace(/=([0-9A-F]{2}:){5}[0-9A-F]{2}/i, '')
 const tagsIn = (line: string | null) => line && line.toLowerCase().replaceAll(/[;\s]+/g, ',')
 
-/** PVE may change the order and the spelling of options ("enabled=1" for "1", a trailing line feed in notes). */
+function agentLine(line: string): string {
+  const { enabled, options } = parseAgent(line)
+  return printProperty({ first: enabled ? '1' : '0', options })
+}
+
+/** PVE may change the order of options and the spelling of switches ("backup=0" for "backup=no"). */
 const sameLine = (now: string | null, wanted: string | null): boolean =>
-  now === wanted ||
-  (now !== null && wanted !== null && parts(now) === parts(wanted)) ||
-  // The file may leave out options with their default value.
-  (now === null && (wanted === '0' || wanted === ''))
+  now === wanted || (now !== null && wanted !== null && parts(now) === parts(wanted))
 const parts = (line: string): string =>
   line
     .trim()
-    .replace(/^enabled=/, '')
     .split(',')
+    .map((part) => part.replace(/(?<==)\w+$/, (value) => (isOn(value) ? '1' : isOff(value) ? '0' : value)))
     .toSorted()
     .join(',')
 

@@ -1,20 +1,30 @@
 import type { RunCheck } from '@steward/contracts'
-import { parseDisk, parseProperty } from '@steward/pve-format'
+import { isDiskKey, isEnabled, isHostPath, parseDisk, type ConfigValues, type Obstacle } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { formerLines } from '../put-back/former.ts'
+import { linesBack } from '../put-back/guest-lines.ts'
+import { furtherNeeds, opensNode, rootKeys } from '../put-back/guest-rights.ts'
+import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { orderStep } from './boot-order.ts'
+import { unprotected } from './checks.ts'
 import { configBook, readChange, type ConfigFacts } from './config.ts'
-import { noChange, sameValue, type Change, type Lines } from './config-change.ts'
-import { isDrive, rightFor } from './config-keys.ts'
-import { isDriveOption } from './drive-line.ts'
-import { titleParams, Vmid } from './facts.ts'
+import { changeStep, nextLines, noChange, sameValue, withRoot, type Lines } from './config-change.ts'
+import { displayName, present, titleParams, Vmid } from './facts.ts'
+import { unlike } from './vm-rights.ts'
 
-const Input = z.object({ vmid: Vmid, ...formerLines(/^[a-z][a-z0-9_-]{0,40}$/) })
+const Input = z.object({ vmid: Vmid, ...formerLines(/^[a-z][a-z0-9_.-]{0,60}$/) })
 type Wanted = z.infer<typeof Input>
+/** The optional parts are absent in older records. */
 type Facts = ConfigFacts & {
-  /** Keys that cannot be put back: no run may set them, or the disk is another one now. */
+  /** Keys that cannot be put back. */
   left: string[]
+  obstacles?: Record<string, Obstacle>
+  /** The boot order, if it needs a call of its own. */
+  order?: { from: string | null; to: string } | null
+  isProtected?: boolean
+  isPrivileged?: boolean
 }
 
 const book = configBook<Wanted>()
@@ -26,28 +36,73 @@ export const guestPutBack = defineRunbook<Wanted, Facts>({
   rights: [{ privilege: 'VM.Config' }],
   input: Input,
   async read({ vmid, lines }, pve) {
-    let left: string[] = []
+    const missing = await missingVolumes(vmid, lines, pve)
+    let now: ConfigValues = {}
+    let back = linesBack({}, now)
     const facts = await readChange(
       vmid,
-      (_, guest, __, next) => {
-        const back = changeBack(lines, next, (key) => rightFor(guest.kind, key) !== null)
-        left = back.left
-        return back.change
+      (_config, _guest, _taken, next) => {
+        now = next
+        back = linesBack(lines, now, missing)
+        const set = Object.entries(back.lines).flatMap(([key, line]) => (line === null ? [] : [[key, line] as const]))
+        const remove = Object.keys(back.lines).filter((key) => back.lines[key] === null)
+        return { ...noChange, set: Object.fromEntries(set), remove }
       },
       pve,
     )
-    return { ...facts, left }
+    return {
+      ...facts,
+      // The keys were checked against all that PVE's API sets, which is more than the forms change.
+      impossible: [],
+      left: Object.keys(back.left),
+      obstacles: back.left,
+      order: back.order === null ? null : { from: now['boot'] ?? null, to: back.order },
+      isProtected: isEnabled(now, 'protection'),
+      isPrivileged: facts.guest?.kind === 'lxc' && !isEnabled(now, 'unprivileged'),
+    }
   },
   title: ({ vmid }, { guest }) => say('put-back.title', titleParams(vmid, guest)),
-  checks: ({ lines, replaced }, facts) => [
-    ...changedSince(replaced, facts),
-    ...leftChecks(facts, Object.keys(lines).length),
-    ...book
-      .checks({ vmid: facts.guest?.vmid ?? 0, lines, replaced }, facts)
-      // Nothing is set already if nothing can be put back.
-      .filter(({ id }) => id !== 'same' || facts.left.length < Object.keys(lines).length),
+  checks: (input, facts) => [
+    ...changedSince(input.replaced, facts),
+    ...(facts.guest ? [...leftChecks(facts.guest, facts), ...lineChecks(facts.guest, facts)] : []),
+    ...book.checks(input, facts).filter(({ id }) => id !== 'same' || hasWork(facts)),
   ],
+  steps(_, facts) {
+    const guest = present(facts)
+    const { order } = facts
+    const step = changeStep(guest, facts)
+    return [
+      rootKeys(guest, facts).length > 0 ? withRoot(step) : step,
+      ...(order ? [{ ...orderStep(guest, order.to, say('wanted.order')), change: [{ what: 'boot', ...order }] }] : []),
+    ]
+  },
+  needs: (input, facts) =>
+    unlike([
+      ...book.needs(input, facts),
+      ...(facts.guest ? furtherNeeds(facts.guest, facts) : []),
+      ...(facts.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
+    ]),
+  // The lines come from the plan's address, which anybody can write.
+  confirm: ({ vmid }, facts) => (opensNode(facts) ? displayName(vmid, facts.guest) : null),
 })
+
+/** The keys whose former ISO image or disk has been deleted from its storage. */
+async function missingVolumes(vmid: number, lines: Lines, pve: PveReader): Promise<string[]> {
+  const disks = Object.entries(lines).flatMap(([key, line]) => (line && isDiskKey(key) ? [parseDisk(key, line)] : []))
+  const guest = disks.length > 0 && (await pve.guest.find(vmid))
+  if (!guest) return []
+  const now = nextLines(await pve.guest.config(guest))
+  const missing: string[] = []
+  for (const { key, role, storage, volume } of disks) {
+    if (storage === null || role === 'cloudinit' || role === 'unused') continue
+    if (parseDisk(key, now[key] ?? '').volume === volume) continue
+    const found = await pve.storage.findVolume({ node: guest.node, storage, volid: volume })
+    if (found === 'missing' || found === 'no-storage') missing.push(key)
+  }
+  return missing
+}
+
+const hasWork = ({ wanted }: Facts): boolean => Object.keys(wanted).length > 0
 
 function changedSince(replaced: Lines, { guest, before }: Facts): RunCheck[] {
   const keys = Object.keys(replaced).filter(
@@ -56,44 +111,36 @@ function changedSince(replaced: Lines, { guest, before }: Facts): RunCheck[] {
   return keys.length === 0 ? [] : [warn('since', say('put-back.changed-since', { keys: keys.join(', ') }))]
 }
 
-function leftChecks({ guest, left }: Facts, asked: number): RunCheck[] {
-  if (!guest || left.length === 0) return []
+function leftChecks({ vmid, node }: GuestNow, facts: Facts): RunCheck[] {
+  const { left, obstacles = {} } = facts
+  if (left.length === 0) return hasWork(facts) ? [] : [block('same', say('put-back.same'))]
   const keys = left.join(', ')
   return [
-    left.length === asked
-      ? block('left', say('put-back.none', { keys }))
-      : warn('left', say('put-back.left', { keys })),
+    hasWork(facts) ? warn('left', say('put-back.left', { keys })) : block('left', say('put-back.none', { keys })),
+    ...[...Map.groupBy(Object.entries(obstacles), ([, why]) => why)].map(([why, own]) => {
+      const params = { keys: own.map(([key]) => key).join(', '), ...(why === 'raw' && { vmid, node }) }
+      return warn(`left-${why}`, say(`put-back.why-${why}`, params))
+    }),
   ]
 }
 
-/** `now`: the present lines. */
-export function changeBack(
-  lines: Lines,
-  now: Readonly<Record<string, string>>,
-  isAllowed: (key: string) => boolean,
-): { change: Change; left: string[] } {
-  const change = { ...noChange, set: {} as Record<string, string>, remove: [] as string[] }
-  const drives: Change['drives'][number][] = []
-  const left: string[] = []
-  for (const [key, line] of Object.entries(lines)) {
-    if (!isAllowed(key)) left.push(key)
-    else if (isDrive(key)) {
-      const options = optionsBack(line, now[key] ?? null)
-      if (options === null) left.push(key)
-      else drives.push(...options.map((option) => ({ drive: key, ...option })))
-    } else if (line !== null) change.set[key] = line
-    else if (key in now) change.remove.push(key)
-  }
-  return { change: { ...change, drives }, left }
-}
-
-/** Only options of the same volume can be put back; null if that is not enough. */
-function optionsBack(line: string | null, now: string | null): { option: string; value: string | null }[] | null {
-  if (line === null || now === null) return line === now ? [] : null
-  if (parseDisk('scsi0', line).volume !== parseDisk('scsi0', now).volume) return null
-  const [former, present] = [parseProperty(line).options, parseProperty(now).options]
-  const names = new Set([...Object.keys(former), ...Object.keys(present)])
-  const differing = [...names].filter((name) => name !== 'size' && former[name] !== present[name])
-  const options = differing.map((option) => ({ option, value: former[option] ?? null }))
-  return options.every(({ option, value }) => isDriveOption(option, value)) ? options : null
+function lineChecks(guest: GuestNow, facts: Facts): RunCheck[] {
+  const { before, wanted, isProtected = false } = facts
+  const disks = Object.keys(wanted).filter(isDiskKey)
+  const volumeIn = (line: string | null | undefined) => parseDisk('scsi0', line ?? '').volume
+  const detached = disks.filter((key) => {
+    const disk = parseDisk(key, before[key] ?? '')
+    const holdsData = disk.volume !== '' && !isHostPath(disk) && disk.role !== 'cdrom' && disk.role !== 'cloudinit'
+    return holdsData && !disks.some((other) => volumeIn(wanted[other]) === disk.volume)
+  })
+  const replaced = detached.filter((key) => wanted[key] !== null)
+  const root = rootKeys(guest, facts)
+  const about = (id: 'root' | 'detached' | 'older-disk', keys: readonly string[]) =>
+    keys.length === 0 ? [] : [warn(id, say(`put-back.${id}`, { keys: keys.join(', ') }))]
+  return [
+    ...about('root', root),
+    ...about('detached', detached),
+    ...about('older-disk', replaced),
+    ...unprotected(isProtected && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
+  ]
 }

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { device as deviceField, guest as guestField } from '../fields.ts'
 import { configBook, readChange, type ConfigFacts } from '../guest/config.ts'
-import { changeStep, noChange } from '../guest/config-change.ts'
+import { changeStep, noChange, withRoot } from '../guest/config-change.ts'
 import { present, titleParams } from '../guest/facts.ts'
 import { freeDevice } from '../guest/slots.ts'
 import { say } from '../say.ts'
@@ -80,21 +80,7 @@ function lineFor({ id, kind, nodes, name }: Device, machine: string): string {
 }
 
 /** Only root@pam may attach or detach a device without a mapping (qemu-server: src/PVE/API2/Qemu.pm). */
-function asOwner(step: Step, isRaw: boolean): Step {
-  const { act, undo } = step
-  if (!isRaw || act?.kind !== 'pve' || typeof undo !== 'object' || !('act' in undo)) return step
-  return {
-    ...step,
-    act: { ...act, asRoot: true },
-    undo: {
-      ...undo,
-      act: (before, digest) => {
-        const back = undo.act(before, digest)
-        return back?.kind === 'pve' ? { ...back, asRoot: true } : back
-      },
-    },
-  }
-}
+const asOwner = (step: Step, isRaw: boolean): Step => (isRaw ? withRoot(step) : step)
 
 /** PCI classes that the node itself usually needs (pci.ids, list of classes). */
 const missed = [

@@ -1,11 +1,11 @@
-import type { KeptSettings } from '@steward/pve-format'
+import { putBackKeys, type KeptSettings } from '@steward/pve-format'
 import type { Need } from '../define-runbook.ts'
 import { path } from '../text.ts'
 
 /** One of PVE's lists of settings for the whole cluster. */
 export type List = {
   pathOf(id: string): string
-  /** The settings that may be put back. Others are fixed by PVE, or would run a program on a node. */
+  /** The settings that may be put back. */
   keys: ReadonlySet<string>
   /** PVE's values for settings that are not set. */
   defaults: KeptSettings
@@ -17,57 +17,20 @@ export type List = {
 export const lists = {
   storage: {
     pathOf: (id) => path`/storage/${id}`,
-    keys: new Set([
-      'bwlimit',
-      'content',
-      'disable',
-      'is_mountpoint',
-      'krbd',
-      'max-protected-backups',
-      'nodes',
-      'options',
-      'preallocation',
-      'prune-backups',
-      'shared',
-      'sparse',
-    ]),
+    keys: putBackKeys.storage,
     defaults: { disable: '0', shared: '0' },
     needs: () => [{ path: '/storage', privilege: 'Datastore.Allocate' }],
   },
   ha: {
     pathOf: (id) => path`/cluster/ha/resources/${id}`,
-    keys: new Set(['comment', 'failback', 'group', 'max_relocate', 'max_restart', 'state']),
+    keys: putBackKeys.ha,
     defaults: { state: 'started', failback: '1', max_relocate: '1', max_restart: '1' },
     add: { path: '/cluster/ha/resources', idKey: 'sid' },
     needs: () => [{ path: '/', privilege: 'Sys.Console' }],
   },
   job: {
     pathOf: (id) => path`/cluster/backup/${id}`,
-    keys: new Set([
-      'all',
-      'bwlimit',
-      'comment',
-      'compress',
-      'enabled',
-      'exclude',
-      'fleecing',
-      'mailnotification',
-      'mailto',
-      'mode',
-      'node',
-      'notes-template',
-      'notification-mode',
-      'pbs-change-detection-mode',
-      'performance',
-      'pool',
-      'protected',
-      'prune-backups',
-      'repeat-missed',
-      'schedule',
-      'storage',
-      'vmid',
-      'zstd',
-    ]),
+    keys: putBackKeys.job,
     defaults: { enabled: '1', all: '0', mode: 'snapshot' },
     add: { path: '/cluster/backup', idKey: 'id' },
     // A job deletes old backups on its storage (pve-manager: PVE/API2/Backup.pm).

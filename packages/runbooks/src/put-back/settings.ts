@@ -10,6 +10,7 @@ import { call } from '../template/calls.ts'
 import { changedSince, formerLines, leftChecks, withLines } from './former.ts'
 import { lists, type List } from './lists.ts'
 import { shorterRetention } from './retention.ts'
+import { excludedUsers, type Excluded } from './storage-users.ts'
 
 const Input = z.object({
   kind: z.enum(['storage', 'ha', 'job']),
@@ -30,6 +31,9 @@ type Facts = {
   shorter?: string
   /** The HA rules that name a resource which is to be removed. */
   rules?: readonly string[]
+  excluded?: Excluded
+  /** The id under which a removed job is added, if PVE no longer accepts its former one. */
+  newId?: string
 }
 
 /** Gives a storage, an HA resource or a backup job its former settings. The last two are also added or removed again. */
@@ -39,7 +43,13 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
   subject: ({ kind, id }) => (kind === 'storage' ? { kind, id } : { kind: 'cluster', id: `${kind} ${id}` }),
   async read(input, pve) {
     const { kind, id } = input
-    const facts = { now: await pve.cluster.kept(kind, id), quorate: await pve.cluster.quorate() }
+    const found = await pve.cluster.kept(kind, id)
+    const newId = kind === 'job' && found === null && wasRemoved(input) ? newJobId(id) : undefined
+    const facts = {
+      now: newId === undefined ? found : await pve.cluster.kept(kind, newId),
+      quorate: await pve.cluster.quorate(),
+      ...(newId !== undefined && { newId }),
+    }
     const former = formerOf(input, facts.now)
     if (kind === 'ha') {
       const guest = await pve.guest.find(Number(id.split(':')[1]))
@@ -49,7 +59,13 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
     const storage = kind === 'job' ? former?.['storage'] : undefined
     const isUsable = storage === undefined || (await pve.storage.content(storage))?.includes('backup')
     const shorter = await shorterRetention(kind, { now: facts.now, former }, pve)
-    return { ...facts, ...(!isUsable && { unusable: storage }), ...(shorter !== undefined && { shorter }) }
+    const excluded = kind === 'storage' && found && former && (await excludedUsers(id, { now: found, former }, pve))
+    return {
+      ...facts,
+      ...(!isUsable && { unusable: storage }),
+      ...(shorter !== undefined && { shorter }),
+      ...(excluded && excluded.guests.length + excluded.jobs.length > 0 && { excluded }),
+    }
   },
   title: (input) =>
     say(
@@ -57,19 +73,37 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
       { id: input.id },
     ),
   checks: checksOf,
-  steps: (input, { now, rules = [] }) => [
-    {
-      ...step(input, { from: now, to: formerOf(input, now) }),
-      ...(rules.length > 0 && { undo: { notPossible: say('put-back.undo-rules') } }),
-    },
-  ],
-  impact: (input, { now, shorter }) => ({
-    downtime: input.kind === 'ha' && stateOf(now) !== stateOf(formerOf(input, now)) ? 'maybe' : 'none',
+  steps(input, { now, rules = [], newId = input.id }) {
+    const to = formerOf(input, now)
+    const losesId = input.kind === 'job' && to === null && newJobId(input.id) !== undefined
+    return [
+      {
+        ...step({ ...input, id: newId }, { from: now, to }),
+        ...(rules.length > 0 && { undo: { notPossible: say('put-back.undo-rules') } }),
+        ...(losesId && { undo: { notPossible: say('put-back.undo-id') } }),
+      },
+    ]
+  },
+  impact: (input, { now, shorter, excluded }) => ({
+    downtime:
+      (input.kind === 'ha' && stateOf(now) !== stateOf(formerOf(input, now))) || excluded?.guests.length
+        ? 'maybe'
+        : 'none',
     data: shorter === undefined ? 'none' : 'old-backups',
     says: input.kind === 'ha' ? haCosts(formerOf(input, now)) : null,
   }),
   needs: (input, { now }) => lists[input.kind].needs([now, formerOf(input, now)].filter((one) => one !== null)),
 })
+
+/**
+ * PVE generates ids that it does not accept for a new job, which must begin with a letter and have no colon
+ * (pve-manager: PVE/API2/Backup.pm). undefined: this one is accepted.
+ */
+const newJobId = (id: string): string | undefined =>
+  /^[a-z][\w-]+$/i.test(id) ? undefined : `backup-${id.replaceAll(/[^\w-]/g, '-')}`.slice(0, 50)
+
+/** PVE only accepts these settings of a job in a call that also has its storage. */
+const needsStorage = (key: string) => key === 'notes-template' || key === 'protected'
 
 const stateOf = (settings: State) => (settings === null ? '' : (settings['state'] ?? lists.ha.defaults.state))
 
@@ -85,7 +119,9 @@ const wasRemoved = ({ kind, lines }: Wanted) => typeof lines[existsBy[kind]] ===
 
 /** Options with a password are not kept: they can neither be put back, nor be restored by an undo. */
 const isPossible = (input: Wanted, now: State, key: string) =>
-  listOf(input).keys.has(key) && ![input.lines[key], now?.[key]].includes(hiddenLine)
+  listOf(input).keys.has(key) &&
+  ![input.lines[key], now?.[key]].includes(hiddenLine) &&
+  !(needsStorage(key) && input.lines[key] !== null && !withLines(now ?? {}, input.lines)['storage'])
 
 /** The object as it will be, with the settings that can be put back. */
 function formerOf(input: Wanted, now: State): State {
@@ -106,7 +142,7 @@ const isSame = (list: List, from: State, to: State): boolean =>
 
 function checksOf(input: Wanted, facts: Facts): RunCheck[] {
   const { id, lines } = input
-  const { now, guest, unusable, shorter, rules = [] } = facts
+  const { now, guest, unusable, shorter, rules = [], excluded, newId } = facts
   const list = listOf(input)
   if (now === null && !wasAdded(input) && !(wasRemoved(input) && list.add))
     return [block('gone', say(list.add ? 'put-back.gone' : 'put-back.storage-gone', { id }))]
@@ -124,6 +160,12 @@ function checksOf(input: Wanted, facts: Facts): RunCheck[] {
     ...(shorter === undefined ? [] : [warn('retention', say('put-back.keeps-less', { rules: shorter }))]),
     // pve-ha-manager: src/PVE/HA/Config.pm, delete_service_from_config
     ...(rules.length > 0 ? [warn('rules', say('put-back.leaves-rules', { id, rules: rules.join(', ') }))] : []),
+    ...(newId === undefined ? [] : [warn('id', say('put-back.new-id', { id, newId }))]),
+    ...(['guests', 'jobs'] as const).flatMap((users) =>
+      excluded?.[users].length
+        ? [warn(users, say(`put-back.${users}-excluded`, { id, names: excluded[users].join(', ') }))]
+        : [],
+    ),
     ...(unusable === undefined ? [] : [block('storage', say('backup.no-content', { storage: unusable }))]),
   ]
 }
@@ -139,6 +181,7 @@ function write(input: Wanted, { from, to }: Change): PveAct {
   const valueOf = (key: string) => to[key] ?? (key === 'enabled' ? list.defaults[key] : undefined)
   const set = Object.fromEntries(keys.flatMap((key) => (valueOf(key) === undefined ? [] : [[key, valueOf(key) ?? '']])))
   const gone = keys.filter((key) => !(key in set))
+  if (Object.keys(set).some(needsStorage) && to['storage']) set['storage'] = to['storage']
   if (from === null && list.add)
     return call('POST', list.add.path, { node: null, parameters: { [list.add.idKey]: id, ...set } })
   return call('PUT', list.pathOf(id), {
