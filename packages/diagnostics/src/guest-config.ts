@@ -1,6 +1,7 @@
 import {
+  agentIsOn,
   isDataDisk,
-  isOn,
+  memoryIn,
   parseBootOrder,
   parseDisks,
   parseNetworks,
@@ -17,11 +18,7 @@ export const dataDisksOf = remember((config: GuestConfig): readonly Disk[] => di
 export const netsOf = remember(({ values }: GuestConfig): readonly Network[] => parseNetworks(values))
 export const bootOrderOf = remember(({ values }: GuestConfig) => parseBootOrder(values['boot']))
 
-/** "agent: 1,fstrim_cloned_disks=1" or "agent: enabled=1". */
-export const agentEnabled = remember(({ values }: GuestConfig): boolean => {
-  const { first, options } = parseProperty(values['agent'] ?? '0')
-  return isOn(first ?? options['enabled'])
-})
+export const agentEnabled = remember(({ values }: GuestConfig): boolean => agentIsOn(values['agent']))
 
 /** A number; a missing one has PVE's default, and an invalid one is ignored. */
 export function countOf(text: string | undefined, otherwise: number): number | null {
@@ -33,11 +30,8 @@ export const vcpusOf = remember((config: GuestConfig): number | null => {
   const sockets = countOf(config.values['sockets'], 1)
   return cores === null || sockets === null ? null : cores * sockets
 })
-/** MiB; since PVE 8 also written as "current=4096". */
-export const memoryOf = remember((config: GuestConfig): number | null => {
-  const { first, options } = parseProperty(config.values['memory'] ?? '512')
-  return countOf(first === null ? (options['current'] ?? '') : first, 0)
-})
+/** MiB. */
+export const memoryOf = remember(({ values }: GuestConfig): number | null => countOf(memoryIn(values), 0))
 /** "host", "x86-64-v2-AES" …; null for PVE's default. */
 export const cpuTypeOf = remember((config: GuestConfig): string | null => {
   const { first, options } = parseProperty(config.values['cpu'] ?? '')

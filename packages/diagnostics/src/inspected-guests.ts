@@ -1,3 +1,4 @@
+import { isEnabled } from '@steward/pve-format'
 import type { SteadyGuest, SteadyNode, StorageRow } from '@steward/contracts'
 import type { Evidence, Found, Params, Severity } from './define-rule.ts'
 import { seen } from './evidence.ts'
@@ -13,7 +14,7 @@ export const inspectedOf = ({ guests, guestConfigs }: Given) => inspected(guests
 const inspected = rememberBoth((guests: Given['guests'], guestConfigs: Given['guestConfigs']): readonly Inspected[] =>
   inOrder(guests.value).flatMap((guest) => {
     const part = guestConfigs.read.get(guest.id)
-    if (!part || guest.template || part.value.values['template'] === '1') return []
+    if (!part || guest.template || isEnabled(part.value.values, 'template')) return []
     return [{ guest, config: part.value, part }]
   }),
 )

@@ -184,8 +184,11 @@ export const node = ({ fits, ...asking }: Fits<NodeRow> & Ask = {}) =>
 export const storage = ({ fits, ...asking }: Fits<StorageRow> & Ask = {}) =>
   ask(z.string().regex(storageId), { kind: 'storage', ...(fits && { fits }) }, say('rule.choose'), asking)
 
+/** PVE's own form creates stricter names, but a guest may use any bridge of its node. */
+export const bridgeName = /^\w[\w.-]{0,31}$/
+
 export const bridge = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
-  ask(z.string().regex(/^[A-Za-z][\w.-]{0,31}$/), { kind: 'bridge', node: of }, say('rule.choose'), asking)
+  ask(z.string().regex(bridgeName), { kind: 'bridge', node: of }, say('rule.choose'), asking)
 
 /** pve-common: src/PVE/JSONSchema.pm, pve_verify_iface; the kernel allows 15 characters. */
 const interfaceName = /^(?=.{2,15}$)[A-Za-z][A-Za-z0-9_]+([:.]\d+)?$/

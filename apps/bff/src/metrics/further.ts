@@ -1,3 +1,4 @@
+import { isEnabled } from '@steward/pve-format'
 import { whole } from '../readers/fact-store.ts'
 import { clusterId, guestId, type Measured } from './measured.ts'
 import { oneOf, type Metric, type Sample } from './text.ts'
@@ -100,7 +101,7 @@ function ofGuests(measured: Measured): Metric[] {
         const config = known.facts.guestConfigs.read.get(guest.id)?.value.values
         return [
           { id: guestId(guest), node: guest.node, type: guest.kind },
-          config ? Number(config['onboot'] === '1') : null,
+          config ? Number(isEnabled(config, 'onboot')) : null,
         ]
       }),
     },

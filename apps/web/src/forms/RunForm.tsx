@@ -37,17 +37,21 @@ export function RunForm({ runbook, vmid, Plan }: Props) {
     retry: false,
   })
   const named = kept.data?.guest ?? vmid
-  const guests = useGuests().rows
+  const { rows: guests, isLoading, error } = useGuests()
   const guest = guests.find(({ id }) => id === named)
+  // The guest may be removed while its form is open.
+  const [lastSeen, setLastSeen] = useState(guest)
+  if (guest && guest.id !== lastSeen?.id) setLastSeen(guest)
   const source = opened === undefined && form?.like ? guests.find(({ id }) => id === from) : undefined
   if (!form) return <PageHead title={t('run:planGone')} lead={t('run:planGoneWhy')} />
-  if (opened !== undefined && kept.isPending) return <Loading rows={4} />
+  if ((opened !== undefined && kept.isPending) || (isLoading && needsConfig(form))) return <Loading rows={4} />
   const shared = { form, vmid, Plan, draft: kept.data ?? null, onOpen: setOpened }
   // Without a sign-in to PVE, as after a restart of Steward, the draft cannot be read but still exists. A draft that has
   // been read stays open, even if a later refresh fails.
   if (!kept.data && kept.error && toApiError(kept.error).code !== 'not-found')
     return <DraftWaits error={toApiError(kept.error)} onAgain={() => void kept.refetch()} />
   const gone = opened !== undefined && !kept.data
+  const name = lastSeen?.id === named && lastSeen?.name ? `${lastSeen.name} (${named})` : named
   return (
     <>
       {gone && <Notice tone="warn">{t('run:draftGone')}</Notice>}
@@ -57,7 +61,7 @@ export function RunForm({ runbook, vmid, Plan }: Props) {
         guest ? (
           <WithConfig key={`${opened} ${named}`} {...shared} vmid={guest.id} guest={guest} />
         ) : (
-          <ChooseGuest form={form} />
+          <ChooseGuest form={form} missing={error ? undefined : name} />
         )
       ) : source ? (
         <LikeAnother {...shared} source={source} />
@@ -131,12 +135,13 @@ function LikeAnother({ source, ...rest }: Shared & { source: GuestRow }) {
 }
 
 /** The first values depend on the guest, so it is chosen first. */
-function ChooseGuest({ form }: { form: Form }) {
+function ChooseGuest({ form, missing }: { form: Form; missing: string | undefined }) {
   const t = useT()
   const navigate = useNavigate()
   const guests = useGuests().rows
   return (
     <Section label={t('run:askGuest')} heavy>
+      {missing !== undefined && <Notice tone="warn">{t('run:askGuestGone', { name: inSentence(missing, 80) })}</Notice>}
       <SelectField
         label={t('run:askGuest')}
         value=""

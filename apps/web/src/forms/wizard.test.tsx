@@ -232,7 +232,7 @@ test('a plan that a paused node keeps from being made says so, and has the node 
   await screen.findByLabelText(/^Password/, {}, slow)
   type(/^Password/, 'correct horse')
   press(/plan/i)
-  await screen.findByText('A request to ash is blocked', { exact: false }, slow)
+  await screen.findByText('ash has not answered an earlier request yet', { exact: false }, slow)
   press(/^Retry$/)
   await screen.findByRole('status', {}, slow)
   expect(planned).toHaveLength(1)

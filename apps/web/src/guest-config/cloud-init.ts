@@ -1,4 +1,4 @@
-import { isOn, numbered, parseDisks, parseProperty } from '@steward/pve-format'
+import { isEnabled, numbered, parseDisks, parseProperty } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
 import type { Config, ConfigLine } from './line.ts'
 import { joined } from './line.ts'
@@ -11,9 +11,11 @@ export const cloudInitKeys = (config: Config): string[] => [
   ...numbered(config, /^ipconfig\d+$/),
 ]
 
+export const hasCloudInit = (config: Config): boolean => parseDisks(config).some(({ role }) => role === 'cloudinit')
+
 /** Null for a guest without a cloud-init drive: nothing of this reaches it. */
 export function describeCloudInit(config: Config, vmid: string, t: T): ConfigLine[] | null {
-  if (!parseDisks(config).some(({ role }) => role === 'cloudinit')) return null
+  if (!hasCloudInit(config)) return null
   const { name = `VM${vmid}`, ciuser, searchdomain, nameserver, cicustom } = config
   const lines: ConfigLine[] = []
   const add = (label: string, value: string, keys: readonly string[]) =>
@@ -39,9 +41,7 @@ export function describeCloudInit(config: Config, vmid: string, t: T): ConfigLin
     add(key, config[from] === undefined ? t('guest:ciNoNetwork') : addressesIn(config[from], t), [from])
   }
   add(t('guest:dns'), nameserver ?? t('guest:ciHostDns'), ['nameserver'])
-  add(t('guest:ciUpgrade'), t(isOn(config['ciupgrade'] ?? '1') ? 'guest:ciUpgrades' : 'guest:ciNoUpgrade'), [
-    'ciupgrade',
-  ])
+  add(t('guest:ciUpgrade'), t(isEnabled(config, 'ciupgrade') ? 'guest:ciUpgrades' : 'guest:ciNoUpgrade'), ['ciupgrade'])
   for (const [part, volume] of Object.entries(parseProperty(cicustom ?? '').options))
     add(t('guest:ciCustom'), t(part === 'vendor' ? 'guest:ciAdds' : 'guest:ciReplaces', { part, volume }), ['cicustom'])
   return lines

@@ -56,7 +56,15 @@ test('keys without words are listed as they are', () => {
 test('no key is lost: each is in a line, elsewhere, or listed', () => {
   const { lines, others } = describeConfig({ memory: '512', freeze: '1', vmgenid: 'x' }, 'qemu', en)
   expect(lines.some((line) => line.raw.includes('memory: 512'))).toBe(true)
-  expect(others).toEqual([{ key: 'freeze', value: '1' }])
+  expect(others.map(({ key }) => key)).toEqual(['freeze', 'vmgenid'])
+  const rare = { smbios1: 'serial=abc', vga: 'memory=32', ciuser: 'lena' }
+  expect(describeConfig(rare, 'qemu', en).others.map(({ key }) => key)).toEqual(['ciuser', 'smbios1', 'vga'])
+})
+
+test('the old boot order is shown as devices', () => {
+  const { boot: _, ...old } = { ...windows, bootdisk: 'scsi0' }
+  expect(lineOf(old, 'Boot order', en)).toBe('scsi0, then ide2, then net0')
+  expect(lineOf({ ...old, boot: 'nc' }, 'Boot order', en)).toBe('net0, then scsi0')
 })
 
 test('disks with storage, size and options', () => {

@@ -1,6 +1,16 @@
 import type { GuestKind } from '@steward/contracts'
-import { isNetworkKey, isOn, numbered, parseProperty } from '@steward/pve-format'
+import {
+  isNetworkKey,
+  isOff,
+  isOn,
+  memoryIn,
+  numbered,
+  parseProperty,
+  parseStartup,
+  settingOf,
+} from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
+import { cloudInitKeys, hasCloudInit } from './cloud-init.ts'
 import { isDiskKey } from './disks.ts'
 import { machineLines } from './machine.ts'
 import { type Config, type ConfigLine, joined, type Writer } from './line.ts'
@@ -17,15 +27,17 @@ const elsewhere = new Set(['name', 'hostname', 'description', 'tags', 'digest', 
 
 /** A guest's configuration in words. Every key is either in a line, shown elsewhere, or listed as it is. */
 export function describeConfig(config: Config, kind: GuestKind, t: T): Described {
-  const used = new Set<string>()
+  // Cloud-init has a section of its own, if the VM has a drive for it.
+  const used = new Set(kind === 'qemu' && hasCloudInit(config) ? cloudInitKeys(config) : [])
   const lines: ConfigLine[] = []
   const writer: Writer = {
     t,
     config,
     add: (label, value, keys) => {
+      if (value === null) return
       for (const key of keys) used.add(key)
       const raw = keys.flatMap((key) => (config[key] === undefined ? [] : [`${key}: ${config[key]}`])).join(' · ')
-      if (value !== null) lines.push({ id: `${label} ${keys.join(' ')}`, label, value, raw })
+      lines.push({ id: `${label} ${keys.join(' ')}`, label, value, raw })
     },
   }
   if (kind === 'qemu') machineLines(writer)
@@ -48,9 +60,9 @@ function containerLines({ t, config, add }: Writer): void {
     config['cpulimit'] && config['cpulimit'] !== '0' ? t('guest:cpuLimit', { limit: config['cpulimit'] }) : null,
   ]
   add(t('guest:processor'), joined(processor, t), ['cores', 'cpulimit', 'cpuunits'])
-  const swap = Number(config['swap'] ?? 512)
+  const swap = Number(settingOf(config, 'swap'))
   const memory = [
-    formatSize(Number(config['memory'] ?? 512) * mebi),
+    formatSize(Number(memoryIn(config)) * mebi),
     swap > 0 ? t('guest:swap', { size: formatSize(swap * mebi) }) : t('guest:noSwap'),
   ]
   add(t('guest:memory'), joined(memory, t), ['memory', 'swap'])
@@ -60,8 +72,8 @@ function containerLines({ t, config, add }: Writer): void {
     'unprivileged',
   ])
   const features = Object.entries(parseProperty(config['features'] ?? '').options)
-    .filter(([, value]) => value !== '0')
-    .map(([name, value]) => (value === '1' ? name : `${name} ${value.replaceAll(';', '/')}`))
+    .filter(([, value]) => !isOff(value))
+    .map(([name, value]) => (isOn(value) ? name : `${name} ${value.replaceAll(';', '/')}`))
   add(t('guest:features'), features.length > 0 ? features.join(t('comma')) : null, ['features'])
   const dns = [config['nameserver'] ?? null, config['searchdomain'] ?? null]
   add(t('guest:dns'), joined(dns, t) || null, ['nameserver', 'searchdomain'])
@@ -76,13 +88,12 @@ function containerLines({ t, config, add }: Writer): void {
 
 /** Options of VMs and containers alike: start at boot, protection and origin. */
 function startLines({ t, config, add }: Writer): void {
-  const { options, first } = parseProperty(config['startup'] ?? '')
-  const order = options['order'] ?? (/^\d+$/.test(first ?? '') ? first : undefined)
+  const { order, up, down } = parseStartup(config['startup'])
   const parts = [
     isOn(config['onboot']) ? t('guest:starts') : t('guest:startsNot'),
     order ? t('guest:startOrder', { order }) : null,
-    options['up'] ? t('guest:startUp', { seconds: options['up'] }) : null,
-    options['down'] ? t('guest:startDown', { seconds: options['down'] }) : null,
+    up ? t('guest:startUp', { seconds: up }) : null,
+    down ? t('guest:startDown', { seconds: down }) : null,
   ]
   add(t('guest:atStart'), joined(parts, t), ['onboot', 'startup'])
   add(t('guest:protection'), isOn(config['protection']) ? t('guest:protected') : null, ['protection'])

@@ -1,5 +1,5 @@
 import type { GuestKind } from '@steward/contracts'
-import { isOn, parseDisks, type Disk as ConfigDisk, type DiskRole as ConfigDiskRole } from '@steward/pve-format'
+import { isOff, isOn, parseDisks, type Disk as ConfigDisk, type DiskRole as ConfigDiskRole } from '@steward/pve-format'
 
 export type DiskRole = ConfigDiskRole | 'emptyCdrom'
 
@@ -62,8 +62,8 @@ function words(options: Readonly<Record<string, string>>): DiskOption[] {
   if (options['cache'] === 'writeback') found.push('writeBack')
   if (isOn(options['ro'])) found.push('readOnly')
   if (isOn(options['shared'])) found.push('shared')
-  if (options['backup'] === '0') found.push('noBackup')
-  if (options['replicate'] === '0') found.push('noReplica')
+  if (isOff(options['backup'])) found.push('noBackup')
+  if (isOff(options['replicate'])) found.push('noReplica')
   if (Object.keys(options).some((key) => /^(?:mbps|iops)/.test(key))) found.push('limited')
   return found
 }

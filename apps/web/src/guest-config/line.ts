@@ -8,7 +8,7 @@ export type ConfigLine = { id: string; label: string; value: string; raw: string
 export type Writer = {
   t: T
   config: Config
-  /** `value` null: the keys are known, but say nothing worth a line. */
+  /** `value` null: there are no words for these values, so they are listed as they are. */
   add: (label: string, value: string | null, keys: readonly string[]) => void
 }
 

@@ -1,7 +1,6 @@
-import { cloudInitKeys } from './cloud-init.ts'
 import { formatSize } from '../format/index.ts'
 import { joined, type Writer } from './line.ts'
-import { isOn, numbered, parseProperty } from '@steward/pve-format'
+import { bootDevices, isEnabled, isOn, memoryIn, numbered, parseAgent, parseProperty } from '@steward/pve-format'
 
 const mebi = 1024 ** 2
 
@@ -13,7 +12,6 @@ export function machineLines(writer: Writer): void {
   firmware(writer)
   display(writer)
   agent(writer)
-  writer.add('', null, cloudInitKeys(writer.config))
   passthrough(writer)
   special(writer)
 }
@@ -46,8 +44,7 @@ function processor({ t, config, add }: Writer): void {
 }
 
 function memory({ t, config, add }: Writer): void {
-  const { first, options } = parseProperty(config['memory'] ?? '512')
-  const size = Number(options['current'] ?? first ?? 512) * mebi
+  const size = Number(memoryIn(config)) * mebi
   const least = config['balloon'] === undefined ? null : Number(config['balloon']) * mebi
   const how =
     least === 0
@@ -88,15 +85,14 @@ function firmware({ t, config, add }: Writer): void {
   const isUefi = config['bios'] === 'ovmf'
   const parts = [
     isUefi ? 'UEFI' : 'BIOS (SeaBIOS)',
-    isUefi && efi['pre-enrolled-keys'] === '1' ? t('guest:secureBoot') : null,
+    isUefi && isOn(efi['pre-enrolled-keys']) ? t('guest:secureBoot') : null,
     tpm === null ? null : `TPM ${tpm.replace(/^v/, '')}`,
     config['machine'] ? t('guest:machineType', { machine: config['machine'] }) : null,
   ]
   add(t('guest:firmware'), joined(parts, t), ['bios', 'machine'])
-  const { options, first } = parseProperty(config['boot'] ?? '')
-  const order = options['order']?.split(';').filter((device) => device !== '')
-  const said = order?.join(t('guest:thenNext')) || first
-  add(t('guest:bootOrder'), config['boot'] === undefined ? null : said || t('guest:bootNothing'), ['boot', 'bootdisk'])
+  const isSet = config['boot'] !== undefined || config['bootdisk'] !== undefined
+  const said = bootDevices(config).join(t('guest:thenNext')) || t('guest:bootNothing')
+  add(t('guest:bootOrder'), isSet ? said : null, ['boot', 'bootdisk'])
 }
 
 function display({ t, config, add }: Writer): void {
@@ -116,8 +112,7 @@ function display({ t, config, add }: Writer): void {
 }
 
 function agent({ t, config, add }: Writer): void {
-  const { first, options } = parseProperty(config['agent'] ?? '')
-  const enabled = isOn(first ?? options['enabled'])
+  const { enabled, options } = parseAgent(config['agent'])
   const said = config['agent'] === undefined ? 'agentAbsent' : enabled ? 'agentOn' : 'agentOff'
   const parts = [t(`guest:${said}`), isOn(options['fstrim_cloned_disks']) ? t('guest:agentTrim') : null]
   add(t('guest:agent'), joined(parts, t), ['agent'])
@@ -138,7 +133,7 @@ function passthrough({ t, config, add }: Writer): void {
 
 function special({ t, config, add }: Writer): void {
   add(t('guest:controller'), config['scsihw'] ?? null, ['scsihw'])
-  add(t('guest:acceleration'), config['kvm'] === '0' ? t('guest:kvmOff') : null, ['kvm'])
+  add(t('guest:acceleration'), !isEnabled(config, 'kvm') ? t('guest:kvmOff') : null, ['kvm'])
   add(t('guest:arguments'), config['args'] ?? null, ['args'])
   add(
     t('guest:hotplug'),

@@ -1,7 +1,8 @@
+import { bootDevices } from '@steward/pve-format'
 import { cloudInitVmsOf } from '../cloud-init.ts'
 import { defineRule } from '../define-rule.ts'
 import { gib } from '../figures.ts'
-import { bootOrderOf, dataDisksOf } from '../guest-config.ts'
+import { dataDisksOf } from '../guest-config.ts'
 import { foundIn } from '../inspected-guests.ts'
 
 const enough = 4 * 1024 ** 3
@@ -20,7 +21,7 @@ export const cloudInitDiskTiny = defineRule({
   check: (facts) =>
     cloudInitVmsOf(facts).flatMap((item) => {
       const disks = dataDisksOf(item.config).filter((disk) => disk.storage !== null)
-      const order = bootOrderOf(item.config) ?? []
+      const order = bootDevices(item.config.values)
       const first = order.flatMap((key) => disks.filter((disk) => disk.key === key))[0]
       // Without an order, the system's disk is only known if there is a single disk.
       const system = first ?? (disks.length === 1 ? disks[0] : undefined)

@@ -1,3 +1,4 @@
+import { isEnabled } from '@steward/pve-format'
 import { defineRule } from '../define-rule.ts'
 import { cpuTypeOf } from '../guest-config.ts'
 import { foundIn } from '../inspected-guests.ts'
@@ -5,7 +6,7 @@ import { scanVms } from '../scan-configs.ts'
 
 const onDefault = scanVms((config) => {
   const { values } = config
-  if ((values['arch'] ?? 'x86_64') !== 'x86_64' || values['kvm'] === '0') return null
+  if ((values['arch'] ?? 'x86_64') !== 'x86_64' || !isEnabled(values, 'kvm')) return null
   // A CPU type in QEMU's own arguments overrides this one.
   if ((values['args'] ?? '').includes('-cpu')) return null
   return (cpuTypeOf(config) ?? 'kvm64') === 'kvm64' ? true : null

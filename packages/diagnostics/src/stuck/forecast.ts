@@ -1,5 +1,5 @@
 import type { SteadyGuest } from '@steward/contracts'
-import { isAtLeast, parseProperty } from '@steward/pve-format'
+import { isAtLeast, isEnabled, parseStartup } from '@steward/pve-format'
 import { agentEnabled } from '../guest-config.ts'
 import type { HaStance } from './ha-stance.ts'
 
@@ -55,7 +55,9 @@ export function shutdownForecast(facts: ForecastFacts): Forecast {
   if (guest.state === 'io-error') return say('may-hang', 'io-error', waitOf(config))
   if (config === null) return say('unknown', 'config-unread')
   if (!agentEnabled({ values: config, pending: [] }))
-    return config['acpi'] === '0' ? say('may-hang', 'acpi-off', waitOf(config)) : say('likely', 'acpi', waitOf(config))
+    return !isEnabled(config, 'acpi')
+      ? say('may-hang', 'acpi-off', waitOf(config))
+      : say('likely', 'acpi', waitOf(config))
   if (agentAnswers === true) return say('works', 'agent-answers', waitOf(config))
   if (agentAnswers === null) return say('likely', 'agent-not-asked', waitOf(config))
   return agentFallsBack(facts.version)
@@ -65,7 +67,7 @@ export function shutdownForecast(facts: ForecastFacts): Forecast {
 
 /** `startup: order=3,down=600` replaces PVE's default of 60 s (qemu-server: src/PVE/QemuServer.pm). */
 function waitOf(config: Readonly<Record<string, string>> | null): number {
-  const down = Number(parseProperty(config?.['startup'] ?? '').options['down'])
+  const down = Number(parseStartup(config?.['startup']).down)
   return Number.isFinite(down) && down > 0 ? down : defaultWaitSec
 }
 

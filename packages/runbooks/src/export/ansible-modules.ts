@@ -1,5 +1,5 @@
 import type { PlannedText } from '@steward/contracts'
-import { parseProperty } from '@steward/pve-format'
+import { isOn, parseProperty } from '@steward/pve-format'
 import { Scalar } from 'yaml'
 import { keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './lasting.ts'
 
@@ -201,7 +201,7 @@ const renamed: Readonly<Record<string, (value: string) => object>> = {
         storage: first?.split(':')[0],
         format: 'raw',
         efitype: options['efitype'],
-        pre_enrolled_keys: options['pre-enrolled-keys'] === '1',
+        pre_enrolled_keys: isOn(options['pre-enrolled-keys']),
       },
     }
   },

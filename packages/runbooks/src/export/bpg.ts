@@ -1,4 +1,14 @@
-import { parseDisk, parseProperty, parseSize, type ConfigValues } from '@steward/pve-format'
+import {
+  agentIsOn,
+  isEnabled,
+  isOff,
+  isOn,
+  parseBootOrder,
+  parseDisk,
+  parseProperty,
+  parseSize,
+  type ConfigValues,
+} from '@steward/pve-format'
 import { isCloudInitDrive } from '../guest/drive-line.ts'
 import { identifierOf, keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './lasting.ts'
 
@@ -68,16 +78,16 @@ function machineOf(vm: KeptVm, around: Around): Resource | null {
         : undefined,
       poolId: source?.pool ?? undefined,
       // If one of these is left out, the provider sets its own default, for a clone too.
-      onBoot: around.config?.['onboot'] === '1',
+      onBoot: isEnabled(around.config ?? {}, 'onboot'),
       hookScriptFileId: around.config?.['hookscript'],
       operatingSystem: options['ostype'] && { type: options['ostype'] },
       bios: options['bios'],
       efiDisk: efiDiskOf(options['efidisk0']),
       cpu: cpuOf(options, around.config ?? {}),
       memory: memoryOf(options, around.config ?? {}),
-      agent: options['agent'] === undefined ? undefined : { enabled: /^(1|enabled=1)/.test(options['agent']) },
+      agent: options['agent'] === undefined ? undefined : { enabled: agentIsOn(options['agent']) },
       scsiHardware: options['scsihw'],
-      bootOrders: /order=([^,]+)/.exec(options['boot'] ?? '')?.[1]?.split(';'),
+      bootOrders: parseBootOrder(options['boot']) ?? undefined,
       disks: disksOf(vm, options, around),
       networkDevices: options['net0'] === undefined ? undefined : [networkOf(options['net0'])],
       serialDevices: options['serial0'] === undefined ? undefined : [{}],
@@ -109,7 +119,7 @@ export function cpuOf({ cores, sockets, cpu }: ConfigValues, config: ConfigValue
   return {
     cores: figure(cores ?? config['cores']),
     sockets: figure(sockets ?? config['sockets']),
-    numa: config['numa'] === '1' || undefined,
+    numa: isEnabled(config, 'numa') || undefined,
     type: first ?? options['cputype'] ?? 'kvm64',
     flags: options['flags']?.split(';'),
   }
@@ -129,7 +139,7 @@ function efiDiskOf(line: string | undefined): Arguments | undefined {
   return {
     datastoreId: storage ?? undefined,
     type: options['efitype'],
-    preEnrolledKeys: options['pre-enrolled-keys'] === '1',
+    preEnrolledKeys: isOn(options['pre-enrolled-keys']),
   }
 }
 
@@ -145,12 +155,12 @@ const inGib = (size: string | null | undefined) => Math.ceil((parseSize(size ?? 
 function usedAs({ options }: ReturnType<typeof parseProperty>): Arguments {
   return {
     discard: options['discard'],
-    iothread: options['iothread'] === '1' || undefined,
-    ssd: options['ssd'] === '1' || undefined,
+    iothread: isOn(options['iothread']) || undefined,
+    ssd: isOn(options['ssd']) || undefined,
     cache: options['cache'],
     aio: options['aio'],
-    backup: options['backup'] === '0' ? false : undefined,
-    replicate: options['replicate'] === '0' ? false : undefined,
+    backup: isOff(options['backup']) ? false : undefined,
+    replicate: isOff(options['replicate']) ? false : undefined,
   }
 }
 

@@ -1,3 +1,4 @@
+import { agentIsOn, parseAgent, printProperty } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
@@ -20,7 +21,7 @@ type Facts = GuestFacts &
     vendorData: boolean
   }
 
-export const agentIsOn = (line: string | null | undefined): boolean => /^(1|on|enabled=(1|on))(,|$)/.test(line ?? '')
+export { agentIsOn }
 
 /**
  * Sets up the guest agent: the option, a full stop and start that creates the device (a restart from inside keeps the
@@ -74,8 +75,7 @@ async function readAgent(vmid: number, pve: PveReader): Promise<Facts> {
 
 /** Keeps the other options (type, freezing). */
 function switchedOn(line: string | null | undefined): string {
-  const rest = (line ?? '').split(',').filter((part) => part !== '' && !/^(0|1|on|off|enabled=.*)$/.test(part))
-  return ['1', ...rest].join(',')
+  return printProperty({ first: '1', options: parseAgent(line).options })
 }
 
 function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {

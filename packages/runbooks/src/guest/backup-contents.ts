@@ -1,5 +1,6 @@
 import type { GuestKind, RunCheck, Said } from '@steward/contracts'
 import {
+  isEnabled,
   isOn,
   isSameGuest,
   nameIn,
@@ -10,6 +11,7 @@ import {
   type Disk,
 } from '@steward/pve-format'
 import { block, ok, type Need, warn } from '../define-runbook.ts'
+import { addressesIn } from './config.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { nodePartsIn } from '../repair/node-parts.ts'
 import { identityIn, type Identity } from './identity.ts'
@@ -43,6 +45,8 @@ export type Contents = {
   nodeParts?: readonly string[]
   /** The settings that refer to things on the node, which a start needs. Absent in older records. */
   needsToStart?: ConfigValues
+  /** The static addresses that both the backup and the present guest have. Absent in older records. */
+  sharedAddresses?: readonly string[]
 }
 
 type Asked = {
@@ -71,12 +75,13 @@ export async function readContents(pve: PveReader, { kind, node, volid, own, to 
     places: to === undefined ? placesFor(kind, config, storages) : { storage: to },
     storages,
     unfit: storages.filter((id) => !takes(here, id, kind)),
-    privileged: kind === 'lxc' && config['unprivileged'] !== '1',
+    privileged: kind === 'lxc' && !isEnabled(config, 'unprivileged'),
     hasFolders: kind === 'lxc' && parseDisks(config).some(isFolder),
     identity: identityIn(config),
     startsAtBoot: isOn(config['onboot']),
     nodeParts: nodePartsIn(config),
     needsToStart: neededToStart(config),
+    sharedAddresses: addressesIn(config).filter((address) => addressesIn(own ?? {}).includes(address)),
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Said } from '@steward/contracts'
-import { parseBootOrder, printBootOrder } from '@steward/pve-format'
+import { bootDevices, printBootOrder, systemDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, type Step } from '../define-runbook.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
@@ -44,15 +44,14 @@ export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigFacts>(
 
 /** In PVE's format `order=scsi0;net0`; null if there is no disk to boot from. */
 export function fixedBootOrder(config: Values, wanted: string | null): string | null {
-  const order = orderOf(config)
-  const disk = wanted ?? systemDisk(config, order)
+  const disk = wanted ?? systemDisk(config)
   if (disk === null || !isDataDisk(disk, config[disk] ?? 'none')) return null
   return bootFirst(config, disk)
 }
 
 /** The boot order with this device first, which may be new; missing devices are removed. */
 export const bootFirst = (config: Values, device: string): string =>
-  printBootOrder([device, ...orderOf(config).filter((other) => other !== device && config[other] !== undefined)])
+  printBootOrder([device, ...bootDevices(config).filter((other) => other !== device && config[other] !== undefined)])
 
 /**
  * A separate call, because PVE puts a new CD drive last, whatever order the same call sets (qemu-server:
@@ -74,24 +73,4 @@ export function orderStep(guest: GuestNow, order: string, title: Said): Step {
       verify: async (pve) => ((await isAsRequested(pve)) ? say('config.not-so', { keys: 'boot' }) : null),
     },
   }
-}
-
-/** Without an order, PVE uses the first disk, the first CD drive and the first network card. */
-function orderOf(config: Values): string[] {
-  const given = parseBootOrder(config['boot'])
-  if (given !== null) return given
-  const cd = Object.keys(config).find((key) => /^ide\d$/.test(key) && /media=cdrom/.test(config[key] ?? ''))
-  return [...(cd === undefined ? [] : [cd]), ...(config['net0'] === undefined ? [] : ['net0'])]
-}
-
-const buses = ['scsi', 'virtio', 'sata', 'ide']
-const rank = (key: string): number => buses.indexOf(key.replace(/\d+$/, '')) * 100 + Number(/\d+$/.exec(key)?.[0] ?? 0)
-
-/** The first disk in the order, the old `bootdisk`, or the one with the lowest number. */
-function systemDisk(config: Values, order: readonly string[]): string | null {
-  const disks = Object.keys(config)
-    .filter((key) => isDataDisk(key, config[key] ?? 'none'))
-    .toSorted((a, b) => rank(a) - rank(b))
-  const old = config['bootdisk'] ?? ''
-  return order.find((device) => disks.includes(device)) ?? (disks.includes(old) ? old : (disks[0] ?? null))
 }

@@ -1,6 +1,15 @@
 import type { GuestKind, Said } from '@steward/contracts'
 import { findImage, readNotes } from '@steward/images'
-import { fixedAddress, isOn, keysOf, parseDisk, parseProperty, sizeText, type ConfigValues } from '@steward/pve-format'
+import {
+  agentIsOn,
+  fixedAddress,
+  isEnabled,
+  keysOf,
+  parseDisk,
+  sizeText,
+  systemDisk,
+  type ConfigValues,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { defineRunbook, type Need, type Step } from '../define-runbook.ts'
@@ -50,7 +59,7 @@ export const guestClone = defineRunbook<Clone, CloneFacts>({
   async read({ vmid }, pve) {
     const facts = await readGuest(vmid, pve)
     const config = facts.guest ? (await pve.guest.config(facts.guest)).values : {}
-    return { ...facts, config, disk: bootDisk(config) }
+    return { ...facts, config, disk: systemDisk(config) }
   },
   title: ({ vmid, newid, name }, { guest }) =>
     say('clone.title-one', { source: titleParams(vmid, guest).name, name, vmid: newid }),
@@ -61,7 +70,7 @@ export const guestClone = defineRunbook<Clone, CloneFacts>({
     const { disk, config } = facts
     return [
       copyStep(source, made, { wanted, config }),
-      ...(Object.keys(wanted.lines).length > 0 || wanted.password || config['protection'] === '1'
+      ...(Object.keys(wanted.lines).length > 0 || wanted.password || isEnabled(config, 'protection')
         ? [configureStep(made, wanted, config)]
         : []),
       ...(wanted.gib !== undefined && disk !== null
@@ -95,14 +104,6 @@ export const guestClone = defineRunbook<Clone, CloneFacts>({
 export function losesFirstAddress(config: ConfigValues): string | null {
   const image = findImage(readNotes(config['description'] ?? '')?.image ?? '')
   return image?.trouble === 'static-address' ? image.name : null
-}
-
-/** The disk that a clone boots from by default: the first one in the boot order, or the only one. */
-export function bootDisk(values: Readonly<Record<string, string>>): string | null {
-  if ('rootfs' in values) return 'rootfs'
-  const disks = Object.keys(values).filter((key) => isDataDisk(key, values[key] ?? ''))
-  const order = /order=([^,]+)/.exec(values['boot'] ?? '')?.[1]?.split(';') ?? []
-  return order.find((key) => disks.includes(key)) ?? disks.toSorted()[0] ?? null
 }
 
 /**
@@ -207,16 +208,14 @@ function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted
 /** Each setting is read back and compared. */
 function configureStep(made: GuestNow, { lines: own, password }: Clone, before: CloneFacts['config']): Step {
   // A clone inherits the protection of its source, and could not be removed again.
-  const lines = { ...own, ...(before['protection'] === '1' && { protection: null }) }
+  const lines = { ...own, ...(isEnabled(before, 'protection') && { protection: null }) }
   return {
     id: 'configure',
     title: say('clone.configure'),
     act: withPassword(writeLines(made, lines, null), password),
-    change: Object.entries(lines).map(([what, line]) => ({
-      what,
-      from: shownLine(what, before[what] ?? null),
-      to: shownLine(what, line),
-    })),
+    change: Object.entries(lines)
+      .map(([what, line]) => ({ what, from: shownLine(what, before[what] ?? null), to: shownLine(what, line) }))
+      .filter(({ from, to }) => from?.trim() !== to?.trim()),
     async verify(pve) {
       const other = await lineDifferences(pve, made, lines)
       const hasPassword = password === undefined || 'cipassword' in (await pve.guest.config(made)).values
@@ -258,8 +257,7 @@ const sshLine = (user: string | undefined, address: string): string =>
 /** With a static address, there is no need to ask the guest agent. */
 function addressStep(made: GuestNow, { lines, wait }: Clone, config: CloneFacts['config']): Step[] {
   const values = { ...config, ...lines }
-  if (fixedAddress(values) !== null || !wait || !isOn(parseProperty(values['agent'] ?? '').first ?? undefined))
-    return []
+  if (fixedAddress(values) !== null || !wait || !agentIsOn(values['agent'])) return []
   const address = async (pve: PveReader) => (await pve.guest.addresses(made))?.[0] ?? null
   return [
     {

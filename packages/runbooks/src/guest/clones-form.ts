@@ -1,5 +1,5 @@
 import { readNotes } from '@steward/images'
-import { parseProperty, type ConfigValues } from '@steward/pve-format'
+import { parseProperty, systemDisk, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import * as field from '../fields.ts'
 import type { About } from '../fields.ts'
@@ -8,7 +8,7 @@ import { say } from '../say.ts'
 import { chosen } from '../suggest.ts'
 import { isOutside, outsideGateway, ownGateway } from './addresses.ts'
 import { isLongEnough, hasDuplicates, usesGatewayAddress } from './clone-addresses.ts'
-import { accessIn, bootDisk } from './clone.ts'
+import { accessIn } from './clone.ts'
 import { isCloudInitDrive } from './drive-line.ts'
 import { sizeOf } from './disk.ts'
 import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
@@ -109,9 +109,9 @@ export const ClonesInput = z
       .size({
         label: 'clone.disk',
         help: 'disk.size-why',
-        now: (config) => String(Math.ceil(sizeOf(config[bootDisk(config) ?? '']) ?? 0)),
+        now: (config) => String(Math.ceil(sizeOf(config[systemDisk(config) ?? '']) ?? 0)),
         refused(gib, { config }) {
-          const now = sizeOf(config?.[bootDisk(config) ?? '']) ?? 0
+          const now = sizeOf(config?.[systemDisk(config) ?? '']) ?? 0
           return Number(gib) < now ? say('disk.larger', { gib: Math.ceil(now) - 1 }) : null
         },
       })

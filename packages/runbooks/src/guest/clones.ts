@@ -1,14 +1,13 @@
 import type { RunCheck } from '@steward/contracts'
-import { addressAfter, type ConfigValues } from '@steward/pve-format'
+import { addressAfter, agentIsOn, systemDisk, type ConfigValues } from '@steward/pve-format'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import type { Effect } from '../effects/effect.ts'
 import { say } from '../say.ts'
 import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from './addresses.ts'
-import { agentIsOn } from './agent.ts'
 import { exists, quorum, unlocked } from './checks.ts'
 import { allAddresses, waysOf } from './clone-addresses.ts'
 import { boundIn, snippetStorages, spaceForCopies } from './clone-sources.ts'
-import { accessIn, bootDisk, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
+import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
 import { ClonesInput, cloudInitIn, isUntouchedImage, type ClonesWanted as Wanted } from './clones-form.ts'
 import { present, readGuest } from './facts.ts'
 import { dhcpInstead, withAddresses, withAutomatic6, withSecondAddress } from './fresh-network.ts'
@@ -55,7 +54,7 @@ export const guestClones = defineRunbook<Wanted, Facts>({
     const { values } = await pve.guest.config(guest)
     return {
       ...facts,
-      disk: bootDisk(values),
+      disk: systemDisk(values),
       config: values,
       vmids: [...(await pve.cluster.freeVmids(count, first))],
       storages: Object.fromEntries(

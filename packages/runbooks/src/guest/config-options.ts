@@ -1,5 +1,14 @@
 import type { GuestKind } from '@steward/contracts'
-import { isOn, parseProperty, printProperty, type ConfigValues } from '@steward/pve-format'
+import {
+  agentIsOn,
+  isOn,
+  memoryIn,
+  parseAgent,
+  parseStartup,
+  printProperty,
+  settingOf,
+  type ConfigValues,
+} from '@steward/pve-format'
 import type * as z from 'zod'
 import { guestName, number, tags, toggle, type About } from '../fields.ts'
 import type { RunKey } from '../say.ts'
@@ -13,15 +22,10 @@ const only =
 const isContainer = (config: ConfigValues): boolean => 'rootfs' in config
 
 type StartPart = 'order' | 'up' | 'down'
-/** Parses `order=1,up=30,down=60`; the first part may lack its name. */
-function startIn(line = ''): Partial<Record<StartPart, string>> {
-  const { first, options } = parseProperty(line)
-  return { ...(first !== null && { order: first }), ...options }
-}
 
 /** null: PVE's default. */
 const startPart = (part: StartPart, asking: { label: RunKey; help: RunKey; max: number; unit?: string }) =>
-  number({ min: 0, ...asking, now: ({ startup }) => startIn(startup)[part] ?? '' })
+  number({ min: 0, ...asking, now: ({ startup }) => parseStartup(startup)[part] ?? '' })
     .nullable()
     .optional()
 
@@ -42,17 +46,17 @@ export const optionShape = {
     .optional(),
   sockets: number({
     min: 1,
-    max: 8,
+    max: 512,
     label: 'option.sockets',
     shown: only('qemu'),
-    now: ({ sockets }) => sockets ?? '1',
+    now: (config) => settingOf(config, 'sockets'),
   }).optional(),
   memory: number({
     min: 16,
     max: 4_194_304,
     unit: 'MiB',
     label: 'option.memory',
-    now: ({ memory }) => parseProperty(memory ?? '').first ?? parseProperty(memory ?? '').options['current'] ?? '512',
+    now: memoryIn,
   }).optional(),
   swap: number({
     min: 0,
@@ -60,7 +64,7 @@ export const optionShape = {
     unit: 'MiB',
     label: 'option.swap',
     shown: only('lxc'),
-    now: ({ swap }) => swap ?? '512',
+    now: (config) => settingOf(config, 'swap'),
   }).optional(),
   tags: tags({ now: ({ tags: now }) => (now ?? '').replaceAll(/[;,\s]+/g, ' ') })
     .nullable()
@@ -70,7 +74,7 @@ export const optionShape = {
   agent: toggle({
     label: 'option.agent',
     shown: only('qemu'),
-    now: ({ agent }) => isOn(agentIn(agent).enabled),
+    now: ({ agent }) => agentIsOn(agent),
   }).optional(),
   kvm: toggle({ label: 'option.kvm', help: 'kvm.why', shown: only('qemu'), now: usesKvm }).optional(),
   order: startPart('order', { label: 'option.order', help: 'option.order-why', max: 100_000 }),
@@ -79,17 +83,11 @@ export const optionShape = {
 }
 type Options = { [Name in keyof typeof optionShape]?: z.output<(typeof optionShape)[Name]> }
 
-function agentIn(line = '') {
-  const { first, options } = parseProperty(line)
-  const { enabled, ...others } = options
-  return { enabled: first ?? enabled, others }
-}
-
 /** The line with changed parts; undefined: no change requested, null: nothing remains. */
 function startAfter(line: string | undefined, parts: Partial<Record<StartPart, number | null | undefined>>) {
   const asked = Object.entries(parts).filter(([, value]) => value !== undefined)
   if (asked.length === 0) return undefined
-  const all = { ...startIn(line), ...Object.fromEntries(asked) }
+  const all = { ...parseStartup(line), ...Object.fromEntries(asked) }
   const options = Object.fromEntries(
     (['order', 'up', 'down'] as const).flatMap((part) => {
       const value = all[part] ?? null
@@ -118,7 +116,9 @@ export function withOptions(asked: Options & Change, config: ConfigValues, kind:
     ...(kvm === false && cpuWithoutKvm(config)),
     startup: startAfter(config['startup'], { order, up, down }),
     agent:
-      agent === undefined ? undefined : printProperty({ first: flag(agent), options: agentIn(config['agent']).others }),
+      agent === undefined
+        ? undefined
+        : printProperty({ first: flag(agent), options: parseAgent(config['agent']).options }),
   }
   const set = Object.entries(lines).flatMap(([key, line]) => (typeof line === 'string' ? [[key, line] as const] : []))
   const remove = Object.keys(lines).filter((key) => lines[key] === null)

@@ -1,5 +1,5 @@
 import type { RunCheck, Said } from '@steward/contracts'
-import { parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
+import { memoryIn, parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { defineRunbook, ok, type NextRun, type Runbook, warn } from '../define-runbook.ts'
 import { guest as guestField } from '../fields.ts'
@@ -120,7 +120,7 @@ const newAddresses = ({ wanted, before }: Pick<ChangeFacts, 'wanted' | 'before'>
   addressesIn(wanted).filter((address) => !addressesIn(before).includes(address))
 
 /** A VM has them in its cloud-init settings, a container in its network cards. */
-const addressesIn = (lines: Lines): string[] =>
+export const addressesIn = (lines: Lines): string[] =>
   Object.entries(lines).flatMap(([key, line]) => {
     if (!/^(ipconfig|net)\d+$/.test(key)) return []
     const { ip, ip6 } = parseProperty(line ?? '').options
@@ -143,7 +143,7 @@ export const configChecks = (facts: ConfigFacts): RunCheck[] => [
 
 /** In MiB in the configurations of both kinds, in bytes in the usage of guests and nodes. */
 function memoryCheck({ guest, wanted, memoryFree }: ConfigFacts): RunCheck[] {
-  const memory = Number(wanted['memory'] ?? 0) * 1024 * 1024
+  const memory = Number(memoryIn({ memory: wanted['memory'] ?? '0' })) * 1024 * 1024
   if (!guest || !(memory > 0) || guest.status !== 'running' || memoryFree === null) return []
   return memory - guest.memory > memoryFree ? [warn('memory', say('config.memory-tight', { node: guest.node }))] : []
 }

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { baseOf, isDataDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { baseOf, isDataDisk, isEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { path } from '../text.ts'
@@ -43,7 +43,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Facts>({
     return {
       ...facts,
       doomed: beforeRemoval(config),
-      protectedNow: values['protection'] === '1',
+      protectedNow: isEnabled(values, 'protection'),
       tasks: [...tasks],
       neededBy: guest.template ? await clonesOn(guest, values, pve) : [],
     }

@@ -1,3 +1,4 @@
+import { isOff, isOn, memoryIn } from '@steward/pve-format'
 import type { GuestKind } from '@steward/contracts'
 import type { RunKey } from '../say.ts'
 import type { Change } from './config-change.ts'
@@ -85,13 +86,14 @@ export const fixes: Readonly<Record<string, Fix>> = {
         ? each(
             linesWhere(
               given,
-              (key, line) => /^mp\d+$/.test(key) && !line.startsWith('/') && optionOf(line, 'backup') !== '1',
+              (key, line) =>
+                /^mp\d+$/.test(key) && !line.startsWith('/') && !isOn(optionOf(line, 'backup') ?? undefined),
             ),
             'backup',
             '1',
           )
         : each(
-            ofDisks(given, (_, line) => optionOf(line, 'backup') === '0'),
+            ofDisks(given, (_, line) => isOff(optionOf(line, 'backup') ?? undefined)),
             'backup',
             null,
           ),
@@ -109,8 +111,7 @@ export const fixes: Readonly<Record<string, Fix>> = {
   'ballooning-over-memory': {
     title: 'fix.balloon',
     change({ config }) {
-      const memory = /^(?:current=)?(\d+)/.exec(config['memory'] ?? '512')?.[1]
-      return memory === undefined ? {} : { set: { balloon: memory } }
+      return { set: { balloon: memoryIn(config) } }
     },
   },
   'iso-left-in-drive': {

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import type { ConfigValues } from '@steward/pve-format'
+import { isEnabled, type ConfigValues } from '@steward/pve-format'
 import { block, warn } from '../define-runbook.ts'
 import { toggle, type About } from '../fields.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
@@ -18,8 +18,7 @@ export const kvmField = (nodeOf: (about: About) => string, shown: (about: About)
     why: (_, about) => (lacksHvm(about, nodeOf(about)) ? say('kvm.proposed-off', { node: nodeOf(about) }) : null),
   }).default(true)
 
-/** PVE enables it by default. */
-export const usesKvm = ({ kvm }: ConfigValues): boolean => kvm !== '0'
+export const usesKvm = (config: ConfigValues): boolean => isEnabled(config, 'kvm')
 
 /** null: the node has not reported it. */
 export const readHvm = async (node: string, pve: Pick<PveReader, 'cluster'>): Promise<boolean | null> =>

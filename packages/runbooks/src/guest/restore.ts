@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { isOn, isSameGuest } from '@steward/pve-format'
+import { isEnabled, isOn, isSameGuest } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
@@ -83,7 +83,7 @@ export const guestRestore = defineRunbook<Wanted, Facts>({
       ageSec: backup?.takenAt ? pve.now() - backup.takenAt : 0,
       newid,
       maySetOptions: pve.may(`/vms/${newid}`, 'VM.Config.Options'),
-      isProtected: config['protection'] === '1',
+      isProtected: isEnabled(config, 'protection'),
       isInReach,
       unique: !over,
       ...(asked && { contents: await readContents(pve, asked) }),
@@ -148,9 +148,13 @@ export const staysOff = (facts: Twin): boolean => startsToo(facts) && facts.mayS
 
 export function twinChecks(facts: Twin): RunCheck[] {
   if (facts.contents?.isOwn === false) return []
-  const twice = warn('twice', say('restore.twice-beside'))
-  if (!startsToo(facts)) return [twice]
-  return [twice, staysOff(facts) ? ok('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too'))]
+  const addresses = facts.contents?.sharedAddresses?.join(', ')
+  const twice = [
+    warn('twice', say('restore.twice-beside')),
+    ...(addresses ? [warn('addresses', say('restore.same-addresses', { addresses }))] : []),
+  ]
+  if (!startsToo(facts)) return twice
+  return [...twice, staysOff(facts) ? ok('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too'))]
 }
 
 const contentChecks = (

@@ -1,4 +1,4 @@
-import { numbered, parseBootOrder, type ConfigValues } from '@steward/pve-format'
+import { bootDevices, numbered, type ConfigValues } from '@steward/pve-format'
 import type { ConfigNow } from '../pve-reader.ts'
 
 export type Bus = 'scsi' | 'virtio' | 'sata' | 'ide'
@@ -10,7 +10,7 @@ export const isWindows = (ostype: string): boolean => /^(win|w2k|wxp|wvista)/.te
 
 /** The bus that a VM certainly has a driver for, since it boots from it; Windows does not include one for VirtIO. */
 export function busOf(config: ConfigValues): Bus {
-  const [first = ''] = parseBootOrder(config['boot']) ?? []
+  const [first = ''] = bootDevices(config)
   const used = buses.find((one) => first.startsWith(one) && config[first]?.includes('media=cdrom') !== true)
   return used ?? (isWindows(config['ostype'] ?? '') ? 'sata' : 'scsi')
 }

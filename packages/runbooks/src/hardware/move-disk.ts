@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { parseDisk } from '@steward/pve-format'
+import { isHostPath, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, type Step } from '../define-runbook.ts'
@@ -31,6 +31,8 @@ type Facts = GuestFacts & {
   digest: string
   /** Its present storage; null if the disk does not exist. */
   from: string | null
+  /** The path of a physical disk or a bind mount. */
+  hostPath?: string
   /** The format of its file; null if it is not a file. */
   format: string | null
   size: number | null
@@ -58,6 +60,7 @@ export const guestDiskMove = defineRunbook<Wanted, Facts>({
       ...facts,
       digest,
       from,
+      ...(isHostPath({ volume }) && { hostPath: volume }),
       format: /\.(raw|qcow2|vmdk)$/.exec(volume)?.[1] ?? null,
       size,
       snapshots: volume === '' ? [] : await snapshotsWith(guest, volume, pve),
@@ -85,7 +88,8 @@ export const guestDiskMove = defineRunbook<Wanted, Facts>({
 })
 
 function moveChecks({ disk, storage }: Wanted, facts: Facts, guest: GuestNow): RunCheck[] {
-  const { from, snapshots, to } = facts
+  const { from, hostPath, snapshots, to } = facts
+  if (hostPath !== undefined) return [block('disk', say('hardware.host-path', { disk, path: hostPath }))]
   if (from === null) return [block('disk', say('disk.missing', { disk }))]
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
@@ -119,6 +123,7 @@ function moveStep({ disk, storage }: Wanted, facts: Facts): Step {
     verify: async (pve) => ((await lies(pve)) === storage ? null : say('hardware.not-moved', { disk })),
     undo: {
       says: say('hardware.move-back', { storage: facts.from ?? '' }),
+      effects: () => [takesSpace({ node: guest.node, storage: facts.from ?? '' }, 'disk', facts.size)],
       act: (before, digest = null) =>
         typeof before === 'string'
           ? moveAct(guest, { disk, storage: before, format: facts.format, ...(digest !== null && { digest }) })

@@ -1,4 +1,4 @@
-import { isOn, parseBootOrder, parseDisk } from '@steward/pve-format'
+import { bootDevices, isOn, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../fields.ts'
@@ -28,7 +28,7 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachFacts>({
     const facts = await readChange(
       vmid,
       (config) => {
-        boots = disk === 'rootfs' || (parseBootOrder(config['boot']) ?? [])[0] === disk
+        boots = disk === 'rootfs' || bootDevices(config)[0] === disk
         isProtected = isOn(config['protection'])
         return { ...noChange, remove: [disk] }
       },

@@ -1,5 +1,5 @@
 import { guestSource, replaceNotes } from '@steward/images'
-import { isNetworkKey, withOption } from '@steward/pve-format'
+import { isEnabled, isNetworkKey, withOption } from '@steward/pve-format'
 import type { Step } from '../define-runbook.ts'
 import { present } from '../guest/facts.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
@@ -66,7 +66,7 @@ export function stepsOf(making: Making): Step[] {
       ]
   const steps = [
     ...(isCopy ? [allocate({ vmid: input.newid, node, known }), cloneStep(subject, source, facts)] : []),
-    ...(isCopy && facts.config['protection'] === '1' ? [unprotectStep(subject)] : []),
+    ...(isCopy && isEnabled(facts.config, 'protection') ? [unprotectStep(subject)] : []),
     ...(Object.keys(cables).length > 0 ? [cableStep(subject, cables, 'unplug')] : []),
     ...(isCopy || status === 'stopped' ? [startStep(subject)] : []),
     ...inside,
@@ -118,7 +118,7 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
 /** A clone inherits the protection of its source, and could not be removed again. */
 function unprotectStep({ node, vmid, to, name }: Subject): Step {
   const isFree = async (pve: PveReader) =>
-    (await pve.guest.config({ kind: 'qemu', node, vmid: vmid() })).values['protection'] !== '1'
+    !isEnabled((await pve.guest.config({ kind: 'qemu', node, vmid: vmid() })).values, 'protection')
   return {
     id: 'unprotect',
     title: say('convert.unprotect', { name }),

@@ -1,7 +1,7 @@
+import { agentIsOn } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn, type Need } from '../define-runbook.ts'
 import type { Effect } from '../effects/effect.ts'
-import { agentIsOn } from '../guest/agent.ts'
 import { exists, notATemplate, quorum, unlocked } from '../guest/checks.ts'
 import { spaceForCopies } from '../guest/clone-sources.ts'
 import { disksIn, sourceNeeds } from '../guest/clone.ts'

@@ -1,24 +1,31 @@
 import { findImage, readOrigin } from '@steward/images'
-import { keysOf, parseDisk, parseProperty, type ConfigValues } from '@steward/pve-format'
+import {
+  isEnabled,
+  isOn,
+  keysOf,
+  memoryIn,
+  parseDisk,
+  parseProperty,
+  systemDisk,
+  type ConfigValues,
+} from '@steward/pve-format'
 import type { SourceGuest, Typed } from '../fields.ts'
 import { sizeOf } from '../guest/disk.ts'
-import { bootDisk } from '../guest/clone.ts'
 import { usesKvm } from '../guest/kvm.ts'
 import { hasAgentSnippet } from './agent-snippet.ts'
 
 /** The settings of an old template as form values. PVE returns everything except the password. */
 export function likeTemplate({ guest, config, guests }: SourceGuest): Record<string, Typed> {
-  const disk = bootDisk(config) ?? 'scsi0'
+  const disk = systemDisk(config) ?? 'scsi0'
   const { bridge, tag } = parseProperty(config['net0'] ?? '').options
   const image = imageOf(config, guest.name)
-  const memory = parseProperty(config['memory'] ?? '')
   const known = {
     ...image,
     node: guest.node,
     storage: parseDisk(disk, config[disk] ?? '').storage,
     name: nextName(guest.name ?? 'template', new Set(guests.map(({ name }) => name))),
     cores: config['cores'],
-    memory: memory.first ?? memory.options['current'],
+    memory: config['memory'] && memoryIn(config),
     // A disk that was too small for its image is not suggested again.
     gib: String(Math.max(Math.ceil(sizeOf(config[disk]) ?? 0), findImage(image.image)?.minGib ?? 0) || ''),
     bridge,
@@ -34,7 +41,7 @@ export function likeTemplate({ guest, config, guests }: SourceGuest): Record<str
   return {
     ...Object.fromEntries(given),
     image: image.image,
-    upgrade: config['ciupgrade'] !== '0',
+    upgrade: isEnabled(config, 'ciupgrade'),
     agent: hasAgentSnippet(config),
     kvm: usesKvm(config),
   }
@@ -50,7 +57,7 @@ function imageOf(config: ConfigValues, name: string | null): { image: string; ur
 }
 
 function firmwareOf(config: ConfigValues, image: string): string {
-  const secure = parseProperty(config['efidisk0'] ?? '').options['pre-enrolled-keys'] === '1'
+  const secure = isOn(parseProperty(config['efidisk0'] ?? '').options['pre-enrolled-keys'])
   const firmware = config['bios'] !== 'ovmf' ? 'bios' : secure ? 'secure-boot' : 'uefi'
   return findImage(image)?.firmware[0] === firmware ? 'auto' : firmware
 }

@@ -1,3 +1,4 @@
+import { isEnabled } from '@steward/pve-format'
 import { readNotes } from '@steward/images'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
@@ -135,7 +136,7 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
     task: { types: ['qmstop'], id: text`${made}` },
   })
   // The clone inherits the protection, and could not be removed again.
-  const isProtected = facts.config?.['protection'] === '1'
+  const isProtected = isEnabled(facts.config ?? {}, 'protection')
   const stillThere = say('template.test-still', { name: copy })
   const settings = {
     // Skips upgrades, so that the first start is fast.
@@ -181,7 +182,7 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
       async verify(pve) {
         const { values } = await pve.guest.config({ kind: 'qemu', node, vmid: known(made) })
         const changed = Object.entries(settings).find(([key, value]) => values[key] !== value)
-        if (isProtected && values['protection'] === '1') return say('template.changed', { option: 'protection' })
+        if (isProtected && isEnabled(values, 'protection')) return say('template.changed', { option: 'protection' })
         return changed ? say('template.changed', { option: changed[0] }) : null
       },
       undo: 'nothing-to-undo',

@@ -186,3 +186,19 @@ test('a different spelling by PVE or a person is no difference', () => {
   expect(again).toMatchObject({ change: { remove: [], drives: [] }, add: [], refused: [] })
   expect(Object.keys(again.change.set)).toEqual(['description'])
 })
+
+test.each([
+  ['qemu', { net0: 'ne2k_pci=BC:24:11:00:00:01,bridge=10gbr' }],
+  ['qemu', { sockets: '16', name: 'a'.repeat(70) }],
+  ['qemu', { ide2: '/var/lib/images/tools.iso,media=cdrom' }],
+  ['qemu', { boot: 'order=scsi0;net7' }],
+  ['lxc', { mp0: 'local-lvm:vm-102-disk-1,mp=data,size=2G', net0: 'name=1lan,bridge=vmbr0' }],
+] as const)('rare values that PVE accepts pass unedited: %s %j', (kind, rare) => {
+  const config = { ...(kind === 'qemu' ? vm : container), ...rare }
+  const { description: _, ...state } = stateOf(kind, config, 'alder')
+  expect(differenceOf({ kind, node: 'alder' }, config, given(state))).toEqual(nothing)
+})
+
+test('a file of the node is not put into a CD drive', () => {
+  expect(edited({ cdroms: { ide2: '/etc/shadow' } }).refused.map(({ at }) => at)).toEqual(['cdroms.ide2'])
+})

@@ -1,5 +1,6 @@
 import type { GuestKind, Said } from '@steward/contracts'
 import {
+  parseBootOrder,
   parseNetwork,
   parseSize,
   printBootOrder,
@@ -53,7 +54,16 @@ export function differenceOf(
   const gone = Object.keys(lines).filter((key) => lines[key] === null && config[key] !== undefined)
   const there = { ...config, ...Object.fromEntries([...set, ...others.add.map(({ slot }) => [slot, ''])]) }
   const lost = new Set([...gone, ...removed])
-  const missing = (wanted.boot ?? []).filter((device) => there[device] === undefined || lost.has(device))
+  const order = orderOf(
+    config,
+    wanted.boot,
+    Object.keys(cds).some((key) => config[key] === undefined),
+  )
+  // A device that is missing already only matters if the order is written.
+  const missing = (wanted.boot ?? []).filter(
+    (device) => lost.has(device) || (order !== null && there[device] === undefined),
+  )
+  const files = Object.keys(cds).filter((key) => isFileOfNode(wanted.cdroms?.[key] ?? ''))
   return {
     change: withOptions(
       {
@@ -67,16 +77,13 @@ export function differenceOf(
       kind,
     ),
     ...others,
-    order: orderOf(
-      config,
-      wanted.boot,
-      Object.keys(cds).some((key) => config[key] === undefined),
-    ),
+    order,
     refused: [
       ...(wanted.node !== undefined && wanted.node !== node
         ? [{ at: 'node', says: say('wanted.node', { node }) }]
         : []),
       ...refused,
+      ...files.map((key) => ({ at: `cdroms.${key}`, says: say('wanted.iso') })),
       ...missing.map((device) => ({
         at: `boot.${wanted.boot?.indexOf(device) ?? 0}`,
         says: say('wanted.no-device', { device }),
@@ -84,6 +91,8 @@ export function differenceOf(
     ],
   }
 }
+
+const isFileOfNode = (volume: string): boolean => volume.startsWith('/') && !/^\/dev\/(sr\d+|cdrom|dvd)$/.test(volume)
 
 const optionNames = ['name', 'cores', 'sockets', 'memory', 'swap', 'tags', 'onboot', 'protection', 'agent'] as const
 
@@ -98,8 +107,7 @@ const changedOptions = (now: Wanted, wanted: Wanted): Pick<Wanted, (typeof optio
 /** PVE adds a new CD drive to the boot order, so the order may have to be written again. */
 function orderOf(config: ConfigValues, boot: readonly string[] | undefined, newDrive: boolean): string | null {
   if (boot === undefined) return null
-  const order = printBootOrder(boot)
-  return newDrive || order !== config['boot'] ? order : null
+  return newDrive || !isEqual(boot, parseBootOrder(config['boot'])) ? printBootOrder(boot) : null
 }
 
 type Networks = NonNullable<Wanted['networks']>
@@ -228,7 +236,7 @@ function newDisk(kind: GuestKind, slot: string, config: ConfigValues, disk: Want
   const bytes = parseSize(disk.size) ?? 0
   if (disk.storage === undefined || bytes === 0) return refuse('', say('wanted.new-disk'))
   if (bytes % gibibyte !== 0) return refuse('.size', say('wanted.whole-gib'))
-  if (kind === 'lxc' && disk.path === undefined) return refuse('', say('hardware.path-rule'))
+  if (kind === 'lxc' && !disk.path?.startsWith('/')) return refuse('', say('hardware.path-rule'))
   const gib = bytes / gibibyte
   const options = diskOptions.flatMap((name) => (disk[name] === undefined ? [] : [[name, toText(disk[name])]]))
   const line = printProperty({

@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
-import { parseSize } from '@steward/pve-format'
+import { isOff, isOn, parseSize } from '@steward/pve-format'
 import * as z from 'zod'
-import { fieldOf, Vmid, type FieldKind } from '../fields.ts'
+import { bridgeName, fieldOf, Vmid, type FieldKind } from '../fields.ts'
 import { isSaid, wrong } from '../form.ts'
 import { settable } from '../guest/config-keys.ts'
 import { optionShape } from '../guest/config-options.ts'
@@ -12,7 +12,8 @@ const textOf = (given: unknown): string | null =>
 
 /**
  * The schema of a guest's document. Every value may be a text, because YAML reads `no` as false and `010` as eight: its
- * type is decided here. Parsing a parsed value again does not change it.
+ * type is decided here. Parsing a parsed value again does not change it. It accepts all that PVE does, so that an
+ * unedited document always passes; stricter rules for new values belong to the comparison with the guest.
  */
 const leaf = <Value>(read: (text: string) => Value | undefined, says: Said) =>
   z.unknown().transform((given, context): Value => {
@@ -25,17 +26,8 @@ const leaf = <Value>(read: (text: string) => Value | undefined, says: Said) =>
 
 const matching = (form: RegExp, says: Said) => leaf((text) => (form.test(text.trim()) ? text.trim() : undefined), says)
 
-const words: Readonly<Record<string, boolean>> = {
-  true: true,
-  yes: true,
-  on: true,
-  1: true,
-  false: false,
-  no: false,
-  off: false,
-  0: false,
-}
-const readFlag = (text: string): boolean | undefined => words[text.trim().toLowerCase()]
+const readFlag = (text: string): boolean | undefined =>
+  isOn(text.trim()) ? true : isOff(text.trim()) ? false : undefined
 const flag = () => leaf(readFlag, say('wanted.flag'))
 
 /** Converts a text as the form field for the same option does. */
@@ -59,7 +51,7 @@ const option = <Schema extends z.ZodType>(schema: Schema) =>
   })
 
 /** A comma would begin another option of the same line. */
-const part = () => matching(/^[^\s,\p{Cc}]{1,200}$/u, say('rule.wrong'))
+const part = () => matching(/^[^\s,\p{Cc}]{1,2000}$/u, say('rule.wrong'))
 const size = () =>
   leaf((text) => {
     const plain = text.trim().replace(/\s*([KMGT])(i?B)?$/i, (_, unit: string) => unit.toUpperCase())
@@ -69,11 +61,11 @@ const size = () =>
 const Network = z
   .strictObject({
     /** Only for VMs. */
-    model: matching(/^[a-z][a-z0-9-]{1,30}$/, say('rule.wrong')),
+    model: matching(/^[a-z][a-z0-9_-]{1,30}$/, say('rule.wrong')),
     mac: matching(/^([0-9a-f]{2}:){5}[0-9a-f]{2}$/i, say('wanted.mac')),
     /** Only for containers: the name of the interface inside. */
-    name: matching(/^[A-Za-z][\w.-]{0,14}$/, say('rule.wrong')),
-    bridge: matching(/^[A-Za-z][\w.-]{0,31}$/, say('rule.wrong')),
+    name: matching(/^[\w.-]{1,64}$/, say('rule.wrong')),
+    bridge: matching(bridgeName, say('rule.wrong')),
     tag: matching(/^([1-9]\d{0,2}|[1-3]\d{3}|40[0-8]\d|409[0-4])$/, say('rule.number', { min: 1, max: 4094 })),
     firewall: flag(),
     link_down: flag(),
@@ -96,7 +88,7 @@ const Disk = z
     storage: matching(/^[A-Za-z][A-Za-z0-9._-]*$/, say('rule.wrong')),
     size: size(),
     /** Mount path inside the container. */
-    path: matching(/^\/[^,\p{Cc}]{0,200}$/u, say('hardware.path-rule')),
+    path: matching(/^[^,\p{Cc}]{1,4096}$/u, say('hardware.path-rule')),
     discard: matching(/^(on|ignore)$/, say('wanted.one-of', { values: 'on, ignore' })),
     ssd: flag(),
     iothread: flag(),
@@ -120,7 +112,7 @@ const Wanted = z
     /** Identifies the state from which the document was made, so that later changes are not overwritten. */
     digest: matching(/^[0-9a-f]{16}$/, say('rule.wrong')),
     node: matching(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/, say('rule.wrong')),
-    name: option(optionShape.name),
+    name: matching(/^(?=.{1,255}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/i, say('rule.name')),
     description: leaf((text) => (text.length <= 8192 ? text : undefined), say('rule.text', { max: 8192 })),
     tags: option(optionShape.tags),
     cores: option(optionShape.cores),
@@ -136,7 +128,7 @@ const Wanted = z
     /** By drive: an ISO image, or `none`. */
     cdroms: z.record(
       z.string().regex(/^(scsi|sata|ide)\d{1,2}$/),
-      matching(/^(none|cdrom|\/dev\/(?:sr\d{1,2}|cdrom|dvd)|[A-Za-z][\w.-]*:[^,\p{Cc}]{1,250})$/u, say('wanted.iso')),
+      matching(/^(none|cdrom|(\/|[A-Za-z][\w.-]*:)[^,\p{Cc}]{1,250})$/u, say('wanted.iso')),
     ),
     /** All other editable options, in PVE's format; empty: PVE's default. */
     options: z.record(

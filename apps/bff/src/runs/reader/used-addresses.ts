@@ -1,4 +1,4 @@
-import { numbered, parseDisks, parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
+import { isEnabled, numbered, parseDisks, parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { PveReader, UsedAddress, UsedAddresses } from '@steward/runbooks'
 import type { GuestConfigs } from '../../readers/configs-now.ts'
@@ -28,7 +28,9 @@ export async function readUsedAddresses(deps: Deps): Promise<UsedAddresses> {
 /** Addresses that PVE assigns: by cloud-init, and directly to containers. Templates never start. */
 const addressesOfGuests = (configs: GuestConfigs): UsedAddress[] =>
   [...configs].flatMap(([id, { value }]) =>
-    value.values['template'] === '1' ? [] : addressesIn(value.values).map((address) => ({ address, vmid: Number(id) })),
+    isEnabled(value.values, 'template')
+      ? []
+      : addressesIn(value.values).map((address) => ({ address, vmid: Number(id) })),
   )
 
 function addressesIn(values: ConfigValues): string[] {

@@ -13,7 +13,7 @@ export const common = {
   asking: 'Loading',
   failedTitle: 'Could not load data',
   resting:
-    'A request to {{node}} is blocked and may occupy one of its API workers. Fix the cause or restart pvedaemon, then retry.',
+    '{{node}} has not answered an earlier request yet, and may only be slow. Retry. If this lasts for minutes, check its storages, or restart pvedaemon there.',
   restingTitle: 'Requests paused',
   allowPrivate: 'For a server in your own network, tick ‘Allow a private IP address’.',
   forbiddenTitle: 'Permission denied',

@@ -13,6 +13,7 @@ export const runForms = {
   draftSaved: 'Draft saved',
   draftNotSaved: 'Could not save the draft',
   draftNewer: 'Load the newer version',
+  askGuestGone: '{{name}} was removed, or you may no longer see it. Choose another guest.',
   draftSignIn: 'Sign in to continue your draft',
   draftGone: 'Draft not found, the form is empty',
   askAll: 'All settings',

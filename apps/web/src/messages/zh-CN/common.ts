@@ -15,7 +15,8 @@ export const common = translationOf<typeof english>()({
   of: '/',
   asking: '加载中',
   failedTitle: '加载失败',
-  resting: '对 {{node}} 的请求被阻塞，可能占用一个 API 工作进程。请排除原因或重启 pvedaemon，然后重试。',
+  resting:
+    '{{node}} 尚未响应先前的请求，可能只是较慢。请重试。如果持续数分钟，请检查其存储，或在该节点上重启 pvedaemon。',
   restingTitle: '请求已暂停',
   allowPrivate: '如果是自己网络中的服务，请勾选“允许私有 IP 地址”。',
   forbiddenTitle: '没有权限',

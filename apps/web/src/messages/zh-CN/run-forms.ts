@@ -15,6 +15,7 @@ export const runForms = translationOf<typeof english>()({
   draftSaved: '草稿已保存',
   draftNotSaved: '无法保存草稿',
   draftNewer: '加载新版本',
+  askGuestGone: '{{name}} 已被删除，或你已无权查看。请选择其他客户机。',
   draftSignIn: '登录后可继续填写草稿',
   draftGone: '草稿不存在，表单为空',
   askAll: '全部设置',

@@ -33,6 +33,8 @@ test('what a part of many waits for is the headline, and how many are done stand
   expect(leadsOf(waiting, said, 'en')).toEqual(['run:headMany {"done":1,"total":3}'])
   expect(headOf({ ...many, runs: [part, part] }, said, 'en')).toBe('run:nowNeeds {"count":2}')
   expect(headOf(many, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
+  const resumed = { ...waiting, state: 'paused', pausedFor: 'sign-in' } as const
+  expect(headOf(resumed, said, 'en')).toBe('run:headMany {"done":1,"total":3}')
 })
 
 test('of a single part that has failed the reason is the headline', () => {

@@ -30,6 +30,9 @@ export function headOf(run: Said, t: T, locale: Locale): string {
       if (run.children) return waitingHead(run.runs, t) ?? doneOf(run.children, t)
       return t('run:headRunning', { step: sayRun(t, step?.title ?? run.title) })
     case 'paused':
+      // After a sign-in the parts continue before the run itself is saved again.
+      if (run.children && run.pausedFor === 'sign-in' && run.runs.some(({ state }) => state === 'running'))
+        return doneOf(run.children, t)
       return run.planned && run.pausedFor === 'time'
         ? t('run:head-time', { time: formatMoment(run.planned.from, locale) })
         : run.pausedFor === 'pve' && run.returnsAt !== undefined

@@ -1,6 +1,7 @@
 export const backup = {
   'check.backup': 'Last visible backup: {{day}} on {{storage}}',
   'check.no-backup': 'No visible backup',
+  'restore.same-addresses': 'Both have {{addresses}}',
   'backup.title': 'Back up {{name}}',
   'backup.step': 'Create backup',
   'backup.not-there': 'No new backup on {{storage}}',

@@ -10,7 +10,7 @@ export const forceStop = {
   'rescue.other-task': 'Task {{type}} of {{user}} is also running and must end first',
   'rescue.qemu-answers': 'The QEMU process responds and can be stopped directly',
   'rescue.qemu-frozen':
-    'The QEMU process does not respond. PVE kills it after 15 to 75 seconds, depending on its version.',
+    'The QEMU process does not respond. PVE waits for it before it kills it, which can take about 90 seconds.',
   'rescue.one-call': 'PVE aborts the shutdown and stops the guest in one call',
   'rescue.two-calls': 'The waiting task is stopped first, then the guest',
   'rescue.by-ha': 'Managed by HA: the waiting task is stopped first, then HA stops the guest',

@@ -11,6 +11,7 @@ export const hardware = {
   'hardware.detach': 'Detach {{place}}; the volume stays as an unused disk',
   'hardware.detach-disk': 'Detach a disk from {{name}}',
   'hardware.detach-title': 'Detach {{disk}} from {{name}}',
+  'hardware.host-path': '{{disk}} is {{path}} of the node, not a volume on a storage. PVE cannot resize or move it.',
   'hardware.protected': 'Protection is enabled, so PVE refuses this. Disable it first.',
   'hardware.root': 'A container cannot run without its root disk',
   'hardware.boots': 'The guest boots from this disk and will not start without it',

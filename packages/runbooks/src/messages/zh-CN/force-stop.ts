@@ -11,7 +11,7 @@ export const forceStop = translationOf<typeof english>()({
   'rescue.waits': '{{user}} 的任务 {{type}} 正在等待客户机，并阻塞其他请求',
   'rescue.other-task': '{{user}} 的任务 {{type}} 也在运行，必须先结束',
   'rescue.qemu-answers': 'QEMU 进程有响应，可以直接停止',
-  'rescue.qemu-frozen': 'QEMU 进程无响应。PVE 会在 15 至 75 秒后强制终止它，取决于版本。',
+  'rescue.qemu-frozen': 'QEMU 进程无响应。PVE 会先等待再强制终止它，可能需要约 90 秒。',
   'rescue.one-call': 'PVE 通过一次调用中止关机并停止客户机',
   'rescue.two-calls': '先停止等待中的任务，再停止客户机',
   'rescue.by-ha': '由 HA 管理：先停止等待中的任务，再由 HA 停止客户机',

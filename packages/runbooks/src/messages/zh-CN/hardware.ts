@@ -13,6 +13,7 @@ export const hardware = translationOf<typeof english>()({
   'hardware.detach': '分离 {{place}}；卷保留为未使用的磁盘',
   'hardware.detach-disk': '从 {{name}} 分离磁盘',
   'hardware.detach-title': '从 {{name}} 分离 {{disk}}',
+  'hardware.host-path': '{{disk}} 是节点上的 {{path}}，不是存储上的卷。PVE 无法调整其大小或移动它。',
   'hardware.protected': '已启用保护，PVE 会拒绝此操作。请先取消保护。',
   'hardware.root': '容器没有根磁盘无法运行',
   'hardware.boots': '客户机从此磁盘引导，没有它将无法启动',
