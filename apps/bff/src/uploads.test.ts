@@ -88,21 +88,6 @@ test('a refusal by PVE after the upload is shown in PVE’s own words', async ()
   expect(await volumes()).not.toContain('other.iso')
 })
 
-test('a node or storage that becomes full during an upload is named', async () => {
-  await world.simulator.event('root-fill', { node: 'ash', free: 5 * piece.length })
-  const first = await world.root.call('announceUpload', wish('large.iso', 20))
-  await send(first.id, 20 * piece.length, bytes(20)).answer.catch(() => null)
-  await expect.poll(() => state(first.id), { timeout: 30_000 }).toMatchObject({ state: 'failed' })
-  expect(await state(first.id)).toMatchObject({ problem: { key: 'upload.temp-full', params: { node: 'ash' } } })
-  await world.simulator.event('root-fill', { node: 'ash', free: 1e11 })
-  const { id } = await world.root.call('announceUpload', wish('large.iso', 20))
-  await world.simulator.event('storage-fill', { storage: 'local', percent: 100 })
-  await send(id, 20 * piece.length, bytes(20)).answer
-  await expect.poll(() => state(id), { timeout: 30_000 }).toMatchObject({ problem: { key: 'storage.ran-full' } })
-  await world.simulator.event('storage-fill', { storage: 'local', percent: 40 })
-  expect(await volumes()).not.toContain('large.iso')
-})
-
 test('cancelling stops an upload in the middle and leaves no data', async () => {
   const { id } = await world.root.call('announceUpload', wish('half.iso', 50))
   const half = async (at: number) => {
@@ -157,4 +142,20 @@ test('a file that is shorter than announced is the fault of the request, not of 
   const { id } = await world.root.call('announceUpload', wish('short.iso', 2))
   const { status, body } = await send(id, piece.length, bytes(1)).answer
   expect([status, body]).toEqual([400, expect.stringContaining('1048576 bytes, but 2097152 were announced')])
+})
+
+// Last, because Steward may go on seeing the storage as full until PVE's next figures.
+test('a node or storage that becomes full during an upload is named', async () => {
+  await world.simulator.event('root-fill', { node: 'ash', free: 5 * piece.length })
+  const first = await world.root.call('announceUpload', wish('large.iso', 20))
+  await send(first.id, 20 * piece.length, bytes(20)).answer.catch(() => null)
+  await expect.poll(() => state(first.id), { timeout: 30_000 }).toMatchObject({ state: 'failed' })
+  expect(await state(first.id)).toMatchObject({ problem: { key: 'upload.temp-full', params: { node: 'ash' } } })
+  await world.simulator.event('root-fill', { node: 'ash', free: 1e11 })
+  const { id } = await world.root.call('announceUpload', wish('large.iso', 20))
+  await world.simulator.event('storage-fill', { storage: 'local', percent: 100 })
+  await send(id, 20 * piece.length, bytes(20)).answer
+  await expect.poll(() => state(id), { timeout: 30_000 }).toMatchObject({ problem: { key: 'storage.ran-full' } })
+  await world.simulator.event('storage-fill', { storage: 'local', percent: 40 })
+  expect(await volumes()).not.toContain('large.iso')
 })
