@@ -92,7 +92,10 @@ test(
     await open()
     const id = await lab.begin(await lab.plan('node-empty', { node: 'beech' }))
     // The VM takes much longer to move than the container, which is put where PVE has it before its start.
-    await lab.until('the migration', async () => (await truthOf(103))?.lock === 'migrate')
+    await lab.until(
+      'both migrations',
+      async () => (await truthOf(103))?.lock === 'migrate' && (await lab.read(id)).runs.length === 2,
+    )
     await event('node-power-off', { node: 'beech' })
     await event('guest-set', { vmid: 104, node: 'ash', state: 'stopped', lock: 'migrate' })
     const run = await lab.within(60, async () => {
