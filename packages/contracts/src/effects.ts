@@ -1,4 +1,4 @@
-/** What a plan can do to a cluster. Safety checks and open problems refer to these, not to single runbooks. */
+/** The effects that a plan can have on a cluster. Safety checks and open problems refer to these, not to single runbooks. */
 export type EffectKind =
   | 'stops-node'
   | 'stops-guest'

@@ -105,7 +105,7 @@ export type Step = {
   title: Said
   /** The write. null: the step only waits for its proof. */
   act: Act | null
-  /** What the write does to the cluster: the plan gets the safety checks of each. */
+  /** The write's effects on the cluster: the plan gets the safety checks of each. */
   effects?: readonly Effect[]
   /**
    * Its result must not outlast the run: if the run stops early, by a failure or by a cancel, this step is undone

@@ -1,5 +1,5 @@
 import type { RunPlan } from '@steward/contracts'
-import { Link } from '@tanstack/react-router'
+import { Link, useLocation } from '@tanstack/react-router'
 import { lazy, type ReactNode, Suspense, useState } from 'react'
 import { FormError, useCluster } from '../facts/index.ts'
 import { formatMoment } from '../format/index.ts'
@@ -25,6 +25,7 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
   const [root, setRoot] = useState<RootGiven>(noRoot)
   const [later, setLater] = useState<Times | null>(null)
   const planned = later && toPlanned(later)
+  const from = useLocation({ select: ({ href }) => href })
   const frozen = useCluster().facts?.freeze ?? null
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const { mayOverride } = plan
@@ -86,7 +87,7 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
         )}
         {children}
         {!signedIn && (
-          <Link {...paths.signIn()} className="link text-sm">
+          <Link {...paths.signIn({ from })} className="link text-sm">
             {t('run:signIn')}
           </Link>
         )}

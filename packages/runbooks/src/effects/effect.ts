@@ -80,7 +80,7 @@ export type TakesSpace = { kind: 'takes-space'; node: string; storage: string; b
 export type InstallsPackages = { kind: 'installs-packages'; node: string }
 
 /**
- * What a step or a run does to the cluster. Each kind has its safety checks in this folder, and every plan that
+ * An effect of a step or a run on the cluster. Each kind has its safety checks in this folder, and every plan that
  * declares the effect gets them.
  */
 export type Effect =

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import type { ConfigValues } from '@steward/pve-format'
+import { isDataDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
 import type * as z from 'zod'
 import { block, defineRunbook, ok, type Part } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
@@ -24,6 +24,8 @@ type Able = {
   ran?: boolean
   newer: readonly string[]
   changed: readonly string[]
+  /** Disks that were added since. Absent in older records. */
+  detached?: readonly string[]
   /** Warnings of the safety checks. Absent in older records. */
   notes?: readonly Remark[]
 }
@@ -129,7 +131,11 @@ async function withChanges({ vmid, guest, name, facts, newer, ran, notes }: Foun
   ])
   // A rollback also discards changes that wait for a restart.
   const changed = [...new Set([...changedSince(then, values), ...Object.keys(pending)])].toSorted()
-  return { vmid, facts, runs: guest.status === 'running', ran, newer, changed, notes }
+  const before = new Set(parseDisks(then).map(({ volume }) => volume))
+  const detached = parseDisks(values).flatMap((disk) =>
+    isDataDisk(disk) && disk.storage !== null && !before.has(disk.volume) ? [disk.key] : [],
+  )
+  return { vmid, facts, runs: guest.status === 'running', ran, newer, changed, notes, detached }
 }
 
 /** PVE keeps these at a rollback, or sets them itself (pve-guest-common: src/PVE/AbstractConfig.pm). */
@@ -150,7 +156,8 @@ function checksOf(_: Input, { able, leftOut, networks = [] }: Facts): RunCheck[]
   ]
 }
 
-const lossesOf = ({ newer, changed, runs, ran }: Able): Remark[] => [
+const lossesOf = ({ newer, changed, runs, ran, detached = [] }: Able): Remark[] => [
+  ...(detached.length > 0 ? [{ id: 'detached', says: say('put-back.detached', { keys: detached.join(', ') }) }] : []),
   ...(runs ? [{ id: 'runs', says: say('savepoint.restarts') }] : []),
   ...(ran && !runs ? [{ id: 'starts', says: say('savepoint.starts') }] : []),
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),
