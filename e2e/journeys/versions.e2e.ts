@@ -68,3 +68,39 @@ test('a backup job that was disabled by hand is found among the versions of the 
   await page.getByRole('button', { name: /^Put back backup job/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Put back backup job .*: done$/)
 })
+
+test('of a container’s change only the chosen settings are put back, and its raw lines are shown', async ({
+  page,
+  signIn,
+  simulator,
+}) => {
+  test.slow()
+  await signIn(page)
+  await page.waitForURL('**/c/**')
+  await page.goto('/c/home-lab/versions/guest?id=102')
+  await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
+  const config = { memory: '768', features: 'keyctl=1,nesting=1', lxc: 'lxc.cap.drop: sys_time' }
+  await simulator.event('guest-set', { vmid: 102, config })
+  const changes = page.getByRole('region', { name: 'Changes' })
+  await expect(changes).toContainText(/lxc.cap.drop\s*not set → sys_time/, { timeout: 60_000 })
+  await expect(changes).toContainText('/etc/pve/lxc/102.conf')
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await changes.getByText('Choose settings').click()
+  await changes.getByRole('checkbox', { name: 'memory' }).uncheck()
+  expect(await isNotTooWide(page)).toBe(true)
+  expect(await seriousFindings(page)).toEqual([])
+  await changes.getByRole('link', { name: 'Put back: features' }).click()
+  await expect(page.getByText('Only root@pam can change features')).toBeVisible()
+  await expect(page.getByRole('main')).not.toContainText('768')
+})
+
+test('a form says that its guest was removed meanwhile', async ({ page, signIn, simulator }) => {
+  test.slow()
+  await signIn(page)
+  await page.waitForURL('**/c/**')
+  await page.goto('/c/home-lab/runs/ask?runbook=guest-config&vmid=103')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Edit jellyfin')
+  await simulator.ask('/world', { remove: { guests: [103] } })
+  await expect(page.getByText('jellyfin (103) was removed')).toBeVisible({ timeout: 60_000 })
+})

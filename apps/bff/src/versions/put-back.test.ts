@@ -1,5 +1,7 @@
+import { join } from 'node:path'
 import type { ObjectVersion, VersionKind } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
+import SQLite from 'better-sqlite3'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorldOf, params, type RunWorld } from '../runs/testing.ts'
 import { callAsRoot, eventually } from '../testing/steward.ts'
@@ -24,7 +26,7 @@ beforeAll(async () => {
         config: { features: 'nesting=1', mp0: '/srv/media,mp=/data' },
         lxc: [`lxc.mount.entry: ${tun}`],
       },
-      { vmid: 211, name: 'web', node: 'pve', run: 'stopped' },
+      { vmid: 211, name: 'web', node: 'pve', run: 'stopped', config: { scsi1: '/dev/disk/by-id/ata-1,size=1000G' } },
     ],
     jobs: [{ id: generatedId, schedule: '02:00', storage: 'local', all: true }],
   })
@@ -59,11 +61,27 @@ async function succeeds(runbook: string, input: object, more?: object) {
   return run
 }
 
+test('raw lines that an earlier release has not kept are no change', async () => {
+  const sqlite = new SQLite(join(world.steward.dataDir, 'steward.db'))
+  sqlite.exec(
+    `update version_subjects set lacks_raw_lines = 1, settings = json_remove(settings, '$."lxc.mount.entry"') where subject = '210'`,
+  )
+  sqlite.close()
+  await world.restart()
+  await world.root.signIn(cluster)
+  await eventually(async () => {
+    await list()
+    return (await read('guest', '210'))?.settings['lxc.mount.entry'] === tun
+  }, 'the raw lines')
+  expect(await list()).toEqual([])
+})
+
 test('features and a bind mount are put back as root@pam', async () => {
   const before = (await read('guest', '210'))?.settings
   await byHand('PUT', '/nodes/pve/lxc/210/config', { features: 'keyctl=1,nesting=1', delete: 'mp0' })
   const input = { vmid: 210, lines: linesOf(await newest('210')) }
   expect(await keysOf('guest-put-back', input)).toEqual(['put-back.root'])
+  expect((await world.plan('guest-put-back', input)).steps[0]?.act).toMatchObject({ asRoot: true })
   await succeeds('guest-put-back', input, { confirm: 'media' })
   expect((await newest('210')).settings).toEqual(before)
 })
@@ -103,4 +121,26 @@ test('the plan that disables a storage names the guests and jobs that use it', a
 test('a job that Steward has created has the name of its user', async () => {
   const run = await succeeds('backup-job-create', { which: 'some', guests: [211], storage: 'local', time: '03:30' })
   expect((await list())[0]).toMatchObject({ kind: 'job', by: { user: 'root@pam', run: run.id } })
+})
+
+test('a physical disk and a bind mount are neither grown nor moved', async () => {
+  for (const disk of [
+    { vmid: 211, disk: 'scsi1' },
+    { vmid: 210, disk: 'mp0' },
+  ]) {
+    expect(await keysOf('guest-disk-grow', { ...disk, gib: 5000 })).toEqual(['hardware.host-path'])
+    expect(await keysOf('guest-disk-move', { ...disk, storage: 'local-lvm' })).toEqual(['hardware.host-path'])
+  }
+})
+
+test('a guest that Steward has replaced by its backup has the name of its user', async () => {
+  await succeeds('guest-backup', { vmid: 210, storage: 'local' })
+  await byHand('PUT', '/nodes/pve/lxc/210/config', { memory: '768' })
+  await list()
+  const { rows } = await world.root.call('listBackups', { params: { cluster, vmid: '210' } })
+  const input = { vmid: 210, archive: rows[0]?.volid, from: 'pve', over: true }
+  const run = await succeeds('guest-restore', input, { confirm: 'media' })
+  // A guest is not read while the list of guests still shows it as locked.
+  await eventually(async () => (await newest('210')).settings['memory'] !== '768', 'the restored settings')
+  expect(await newest('210')).toMatchObject({ changes: [{ key: 'memory', from: '768' }], by: { run: run.id } })
 })

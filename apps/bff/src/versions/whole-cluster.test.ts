@@ -139,6 +139,16 @@ test('the plan that removes an HA resource names its rules, and promises no undo
   expect((await newest('ha-rule', 'near-disk')).settings).toEqual({})
 })
 
+test('the request state that a stop gives an HA guest has the name of its user', async () => {
+  await byHand('POST', '/cluster/ha/resources', { sid: 'vm:105', state: 'started' })
+  await list()
+  const run = await succeeds('guest-power', { vmid: 105, action: 'stop' })
+  expect(await newest('ha', 'vm:105')).toMatchObject({
+    changes: [{ key: 'state', to: 'stopped' }],
+    by: { run: run.id },
+  })
+})
+
 test('permissions are kept, and are put back after a typed confirmation', async () => {
   await byHand('PUT', '/access/acl', { path: '/vms', users: 'lena@sso', roles: 'PVEVMAdmin', delete: '1' })
   await byHand('PUT', '/access/acl', { path: '/vms', users: 'lena@sso', roles: 'PVEVMUser', propagate: '0' })
