@@ -13,7 +13,6 @@ const callOf = (recording: Recording) =>
 
 /** Fields of PVE's answers that Steward does not use, by call. Look at new fields before you add them here. */
 const notWanted = [
-  'clusterHaManager manager_status',
   'clusterHaManager quorum',
   'clusterHaManager.lrm_status.NODE mode',
   'clusterHaManager.lrm_status.NODE results',

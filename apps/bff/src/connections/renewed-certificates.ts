@@ -6,7 +6,7 @@ type Probe = (endpoint: StoredEndpoint) => Promise<Pick<ProbedCertificate, 'fing
 
 /**
  * The new fingerprints of addresses that now show another certificate which the system trusts for their name, as after
- * each renewal by ACME. Whoever has it controls the name. A bare IP address proves nothing of that kind.
+ * each renewal by ACME. Its owner controls the name. A bare IP address proves nothing of that kind.
  */
 export async function renewedCertificates(
   endpoints: readonly StoredEndpoint[],

@@ -44,8 +44,8 @@ export const guestBackupOld = defineRule({
       return [
         {
           subject: guestSubject(guest),
-          params: { ...guestParams(guest), days, job: jobs[0]?.id ?? '' },
-          evidence: [seen(newest.part, 'newest backup', new Date(newest.takenAt * 1000).toISOString())],
+          params: { ...guestParams(guest), days, count: days, job: jobs[0]?.id ?? '' },
+          evidence: [seen(newest.part, 'ctime', new Date(newest.takenAt * 1000).toISOString())],
         },
       ]
     })

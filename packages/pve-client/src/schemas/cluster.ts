@@ -150,7 +150,7 @@ export const NodeRow = z.object({
 export const HaManagerStatus = z.object({
   /** `maintenance_node`: the node to which HA moves the guest back after its maintenance. */
   manager_status: maybe(
-    z.object({ service_status: maybe(z.record(z.string(), z.object({ maintenance_node: maybe(text) }))) }),
+    z.looseObject({ service_status: maybe(z.record(z.string(), z.looseObject({ maintenance_node: maybe(text) }))) }),
   ),
   lrm_status: maybe(z.record(z.string(), z.object({ state: maybe(text) }))),
 })

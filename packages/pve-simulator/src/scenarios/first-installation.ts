@@ -12,7 +12,7 @@ const tunnel = [
   'lxc.mount.entry: /dev/net/tun dev/net/tun none bind,create=file',
 ]
 
-/** What people and scripts add to some of them. */
+/** Settings that people and scripts add to some of them. */
 const extras = new Map<string, Partial<GuestDescription>>([
   ['jellyfin', { config: { ...media, dev0: '/dev/dri/renderD128,gid=104' } }],
   ['frigate', { config: { mp0: '/mnt/cameras,mp=/media/frigate', dev0: '/dev/dri/renderD128,gid=104' } }],

@@ -2,7 +2,7 @@ import type { Ceph, Osd } from './ceph.ts'
 import type { Node } from './node.ts'
 import type { World } from './world.ts'
 
-/** What the monitors that `viewer` reaches know. */
+/** The state as the monitors that a node reaches know it. */
 export interface CephView {
   readonly quorum: readonly string[]
   readonly down: readonly Osd[]

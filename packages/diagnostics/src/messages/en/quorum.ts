@@ -13,8 +13,7 @@ export const quorum = {
     'Guests keep running, but nothing can be started, changed or backed up. With HA, nodes are fenced.',
   'corosync-address-foreign.title': 'Wrong address in corosync.conf',
   'corosync-address-foreign.says': 'corosync.conf has a wrong address for {{node}}',
-  'corosync-address-foreign.detail':
-    'corosync.conf gives {{node}} the address {{address}}, which {{node}} does not have',
+  'corosync-address-foreign.detail': 'The address {{address}} in corosync.conf is on no interface of {{node}}',
   'corosync-address-foreign.cost': '{{node}} cannot connect to the cluster',
   'quorum-split.title': 'Cluster is split',
   'quorum-split.says': 'Cluster is split, no quorum on {{outside}}',
