@@ -194,6 +194,7 @@ test.describe('a node dies during a migration, on a phone', () => {
 
   test('the change asks, says where the guest is, and leads to the node', async ({ page, signIn, simulator }) => {
     await signIn(page)
+    await page.waitForURL('**/c/**')
     await page.goto('/c/healthy/nodes/beech')
     await page.getByRole('link', { name: 'Migrate all guests' }).tap()
     await page.getByRole('button', { name: /^Migrate all guests/ }).tap()

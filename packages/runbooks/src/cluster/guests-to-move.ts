@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { type ConfigValues, identityIn, isDataDisk, parseDisks } from '@steward/pve-format'
+import { isEnabled, type ConfigValues, identityIn, isDataDisk, parseDisks } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { diskContent, isUnsaved, placesFor, storagesOf } from '../guest/backup-contents.ts'
 import { readBackupProblems } from '../guest/backup-start.ts'
@@ -81,7 +81,7 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
       identity: identityIn(values),
       unsaved: disks.filter(isUnsaved(guest.kind)).map(({ key }) => key),
       snapshots: (await joining.guest.snapshots(guest)).length,
-      isProtected: values['protection'] === '1',
+      isProtected: isEnabled(values, 'protection'),
       hinders: (await readBackupProblems(guest, backupMode, joining)).flatMap(({ part, isSure }) =>
         isSure ? [part] : [],
       ),

@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
+import { isHostPath, isOn, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
 import { warn, type Step } from '../define-runbook.ts'
 import { say } from '../say.ts'
 
@@ -9,7 +9,7 @@ import { say } from '../say.ts'
  */
 export function nodePartsIn(config: ConfigValues): string[] {
   const paths = parseDisks(config).flatMap(({ volume, options }) =>
-    volume.startsWith('/') && options['shared'] !== '1' ? [volume] : [],
+    isHostPath({ volume }) && !isOn(options['shared']) ? [volume] : [],
   )
   const devices = Object.entries(config).flatMap(([key, line]) => {
     if (!/^(?:dev|hostpci|usb)\d+$/.test(key)) return []
