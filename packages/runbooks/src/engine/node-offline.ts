@@ -31,7 +31,7 @@ export async function stopIfOffline(
 
 async function isOffline(node: string, step: Step | undefined, { proof }: Ports): Promise<boolean> {
   const at = targetOf(step?.act ?? null)
-  // A node that is in no cluster has nobody to report it as offline.
+  // No other node can report a standalone node as offline.
   if (at && 'stranger' in at) return false
   try {
     const pve = at && 'cluster' in at ? await proof.at(at) : proof

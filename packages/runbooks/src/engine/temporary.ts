@@ -5,7 +5,7 @@ import { recordOf } from './states.ts'
 import { undoOf } from './step-end.ts'
 import { takeBack } from './undo.ts'
 
-/** Steps that only hold while the run is at work, and those that revert them, leave nothing to decide. */
+/** Steps that only hold while the run is active, and those that revert them, leave nothing to decide. */
 export const isLasting = ({ temporary, reverts }: Step): boolean => !temporary && reverts === undefined
 
 /**

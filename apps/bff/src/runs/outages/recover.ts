@@ -65,7 +65,7 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
 
 const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete'])
 
-/** What the run and the open problems offer for a guest that is locked, or that is off although it should run. */
+/** The offers of the run and of the open problems for a guest that is locked, or that is off although it should run. */
 export async function offeredFor(lab: Lab, id: number | null, vmid: number): Promise<Wish[]> {
   const { rows } = await lab.root.call('listFindings', { params })
   const open = rows.filter(({ state }) => state === 'open')

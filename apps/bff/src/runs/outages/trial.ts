@@ -113,7 +113,7 @@ async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nod
   if (outage === 'restarts') await simulator.event('node-power-on', { node })
 }
 
-/** Within a minute the run has ended or asks, unless it is at work elsewhere; and it says where its guests are. */
+/** Within a minute the run has ended or asks, unless it is running elsewhere; and it says where its guests are. */
 async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
   const run = await lab.within(60, async () => {
     const now = await lab.read(id)
@@ -125,7 +125,7 @@ async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
     const waits = all.find((one) => waitsFor(one, node))
     if (waits && (await lab.stateOf(node)) !== 'online')
       throw new Error(`${waits.runbook} still waits for its node after a minute (${waits.state})`)
-    return 'still at work'
+    return 'still running'
   }
   if (run.problem?.key === 'engine.broken') throw new Error(`internal error: ${JSON.stringify(run.problem.params)}`)
   const isAboutGuests =

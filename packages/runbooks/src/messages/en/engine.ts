@@ -43,7 +43,7 @@ export const engine = {
   'planned.step-gone': 'Not started: step {{number}} is no longer in the plan',
   'planned.step-differs': 'Not started: step {{number}} would now send a different request',
   'planned.deletes-more': 'Not started: {{what}} would now be deleted too',
-  'planned.setting-differs': 'Not started: {{what}} was {{before}} when this was scheduled, and is now {{now}}',
+  'planned.setting-differs': 'Not started: {{what}} has changed since this was scheduled, from {{before}} to {{now}}',
   'planned.ssh-differs': 'Not started: SSH access to a node has changed since this was scheduled',
   'planned.problems_one': 'Not started: {{count}} new critical problem',
   'planned.problems_other': 'Not started: {{count}} new critical problems',

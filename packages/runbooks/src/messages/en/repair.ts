@@ -3,7 +3,7 @@ export const repair = {
   'off.silent': '{{node}} does not answer, which does not prove that it is off',
   'off.online': '{{node}} is online',
   'off.answers':
-    '{{node}} is not off: the cluster has lost it, but it still answers. If it was reinstalled, switch it off for this change.',
+    '{{node}} is not off: the cluster has lost it, but it still answers. If it was reinstalled, shut it down for this change.',
   'off.reinstalled': 'A new installation of PVE answers at the address of {{node}}',
   'off.declare-reinstalled': 'I confirm that {{nodes}} was reinstalled, and that its old installation runs nowhere',
   'off.back': '{{node}} is online again, so nothing more was done',
