@@ -5,7 +5,7 @@ import { rightFor } from '../guest/config-keys.ts'
 import { mappingNeeds } from '../guest/vm-rights.ts'
 import type { GuestNow } from '../pve-reader.ts'
 
-// What PVE requires for the settings that no form changes (qemu-server: src/PVE/API2/Qemu.pm, update_vm_api;
+// The permissions for the settings that no form changes (qemu-server: src/PVE/API2/Qemu.pm, update_vm_api;
 // pve-container: src/PVE/LXC.pm, check_ct_modify_config_perm).
 
 type Guest = Pick<GuestNow, 'kind' | 'vmid'>
