@@ -21,7 +21,6 @@ const afterNames = new Set(
 
 /** These are only said of more than one. */
 const several = new Set([
-  'rules:corosync-address-foreign.detail',
   'overview:moreNodes',
   'overview:moreStorages',
   'overview:sharedKind',

@@ -79,7 +79,7 @@ async function drawPlan(lab: Lab, draw: Draw, truth: ClusterTruth): Promise<RunP
     lab.root.call('listNodes', { params }),
     lab.root.call('listStorages', { params }),
   ])
-  const world = { ...worldOf(truth), guests: guests.rows, nodes: nodes.rows, storages: storages.rows }
+  const world = { ...worldOf(truth), guests: byId(guests.rows), nodes: byId(nodes.rows), storages: byId(storages.rows) }
   for (let tries = 0; tries < 200; tries += 1) {
     const runbook = draw.one(['guest-migrate', 'node-empty', draw.one(offered), draw.one(offered)])
     const wish: Wish | null =
@@ -91,6 +91,10 @@ async function drawPlan(lab: Lab, draw: Draw, truth: ClusterTruth): Promise<RunP
   }
   throw new Error('no change is possible in this world')
 }
+
+/** PVE lists them in any order, but a seed has to draw the same change each time. */
+const byId = <Row extends { id: string }>(rows: readonly Row[]): Row[] =>
+  rows.toSorted((a, b) => (a.id < b.id ? -1 : 1))
 
 const worldOf = ({ guests, storages }: ClusterTruth) => ({
   configs: new Map(
