@@ -52,7 +52,7 @@ describe('the list', () => {
       const words = commandWords(command).join(' ').replace(' /etc/ssh', ` ${node.root}/etc/ssh`)
       const run = words.replace(' /etc/pve', ` ${node.root}/etc/pve`)
       const isProgram =
-        /^(qm|pct|pvecm|ha-manager|systemctl|journalctl|corosync-cfgtool|ssh-keygen|chronyc|timedatectl) /.test(run)
+        /^(qm|pct|pvecm|ha-manager|systemctl|journalctl|corosync-cfgtool|ssh-keygen|chronyc|timedatectl|zfs) /.test(run)
       if (isProgram) expect(node.calls()).toEqual([run])
       else for (const call of node.calls()) expect(call).toMatch(asked)
     },

@@ -58,6 +58,10 @@ storage() {
   case $1 in [!A-Za-z]* | *[!A-Za-z0-9._-]*) refuse 'the name of a storage is wanted' ;; esac
   [ ${#1} -le 100 ] || refuse 'the name of a storage is wanted'
 }
+dataset() {
+  case $1 in [!A-Za-z]* | *[!A-Za-z0-9._:/-]*) refuse 'the dataset of a guest is wanted' ;; esac
+  case ${1##*/} in vm-?* | subvol-?*) ;; *) refuse 'the dataset of a guest is wanted' ;; esac
+}
 snippet() {
   case $1 in steward-.yaml | *[!A-Za-z0-9._-]*) refuse 'this name is not allowed' ;; esac
   case $1 in steward-*.yaml) ;; *) refuse 'this name is not allowed' ;; esac
@@ -611,6 +615,7 @@ case $asked in
   'pct unmount '*) words 3 && vmid "$3" && run 60 pct unmount "$3" ;;
   'lock-holders '*) words 2 && lock_file "$2" && lock_holders "$2" ;;
   'guest-config move '*) words 6 && kind "$3" && vmid "$4" && node "$5" && node "$6" && move_config "$3" "$4" "$5" "$6" ;;
+  'zfs list -H -t snapshot -o name -s creation '*) words 10 && dataset "${10}" && run 20 zfs list -H -t snapshot -o name -s creation "${10}" ;;
   'systemctl is-active '*) words 3 && service "$3" && run 20 systemctl is-active "$3" ;;
   'systemctl restart '*) words 3 && service "$3" && run 120 systemctl restart "$3" ;;
   'journalctl --no-pager -n 50 -u '*) words 6 && service "$6" && run 20 journalctl --no-pager -n 50 -u "$6" ;;

@@ -347,6 +347,28 @@ describe('snapshots', () => {
     )
   })
 
+  test('of another tool are announced before later save points are removed, and found with SSH access', async () => {
+    await withDisk({ type: 'zfspool', config: { sparse: 1, pool: 'rpool/data' }, foreignSnapshotsEvery: 3600 }, zvol(8))
+    for (const label of ['first', 'second']) {
+      const { input } = await world.plan('save-point', { label, vmids: [101] })
+      expect((await world.run('save-point', input)).state).toBe('succeeded')
+      await world.simulator.advance(5)
+    }
+    await world.simulator.advance(3700)
+    await world.root.signIn(cluster)
+    const { name } = (await world.root.call('listSavePoints', { params })).find(({ label }) => label === 'first') ?? {}
+    const back = () => world.plan('save-point-return', { name, vmids: [101] })
+    expect(concerns(await back())).toContain('warning safety.zfs-other-tools')
+
+    const at = { params: { cluster, node: 'pve' } }
+    const body = { host: '127.0.0.1', port: world.simulator.nodes[0]?.sshPort ?? 0 }
+    const { nodes } = await world.root.call('setUpChannel', { ...at, body })
+    await world.root.call('confirmHostKey', { ...at, body: { fingerprint: nodes[0]?.seenHostKey ?? '' } })
+    await world.root.call('proveChannel', at)
+    const plan = await back()
+    expect([plan.blocked, checkOf(plan, 'safety.zfs-newer')?.says.params?.['count']]).toEqual([true, 2])
+  })
+
   test('of an HA guest roll back through HA, and can be removed after the replication', async () => {
     await withDisk(
       { type: 'zfspool', config: { sparse: 1 } },

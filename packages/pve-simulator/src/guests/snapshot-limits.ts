@@ -59,3 +59,17 @@ export function needNotReplicationBase(world: World, guest: Guest, name: string)
   if (job && unreplicatedRollback(world, guest)?.name === name)
     throw new Error(`snapshot '${name}' needed by replication job '${job.id}' - run replication first`)
 }
+
+/** The output of `zfs list -H -t snapshot -o name -s creation DATASET`. */
+export function zfsSnapshots(world: World, dataset: string): string {
+  const guest = world.guests.get(Number(/-(\d+)-[^/]*$/.exec(dataset)?.[1]))
+  const every = guest && storedDrives(world, guest).find(({ storage }) => isZfs(storage))?.storage.foreignSnapshotsEvery
+  const all = (guest?.snapshots ?? []).flatMap(({ name, snaptime }) => {
+    const foreignAt = snaptime + (every ?? Infinity)
+    return [{ name, at: snaptime }, ...(world.seconds() > foreignAt ? [{ name: `autosnap_${foreignAt}`, at: foreignAt }] : [])]
+  })
+  return all
+    .toSorted((a, b) => a.at - b.at)
+    .map(({ name }) => `${dataset}@${name}\n`)
+    .join('')
+}

@@ -1,6 +1,7 @@
 import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { votesOf } from '../cluster/membership.ts'
 import { worldEvents } from '../control/world-events.ts'
+import { zfsSnapshots } from '../guests/snapshot-limits.ts'
 import { removeMember } from '../handlers/cluster-config.ts'
 import { refreshError } from '../handlers/apt.ts'
 import { setService } from '../handlers/node-admin.ts'
@@ -261,6 +262,7 @@ export const programs: Readonly<Record<string, Program>> = {
   'ha-manager': haManager,
   'corosync-cfgtool': links,
   pvecm,
+  zfs: (world, _, words) => ok(zfsSnapshots(world, words.at(-1) ?? '')),
   uname: (_, node, [what]) => ok(`${what === '-r' ? node.kernel : node.name}\n`),
   chronyc: (_, node) =>
     ok(

@@ -36,6 +36,8 @@ const CorosyncText = z.string().refine(corosyncText, 'holds a line that has no p
 const StorageId = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,98}[A-Za-z0-9]$/)
 /** Only Steward's own snippets are ever written, replaced or removed. */
 const SnippetName = z.string().regex(/^steward-[A-Za-z0-9._-]{1,87}\.yaml$/)
+/** The ZFS dataset of a guest's volume. */
+const Dataset = z.string().max(255).regex(/^[A-Za-z][\w.:/-]*\/(?:vm|subvol)-[\w.-]+$/)
 const AptFile = z
   .string()
   .max(150)
@@ -59,6 +61,8 @@ const Command = z.discriminatedUnion('name', [
    * storage stay behind. Refused while the former node is online.
    */
   z.object({ name: z.literal('guest-config-move'), kind: Kind, vmid: Vmid, from: NodeName, to: NodeName }),
+  /** One `dataset@snapshot` a line, the oldest first. PVE's API lists only its own snapshots. */
+  z.object({ name: z.literal('zfs-snapshots'), dataset: Dataset }),
   z.object({ name: z.literal('service-state'), service: Service }),
   /** The last 50 lines of the service's journal. */
   z.object({ name: z.literal('service-log'), service: Service }),
@@ -178,6 +182,8 @@ export function commandWords(given: ShellCommand): readonly string[] {
       return ['lock-holders', lockFileOf(command.kind, command.vmid)]
     case 'guest-config-move':
       return ['guest-config', 'move', command.kind, String(command.vmid), command.from, command.to]
+    case 'zfs-snapshots':
+      return ['zfs', 'list', '-H', '-t', 'snapshot', '-o', 'name', '-s', 'creation', command.dataset]
     case 'service-state':
       return ['systemctl', 'is-active', command.service]
     case 'service-restart':
@@ -371,6 +377,8 @@ const writes = new Set<ShellCommand['name']>([
 ])
 /** Without these services the cluster file system or the whole cluster stops, and HA may reset the node. */
 const vital = new Set<PveService>(['corosync', 'pve-cluster'])
+
+export const isDataset = (text: string): boolean => Dataset.safeParse(text).success
 
 /** The damage that a mistake with this command can do. */
 export function riskOf(command: ShellCommand): ShellRisk {

@@ -8,8 +8,9 @@ import {
   type ConfigValues,
   type Disk,
 } from '@steward/pve-format'
+import { isDataset } from '../channel/commands.ts'
 import { block, warn } from '../define-runbook.ts'
-import type { StorageTraits } from '../pve-reader.ts'
+import type { PveReader, StorageTraits } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { lastBackupCheck } from './backups.ts'
 import {
@@ -113,22 +114,51 @@ export async function checkRollback(effect: RollsBackSnapshot, context: Context)
   const { pve } = context
   const { disks } = await readDisks(guest, context)
   const storages = newestOnly(disks)
-  const kept =
-    storages.length === 0 ? [] : (await pve.guest.snapshots(guest)).filter((one) => !deletedFirst.includes(one.name))
-  const [newest] = kept.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))
-  const zfs = storagesOf(disks.filter(isZfs))
+  const listed = storages.length === 0 ? [] : await pve.guest.snapshots(guest)
+  const [newest] = listed
+    .filter((one) => !deletedFirst.includes(one.name))
+    .toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))
+  const known = listed.map((one) => one.name)
   return {
     checks: [
       ...(newest && newest.name !== name
         ? [block('newest', say('snapshot.not-newest', { snapshot: newest.name, storages: storages.join(', ') }))]
         : []),
-      // PVE lists only its own snapshots, but ZFS refuses for any newer one.
-      ...(zfs.length > 0 && deletedFirst.length > 0
-        ? [warn('other-tools', say('safety.zfs-other-tools', { storages: zfs.join(', ') }))]
-        : []),
+      ...(await otherToolsChecks(effect, { disks: disks.filter(isZfs), known }, pve)),
       await lastBackupCheck(guest, pve),
       ...ownGuestChecks(guest, pve, 'warning'),
     ],
     storages: storagesOf(disks),
   }
+}
+
+/** ZFS refuses a rollback past any newer snapshot. PVE deletes only those of its replication. */
+async function otherToolsChecks(
+  { guest, name, deletedFirst = [] }: RollsBackSnapshot,
+  { disks, known }: { disks: readonly StoredDisk[]; known: readonly string[] },
+  pve: PveReader,
+): Promise<RunCheck[]> {
+  const unlisted: StoredDisk[] = []
+  for (const disk of disks) {
+    const all = await listOnZfs(disk, guest.node, pve)
+    if (all === null || !all.includes(name)) {
+      unlisted.push(disk)
+      continue
+    }
+    const newer = all.slice(all.indexOf(name) + 1).filter((one) => !known.includes(one) && !one.startsWith('__replicate_'))
+    if (newer.length > 0)
+      return [block('other-tools', say('safety.zfs-newer', { count: newer.length, snapshot: newer.at(-1) ?? '', disk: disk.key }))]
+  }
+  return unlisted.length > 0 && deletedFirst.length > 0
+    ? [warn('other-tools', say('safety.zfs-other-tools', { storages: storagesOf(unlisted).join(', ') }))]
+    : []
+}
+
+/** The oldest first; null without SSH access, and for a pool on another host. */
+async function listOnZfs({ traits, volume }: StoredDisk, node: string, pve: PveReader): Promise<string[] | null> {
+  // The name of a linked clone begins with its base.
+  const dataset = `${traits?.pool ?? ''}/${volume.split(/[:/]/).at(-1) ?? ''}`
+  if (traits?.kind !== 'zfspool' || !isDataset(dataset)) return null
+  const printed = await pve.node.printed({ name: 'zfs-snapshots', dataset }, node)
+  return printed?.status === 0 ? printed.output.split('\n').flatMap((line) => line.split('@')[1] ?? []) : null
 }

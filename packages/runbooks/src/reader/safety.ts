@@ -22,7 +22,7 @@ export type ProblemNow = {
 export type ProblemsNow = { open: readonly ProblemNow[]; unchecked: readonly string[] }
 
 /** The properties of a storage that decide what a snapshot there costs. */
-export type StorageTraits = { kind: string; sparse: boolean; chained: boolean }
+export type StorageTraits = { kind: string; sparse: boolean; chained: boolean; pool: string | null }
 
 export type HaNow = {
   /** The node of each resource that HA manages; empty while HA is disarmed. */

@@ -53,6 +53,7 @@ const programs = [
   'timedatectl',
   'apt-get',
   'dpkg',
+  'zfs',
 ]
 
 /** In PVE's format (pve-cluster: src/PVE/Corosync.pm). */
@@ -253,6 +254,10 @@ export const samples: { [N in ShellCommand['name']]: readonly Extract<ShellComma
     },
   ],
   'snippet-remove': [{ name: 'snippet-remove', storage: 'local', file: 'steward-agent.yaml', digest }],
+  'zfs-snapshots': [
+    { name: 'zfs-snapshots', dataset: 'rpool/data/vm-101-disk-0' },
+    { name: 'zfs-snapshots', dataset: 'tank/subvol-102-disk-1' },
+  ],
   temperatures: [{ name: 'temperatures' }],
   'dispatcher-digest': [{ name: 'dispatcher-digest' }],
 }

@@ -47,4 +47,6 @@ export const safety = {
   'ceph.degraded': 'Ceph is still recovering',
   'ceph.noout-by-hand':
     'Steward cannot set the Ceph flag noout here: that needs Sys.Modify on / and the address of another Ceph node. Set it yourself, and clear it afterwards.',
+  'safety.zfs-newer_one': '{{disk}} has a newer ZFS snapshot of another tool ({{snapshot}}), which prevents the rollback. Remove it on the node first.',
+  'safety.zfs-newer_other': '{{disk}} has {{count}} newer ZFS snapshots of another tool, up to {{snapshot}}, which prevent the rollback. Remove them on the node first.',
 } as const

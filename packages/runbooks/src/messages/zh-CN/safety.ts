@@ -44,4 +44,5 @@ export const safety = translationOf<typeof english>()({
   'ceph.degraded': 'Ceph 仍在恢复',
   'ceph.noout-by-hand':
     'Steward 在此无法设置 Ceph 标志 noout：这需要 / 上的 Sys.Modify 权限和另一个 Ceph 节点的地址。请自行设置，并在之后清除。',
+  'safety.zfs-newer_other': '{{disk}} 上有 {{count}} 个其他工具创建的较新 ZFS 快照（最新为 {{snapshot}}），会阻止回滚。请先在节点上删除。',
 })
