@@ -1,6 +1,7 @@
 import type { QuorumView } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { findingsOf, outcomeOf, quorum, read, subjectsOf } from '../testing/facts.ts'
+import { findingsOf, now, outcomeOf, quorum, read, subjectsOf } from '../testing/facts.ts'
+import { manager, service } from '../testing/ha.ts'
 import { quorumLost } from './quorum-lost.ts'
 
 test('ignores a cluster with quorum, a single node and a split', () => {
@@ -45,4 +46,15 @@ test('explains the absent nodes if Steward is connected to the side that is cut 
     { kind: 'node', id: 'birch' },
     { kind: 'node', id: 'cedar' },
   ])
+})
+
+test('names the nodes that HA is about to reset, until the watchdog has had its time', () => {
+  const votes = ['alder', 'birch'].map((node) => ({ node, votes: 1, present: node === 'alder' }))
+  const paramsAfter = (seconds: number) =>
+    findingsOf(quorumLost, {
+      quorum: read(quorum({ state: 'lost', present: 1, votes })),
+      ha: read([service(100), manager('alder'), { ...manager('birch'), timestamp: now - seconds }]),
+    })[0]?.params
+  expect(paramsAfter(10)).toMatchObject({ context: 'ha', nodes: 'alder' })
+  expect(paramsAfter(300)).not.toHaveProperty('context')
 })

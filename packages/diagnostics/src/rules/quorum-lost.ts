@@ -1,6 +1,9 @@
+import type { QuorumVote } from '@steward/contracts'
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
+import { activeOf, isDisarmed } from '../ha.ts'
 import { nodeSubject } from '../node-facts.ts'
+import { isMissing, type PveHaRow } from '../rule-input.ts'
 
 /**
  * Uses the views of all nodes and the HA manager: `/cluster/status` alone is unreliable in both directions
@@ -12,18 +15,25 @@ export const quorumLost = defineRule({
   severity: 'critical',
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
+  wants: ['ha'],
   atOnce: true,
   fix: 'restore-quorum',
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_quorum',
-  check: ({ quorum }) => {
+  check: ({ quorum, ha }, { passed }) => {
     const { state, present, needed, expected, votes, views } = quorum.value
     if (state !== 'lost') return []
+    const reset = isMissing(ha) ? [] : aboutToReset(ha.value, votes, passed)
     return [
       {
         subject: { kind: 'cluster', id: 'quorum' },
         // The missing nodes may have quorum, which would be a split.
         unsure: views.some(({ notAsked }) => notAsked === 'not-yet'),
-        params: { present: present ?? '?', needed: needed ?? '?', expected: expected ?? '?' },
+        params: {
+          present: present ?? '?',
+          needed: needed ?? '?',
+          expected: expected ?? '?',
+          ...(reset.length > 0 && { context: 'ha', nodes: reset.join(', ') }),
+        },
         evidence: [
           seen(quorum, 'votes present', present),
           seen(quorum, 'votes needed', needed),
@@ -43,3 +53,25 @@ export const quorumLost = defineRule({
     ]
   },
 })
+
+/** The watchdog's 60 s, and the time until the node is gone. */
+const resetAfterSec = 80
+
+/** Nodes with HA resources. The last status of a missing node's HA agent shows when quorum was lost. */
+function aboutToReset(
+  rows: readonly PveHaRow[],
+  votes: readonly QuorumVote[],
+  passed: (since: number, seconds: number) => boolean,
+): string[] {
+  const isPresent = (name: string | undefined) => votes.some(({ node, present }) => node === name && present)
+  const lostAt = Math.max(
+    0,
+    ...rows.flatMap((row) => (row.type === 'lrm' && !isPresent(row.node) ? (row.timestamp ?? []) : [])),
+  )
+  if (isDisarmed(rows) || passed(lostAt, resetAfterSec)) return []
+  return [
+    ...new Set(
+      activeOf(rows).flatMap(({ node, state }) => (state === 'started' && isPresent(node) ? (node ?? []) : [])),
+    ),
+  ]
+}

@@ -6,6 +6,7 @@ export const quorum = {
   'quorum-lost.title': 'No quorum',
   'quorum-lost.says_one': 'No quorum: {{present}} of {{expected}} vote',
   'quorum-lost.says': 'No quorum: {{present}} of {{expected}} votes',
+  'quorum-lost.says_ha': 'No quorum: HA resets {{nodes}} within a minute',
   'quorum-lost.detail_one':
     '{{present}} of {{expected}} vote present, {{needed}} needed. The configuration is read-only.',
   'quorum-lost.detail': '{{present}} of {{expected}} votes present, {{needed}} needed. The configuration is read-only.',

@@ -4,6 +4,7 @@ import type { quorum as english } from '../en/quorum.ts'
 export const quorum = translationOf<typeof english>()({
   'quorum-lost.title': '无仲裁',
   'quorum-lost.says': '无仲裁：{{expected}} 票中仅有 {{present}} 票',
+  'quorum-lost.says_ha': '无仲裁：HA 将在一分钟内重置 {{nodes}}',
   'quorum-lost.detail': '{{expected}} 票中仅有 {{present}} 票，需要 {{needed}} 票。配置为只读。',
   'quorum-lost.cost': '客户机继续运行，但无法启动、修改或备份。启用 HA 时，节点会被隔离。',
   'corosync-address-foreign.title': 'corosync.conf 中的地址有误',
