@@ -7,10 +7,10 @@ import { whenUnread, type Look } from './look.ts'
 const isAbsent = (error: unknown): boolean =>
   error instanceof PveError && /binary not installed|configuration not (?:initialized|enabled)/.test(error.reason)
 
-export function cephReads({ api, asked, clusterView }: Look): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
+export function cephReads({ api, asked, clusterView, picture }: Look): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
   return {
     async ceph(node) {
-      const now = await asked(() => readCeph(api(), node)).catch(whenUnread)
+      const now = await asked(() => readCeph(api(), node, [...picture().nodes.keys()])).catch(whenUnread)
       // The user may lack the permission to ask.
       const polled = clusterView().poller.gathered().facts.ceph.read.get(whole)
       return now ?? (polled?.value === null ? 'none' : null)
@@ -30,14 +30,16 @@ export function cephReads({ api, asked, clusterView }: Look): Pick<SafetyReader,
   }
 }
 
-async function readCeph(api: PveApi, node: string): Promise<CephNow | 'none'> {
+async function readCeph(api: PveApi, node: string, nodes: readonly string[]): Promise<CephNow | 'none' | null> {
   const status = await api.call('cephStatus', { node }).catch((error: unknown) => {
     if (isAbsent(error)) return null
     throw error
   })
   if (status === null) return 'none'
   const { osds, flags } = (await api.call('cephOsds', { node })).data
-  const up = osds.filter(({ isUp }) => isUp)
+  const up = osds.flatMap(({ id, host, isUp }) => (isUp ? [{ id, host: nodeOfBucket(host ?? '', nodes) }] : []))
+  // An OSD that belongs to no known node may be on this one.
+  if (up.some(({ host }) => host === undefined)) return null
   const monitors = (await api.call('cephMonitors', { node })).data.filter(({ quorum }) => quorum === 1)
   const groups = status.data.pgmap?.pgs_by_state ?? []
   return {
@@ -48,6 +50,10 @@ async function readCeph(api: PveApi, node: string): Promise<CephNow | 'none'> {
     noout: flags.includes('noout'),
   }
 }
+
+/** PVE reports the name of an OSD's CRUSH bucket, such as `pve1` or `pve1-ssd`. */
+const nodeOfBucket = (bucket: string, nodes: readonly string[]): string | undefined =>
+  nodes.toSorted((a, b) => b.length - a.length).find((name) => bucket === name || bucket.startsWith(`${name}-`))
 
 /** Scrubbing, and moving data that has all its copies, do not count. */
 function isDegraded(state: string): boolean {
