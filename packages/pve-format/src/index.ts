@@ -51,7 +51,7 @@ export { isUploadName, uploadName, type UploadContent } from './upload-name.ts'
 export { isPublicKeyLine } from './public-key.ts'
 export { parseUpid, printUpid, type Upid } from './upid.ts'
 export { bootDifference, type BootDifference } from './boot-difference.ts'
-export { baseOf, isCloudInitVolume, parseVolume, printVolume, type Volume } from './volume.ts'
+export { baseOf, isCloudInitVolume, ownerOfVolume, parseVolume, printVolume, type Volume } from './volume.ts'
 export { keysOf } from './ssh-keys.ts'
 export {
   agentIsOn,

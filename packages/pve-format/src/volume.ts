@@ -24,3 +24,14 @@ export function baseOf(volume: string): number | null {
   const [, vmid] = /(?:^|[:/])base(?:vol)?-(\d{3,9})-disk-[^/]+\/[^/]/.exec(volume) ?? []
   return vmid === undefined ? null : Number(vmid)
 }
+
+/**
+ * VMID of the guest that PVE deletes a volume with: by its directory on storages with files, whatever the file is called
+ * (pve-storage: src/PVE/Storage/Plugin.pm, parse_volname), and otherwise by its name. null for paths and ISO images.
+ */
+export function ownerOfVolume(volid: string): number | null {
+  const name = parseVolume(volid)?.name ?? ''
+  const [, folder, named] = /(?:^|\/)(?:(\d+)\/[^/]+|(?:vm|subvol|base|basevol)-(\d+)-[^/]*)$/.exec(name) ?? []
+  const vmid = folder ?? named
+  return vmid === undefined ? null : Number(vmid)
+}

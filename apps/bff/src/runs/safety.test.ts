@@ -347,6 +347,36 @@ describe('snapshots', () => {
     )
   })
 
+  test('are judged by their own disks, and never rewind a disk that another guest uses now', async () => {
+    const claim = 'local-lvm:vm-9999-pvc-1'
+    const edit = (vmid: number, args: Record<string, string>) =>
+      callAsRoot(world.simulator, { method: 'PUT', path: `/nodes/pve/qemu/${vmid}/config`, args })
+    await open({
+      nodes: [{ name: 'pve' }],
+      storages: [thin, { id: 'tank', type: 'zfspool', content: 'images', total: 900 * gib, config: { sparse: 1 } }],
+      guests: [
+        { vmid: 101, name: 'one', node: 'pve', run: 'stopped' },
+        { vmid: 102, name: 'two', node: 'pve', run: 'stopped', config: { scsi1: `${claim},size=1G` } },
+        { vmid: 103, name: 'three', node: 'pve', config: { scsi1: `${claim},size=1G` } },
+      ],
+    })
+    for (const [vmid, name] of [
+      [101, 'old'],
+      [101, 'new'],
+      [102, 'old'],
+    ])
+      await world.run('guest-snapshot', { vmid, name })
+    await edit(101, { scsi1: 'tank:1' })
+    await edit(102, { delete: 'scsi1' })
+    expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'old' }))).toEqual([
+      'warning savepoint.settings-return',
+      'warning put-back.detached',
+      'warning check.no-backup',
+    ])
+    const shared = checkOf(await world.plan('guest-rollback', { vmid: 102, name: 'old' }), 'safety.rollback-others')
+    expect(shared).toMatchObject({ level: 'block', says: { params: { volid: claim, guests: 'three' } } })
+  })
+
   test('of another tool are announced before later save points are removed, and found with SSH access', async () => {
     await withDisk({ type: 'zfspool', config: { sparse: 1, pool: 'rpool/data' }, foreignSnapshotsEvery: 3600 }, zvol(8))
     for (const label of ['first', 'second']) {
@@ -389,6 +419,28 @@ describe('snapshots', () => {
     )
     expect((await world.run('guest-snapshot-delete', snapshot)).state).toBe('succeeded')
   })
+})
+
+test('a removal names disks that no backup has, and keeps a file that another guest uses', async () => {
+  const file = { scsi1: 'nas:102/data.qcow2,size=1G' }
+  await open({
+    nodes: [{ name: 'pve' }],
+    storages: [thin, nas],
+    guests: [
+      {
+        vmid: 101,
+        name: 'db',
+        node: 'pve',
+        run: 'stopped',
+        config: { scsi1: 'local-lvm:vm-101-disk-1,backup=0,size=9G' },
+      },
+      { vmid: 102, name: 'owner', node: 'pve', run: 'stopped', config: file },
+      { vmid: 103, name: 'user', node: 'pve', config: file },
+    ],
+  })
+  await world.run('guest-backup', { vmid: 101, storage: 'nas' })
+  expect(concerns(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning backup.left-out'])
+  expect(concerns(await world.plan('guest-delete', { vmid: 102 }))).toContain('block delete.disk-used')
 })
 
 test('a start is blocked by an ISO image on a disabled storage, and a shutdown of many has downtime', async () => {

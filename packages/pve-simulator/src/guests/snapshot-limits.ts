@@ -2,7 +2,7 @@ import { drivesOf, isRunning, type Drive, type Guest, type Snapshot } from '../w
 import { sizeOn, usedOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
-const storedDrives = (world: World, guest: Guest): { drive: Drive; storage: Storage }[] =>
+const storedDrives = (world: World, guest: Pick<Guest, 'config'>): { drive: Drive; storage: Storage }[] =>
   drivesOf(guest.config).flatMap((drive) => {
     const storage = world.storages.get(drive.storage ?? '')
     return storage && !drive.cdrom && !drive.key.startsWith('unused') ? [{ drive, storage }] : []
@@ -32,7 +32,7 @@ export function needSnapshotPossible(world: World, guest: Guest, name: string): 
 /** ZFS and chains of volumes can only roll back to the newest snapshot, also if another tool has made that. */
 export function needNewest(world: World, guest: Guest, snapshot: Snapshot): void {
   const newest = guest.snapshots.toSorted((a, b) => b.snaptime - a.snaptime)[0]
-  for (const { drive, storage } of storedDrives(world, guest)) {
+  for (const { drive, storage } of storedDrives(world, { config: snapshot.config })) {
     const hasForeign = world.seconds() - snapshot.snaptime > (storage.foreignSnapshotsEvery ?? Infinity)
     if ((isZfs(storage) || isChained(storage)) && (newest !== snapshot || hasForeign))
       throw new Error(`can't rollback, '${snapshot.name}' is not most recent snapshot on '${drive.volid}'`)
@@ -66,7 +66,10 @@ export function zfsSnapshots(world: World, dataset: string): string {
   const every = guest && storedDrives(world, guest).find(({ storage }) => isZfs(storage))?.storage.foreignSnapshotsEvery
   const all = (guest?.snapshots ?? []).flatMap(({ name, snaptime }) => {
     const foreignAt = snaptime + (every ?? Infinity)
-    return [{ name, at: snaptime }, ...(world.seconds() > foreignAt ? [{ name: `autosnap_${foreignAt}`, at: foreignAt }] : [])]
+    return [
+      { name, at: snaptime },
+      ...(world.seconds() > foreignAt ? [{ name: `autosnap_${foreignAt}`, at: foreignAt }] : []),
+    ]
   })
   return all
     .toSorted((a, b) => a.at - b.at)

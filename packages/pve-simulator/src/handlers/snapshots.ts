@@ -171,6 +171,8 @@ const rollback =
       if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
       needUnlocked(guest)
       needNewest(call.world, guest, snapshot)
+      if (snapshot.snapstate !== undefined)
+        throw new Error(`unable to rollback to incomplete snapshot (snapstate = ${snapshot.snapstate})`)
       noteRollback(call.world, guest, name)
       setLock(call.world, guest, 'rollback')
       guest.busy = isRunning(guest)

@@ -1,6 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
-import { parseVolume } from '@steward/pve-format'
+import { parseVolume, type Disk } from '@steward/pve-format'
 import { ok, warn } from '../define-runbook.ts'
+import { diskName, isUnsaved } from '../guest/backup-contents.ts'
 import type { BackupNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, ReliesOnBackup } from './effect.ts'
@@ -11,11 +12,19 @@ const recentDays = 8
 const daySec = 86_400
 const rules = ['backup-verification-failed']
 
-/** The backup that remains if data is lost. */
-export const lastBackupCheck = async (
-  { vmid, node }: Pick<EffectGuest, 'vmid' | 'node'>,
+/** The backup that remains if the data of these disks is lost, and the disks that it lacks. */
+export async function lastBackupChecks(
+  { vmid, node, kind }: Pick<EffectGuest, 'vmid' | 'node' | 'kind'>,
+  disks: readonly Disk[],
   pve: PveReader,
-): Promise<RunCheck> => backupCheck(await pve.guest.lastBackup(vmid, node), pve.now())
+): Promise<RunCheck[]> {
+  const backup = await pve.guest.lastBackup(vmid, node)
+  const lacking = backup ? disks.filter(isUnsaved(kind)).map(diskName) : []
+  return [
+    backupCheck(backup, pve.now()),
+    ...(lacking.length > 0 ? [warn('left-out', say('backup.left-out', { disks: lacking.join(', ') }))] : []),
+  ]
+}
 
 function backupCheck(backup: BackupNow | null, now: number): RunCheck {
   if (!backup) return warn('backup', say('check.no-backup'))

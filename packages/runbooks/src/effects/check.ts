@@ -8,7 +8,8 @@ import type { Effect, TakesSpace } from './effect.ts'
 import { checkStart, checkStop } from './guest-power.ts'
 import { checkNodeStop, checkPackages } from './nodes.ts'
 import { createContext, type Context, type EffectResult, type SafetyCheck } from './result.ts'
-import { checkRollback, checkSnapshot, checkSnapshotDeletion } from './snapshots.ts'
+import { checkRollback } from './rollback.ts'
+import { checkSnapshot, checkSnapshotDeletion } from './snapshots.ts'
 import { addUpSpace, checkSpace } from './space.ts'
 
 export function checkEffect(effect: Effect, context: Context): EffectResult | Promise<EffectResult> {

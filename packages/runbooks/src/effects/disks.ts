@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
-import { parseDisks, type Disk } from '@steward/pve-format'
+import { ownerOfVolume, parseDisks, type Disk } from '@steward/pve-format'
 import { block, ok } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { sayInUse } from '../storage/in-use.ts'
-import { lastBackupCheck } from './backups.ts'
+import { lastBackupChecks } from './backups.ts'
 import type { DeletesDisks } from './effect.ts'
 import { ownGuestChecks } from './guest-power.ts'
 import type { Context, EffectResult } from './result.ts'
@@ -14,19 +14,17 @@ export async function checkDeletion(effect: DeletesDisks, { pve }: Context): Pro
   if (!guest) return { checks: [] }
   const isGone = by === 'undo' && (await pve.guest.find(guest.vmid)) === null
   const all = isElsewhere || isGone ? [] : parseDisks((await pve.guest.config(guest)).values)
-  const own = all.filter(({ key, volume }) => ownerOf(volume) === guest.vmid && (keys?.includes(key) ?? true))
+  const own = all.filter(({ key, volume }) => ownerOfVolume(volume) === guest.vmid && (keys?.includes(key) ?? true))
   return {
     checks: [
       ...(isElsewhere ? [] : [await quorumCheck(guest.node, pve)]),
       ...(await sharedDiskChecks(own, { ...effect, guest }, pve)),
-      ...(by === 'removal' ? [await lastBackupCheck(guest, pve)] : []),
+      ...(by === 'removal' ? await lastBackupChecks(guest, own, pve) : []),
       ...(keys === undefined ? ownGuestChecks(guest, pve, 'block') : []),
     ],
     storages: own.flatMap(({ storage }) => storage ?? []),
   }
 }
-
-const ownerOf = (volid: string): number => Number(/^[^:/]+:.*?(?:vm|subvol|base|basevol)-(\d+)-[^/]*$/.exec(volid)?.[1])
 
 /** Without quorum, PVE destroys the disks and then fails at the configuration (docs/pve-behaviour.md §6.3). */
 const quorumCheck = async (node: string, pve: PveReader): Promise<RunCheck> =>
@@ -48,8 +46,13 @@ async function sharedDiskChecks(
     const inUse = sayInUse(others)
     if (inUse === null) return []
     if (by === 'undo') return [block(`disk-${volid}`, inUse)]
-    const names = await Promise.all(others.map(async (vmid) => (await pve.guest.ownerOf(vmid))?.name ?? String(vmid)))
-    return [block(`disk-${volid}`, say('delete.disk-used', { volid, guests: names.join(', ') }))]
+    return [block(`disk-${volid}`, say('delete.disk-used', { volid, guests: await namesOf(others, pve) }))]
   })
   return (await Promise.all(checks)).flat()
+}
+
+/** A guest that the user may not see is named by its VMID. */
+export async function namesOf(vmids: readonly number[], pve: PveReader): Promise<string> {
+  const names = vmids.map(async (vmid) => (await pve.guest.ownerOf(vmid))?.name ?? String(vmid))
+  return (await Promise.all(names)).join(', ')
 }

@@ -10,6 +10,7 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, StartsGuest, StopsGuest } from './effect.ts'
 import type { Context, EffectResult, SafetyCheck } from './result.ts'
+import { machineChecks } from './stored-disks.ts'
 
 const haChecks = (guest: EffectGuest): SafetyCheck[] =>
   haHealthy({ guest }).map((check) => ({ ...check, rules: ['ha-service-error'] }))
@@ -27,7 +28,8 @@ export function checkStop({ guest, forGood }: StopsGuest, { pve }: Context): Eff
   return { checks: [...haChecks(guest), ...ownGuestChecks(guest, pve, forGood ? 'block' : 'warning')] }
 }
 
-export async function checkStart(effect: StartsGuest, { pve }: Context): Promise<EffectResult> {
+export async function checkStart(effect: StartsGuest, context: Context): Promise<EffectResult> {
+  const { pve } = context
   const { guest, node, config, optional } = effect
   const ha = guest ? haChecks(guest) : []
   if (config === undefined) return { checks: ha, replaces: ['ha-service-error'] }
@@ -37,7 +39,9 @@ export async function checkStart(effect: StartsGuest, { pve }: Context): Promise
   const place = { kind: guest?.kind ?? ('rootfs' in known ? 'lxc' : 'qemu'), node, vmid: guest?.vmid ?? 0 } as const
   const obstacles = [
     ...partProblemChecks(values ? await readStart(values, place, pve) : []),
-    ...(place.kind === 'qemu' ? await cpuChecks(known, node, pve) : []),
+    ...(place.kind === 'qemu'
+      ? [...(await cpuChecks(known, node, pve)), ...(await machineChecks(known, context))]
+      : []),
   ]
   return {
     checks: [...ha, ...(optional ? obstacles.map(({ id, says }) => warn(id, says)) : obstacles)],

@@ -103,6 +103,10 @@ export const isUnsaved =
     return kind === 'qemu' && role === 'disk' && (!isOn(options['backup'] ?? '1') || volume.startsWith('/'))
   }
 
+/** With its mount path, if it has one. */
+export const diskName = ({ key, options }: Disk): string =>
+  options['mp'] === undefined ? key : `${key} (${options['mp']})`
+
 /** Compares with what was saved at that time, not with what the next backup would contain. */
 function unsavedIn(kind: GuestKind, own: ConfigValues, held: ConfigValues | null): string[] {
   const saved = new Set(parseDisks(held ?? own).flatMap((disk) => (isUnsaved(kind)(disk) ? [] : [placeOf(disk)])))

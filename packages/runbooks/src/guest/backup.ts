@@ -19,7 +19,7 @@ import type { GuestNow, LiveTask, StorageNow, PveReader } from '../pve-reader.ts
 import { say } from '../say.ts'
 import { optionWords } from '../shell-words.ts'
 import { bestStorage } from '../suggest.ts'
-import { isUnsaved, storagesOf } from './backup-contents.ts'
+import { diskName, isUnsaved, storagesOf } from './backup-contents.ts'
 import { readBackupProblems } from './backup-start.ts'
 import { partProblemChecks, type PartProblem } from './cards.ts'
 import { exists, quorum, unlocked } from './checks.ts'
@@ -173,14 +173,12 @@ function leftOutChecks({ leftOut = [], bound = [] }: Facts): RunCheck[] {
   ]
 }
 
-const nameOf = ({ key, options }: Disk): string => (options['mp'] === undefined ? key : `${key} (${options['mp']})`)
-
 function leftOutIn({ kind }: GuestNow, values: ConfigValues): Pick<Facts, 'leftOut' | 'bound'> {
   const disks = parseDisks(values).filter(isDataDisk)
   const isBound = ({ role, storage }: Disk) => role === 'mount' && storage === null
   // A disk of the node is saved like any other, unless it is excluded.
   const isLeftOut = (disk: Disk) => (kind === 'qemu' ? !isOn(disk.options['backup'] ?? '1') : isUnsaved(kind)(disk))
-  return { leftOut: disks.filter(isLeftOut).map(nameOf), bound: disks.filter(isBound).map(nameOf) }
+  return { leftOut: disks.filter(isLeftOut).map(diskName), bound: disks.filter(isBound).map(diskName) }
 }
 
 /** vzdump asks only about the volumes that it saves (pve-container: src/PVE/VZDump/LXC.pm, prepare). */

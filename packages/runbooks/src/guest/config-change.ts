@@ -130,10 +130,13 @@ export function needsOfChange(
   { before, wanted }: ChangeFacts,
 ): Need[] {
   const needs = Object.entries(wanted).flatMap(([key, line]): Need[] => {
-    const right = isCdrom(line ?? '') ? { privilege: 'VM.Config.CDROM' } : rightFor(kind, key)
+    // For a removal, PVE looks at the present line.
+    const drive = isDiskKey(key) ? (line ?? before[key] ?? '') : ''
+    const cloudInit = isCloudInitDrive(drive) ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' }] : []
+    const right = isCdrom(drive) ? { privilege: 'VM.Config.CDROM' } : rightFor(kind, key)
     // It affects the node (qemu-server: src/PVE/API2/Qemu.pm); PVE does not require this for containers.
     const atNode = kind === 'qemu' && key === 'startup' ? [{ path: '/', privilege: 'Sys.Modify' }] : []
-    return right === null ? [] : [{ path: `/vms/${vmid}`, ...right }, ...atNode]
+    return right === null ? [] : [{ path: `/vms/${vmid}`, ...right }, ...atNode, ...cloudInit]
   })
   const cards = Object.keys(wanted).filter(isNetworkKey)
   return unlike([...needs, ...bridgeNeeds(cards.flatMap((key) => [before[key], wanted[key]]))])

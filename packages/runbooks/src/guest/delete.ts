@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import { baseOf, isDataDisk, isEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { baseOf, isDataDisk, isEnabled, ownerOfVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { path } from '../text.ts'
@@ -88,11 +88,11 @@ async function clonesOn({ node, kind, vmid }: GuestNow, values: ConfigValues, pv
   const volumes = await Promise.all(
     [...storages].map((storage) => pve.storage.files({ node, storage, content }).catch(whenUnseen)),
   )
-  const clones = volumes.flat().flatMap(({ volid }) => (baseOf(volid) === vmid ? (ownerOf(volid) ?? []) : []))
+  const clones = volumes
+    .flat()
+    .flatMap(({ volid }) => (baseOf(volid) === vmid ? (ownerOfVolume(volid)?.toString() ?? []) : []))
   return Promise.all([...new Set(clones)].toSorted().map(async (id) => (await pve.guest.find(Number(id)))?.name ?? id))
 }
-
-const ownerOf = (volid: string) => /-(\d+)-/.exec(volid.split('/').at(-1) ?? '')?.[1]
 
 /** The storage is hidden, or cannot be reached now: PVE checks it itself, which the plan mentions. */
 function whenUnseen(error: unknown): [] {

@@ -1,4 +1,4 @@
-import { isDataDisk as holdsData, parseDisk, parseProperty } from '@steward/pve-format'
+import { isDataDisk as holdsData, ownerOfVolume, parseDisk, parseProperty } from '@steward/pve-format'
 
 /** Options of a disk that can change without another volume, with the values that PVE accepts. */
 const options: Readonly<Record<string, RegExp>> = {
@@ -21,3 +21,10 @@ export const isCloudInitDrive = (line: string): boolean => parseDisk('ide0', lin
 /** A disk with the guest's own data. */
 export const isDataDisk = (key: string, line: string): boolean =>
   /^(scsi|virtio|sata|ide)\d+$/.test(key) && holdsData(parseDisk(key, line))
+
+/**
+ * PVE lists a detached volume as unused only if it is the guest's own, and never a container's root disk (qemu-server:
+ * src/PVE/QemuServer.pm, vmconfig_register_unused_drive; pve-container: src/PVE/LXC/Config.pm).
+ */
+export const becomesUnused = (vmid: number, key: string, volid: string): boolean =>
+  key !== 'rootfs' && ownerOfVolume(volid) === vmid

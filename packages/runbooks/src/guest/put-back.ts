@@ -11,6 +11,7 @@ import { orderStep } from './boot-order.ts'
 import { unprotected } from './checks.ts'
 import { configBook, readChange, type ConfigFacts } from './config.ts'
 import { changeStep, nextLines, noChange, sameValue, withRoot, type Lines } from './config-change.ts'
+import { becomesUnused } from './drive-line.ts'
 import { displayName, present, titleParams, Vmid } from './facts.ts'
 import { unlike } from './vm-rights.ts'
 
@@ -134,12 +135,20 @@ function lineChecks(guest: GuestNow, facts: Facts): RunCheck[] {
     return holdsData && !disks.some((other) => volumeIn(wanted[other]) === disk.volume)
   })
   const replaced = detached.filter((key) => wanted[key] !== null)
+  const volumeAt = (key: string) => volumeIn(before[key])
+  const dropped = detached.filter((key) => !becomesUnused(guest.vmid, key, volumeAt(key)))
   const root = rootKeys(guest, facts)
   const about = (id: 'root' | 'detached' | 'older-disk', keys: readonly string[]) =>
     keys.length === 0 ? [] : [warn(id, say(`put-back.${id}`, { keys: keys.join(', ') }))]
   return [
     ...about('root', root),
-    ...about('detached', detached),
+    ...about(
+      'detached',
+      detached.filter((key) => !dropped.includes(key)),
+    ),
+    ...(dropped.length > 0
+      ? [warn('dropped', say('put-back.dropped', { volumes: dropped.map(volumeAt).join(', ') }))]
+      : []),
     ...about('older-disk', replaced),
     ...unprotected(isProtected && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
   ]

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { defineRunbook, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
 import type { Effect } from '../effects/effect.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -55,6 +55,9 @@ export const checksToRollBack = ({ name }: { name: string }, facts: RollbackFact
   ...unlocked(facts),
   ...noTemplate(facts),
   snapshotExists(facts, name),
+  ...(facts.snapshots.some((one) => one.name === name && one.state !== null)
+    ? [block('unfinished', say('savepoint.unfinished'))]
+    : []),
   ...(facts.byHa && holdsMemory(facts.snapshots, name) ? [warn('ha-memory', say('snapshot.ha-memory'))] : []),
   ...replicationChecks(facts),
 ]

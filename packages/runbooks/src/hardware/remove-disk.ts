@@ -5,6 +5,7 @@ import { disk as diskField, guest as guestField } from '../fields.ts'
 import { exists, quorum, unlocked, unprotected } from '../guest/checks.ts'
 import { configBook, readChange, type ConfigFacts } from '../guest/config.ts'
 import { noChange, writeLines } from '../guest/config-change.ts'
+import { becomesUnused } from '../guest/drive-line.ts'
 import { displayName, present, readGuest, titleParams, Vmid, type GuestFacts } from '../guest/facts.ts'
 import { busOf, freeSlots, usualOptions } from '../guest/slots.ts'
 import type { GuestPlace, PveReader } from '../pve-reader.ts'
@@ -43,7 +44,15 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachFacts>({
     ...(input.disk === 'rootfs' ? [block('root', say('hardware.root'))] : []),
     ...(facts.boots && input.disk !== 'rootfs' ? [warn('boots', say('hardware.boots'))] : []),
   ],
-  impact: () => ({ downtime: 'none', data: 'none', says: say('hardware.stays') }),
+  impact({ vmid, disk }, { before }) {
+    const { volume } = parseDisk(disk, before[disk] ?? '')
+    const isListed = volume === '' || becomesUnused(vmid, disk, volume)
+    return {
+      downtime: 'none',
+      data: 'none',
+      says: isListed ? say('hardware.stays') : say('put-back.dropped', { volumes: volume }),
+    }
+  },
 })
 
 const AttachInput = z.object({ vmid: Vmid, disk: z.string().regex(/^unused\d{1,3}$/) })

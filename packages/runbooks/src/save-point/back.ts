@@ -1,12 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
-import { isDataDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
 import type * as z from 'zod'
 import { block, defineRunbook, ok, type Part } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
 import { createContext, type Context } from '../effects/result.ts'
-import { rollsBackToNewestOnly } from '../effects/snapshots.ts'
+import { rollsBackToNewestOnly } from '../effects/rollback.ts'
 import { checksToRollBack, readToRollBack, rollbackSteps, type RollbackFacts } from '../guest/rollback.ts'
-import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
 import { judgeEach, leftOutOf, remarks, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
 import { savePointOf } from './mark.ts'
@@ -15,7 +13,7 @@ import { SavePointInput } from './remove.ts'
 
 type Input = z.infer<typeof SavePointInput>
 
-/** `newer`: later save points, which have to be removed first. `changed`: settings that return to their former values. */
+/** `newer`: later save points, which have to be removed first. */
 type Able = {
   vmid: number
   facts: RollbackFacts
@@ -23,9 +21,6 @@ type Able = {
   /** It was running at the save point. Absent in older records. */
   ran?: boolean
   newer: readonly string[]
-  changed: readonly string[]
-  /** Disks that were added since. Absent in older records. */
-  detached?: readonly string[]
   /** Warnings of the safety checks. Absent in older records. */
   notes?: readonly Remark[]
 }
@@ -57,14 +52,11 @@ export const savePointReturn = defineRunbook<Input, Facts>({
       label: points[0]?.label ?? null,
       // The name has the time of the plan, and the snapshots were taken a little later.
       at: takenAt.length > 0 ? Math.min(...takenAt) : (points[0]?.at ?? null),
-      able: await Promise.all(
-        judged.flatMap(({ vmid, found, reasons }) => {
-          const guest = found?.facts.guest
-          return guest && reasons.length === 0
-            ? [withChanges({ vmid, guest, name, ran: running.includes(vmid), ...found }, pve)]
-            : []
-        }),
-      ),
+      able: judged.flatMap(({ vmid, found, reasons }) => {
+        if (!found || reasons.length > 0) return []
+        const { facts, newer, notes } = found
+        return [{ vmid, facts, newer, notes, runs: facts.guest?.status === 'running', ran: running.includes(vmid) }]
+      }),
       leftOut: leftOutOf(judged),
       networks: await changedNetworks(networks, pve),
     }
@@ -84,7 +76,7 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   otherwise: (_, { networks = [] }) => networks.map(putBackOf),
 })
 
-async function judge({ vmid, name, ran }: Pick<Found, 'vmid' | 'name' | 'ran'>, context: Context) {
+async function judge({ vmid, name, ran }: { vmid: number; name: string; ran: boolean }, context: Context) {
   const { pve } = context
   const facts = await readToRollBack(vmid, pve)
   const own = facts.snapshots.find((one) => one.name === name)
@@ -92,11 +84,10 @@ async function judge({ vmid, name, ran }: Pick<Found, 'vmid' | 'name' | 'ran'>, 
   const later = facts.snapshots.filter((one) => own && (one.takenAt ?? 0) > (own.takenAt ?? 0))
   // Snapshots of people are never removed: such a guest is left out, with the reason.
   const mayGo = later.length > 0 && later.every((one) => savePointOf(one) !== null)
-  const mustGo = mayGo && facts.guest && (await rollsBackToNewestOnly(facts.guest, context)) ? later : []
+  const mustGo = mayGo && facts.guest && (await rollsBackToNewestOnly(facts.guest, name, context)) ? later : []
   const without = { ...facts, snapshots: facts.snapshots.filter((one) => !mustGo.includes(one)) }
   const against: RunCheck[] = [
     ...(own && !point ? [block('foreign', say('savepoint.foreign', { snapshot: name }))] : []),
-    ...(own?.state ? [block('unfinished', say('savepoint.unfinished'))] : []),
     // Steward would return to that moment too, and forget this change in the middle of it.
     ...(facts.self ? [block('self', say('savepoint.self'))] : []),
   ]
@@ -114,37 +105,6 @@ async function judge({ vmid, name, ran }: Pick<Found, 'vmid' | 'name' | 'ran'>, 
   }
 }
 
-type Found = {
-  vmid: number
-  ran: boolean
-  guest: GuestNow
-  name: string
-  facts: RollbackFacts
-  newer: readonly string[]
-  notes: readonly Remark[]
-}
-
-async function withChanges({ vmid, guest, name, facts, newer, ran, notes }: Found, pve: PveReader): Promise<Able> {
-  const [{ values, pending }, then] = await Promise.all([
-    pve.guest.config(guest),
-    pve.guest.snapshotConfig(guest, name),
-  ])
-  // A rollback also discards changes that wait for a restart.
-  const changed = [...new Set([...changedSince(then, values), ...Object.keys(pending)])].toSorted()
-  const before = new Set(parseDisks(then).map(({ volume }) => volume))
-  const detached = parseDisks(values).flatMap((disk) =>
-    isDataDisk(disk) && disk.storage !== null && !before.has(disk.volume) ? [disk.key] : [],
-  )
-  return { vmid, facts, runs: guest.status === 'running', ran, newer, changed, notes, detached }
-}
-
-/** PVE keeps these at a rollback, or sets them itself (pve-guest-common: src/PVE/AbstractConfig.pm). */
-const notRestored =
-  /^(?:description|digest|lock|parent|pending|snaptime|snapstate|snapshots|vmstate|vmgenid|running\w+|unused\d+)$/
-
-const changedSince = (then: ConfigValues, now: ConfigValues): string[] =>
-  Object.keys({ ...then, ...now }).filter((key) => !notRestored.test(key) && then[key] !== now[key])
-
 function checksOf(_: Input, { able, leftOut, networks = [] }: Facts): RunCheck[] {
   return [
     able.length === 0
@@ -156,14 +116,10 @@ function checksOf(_: Input, { able, leftOut, networks = [] }: Facts): RunCheck[]
   ]
 }
 
-const lossesOf = ({ newer, changed, runs, ran, detached = [] }: Able): Remark[] => [
-  ...(detached.length > 0 ? [{ id: 'detached', says: say('put-back.detached', { keys: detached.join(', ') }) }] : []),
+const lossesOf = ({ newer, runs, ran }: Able): Remark[] => [
   ...(runs ? [{ id: 'runs', says: say('savepoint.restarts') }] : []),
   ...(ran && !runs ? [{ id: 'starts', says: say('savepoint.starts') }] : []),
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),
-  ...(changed.length > 0
-    ? [{ id: 'settings', says: say('savepoint.settings-return', { settings: changed.join(', ') }) }]
-    : []),
 ]
 
 function partsFor(name: string, { vmid, facts, runs, ran = false, newer }: Able): Part[] {

@@ -24,7 +24,7 @@ export const node = {
   'node-power.missing': 'Node {{node}} not found',
   'node-power.online': '{{node}} is online',
   'node-power.away': '{{node}} is offline',
-  'node-power.no-guests': 'No running guests are affected',
+  'node-power.no-guests': 'No guests are running on the node',
   'node-power.guests-stop_one': '{{count}} guest is shut down: {{names}}',
   'node-power.guests-stop_other': '{{count}} guests are shut down: {{names}}',
   'node-power.ha-moves_one': 'HA migrates {{count}} guest to other nodes: {{names}}',

@@ -15,7 +15,7 @@ export const safety = {
   'safety.qcow2-pauses':
     'The VM pauses while QEMU makes or removes a snapshot in a qcow2 file ({{disks}}): for seconds, or for minutes with a large disk on NFS',
   'safety.machine-too-old':
-    'Snapshots as a volume chain need machine version 10.0 or newer, and this VM has {{version}}. Shut it down first, or raise the version.',
+    'A storage with snapshots as a volume chain needs machine version 10.0 or newer, and this VM has {{version}}. Raise the version in PVE.',
   'safety.fuse': 'FUSE is enabled. A FUSE mount can hang the container when it is frozen for the snapshot.',
   'safety.zfs-other-tools':
     'PVE does not list ZFS snapshots of other tools on {{storages}}. A newer one prevents the rollback, after the later save points are already removed. Check with zfs list -t snapshot.',
@@ -32,8 +32,9 @@ export const safety = {
     'HA resets {{nodes}} about 60 s after quorum is lost, with any guest that is migrated there. Bring back the missing vote, add a QDevice, or disarm HA first.',
   'safety.ha-reset-costs': 'A reset of {{nodes}} is the same as a power failure',
   'safety.ceph-unknown': 'Could not check whether Ceph keeps working without {{node}}',
-  'safety.ceph-safe': 'Ceph keeps working without {{node}}',
-  'safety.ceph-degraded': 'Ceph keeps working without {{node}}, but some data already has too few copies',
+  'safety.ceph-safe': 'Ceph allows each OSD and monitor of {{node}} to stop',
+  'safety.ceph-degraded':
+    'Ceph allows each OSD and monitor of {{node}} to stop, but some data already has too few copies',
   'safety.ceph-unsafe': 'Without {{node}}, Ceph would stop the disks of guests. Ceph reports: {{words}}',
   'safety.major-upgrade':
     'This would upgrade {{node}} from PVE {{from}} to PVE {{to}}. Follow the upgrade guide of Proxmox in the node’s shell, starting with its checklist.',
@@ -47,6 +48,9 @@ export const safety = {
   'ceph.degraded': 'Ceph is still recovering',
   'ceph.noout-by-hand':
     'Steward cannot set the Ceph flag noout here: that needs Sys.Modify on / and the address of another Ceph node. Set it yourself, and clear it afterwards.',
-  'safety.zfs-newer_one': '{{disk}} has a newer ZFS snapshot of another tool ({{snapshot}}), which prevents the rollback. Remove it on the node first.',
-  'safety.zfs-newer_other': '{{disk}} has {{count}} newer ZFS snapshots of another tool, up to {{snapshot}}, which prevent the rollback. Remove them on the node first.',
+  'safety.zfs-newer_one':
+    '{{disk}} has a newer ZFS snapshot of another tool ({{snapshot}}), which prevents the rollback. Remove it on the node first.',
+  'safety.zfs-newer_other':
+    '{{disk}} has {{count}} newer ZFS snapshots of another tool, up to {{snapshot}}, which prevent the rollback. Remove them on the node first.',
+  'safety.rollback-others': 'Disk {{volid}} is now used by {{guests}}. The rollback would discard its newer data too.',
 } as const

@@ -24,7 +24,7 @@ export const node = translationOf<typeof english>()({
   'node-power.missing': '节点 {{node}} 不存在',
   'node-power.online': '{{node}} 在线',
   'node-power.away': '{{node}} 离线',
-  'node-power.no-guests': '没有受影响的运行中客户机',
+  'node-power.no-guests': '节点上没有运行中的客户机',
   'node-power.guests-stop_other': '{{count}} 台客户机将关机：{{names}}',
   'node-power.ha-moves_other': 'HA 会把 {{count}} 台客户机迁移到其他节点：{{names}}',
   'node-power.ha-waits_other': 'HA 会停止 {{count}} 台客户机，节点恢复后再启动：{{names}}',

@@ -15,7 +15,7 @@ export const safety = translationOf<typeof english>()({
   'safety.reserved-too-much': '存储 {{storage}} 未启用精简置备：快照需要立即占用 {{size}}，但仅有 {{free}} 可用',
   'safety.qcow2-pauses':
     'QEMU 在 qcow2 文件（{{disks}}）中创建或删除快照时虚拟机会暂停：通常几秒，NFS 上的大磁盘可达数分钟',
-  'safety.machine-too-old': '卷链快照要求机器类型版本不低于 10.0，该虚拟机为 {{version}}。请先关机，或提高版本。',
+  'safety.machine-too-old': '卷链快照要求机器类型版本不低于 10.0，该虚拟机为 {{version}}。请在 PVE 中提高版本。',
   'safety.fuse': '已启用 FUSE。为创建快照而冻结容器时，FUSE 挂载可能使容器卡死。',
   'safety.zfs-other-tools':
     'PVE 不会列出其他工具在 {{storages}} 上创建的 ZFS 快照。较新的此类快照会阻止回滚，而此时较新的还原点已被删除。请用 zfs list -t snapshot 检查。',
@@ -29,8 +29,8 @@ export const safety = translationOf<typeof english>()({
     '失去仲裁约 60 秒后，HA 会重置 {{nodes}} 及迁移到其上的客户机。请先恢复缺少的投票、添加 QDevice 或解除 HA。',
   'safety.ha-reset-costs': '重置 {{nodes}} 等同于断电',
   'safety.ceph-unknown': '无法检查 Ceph 在没有 {{node}} 时能否继续工作',
-  'safety.ceph-safe': '没有 {{node}} 时 Ceph 仍可继续工作',
-  'safety.ceph-degraded': '没有 {{node}} 时 Ceph 仍可继续工作，但部分数据的副本已经不足',
+  'safety.ceph-safe': 'Ceph 允许停止 {{node}} 的每个 OSD 和监视器',
+  'safety.ceph-degraded': 'Ceph 允许停止 {{node}} 的每个 OSD 和监视器，但部分数据的副本已经不足',
   'safety.ceph-unsafe': '没有 {{node}} 时，Ceph 会停止客户机的磁盘读写。Ceph 报告：{{words}}',
   'safety.major-upgrade':
     '这会把 {{node}} 从 PVE {{from}} 升级到 PVE {{to}}。请在节点的 Shell 中按照 Proxmox 的升级指南操作，先运行其检查清单。',
@@ -44,5 +44,7 @@ export const safety = translationOf<typeof english>()({
   'ceph.degraded': 'Ceph 仍在恢复',
   'ceph.noout-by-hand':
     'Steward 在此无法设置 Ceph 标志 noout：这需要 / 上的 Sys.Modify 权限和另一个 Ceph 节点的地址。请自行设置，并在之后清除。',
-  'safety.zfs-newer_other': '{{disk}} 上有 {{count}} 个其他工具创建的较新 ZFS 快照（最新为 {{snapshot}}），会阻止回滚。请先在节点上删除。',
+  'safety.zfs-newer_other':
+    '{{disk}} 上有 {{count}} 个其他工具创建的较新 ZFS 快照（最新为 {{snapshot}}），会阻止回滚。请先在节点上删除。',
+  'safety.rollback-others': '磁盘 {{volid}} 现在由 {{guests}} 使用，回滚会一并丢弃其较新的数据。',
 })

@@ -1,0 +1,38 @@
+import { seriousFindings } from '../every-route.ts'
+import { expect, test } from '../world.ts'
+
+test.use({ scenario: 'upgraded' })
+
+test('a major upgrade is refused with its checklist, and cannot be overridden', async ({ page, signIn }) => {
+  await signIn(page)
+  await page.waitForURL('**/c/upgraded')
+  await page.goto(`/c/upgraded/runs/new?runbook=node-update&input=${encodeURIComponent('{"node":"px2"}')}`)
+  await expect(page.getByText('This would upgrade px2 from PVE 8 to PVE 9')).toBeVisible()
+  await expect(page.getByText('pve8to9 --full')).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Override…' })).toHaveCount(0)
+  expect(await seriousFindings(page)).toEqual([])
+})
+
+test.describe('two nodes with HA whose QDevice is gone', () => {
+  test.use({ scenario: 'two-nodes' })
+  test('a reboot is blocked, and starts only after the override and the typed name', async ({
+    page,
+    signIn,
+    simulator,
+  }) => {
+    await signIn(page)
+    await page.waitForURL('**/c/two-nodes')
+    await simulator.event('qdevice-disconnect', {})
+    await page.goto(
+      `/c/two-nodes/runs/new?runbook=node-power&input=${encodeURIComponent('{"node":"pve2","command":"reboot"}')}`,
+    )
+    await expect(page.getByText(/Failed · HA resets pve1/)).toBeVisible()
+    await page.getByRole('button', { name: 'Override…' }).click()
+    await expect(page.getByText(/Overridden · HA resets pve1/)).toBeVisible()
+    expect(await seriousFindings(page)).toEqual([])
+    await page.getByRole('textbox').fill('pve2')
+    await page.getByRole('button', { name: 'Reboot pve2' }).click()
+    await page.waitForURL(/\/runs\/\d+$/)
+    await expect(page.getByText(/Overridden · HA resets pve1/)).toBeAttached()
+  })
+})

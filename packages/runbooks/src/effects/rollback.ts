@@ -1,0 +1,121 @@
+import type { RunCheck } from '@steward/contracts'
+import { isDataDisk, ownerOfVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { isDataset } from '../channel/commands.ts'
+import { block, warn } from '../define-runbook.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { lastBackupChecks } from './backups.ts'
+import { namesOf } from './disks.ts'
+import type { EffectGuest, RollsBackSnapshot } from './effect.ts'
+import { ownGuestChecks } from './guest-power.ts'
+import type { Context, EffectResult } from './result.ts'
+import { isZfs, keysOf, storagesOf, storedDisks, type StoredDisk } from './stored-disks.ts'
+
+/** pve-storage: volume_rollback_is_possible of ZFSPoolPlugin.pm, and of Plugin.pm and LVMPlugin.pm for chains. */
+const newestOnly = (disks: readonly StoredDisk[]): string[] =>
+  storagesOf(disks.filter((disk) => isZfs(disk) || disk.traits?.chained))
+
+/** Whether newer snapshots have to be deleted before a rollback to this one. */
+export const rollsBackToNewestOnly = async (guest: EffectGuest, name: string, context: Context): Promise<boolean> =>
+  newestOnly(await storedDisks(await context.pve.guest.snapshotConfig(guest, name), context)).length > 0
+
+/** PVE rolls back the volumes of the snapshot, not the present ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
+export async function checkRollback(effect: RollsBackSnapshot, context: Context): Promise<EffectResult> {
+  const { guest, name, deletedFirst = [] } = effect
+  const { pve } = context
+  const [saved, now] = await Promise.all([pve.guest.snapshotConfig(guest, name), pve.guest.config(guest)])
+  const disks = await storedDisks(saved, context)
+  const storages = newestOnly(disks)
+  const listed = storages.length === 0 ? [] : await pve.guest.snapshots(guest)
+  const [newest] = listed
+    .filter((one) => !deletedFirst.includes(one.name))
+    .toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))
+  const known = listed.map((one) => one.name)
+  return {
+    checks: [
+      ...(newest && newest.name !== name
+        ? [block('newest', say('snapshot.not-newest', { snapshot: newest.name, storages: storages.join(', ') }))]
+        : []),
+      ...(await otherToolsChecks(effect, { disks: disks.filter(isZfs), known }, pve)),
+      ...(await otherGuestChecks(guest, disks, pve)),
+      // A rollback also discards changes that wait for a restart.
+      ...settingChecks(guest, { saved, now: now.values, pending: Object.keys(now.pending) }),
+      ...(await lastBackupChecks(guest, disks, pve)),
+      ...ownGuestChecks(guest, pve, 'warning'),
+    ],
+    storages: storagesOf(disks),
+  }
+}
+
+/** Volumes of Kubernetes, for example, move from one VM to another. */
+async function otherGuestChecks(
+  { vmid }: EffectGuest,
+  disks: readonly StoredDisk[],
+  pve: PveReader,
+): Promise<RunCheck[]> {
+  const checks = disks.map(async ({ volume: volid }) => {
+    const others = (await pve.storage.usersOf(volid)).filter((user) => user !== vmid)
+    if (others.length === 0) return []
+    return [block(`disk-${volid}`, say('safety.rollback-others', { volid, guests: await namesOf(others, pve) }))]
+  })
+  return (await Promise.all(checks)).flat()
+}
+
+/** PVE keeps these at a rollback, or sets them itself. */
+const notRestored =
+  /^(?:description|digest|lock|parent|pending|snaptime|snapstate|snapshots|vmstate|vmgenid|running\w+|unused\d+)$/
+
+type Settings = { saved: ConfigValues; now: ConfigValues; pending: readonly string[] }
+
+function settingChecks({ vmid }: EffectGuest, { saved, now, pending }: Settings): RunCheck[] {
+  const differing = Object.keys({ ...saved, ...now }).filter((key) => !notRestored.test(key) && saved[key] !== now[key])
+  const changed = [...new Set([...differing, ...pending])].toSorted()
+  const before = new Set(parseDisks(saved).map(({ volume }) => volume))
+  const detached = parseDisks(now).filter(
+    (disk) => isDataDisk(disk) && ownerOfVolume(disk.volume) === vmid && !before.has(disk.volume),
+  )
+  return [
+    ...(changed.length > 0
+      ? [warn('settings', say('savepoint.settings-return', { settings: changed.join(', ') }))]
+      : []),
+    ...(detached.length > 0 ? [warn('detached', say('put-back.detached', { keys: keysOf(detached) }))] : []),
+  ]
+}
+
+/** ZFS refuses a rollback past any newer snapshot. PVE deletes only those of its replication. */
+async function otherToolsChecks(
+  { guest, name, deletedFirst = [] }: RollsBackSnapshot,
+  { disks, known }: { disks: readonly StoredDisk[]; known: readonly string[] },
+  pve: PveReader,
+): Promise<RunCheck[]> {
+  const unlisted: StoredDisk[] = []
+  for (const disk of disks) {
+    const all = await listOnZfs(disk, guest.node, pve)
+    if (all === null || !all.includes(name)) {
+      unlisted.push(disk)
+      continue
+    }
+    const newer = all
+      .slice(all.indexOf(name) + 1)
+      .filter((one) => !known.includes(one) && !one.startsWith('__replicate_'))
+    if (newer.length > 0)
+      return [
+        block(
+          'other-tools',
+          say('safety.zfs-newer', { count: newer.length, snapshot: newer.at(-1) ?? '', disk: disk.key }),
+        ),
+      ]
+  }
+  return unlisted.length > 0 && deletedFirst.length > 0
+    ? [warn('other-tools', say('safety.zfs-other-tools', { storages: storagesOf(unlisted).join(', ') }))]
+    : []
+}
+
+/** The oldest first; null without SSH access, and for a pool on another host. */
+async function listOnZfs({ traits, volume }: StoredDisk, node: string, pve: PveReader): Promise<string[] | null> {
+  // The name of a linked clone begins with its base.
+  const dataset = `${traits?.pool ?? ''}/${volume.split(/[:/]/).at(-1) ?? ''}`
+  if (traits?.kind !== 'zfspool' || !isDataset(dataset)) return null
+  const printed = await pve.node.printed({ name: 'zfs-snapshots', dataset }, node)
+  return printed?.status === 0 ? printed.output.split('\n').flatMap((line) => line.split('@')[1] ?? []) : null
+}

@@ -1,0 +1,35 @@
+import type { RunCheck } from '@steward/contracts'
+import { isAtLeast, isDataDisk, parseDisks, type ConfigValues, type Disk } from '@steward/pve-format'
+import { block } from '../define-runbook.ts'
+import type { StorageTraits } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import type { Context } from './result.ts'
+
+export type StoredDisk = Disk & { storage: string; traits: StorageTraits | undefined }
+
+/** The data disks of a configuration that are on a storage, with the properties of that storage. */
+export async function storedDisks(values: ConfigValues, context: Context): Promise<StoredDisk[]> {
+  const traits = await context.once('traits', '', () => context.pve.safety.storageTraits())
+  return parseDisks(values).flatMap((disk) =>
+    isDataDisk(disk) && disk.storage !== null
+      ? [{ ...disk, storage: disk.storage, traits: traits.get(disk.storage) }]
+      : [],
+  )
+}
+
+export const isZfs = ({ traits }: StoredDisk): boolean => traits?.kind === 'zfspool' || traits?.kind === 'zfs'
+export const isChained = ({ traits, volume }: StoredDisk): boolean =>
+  traits?.chained === true && volume.endsWith('.qcow2')
+export const keysOf = (disks: readonly Disk[]): string => disks.map(({ key }) => key).join(', ')
+export const storagesOf = (disks: readonly StoredDisk[]): string[] => [...new Set(disks.map(({ storage }) => storage))]
+
+/**
+ * PVE neither starts nor snapshots an older machine with a volume chain, and Windows VMs keep the version of their
+ * creation (qemu-server: src/PVE/QemuServer.pm, print_drive_commandline_full and qemu_volume_snapshot).
+ */
+export async function machineChecks(values: ConfigValues, context: Context): Promise<RunCheck[]> {
+  const version = /\bpc-(?:i440fx-|q35-)?(\d+\.\d+)/.exec(values['machine'] ?? '')?.[1]
+  if (version === undefined || isAtLeast(version, '10.0')) return []
+  const hasChain = (await storedDisks(values, context)).some(isChained)
+  return hasChain ? [block('machine', say('safety.machine-too-old', { version }))] : []
+}
