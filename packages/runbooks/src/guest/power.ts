@@ -275,8 +275,10 @@ const frozen = (action: PowerAction, { vmid }: GuestNow): RunCheck[] =>
       : []
 
 /** PVE reports "running" although it is paused, or was paused by QEMU because of a write error. */
-function oddState(action: PowerAction, { stuck }: Facts, { qmp, ha }: GuestNow): RunCheck[] {
+function oddState(action: PowerAction, { stuck }: Facts, { qmp, ha, vmid }: GuestNow): RunCheck[] {
   const state = qmp ?? ''
+  if (state === 'inmigrate' && (action === 'start' || action === 'resume'))
+    return [{ ...block('state', say('power.incoming')), instead: stopOf(vmid) }]
   if (action === 'start')
     return [block('state', say(state === 'prelaunch' ? 'power.left-process' : 'power.stands-still', { state }))]
   if (action === 'resume' && state === 'prelaunch') return [warn('state', say('power.never-ran'))]

@@ -32,6 +32,8 @@ type Facts = {
   missing: readonly FiledDisk[] | null
   /** For disks on the target's own storages: their age. */
   replica: { ageSec: number | null } | null
+  /** A migration was interrupted, so a disk on the target's own storage may be a part of one. Absent in older records. */
+  mayBePartial?: boolean
   leavesFolder: boolean
 }
 
@@ -58,6 +60,7 @@ export const guestStartElsewhere = defineRunbook<Wanted, Facts>({
     return [
       moveStep(guest, input.target),
       ...(guest.lock === null ? [] : [unlockStep(there)]),
+      ...(guest.lock === 'migrate' && guest.kind === 'qemu' ? [endIncomingStep(there)] : []),
       ...(media.length === 0 ? [] : [ejectStep(there, media)]),
       disksStep(there),
       ...(input.start ? [startStep(there, guest.node)] : []),
@@ -82,6 +85,14 @@ function startStep(there: GuestNow, from: string): Step {
   const start = powerStep('start', there)
   return { ...start, guard: async (pve) => (await stillOff(pve, [from])) ?? (await start.guard?.(pve)) ?? null }
 }
+
+/** The target of a live migration has a process that still waits for the VM's memory, and PVE starts no second one. */
+const endIncomingStep = (there: GuestNow): Step => ({
+  ...powerStep('stop', there),
+  id: 'end-incoming',
+  title: say('elsewhere.end-incoming', { target: there.node }),
+  undo: 'nothing-to-undo',
+})
 
 /** It is the last guest in a removed node's directory, which no page shows after the move. */
 export async function leavesFolder(pve: PveReader, { node: from }: FiledGuest): Promise<boolean> {
@@ -130,6 +141,7 @@ async function readFacts({ vmid, target: name }: Wanted, pve: PveReader): Promis
     quorate,
     missing,
     replica: job || isCopy ? { ageSec } : null,
+    mayBePartial: isCopy && guest.lock === 'migrate',
     leavesFolder: leaves,
   }
 }
@@ -182,7 +194,7 @@ function checksFor({ target: name }: Wanted, facts: Facts, guest: FiledGuest): R
 const haCheck = ({ ha }: FiledGuest): RunCheck[] =>
   ha.managed ? [block('ha', say('elsewhere.ha', { state: ha.state ?? '?' }))] : []
 
-function diskChecks({ missing, replica }: Facts, guest: FiledGuest, target: string): RunCheck[] {
+function diskChecks({ missing, replica, mayBePartial }: Facts, guest: FiledGuest, target: string): RunCheck[] {
   if (missing === null) return [warn('disks', say('elsewhere.disks-unknown'))]
   const gone = missing.filter(({ cdrom }) => !cdrom)
   if (gone.length > 0)
@@ -194,7 +206,14 @@ function diskChecks({ missing, replica }: Facts, guest: FiledGuest, target: stri
     ]
   const media = missing.map(({ volid }) => warn(`media-${volid}`, say('elsewhere.media', { volid, target })))
   if (!replica) return [ok('disks', say('elsewhere.disks', { target })), ...media]
-  return [warn('replica', sayReplica(replica, target)), ...media]
+  // Only a finished replication shows that the target has ever had the whole disk.
+  if (mayBePartial && replica.ageSec === null)
+    return [block('replica', say('elsewhere.partial', { target, node: guest.node }))]
+  return [
+    warn('replica', sayReplica(replica, target)),
+    ...(mayBePartial ? [warn('partial', say('elsewhere.partly-updated', { target }))] : []),
+    ...media,
+  ]
 }
 
 function sayReplica({ ageSec }: NonNullable<Facts['replica']>, target: string): Said {

@@ -88,4 +88,5 @@ export const power = {
     'The lock file of the guest is held, usually by PVE’s cleanup after a stop. The request is sent again after 20 seconds.',
   'power.storage-disabled':
     'Storage {{storage}} ({{key}}) is disabled on {{node}}. Enable it, or remove {{key}}, then retry.',
+  'power.incoming': 'The VM waits for its memory from a migration. If that has ended, stop the VM, then start it.',
 } as const

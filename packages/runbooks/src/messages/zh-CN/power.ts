@@ -83,4 +83,5 @@ export const power = translationOf<typeof english>()({
   'power.again-too-early': '客户机刚启动，请求丢失，已重新发送。',
   'power.again-clean-up': '客户机的锁文件被占用，通常是 PVE 在停止后进行清理。20 秒后将重新发送请求。',
   'power.storage-disabled': '存储 {{storage}}（{{key}}）在 {{node}} 上已禁用。请启用该存储或移除 {{key}} 后重试。',
+  'power.incoming': '虚拟机正在等待迁移传来的内存。如果迁移已结束，请先停止再启动。',
 })
