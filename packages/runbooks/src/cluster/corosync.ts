@@ -45,12 +45,12 @@ export const corosyncEdit = defineRunbook<Wanted, Facts>({
   input: Input,
   subject: () => membershipHold,
   async read(input, pve) {
-    const [membership, shared, quorate, printed] = await Promise.all([
+    const [membership, shared, { quorate, node }] = await Promise.all([
       pve.cluster.membership(),
       pve.cluster.sharedVersion(),
-      pve.cluster.quorate(),
-      pve.node.printed({ name: 'corosync-read' }),
+      sideWithQuorum(pve),
     ])
+    const printed = await pve.node.printed({ name: 'corosync-read' }, node)
     const members = membership?.members.map((one) => ({ ...one })) ?? null
     const file = printed?.status === 0 ? { at: printed.node, digest: printed.digest, text: printed.output } : null
     // A running corosync may have an older version, and refuses a configuration that is older than the file.
@@ -183,8 +183,18 @@ function actFor(wanted: readonly LinkedMember[], file: File | null): Act {
   }
 }
 
+/** A wrong address splits the cluster. The file can be written on the side that has quorum. */
+async function sideWithQuorum(pve: PveReader): Promise<{ quorate: boolean | null; node?: string }> {
+  const quorate = await pve.cluster.quorate()
+  if (quorate !== null) return { quorate }
+  for (const { name } of await pve.cluster.nodes())
+    if (await pve.cluster.quorate(name)) return { quorate: true, node: name }
+  return { quorate }
+}
+
 async function unchanged(pve: PveReader, file: File | null): Promise<Said | null> {
-  if ((await pve.cluster.quorate()) !== true) return say('check.quorum-lost')
+  const quorate = file ? await pve.cluster.quorate(file.at) : (await sideWithQuorum(pve)).quorate
+  if (quorate !== true) return say('check.quorum-lost')
   if (!file) return null
   const now = await pve.node.printed({ name: 'corosync-read' }, file.at)
   return now?.digest === file.digest ? null : say('corosync.changed')

@@ -149,7 +149,7 @@ export function destroyStep(guest: GuestNow, doomed?: BeforeRemoval): Step {
       if (now && (now.status !== 'stopped' || now.node !== node || now.name !== guest.name))
         return say('delete.changed')
       if (now && doomed && !isStill(doomed, (await pve.guest.config(now)).values)) return say('delete.changed')
-      return (await pve.cluster.quorate()) === true ? null : say('delete.no-quorum')
+      return (await pve.cluster.quorate(node)) === true ? null : say('delete.no-quorum')
     },
     verify: async (pve) => ((await isGone(pve, guest)) ? null : say('delete.still-there')),
     undo: { notPossible: say('delete.undo') },

@@ -172,3 +172,43 @@ test('an address for a second network card is in use after it was applied', slow
     expect.objectContaining({ iface: 'eno2', active: 1 }),
   )
 })
+
+test('a VM whose node dies in a migration is not started from a disk that was being copied', slow, async () => {
+  await open()
+  const config = { scsi1: 'local-lvm:vm-103-disk-1,size=1G' }
+  await event('guest-set', { vmid: 103, lock: 'migrate', config })
+  // Puts a volume of the same name on the target.
+  await event('guest-set', { vmid: 101, config })
+  await event('node-power-off', { node: 'beech' })
+  await becomes('beech', 'offline')
+  const plan = await lab.plan('guest-start-elsewhere', { vmid: 103, target: 'ash' })
+  expect(plan.checks).toContainEqual(
+    expect.objectContaining({ level: 'block', says: expect.objectContaining({ key: 'elsewhere.partial' }) }),
+  )
+})
+
+test('before such a VM on shared storage is started, the process that waits for it is ended', slow, async () => {
+  await open()
+  await event('guest-set', { vmid: 103, lock: 'migrate' })
+  await event('node-power-off', { node: 'beech' })
+  await becomes('beech', 'offline')
+  const run = await lab.carryOut({ runbook: 'guest-start-elsewhere', input: { vmid: 103, target: 'ash' } })
+  expect(run.steps.map(({ id }) => id)).toEqual(['move', 'unlock', 'end-incoming', 'disks', 'start'])
+  expect([run.state, await truthOf(103)]).toMatchObject(['succeeded', { node: 'ash', state: 'running' }])
+})
+
+test('corosync.conf is changed on the side of a split that has quorum', slow, async () => {
+  lab = await openLab(await openWorld('split'))
+  const members = ['left', 'middle', 'right'].map((name, at) => ({
+    name,
+    votes: name === 'left' ? 2 : 1,
+    links: { 0: `192.168.1.1${at + 1}` },
+  }))
+  const input = { members }
+  await lab.until('both sides to be read', async () =>
+    (await keysOf('corosync-edit', input)).includes('check.quorum-ok'),
+  )
+  const id = await lab.begin(await lab.plan('corosync-edit', input))
+  const run = await lab.until('the run to stop', async () => hasStopped(await lab.read(id)) && lab.read(id))
+  expect(run.steps[0]).toMatchObject({ id: 'write', state: 'done' })
+})
