@@ -151,7 +151,8 @@ export function ranBefore(row: GuestRow | undefined, startsAtBoot: boolean | und
 /** PVE shows a guest as running for up to ten seconds after its end, and permanently if its node is lost meanwhile. */
 export function ranReads(poller: ReaderView['poller']): (id: string) => boolean | null {
   const { guests, tasks } = poller.picture()
-  const stopped = stoppedIn(tasks.values())
+  // A stop on a former node is outdated, and the start on the lost node may be missing from the list.
+  const stopped = stoppedIn([...tasks.values()].filter(({ subject, node }) => guests.get(subject)?.node === node))
   const { guestConfigs } = poller.gathered()
   return (id) => (stopped.has(id) ? false : ranBefore(guests.get(id), guestConfigs.get(id)?.startsAtBoot))
 }

@@ -43,7 +43,13 @@ test('a guest that was off when its node was lost is not started elsewhere, and 
 test('a guest that was stopped seconds before its node was lost was off, although PVE shows it as running', async () => {
   const row = await rowOf(101)
   if (!row) throw new Error('the guest is gone')
-  const task = (type: string, startedAt: number) => ({ type, startedAt, subject: '101', state: 'ok' })
+  const task = (type: string, startedAt: number, node = row.node) => ({
+    type,
+    startedAt,
+    node,
+    subject: '101',
+    state: 'ok',
+  })
   const ran = (...tasks: object[]) => {
     const picture = { guests: new Map([['101', { ...row, lostWithNode: true }]]), tasks: new Map(tasks.entries()) }
     const poller = { picture: () => picture, gathered: () => ({ guestConfigs: new Map() }) }
@@ -52,6 +58,8 @@ test('a guest that was stopped seconds before its node was lost was off, althoug
   expect(ran(task('qmstart', 10), task('qmstop', 20))).toBe(false)
   expect(ran(task('qmstop', 10), task('qmstart', 20))).toBe(true)
   expect(ran()).toBe(true)
+  // It was moved and started since, and the tasks of its present node were lost with it.
+  expect(ran(task('qmstop', 20, 'chestnut'))).toBe(true)
 })
 
 test('if the earlier state is not known, the start at boot decides', async () => {
