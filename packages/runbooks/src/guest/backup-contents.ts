@@ -5,6 +5,7 @@ import {
   isSameGuest,
   nameIn,
   parseDisks,
+  parseNetworks,
   parseVolume,
   printProperty,
   type ConfigValues,
@@ -15,6 +16,7 @@ import { addressesIn } from './config.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { nodePartsIn } from '../repair/node-parts.ts'
 import { identityIn, type Identity } from './identity.ts'
+import { bridgeNeeds, unlike } from './vm-rights.ts'
 import { say } from '../say.ts'
 
 /** The contents of a backup that matter for a restore. Plain JSON: it is saved with the run. */
@@ -229,8 +231,10 @@ export function contentNeeds(
           { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
           ...(owner === null ? [] : [{ path: `/vms/${owner}`, privilege: 'VM.Backup' }]),
         ]
+  const config = contents?.needsToStart ?? {}
   return [
     ...reading,
+    ...unlike(bridgeNeeds(parseNetworks(config).map(({ key }) => config[key]))),
     ...(contents?.storages ?? [])
       .filter((id) => id !== storage || owner === vmid)
       .map((id) => ({ path: `/storage/${id}`, privilege: 'Datastore.AllocateSpace' })),
