@@ -4,6 +4,7 @@ import { block, warn } from '../define-runbook.ts'
 import { partProblemChecks } from '../guest/cards.ts'
 import { haHealthy } from '../guest/checks.ts'
 import { usesKvm } from '../guest/kvm.ts'
+import { hotplugChecks } from '../guest/memory.ts'
 import { readStart } from '../guest/next-start.ts'
 import { tooManyCheck, tooManyIn } from '../guest/processors.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -40,7 +41,11 @@ export async function checkStart(effect: StartsGuest, context: Context): Promise
   const obstacles = [
     ...partProblemChecks(values ? await readStart(values, place, pve) : []),
     ...(place.kind === 'qemu'
-      ? [...(await cpuChecks(known, node, pve)), ...(await machineChecks(known, context))]
+      ? [
+          ...(await cpuChecks(known, node, pve)),
+          ...(await machineChecks(known, context)),
+          ...hotplugChecks(values ?? {}),
+        ]
       : []),
   ]
   return {

@@ -27,6 +27,7 @@ import { takesAtOnce } from './config-keys.ts'
 import { optionShape, withOptions } from './config-options.ts'
 import { present, readGuest, titleParams, type GuestFacts } from './facts.ts'
 import { hostnameAfter } from './hostname.ts'
+import { balloonChecks, hotplugChecks } from './memory.ts'
 import { takenIn } from './slots.ts'
 
 const Input = z
@@ -52,6 +53,8 @@ export type ConfigFacts = GuestFacts &
     addresses?: AddressFacts | null
     /** Network cards that the node could not connect after the change. Absent in older records. */
     cards?: PartProblem[]
+    /** The memory settings of a VM after the change. Absent in older records. */
+    memoryAfter?: ConfigValues
   }
 
 /** Changes options of a guest after showing the difference. */
@@ -110,6 +113,7 @@ export async function readChange(
     ...lines,
     memoryFree: node?.memoryFree ?? null,
     cpus: node?.cpus ?? null,
+    memoryAfter: guest.kind === 'qemu' ? memorySettings({ ...nextLines(config), ...lines.wanted }) : {},
     hostname: name === guest.name ? null : hostnameAfter(name, guest.kind, config.values),
     addresses: fixed.length > 0 ? await readAddressFacts(fixed, pve, vmid) : null,
     cards: isSame(lines) ? [] : await readCards(lines.wanted, guest, pve),
@@ -135,10 +139,20 @@ export const configChecks = (facts: ConfigFacts): RunCheck[] => [
   ...(isSame(facts) ? [ok('same', say('config.same'))] : []),
   ...lineWarnings(facts),
   ...memoryCheck(facts),
+  ...memorySettingChecks(facts),
   ...coresCheck(facts),
   ...(facts.hostname ? [warn('hostname', facts.hostname)] : []),
   ...(facts.addresses ? addressChecks(facts.addresses) : []),
   ...partProblemChecks(facts.cards, facts.guest?.status === 'running'),
+]
+
+const memoryKeys = ['memory', 'balloon', 'hotplug', 'numa', 'hugepages', 'sockets']
+const memorySettings = (lines: Lines): ConfigValues =>
+  Object.fromEntries(memoryKeys.flatMap((key) => (lines[key] ? [[key, lines[key]]] : [])))
+
+const memorySettingChecks = ({ wanted, memoryAfter = {} }: ConfigFacts): RunCheck[] => [
+  ...(wanted['memory'] || wanted['balloon'] ? balloonChecks(memoryAfter) : []),
+  ...(memoryKeys.some((key) => key in wanted) ? hotplugChecks(memoryAfter).map(({ id, says }) => warn(id, says)) : []),
 ]
 
 /** In MiB in the configurations of both kinds, in bytes in the usage of guests and nodes. */

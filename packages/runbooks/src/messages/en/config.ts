@@ -44,4 +44,7 @@ export const config = {
   'notes.title': 'Edit notes of {{name}}',
   'notes.step': 'Save notes',
   'notes.changed': 'The notes were changed by another user in the meantime',
+  'memory.below-balloon': '{{memory}} MiB is less than the minimum memory (balloon) of {{balloon}} MiB',
+  'memory.needs-numa': 'The VM cannot start: memory hotplug needs NUMA',
+  'memory.not-aligned': 'The VM cannot start with memory hotplug and {{memory}} MiB. Use {{fitting}} MiB.',
 } as const
