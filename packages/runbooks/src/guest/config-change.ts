@@ -265,11 +265,22 @@ export function sameValue(key: string, now: string | null, wanted: string | null
     return parseDisk(key, now).storage === parseDisk(key, wanted).storage
   const anySize = isDiskKey(key) && optionOf(wanted, 'size') === null
   if (anySize) return sameLine(withOption(now, 'size', null), wanted)
-  const anyMac = /^net\d+$/.test(key) && parseNetwork(key, wanted).mac === null
-  return sameLine(anyMac ? withoutMac(now) : now, wanted)
+  if (!isNetworkKey(key)) return sameLine(now, wanted)
+  const anyMac = parseNetwork(key, wanted).mac === null
+  return sameLine(cardLine(key, now, anyMac), cardLine(key, wanted, anyMac))
 }
-/** `virtio=BC:24:…` of a VM equals `virtio` if no MAC address was requested. */
-const withoutMac = (line: string) => withOption(line, 'hwaddr', null).replace(/=([0-9A-F]{2}:){5}[0-9A-F]{2}/i, '')
+
+/** `virtio=BC:24:…` equals `model=virtio,macaddr=bc:24:…`, and also `virtio` if no MAC address was requested. */
+function cardLine(key: string, line: string, anyMac: boolean): string {
+  const { model, mac, options } = parseNetwork(key, line)
+  const others = Object.entries(options).filter(
+    ([name]) => ![model, 'model', 'type', 'macaddr', 'hwaddr'].includes(name),
+  )
+  return printProperty({
+    first: model ?? 'veth',
+    options: { ...Object.fromEntries(others), ...(mac !== null && !anyMac && { mac }) },
+  })
+}
 const tagsIn = (line: string | null) => line && line.toLowerCase().replaceAll(/[;\s]+/g, ',')
 
 function agentLine(line: string): string {

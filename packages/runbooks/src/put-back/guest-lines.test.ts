@@ -49,3 +49,12 @@ test('an absent setting only equals 0 if that is its default', () => {
   expect([...off, ...others].filter((key) => sameValue(key, null, '0'))).toEqual(off)
   expect(sameValue('agent', 'type=isa,enabled=yes', '1,type=isa')).toBe(true)
 })
+
+test('a network card is the same in each spelling', () => {
+  const stored = 'virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=6'
+  expect(sameValue('net0', stored, 'model=virtio,macaddr=bc:24:11:00:00:01,bridge=vmbr0,tag=6')).toBe(true)
+  expect(sameValue('net0', stored, 'virtio,tag=6,bridge=vmbr0')).toBe(true)
+  expect(sameValue('net0', stored, 'e1000,tag=6,bridge=vmbr0')).toBe(false)
+  expect(sameValue('net0', stored, 'virtio=BC:24:11:00:00:02,bridge=vmbr0,tag=6')).toBe(false)
+  expect(sameValue('net0', 'name=eth0,hwaddr=BC:24:11:00:00:01,ip=dhcp,type=veth', 'name=eth0,ip=dhcp')).toBe(true)
+})
