@@ -1,7 +1,7 @@
 import type { GuestKind } from '@steward/contracts'
 import { isOff, isOn, parseDisks, type Disk as ConfigDisk, type DiskRole as ConfigDiskRole } from '@steward/pve-format'
 
-export type DiskRole = ConfigDiskRole | 'emptyCdrom'
+export type DiskRole = ConfigDiskRole | 'emptyCdrom' | 'hostCdrom'
 
 /** Words for options that change what one may expect of a disk; texts are `guest:disk-<option>`. */
 export type DiskOption =
@@ -42,9 +42,14 @@ export function readDisks(config: Readonly<Record<string, string>>, kind: GuestK
   return disks.toSorted((a, b) => rank(a) - rank(b))
 }
 
+function roleOf({ role, volume }: ConfigDisk): DiskRole {
+  if (role !== 'cdrom') return role
+  return volume === 'none' ? 'emptyCdrom' : volume === 'cdrom' ? 'hostCdrom' : role
+}
+
 const describeDisk = (disk: ConfigDisk, raw: string, kind: GuestKind): Disk => ({
   slot: disk.key,
-  role: disk.role === 'cdrom' && /^(none|cdrom)$/.test(disk.volume) ? 'emptyCdrom' : disk.role,
+  role: roleOf(disk),
   storage: disk.storage,
   volume: disk.volume,
   size: disk.size,

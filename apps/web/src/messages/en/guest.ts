@@ -154,6 +154,7 @@ export const guest = {
   noDisks: 'No disks',
   'role-disk': 'disk',
   'role-cdrom': 'ISO image',
+  'role-hostCdrom': 'CD/DVD drive of the node',
   'role-emptyCdrom': 'CD/DVD drive, empty',
   'role-cloudinit': 'cloud-init drive',
   'role-efi': 'EFI disk',

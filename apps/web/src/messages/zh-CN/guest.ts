@@ -152,6 +152,7 @@ export const guest = translationOf<typeof english>()({
   noDisks: '没有磁盘',
   'role-disk': '磁盘',
   'role-cdrom': 'ISO 镜像',
+  'role-hostCdrom': '节点的 CD/DVD 驱动器',
   'role-emptyCdrom': 'CD/DVD 驱动器，空',
   'role-cloudinit': 'Cloud-Init 盘',
   'role-efi': 'EFI 磁盘',

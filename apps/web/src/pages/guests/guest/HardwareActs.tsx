@@ -39,7 +39,7 @@ const ofDevice: readonly Act[] = [{ id: 'device-remove', runbook: 'guest-device-
 
 const ofDisk = ({ kind, template }: GuestRow, { role }: Disk): readonly Act[] => {
   if (role === 'unused') return kind === 'qemu' ? [attach, destroy] : [destroy]
-  if (role === 'cdrom') return [media]
+  if (role === 'cdrom' || role === 'emptyCdrom' || role === 'hostCdrom') return [media]
   if (role === 'root') return [resize, move]
   if (role === 'disk' || role === 'mount') return template ? [move] : [resize, move, detach]
   return []
