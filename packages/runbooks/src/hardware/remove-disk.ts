@@ -142,7 +142,7 @@ function deleteStep(disk: string, facts: DeleteFacts): Step {
     already: async (pve) => !(await isThere(pve)),
     guard: async (pve) => ((await pve.guest.config(guest)).digest === digest ? null : say('config.changed')),
     verify: async (pve) => ((await isThere(pve)) ? say('hardware.still-there', { volume }) : null),
-    undo: { notPossible: say('delete.undo') },
+    undo: { notPossible: say('hardware.delete-undo') },
   }
 }
 

@@ -63,4 +63,5 @@ export const hardware = {
   'hardware.firewall': 'Firewall',
   'hardware.firewall-why': 'PVE’s firewall filters this card, if it is enabled for the guest',
   'hardware.connected': 'Connected',
+  'hardware.delete-undo': 'A deleted disk cannot be brought back',
 } as const

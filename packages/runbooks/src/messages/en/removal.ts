@@ -7,7 +7,7 @@ export const removal = {
     'Quorum could not be confirmed. Without quorum PVE destroys the disks but leaves the configuration.',
   'delete.off': 'Guest is stopped',
   'delete.runs': 'Guest is running. Shut it down first.',
-  'delete.protected': 'Protection is enabled. Disable it first to remove the guest.',
+  'delete.protected': 'Protection is enabled. Disable it first to remove or replace the guest.',
   'delete.task': 'Task {{type}} of {{user}} is running',
   'delete.half-made': 'Creation was interrupted. The stale lock ({{lock}}) is removed first.',
   'delete.ha': 'Managed by HA. The guest is also removed from HA, backup jobs and replication.',

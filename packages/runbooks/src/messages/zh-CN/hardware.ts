@@ -65,4 +65,5 @@ export const hardware = translationOf<typeof english>()({
   'hardware.firewall': '防火墙',
   'hardware.firewall-why': '如果客户机启用了防火墙，PVE 会过滤此网卡',
   'hardware.connected': '已连接',
+  'hardware.delete-undo': '已删除的磁盘无法找回',
 })

@@ -9,7 +9,7 @@ export const removal = translationOf<typeof english>()({
   'delete.no-quorum': '无法确认仲裁状态。没有仲裁时，PVE 会销毁磁盘，但残留配置。',
   'delete.off': '客户机已停止',
   'delete.runs': '客户机正在运行，请先关机。',
-  'delete.protected': '已启用保护。如需删除，请先取消保护。',
+  'delete.protected': '已启用保护。如需删除或替换，请先取消保护。',
   'delete.task': '{{user}} 的任务 {{type}} 正在运行',
   'delete.half-made': '创建过程已中断，会先清除残留的锁（{{lock}}）。',
   'delete.ha': '由 HA 管理。客户机也会从 HA、备份作业和复制中移除。',
