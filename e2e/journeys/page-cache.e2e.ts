@@ -4,7 +4,12 @@ import { calm, expect, test } from '../world.ts'
 
 // Playwright switches the back/forward cache off in the browsers that it starts; people have it.
 test.use({
-  launchOptions: { ...config.use?.launchOptions, ignoreDefaultArgs: ['--disable-back-forward-cache'] },
+  launchOptions: {
+    ...config.use?.launchOptions,
+    ignoreDefaultArgs: ['--disable-back-forward-cache'],
+    // The headless shell has it only with this switch.
+    args: [...(config.use?.launchOptions?.args ?? []), '--enable-bfcache'],
+  },
 })
 
 const isAlive = (page: Page) => expect(page.getByText(/updated (just now|\d+\ss ago)/)).toBeVisible()
