@@ -31,7 +31,7 @@ test.describe('a shutdown that nobody hears', () => {
     await page.goto('/c/hung-shutdown/guests/101')
     await expect(page.getByText('Guest ignores the shutdown request')).toBeVisible()
     await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
-    await expect(page.getByText(/rm .*\/var\/lock/)).toHaveCount(0)
+    await expect(page.getByText(/\brm .*\/var\/lock/)).toHaveCount(0)
   })
 })
 

@@ -1,4 +1,4 @@
-import type { RunPlan, RunReply } from '@steward/contracts'
+import type { PlannedAct, RunPlan, RunReply } from '@steward/contracts'
 import { drawFrom, type Draw } from '../promises/draw.ts'
 import { offered, wishFor } from '../promises/offers.ts'
 import { randomWorld, type RandomWorld } from '../promises/worlds.ts'
@@ -140,10 +140,14 @@ async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
 
 const waitsFor = (run: RunReply, node: string): boolean =>
   !hasStopped(run) &&
-  (run.pausedFor === 'pve' ||
-    run.steps.some(
-      ({ state, act }) => state === 'doing' && new RegExp(`/nodes/${node}/|"${node}"`).test(JSON.stringify(act)),
-    ))
+  (run.pausedFor === 'pve' || run.steps.some(({ state, act }) => state === 'doing' && needsNode(act, node)))
+
+/** A storage or a snapshot may have the node's name, so only the places that name a node count. */
+function needsNode(act: PlannedAct, node: string): boolean {
+  if (act.kind === 'shell') return act.node === node
+  if (act.kind !== 'pve') return false
+  return JSON.stringify(act.path).includes(`/nodes/${node}/`) || act.parameters['target'] === node
+}
 
 async function checkWhereabouts(lab: Lab, id: number): Promise<void> {
   const isTrue = await lab.within(30, async () => {
