@@ -16,7 +16,7 @@ import type { VersionStore } from '../store/versions.ts'
 import type { Objects, VersionKeeper } from './keeper.ts'
 import { relatedTo } from './related.ts'
 import { withoutSpellings } from './settings.ts'
-import { whoInLog } from './who.ts'
+import { afterOwnCall, whoInLog } from './who.ts'
 
 type Deps = { clock: Clock; store: VersionStore; keeper: Pick<VersionKeeper, 'refresh'> }
 export type Asker = {
@@ -48,11 +48,11 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
   async function addNames({ logReader }: Asker, versions: readonly (readonly [vmid: string, SettingsVersion])[]) {
     const since = seconds(clock) - logLastsSec
     for (const [id, at] of lookedUp) if (at < since) lookedUp.delete(id)
-    const open = versions.filter(([, { id, at, by }]) => at >= since && !by?.run && !lookedUp.has(id))
+    const open = versions.filter(([, { id, at }]) => at >= since && !lookedUp.has(id))
     const log = open.length > 0 && (await logReader?.call('clusterLog', { max: logEntries }).catch(() => null))
     if (!log) return
     for (const [vmid, version] of open) {
-      const authors = whoInLog(log.data, vmid, version)
+      const authors = whoInLog(afterOwnCall(log.data, version.by), vmid, version)
       // An entry of another node needs a moment to arrive.
       if (authors !== undefined || version.at < seconds(clock) - 60) lookedUp.set(version.id, version.at)
       if (authors === undefined) continue

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { withoutSpellings } from './settings.ts'
-import { whoInLog } from './who.ts'
+import { afterOwnCall, whoInLog } from './who.ts'
 
 const entry = (user: string, time: number, msg: string) => ({
   uid: '1',
@@ -52,4 +52,13 @@ test('stored changes that were only another order of a list are not shown', () =
   expect(
     withoutSpellings('storage', [content, disabled, { key: 'options', from: 'password=a', to: 'password=b' }]),
   ).toEqual([disabled])
+})
+
+test('an edit that is logged minutes after a rollback is not ascribed to the rollback', () => {
+  const by = { user: 'lena@pve', at: 1000, run: 15 }
+  const change = { after: 990, at: 1400, changes: [{ key: 'memory', from: '512', to: '256' }] }
+  const authorsAt = (time: number) =>
+    whoInLog(afterOwnCall([entry('root@pam', time, 'update VM 113: -memory 256')], by), '113', change)
+  expect(authorsAt(1360)).toEqual({ by: { user: 'root@pam', at: 1360, run: null } })
+  expect(authorsAt(1002)).toBeUndefined()
 })

@@ -138,6 +138,13 @@ const onlyOne = ([first, ...others]: readonly NonNullable<By>[]): By =>
 /** The clocks of Steward and PVE may differ by this much. */
 const skewSec = 10
 
+/** By then PVE has logged a call, also one that had to wait for a lock. */
+const loggedWithinSec = 60
+
+/** A rollback or a restore may account for any setting. An edit that was logged after it takes precedence. */
+export const afterOwnCall = (log: CallReply<'clusterLog'>, by: By): CallReply<'clusterLog'> =>
+  by?.run ? log.filter(({ time }) => time > by.at + loggedWithinSec) : log
+
 /**
  * PVE's own page and `qm set` change a VM without a task, but the cluster's log names the person and the settings
  * (qemu-server: src/PVE/API2/Qemu.pm, update_vm_api). undefined: the log does not mention this change.
