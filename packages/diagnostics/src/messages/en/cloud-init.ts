@@ -41,7 +41,7 @@ export const cloudInit = {
   'cloud-init-nameserver-comma.detail': 'DNS servers of guest {{guest}} are separated by commas. PVE requires spaces.',
   'cloud-init-nameserver-comma.cost': 'Name resolution does not work in the guest',
   'cloud-init-nic-unconfigured.title': 'Network device without IP configuration',
-  'cloud-init-nic-unconfigured.says': '{{name}}: {{nics}} has no IP configuration',
+  'cloud-init-nic-unconfigured.says': '{{name}}: no IP configuration for {{nics}}',
   'cloud-init-nic-unconfigured.detail': 'Guest {{guest}} has no IP configuration for {{nics}}, but for another device',
   'cloud-init-nic-unconfigured.cost': 'This network device stays without an IP address',
   'cloud-init-drive-missing.title': 'Cloud-init settings without a drive',

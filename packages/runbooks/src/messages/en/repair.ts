@@ -79,9 +79,9 @@ export const repair = {
   'restore.none': 'No backup found on the storages of {{target}}',
   'restore.vmid': 'The copy gets VMID {{vmid}}, the old guest stays as it is',
   'restore.storage-qemu':
-    '{{target}} has no storage {{storage}} for VM disks. Choose another one, or enable “Disk image” for it.',
+    '{{target}} has no storage {{storage}} for VM disks that you can see. Choose another one, or enable “Disk image” for it.',
   'restore.storage-lxc':
-    '{{target}} has no storage {{storage}} for containers. Choose another one, or enable “Container” for it.',
+    '{{target}} has no storage {{storage}} for containers that you can see. Choose another one, or enable “Container” for it.',
   'restore.deletes':
     'Not in the backup: {{disks}}. PVE would delete this data of {{name}} for good. Restore as a new guest instead, and copy it there.',
   'restore.detaches': 'Not in the backup: {{disks}}. The disk is kept, but detached. Attach it again afterwards.',
@@ -215,7 +215,7 @@ export const repair = {
   'corosync.votes-lost_one': 'Quorum would be lost: {{present}} vote online, {{needed}} needed',
   'corosync.votes-lost': 'Quorum would be lost: {{present}} votes online, {{needed}} needed',
   'corosync.uneven': 'Not every node has the same links. A link only helps nodes that have it.',
-  'corosync.away': '{{node}} is offline and keeps the old file. Repair corosync.conf on it when it is back.',
+  'corosync.away': '{{node}} is not connected and keeps the old file. Repair corosync.conf on it when it is back.',
   'corosync.unread': 'corosync.conf on the node could not be read',
   'corosync.costs':
     'A wrong address disconnects a node from the cluster. The former file is kept as corosync.conf.bak.',

@@ -69,8 +69,9 @@ export const repair = translationOf<typeof english>()({
   'restore.step': '将备份还原为客户机 {{vmid}}',
   'restore.none': '{{target}} 的存储上没有备份',
   'restore.vmid': '还原后的 VMID 为 {{vmid}}，原客户机保持不变',
-  'restore.storage-qemu': '{{target}} 上没有可存放虚拟机磁盘的存储 {{storage}}。请选择其他存储，或为其启用“磁盘映像”。',
-  'restore.storage-lxc': '{{target}} 上没有可存放容器的存储 {{storage}}。请选择其他存储，或为其启用“容器”。',
+  'restore.storage-qemu':
+    '{{target}} 上没有你可见且可存放虚拟机磁盘的存储 {{storage}}。请选择其他存储，或为其启用“磁盘映像”。',
+  'restore.storage-lxc': '{{target}} 上没有你可见且可存放容器的存储 {{storage}}。请选择其他存储，或为其启用“容器”。',
   'restore.deletes':
     '备份中不包含：{{disks}}。PVE 会永久删除 {{name}} 的这些数据。请改为还原成新的客户机，再把数据复制过去。',
   'restore.detaches': '备份中不包含：{{disks}}。磁盘会保留，但会被分离，请在还原后重新连接。',
@@ -183,7 +184,7 @@ export const repair = translationOf<typeof english>()({
   'corosync.votes': '之后在线：{{present}} 票，需要 {{needed}} 票',
   'corosync.votes-lost': '会失去仲裁：在线 {{present}} 票，需要 {{needed}} 票',
   'corosync.uneven': '并非所有节点的链路都相同。链路只对拥有它的节点有用。',
-  'corosync.away': '{{node}} 离线，仍保留旧文件。恢复后请修复其 corosync.conf。',
+  'corosync.away': '{{node}} 未连接，仍保留旧文件。恢复后请修复其 corosync.conf。',
   'corosync.unread': '无法读取节点上的 corosync.conf',
   'corosync.costs': '错误的地址会使节点与集群断开。原文件保留为 corosync.conf.bak。',
   'corosync.step': '写入 /etc/pve/corosync.conf',
