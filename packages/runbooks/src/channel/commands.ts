@@ -37,7 +37,10 @@ const StorageId = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,98}[A-Za-z0-9]$/)
 /** Only Steward's own snippets are ever written, replaced or removed. */
 const SnippetName = z.string().regex(/^steward-[A-Za-z0-9._-]{1,87}\.yaml$/)
 /** The ZFS dataset of a guest's volume. */
-const Dataset = z.string().max(255).regex(/^[A-Za-z][\w.:/-]*\/(?:vm|subvol)-[\w.-]+$/)
+const Dataset = z
+  .string()
+  .max(255)
+  .regex(/^[A-Za-z][\w.:/-]*\/(?:vm|subvol)-[\w.-]+$/)
 const AptFile = z
   .string()
   .max(150)

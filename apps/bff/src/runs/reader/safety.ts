@@ -43,7 +43,12 @@ export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
   }
 }
 
-const traitsOf = (row: { type: string; pool?: unknown; sparse?: unknown; 'snapshot-as-volume-chain'?: unknown }): StorageTraits => ({
+const traitsOf = (row: {
+  type: string
+  pool?: unknown
+  sparse?: unknown
+  'snapshot-as-volume-chain'?: unknown
+}): StorageTraits => ({
   kind: row.type,
   pool: typeof row.pool === 'string' ? row.pool : null,
   sparse: Number(row.sparse ?? 0) === 1,
