@@ -53,7 +53,7 @@ export const agentIsOn = (line: string | null | undefined): boolean => parseAgen
 
 /** MiB, as a text: since PVE 8 a VM's memory is also written as `current=4096`. */
 export const memoryIn = (config: ConfigValues): string =>
-  withDefaultKey(settingOf(config, 'memory'), 'current').value ?? defaults.memory
+  withDefaultKey(settingOf(config, 'memory'), 'current').value ?? ''
 
 /** `order=1,up=30,down=60` or `1,up=30`. */
 export function parseStartup(line: string | undefined): Partial<Record<'order' | 'up' | 'down', string>> {
