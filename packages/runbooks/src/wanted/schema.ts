@@ -128,7 +128,10 @@ const Wanted = z
     /** By drive: an ISO image, or `none`. */
     cdroms: z.record(
       z.string().regex(/^(scsi|sata|ide)\d{1,2}$/),
-      matching(/^(none|cdrom|(\/|[A-Za-z][\w.-]*:)[^,\p{Cc}]{1,250})$/u, say('wanted.iso')),
+      matching(
+        /^(none|cdrom|\/dev\/(?:sr\d{1,2}|cdrom|dvd)|(\/(?!dev\/)|[A-Za-z][\w.-]*:)[^,\p{Cc}]{1,250})$/u,
+        say('wanted.iso'),
+      ),
     ),
     /** All other editable options, in PVE's format; empty: PVE's default. */
     options: z.record(
