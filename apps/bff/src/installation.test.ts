@@ -33,11 +33,11 @@ test.each([
 
 test('the commands for an update repeat the settings of this server', () => {
   const started = { dataDir: '/srv/my data', host: '0.0.0.0', port: 9000 }
-  const start = "/opt/lab/steward --data-dir '/srv/my data' --host 0.0.0.0 --port 9000"
-  const unpack = 'tar -xzf steward-….tar.gz --strip-components 1 -C /opt/lab'
-  expect(commandsOf('archive', started, '/opt/lab')).toEqual({
+  const start = "/srv/app/steward --data-dir '/srv/my data' --host 0.0.0.0 --port 9000"
+  const unpack = 'tar -xzf steward-….tar.gz --strip-components 1 -C /srv/app'
+  expect(commandsOf('archive', started, '/srv/app')).toEqual({
     update: [unpack, start],
-    back: ["/opt/lab/steward restore --data-dir '/srv/my data'", unpack, start],
+    back: ["/srv/app/steward restore --data-dir '/srv/my data'", unpack, start],
   })
   expect(commandsOf('npm', { dataDir: '/d', host: '127.0.0.1', port: 8088 }).update[1]).toBe('steward --data-dir /d')
 })
