@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isDataDisk, ownerOfVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
 import { isDataset } from '../channel/commands.ts'
 import { block, warn } from '../define-runbook.ts'
+import { findNewestSnapshot } from '../guest/newest-snapshot.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { lastBackupChecks } from './backups.ts'
@@ -27,9 +28,7 @@ export async function checkRollback(effect: RollsBackSnapshot, context: Context)
   const disks = await storedDisks(saved, context)
   const storages = newestOnly(disks)
   const listed = storages.length === 0 ? [] : await pve.guest.snapshots(guest)
-  const [newest] = listed
-    .filter((one) => !deletedFirst.includes(one.name))
-    .toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))
+  const newest = findNewestSnapshot(listed.filter((one) => !deletedFirst.includes(one.name)))
   const known = listed.map((one) => one.name)
   return {
     checks: [

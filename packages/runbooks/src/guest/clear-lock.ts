@@ -8,6 +8,7 @@ import { declaredOff, isGone, offCheck } from '../repair/off.ts'
 import { say, type RunKey } from '../say.ts'
 import { exists, quorum } from './checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
+import { findNewestSnapshot } from './newest-snapshot.ts'
 
 const Input = z.object({ vmid: Vmid })
 
@@ -93,8 +94,7 @@ async function snapshotsBehind(
   if (!/^(snapshot|snapshot-delete|rollback)$/.test(guest.lock ?? ''))
     return { openSnapshot: null, newestSnapshot: null }
   const all = await pve.guest.snapshots(guest)
-  const whole = all.filter((one) => one.state === null)
-  const newest = whole.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
+  const newest = findNewestSnapshot(all.filter((one) => one.state === null))
   return { openSnapshot: all.find((one) => one.state !== null)?.name ?? null, newestSnapshot: newest?.name ?? null }
 }
 
