@@ -270,6 +270,18 @@ describe('a storage that hangs', () => {
     }, 'the storage to be named')
   })
 
+  test('is named also if a list of its content has hung before, which pauses all further questions', async () => {
+    const storages = (await root.call('listStorages', { params: { cluster } })).rows
+    const storage = storages.find((row) => row.node === 'alder' && row.shared)?.storage
+    await simulator.event('storage-hang', { storage, node: 'alder' })
+    const { status } = await root.get(`/api/clusters/${cluster}/pve/nodes/alder/storage/${storage}/content`)
+    expect([502, 503, 504]).toContain(status)
+    await inTime(async () => {
+      const { rows } = await root.call('listFindings', { params: { cluster } })
+      return rows.some((row) => row.evidence.some(({ value }) => value === 'no answer') && row.subject.id === storage)
+    }, 'the storage to be named')
+  })
+
   test('is asked once; after that the node gets no slow calls until its figures move again', async () => {
     const storages = (await root.call('listStorages', { params: { cluster } })).rows
     const storage = storages.find((row) => row.node === 'alder' && row.shared)

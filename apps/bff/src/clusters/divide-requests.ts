@@ -78,6 +78,7 @@ function guarded({ transport, guard, own }: Way, request: TransportRequest) {
   return guard.run({
     node,
     about: aboutOf(request.path),
+    storage: /^\/nodes\/[^/]+\/storage\/([^/]+)\/content\b/.exec(request.path)?.[1],
     slow,
     own,
     send: () => transport.send(request),

@@ -26,6 +26,8 @@ export type GuardedCall<T> = {
    * services, packages and the journal, or `node` for its disks.
    */
   about: string
+  /** The one storage that the call opens. */
+  storage?: string | undefined
   slow: boolean
   /** Steward's own reading goes before requests of people. */
   own: boolean
@@ -38,6 +40,7 @@ export type GuardedCall<T> = {
 export type Hang = {
   node: string
   about: string
+  storage?: string | undefined
   at: number
   tries: number
   movedAt: number | null
@@ -117,11 +120,20 @@ export function createHangGuard(deps: Deps): HangGuard {
     return held[0] ?? null
   }
 
-  function newHang({ node, about }: { node: string; about: string }): Hang {
+  function newHang({ node, about, storage }: Pick<Hang, 'node' | 'about' | 'storage'>): Hang {
     const before = hangs.get(keyOf({ node, about }))
     const at = deps.now()
     const wasBusy = at - (late.get(node) ?? -Infinity) < busyMs
-    return { node, about, at, tries: (before?.tries ?? 0) + 1, movedAt: moved.get(node) ?? null, wasBusy }
+    const tries = (before?.tries ?? 0) + 1
+    return {
+      node,
+      about,
+      ...(storage !== undefined && { storage }),
+      at,
+      tries,
+      movedAt: moved.get(node) ?? null,
+      wasBusy,
+    }
   }
 
   function noteLate(node: string) {
@@ -135,9 +147,9 @@ export function createHangGuard(deps: Deps): HangGuard {
 
   async function attempt<T>(call: GuardedCall<T>): Promise<T> {
     const hang = blockerOf(call)
-    if (hang) throw refusal(hang)
+    if (hang) throw new CallPaused(hang)
     // A quick call that hangs is the node's API itself.
-    const place = { node: call.node, about: call.slow ? call.about : 'api' }
+    const place = call.slow ? call : { node: call.node, about: 'api' }
     const held = newHang(place)
     const timer = call.slow ? setTimeout(() => (unanswered.add(held), keep()), unansweredMs) : null
     const settle = (hung: boolean | null) => {
@@ -166,7 +178,7 @@ export function createHangGuard(deps: Deps): HangGuard {
     async run(call) {
       if (!call.slow) return attempt(call)
       const hang = blockerOf(call)
-      if (hang) throw refusal(hang)
+      if (hang) throw new CallPaused(hang)
       const queue = queues.get(call.node) ?? new PQueue({ concurrency: 1 })
       queues.set(call.node, queue)
       if (!call.own && queue.sizeBy({ priority: 0 }) >= maxWaiting)
@@ -202,9 +214,17 @@ export function createHangGuard(deps: Deps): HangGuard {
 
 const keyOf = ({ node, about }: { node: string; about: string }) => `${node} ${about}`
 
-const refusal = ({ node, about, at }: Hang) =>
-  new AppError(
-    'pve-resting',
-    `A call to ${about === 'api' || isOfNode(about) ? node : `${about.replace('/', ' ')} on ${node}`} has hung since ${new Date(at).toISOString()}. Steward does not repeat it while it may still hang there.`,
-    { node },
-  )
+/** A call that was not sent because an earlier one may still hang on the node. */
+export class CallPaused extends AppError {
+  /** The storage that the earlier call waits for. */
+  readonly storage: string | undefined
+
+  constructor({ node, about, storage, at }: Hang) {
+    super(
+      'pve-resting',
+      `A call to ${about === 'api' || isOfNode(about) ? node : `${about.replace('/', ' ')} on ${node}`} has hung since ${new Date(at).toISOString()}. Steward does not repeat it while it may still hang there.`,
+      { node },
+    )
+    this.storage = storage
+  }
+}

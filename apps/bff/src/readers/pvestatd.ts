@@ -1,6 +1,7 @@
 import { isDown, type Pvestatd } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
 import { whole } from './fact-store.ts'
+import { CallPaused } from './hang-guard.ts'
 import { isThere } from './own-views.ts'
 import type { RoundContext, Target } from './round.ts'
 
@@ -81,10 +82,16 @@ async function whySilent(node: string, context: RoundContext): Promise<Pvestatd 
   const { api, signal } = context
   const [{ data }, hanging] = await Promise.all([
     api.call('nodeServiceState', { node, service: 'pvestatd' }, { signal }),
-    hangingStorage(node, context),
+    hangingStorage(node, context).catch(storageOfEarlierCall),
   ])
   if (isDown(data)) return { node, runs: false, waitsFor: [] }
   return hanging === null ? null : { node, runs: true, waitsFor: [hanging] }
+}
+
+/** No storage of a node is asked while an earlier call hangs there, but that call already names the one. */
+function storageOfEarlierCall(error: unknown): string | null {
+  if (error instanceof CallPaused) return error.storage ?? null
+  throw error
 }
 
 const storageMs = 2000
@@ -115,5 +122,8 @@ type Ask = { node: string; storage: string; answerMs: number }
 const tookMs = ({ answerMs, ...place }: Ask, { api, signal }: RoundContext) =>
   api.call('storageContent', { ...place, content: 'none' }, { signal, answerMs }).then(
     ({ ms }) => ms,
-    (error: unknown) => (error instanceof PveError && error.kind === 'timeout' ? 'silent' : 'refused'),
+    (error: unknown) => {
+      if (error instanceof CallPaused) throw error
+      return error instanceof PveError && error.kind === 'timeout' ? 'silent' : 'refused'
+    },
   )

@@ -28,6 +28,7 @@ const Hangs = z.array(
   z.object({
     node: z.string(),
     about: z.string(),
+    storage: z.string().optional(),
     at: z.number(),
     tries: z.number(),
     movedAt: z.number().nullable(),
