@@ -8,7 +8,7 @@ import { AppError, messageOf } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import { freeYoung } from './free-young.ts'
 import { holds, type Person } from '../runs/person.ts'
-import { readFree } from '../runs/reader/storages-now.ts'
+import { readUsage } from '../runs/reader/storages-now.ts'
 import { inEnglish } from '../runs/words.ts'
 import type { AuditLog } from '../store/audit.ts'
 
@@ -232,7 +232,7 @@ async function checkPlace(person: Person, { node, storage, content, name, bytes 
   if (!seen) throw refused('storage', say('upload.no-storage', { storage, node }))
   if (seen.state !== 'available') throw refused('storage', say('upload.away', { storage, node }))
   if (!seen.content.includes(content)) throw refused('storage', say('upload.no-content', { storage, content }))
-  const free = seen.free ?? (await readFree(cluster.api(auth), node)).get(storage) ?? null
+  const free = seen.free ?? (await readUsage(cluster.api(auth), node)).get(storage)?.free ?? null
   if (free !== null && free < bytes) throw refused('storage', say('upload.full', { storage }))
   if (!holds(person, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateTemplate' }))
     throw new AppError('forbidden', `This needs the right Datastore.AllocateTemplate on /storage/${storage}.`)

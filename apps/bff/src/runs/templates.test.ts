@@ -148,6 +148,15 @@ test('a full disk stops the run, and the remaining files are named and removed',
   expect(await configOf('full')).toEqual({})
 })
 
+test('a clone is possible as soon as its full storage has room again', async () => {
+  const template = (await guestsOf(world.root, cluster)).find(({ name }) => name === 'debian-13')
+  const isBlocked = async () => (await world.plan('template-test', { vmid: template?.vmid })).blocked
+  await world.simulator.event('storage-fill', { storage: 'nas', percent: 100 })
+  await eventually(() => (world.steward.clock.jump(5), isBlocked()), 'the full storage to be read')
+  await world.simulator.event('storage-fill', { storage: 'nas', percent: 40 })
+  expect(await isBlocked()).toBe(false)
+})
+
 test('the plan names the missing permission to download (14)', async () => {
   const lena = world.steward.browser()
   await lena.signIn(cluster, 'mia@pve')

@@ -25,6 +25,7 @@ export type Context = {
 }
 export type Shared = {
   storages: Awaited<ReturnType<PveReader['storage']['on']>>
+  usage: Awaited<ReturnType<PveReader['safety']['usage']>>
   metadata: Awaited<ReturnType<PveReader['safety']['thinMetadata']>>
   traits: Awaited<ReturnType<PveReader['safety']['storageTraits']>>
 }
@@ -32,6 +33,7 @@ export type Shared = {
 export function createContext(pve: PveReader): Context {
   const read: { [Key in keyof Shared]: Map<string, Promise<Shared[Key]>> } = {
     storages: new Map(),
+    usage: new Map(),
     metadata: new Map(),
     traits: new Map(),
   }

@@ -12,6 +12,7 @@ async function checksOf(use: SpaceUse, { kind, filled, metadata = 0.2, sizes = [
     storage: { on: async () => [{ ...place, content: [], shared: false, free: 50 * gib, filled, active: true, kind }] },
     safety: {
       thinMetadata: async () => (metadata === null ? null : new Map([['store', metadata]])),
+      usage: async () => null,
       problems: async () => ({ open: [], unchecked: [] }),
     },
   })

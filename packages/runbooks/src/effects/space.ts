@@ -30,10 +30,20 @@ export const addUpSpace = (effects: readonly TakesSpace[]): TakesSpace[] =>
         : [],
   )
 
+/** The cluster's figures can be a minute old. A user who has just made room must not be refused by them. */
 export async function checkSpace(effect: TakesSpace, context: Context): Promise<EffectResult> {
-  const { node, storage, use } = effect
+  const { node, storage } = effect
   const { pve } = context
   const row = (await context.once('storages', node, () => pve.storage.on(node))).find((one) => one.storage === storage)
+  const result = await checkSpaceOn(row, effect, context)
+  if (!row || result.checks.every(({ level }) => level !== 'block')) return result
+  const now = (await context.once('usage', node, () => pve.safety.usage(node)))?.get(storage)
+  return now ? checkSpaceOn({ ...row, ...now }, effect, context) : result
+}
+
+async function checkSpaceOn(row: StorageNow | undefined, effect: TakesSpace, context: Context): Promise<EffectResult> {
+  const { node, storage, use } = effect
+  const { pve } = context
   const isThin = (row?.kind ?? pve.storage.kind(node, storage)) === 'lvmthin'
   const pools = isThin ? await context.once('metadata', node, () => pve.safety.thinMetadata(node)) : null
   const metadata = pools?.get(storage)

@@ -8,5 +8,8 @@ test.each([
   ['after the clock was set back', [at('one', 9), at('two', 5, 'one')], 'two'],
   ['on another branch', [at('base', 1), at('left', 7, 'base'), at('right', 4, 'base')], 'left'],
 ])('finds the newest snapshot %s, in any order of the list', (_, snapshots, expected) => {
-  expect([findNewestSnapshot(snapshots)?.name, findNewestSnapshot(snapshots.toReversed())?.name]).toEqual([expected, expected])
+  expect([findNewestSnapshot(snapshots)?.name, findNewestSnapshot(snapshots.toReversed())?.name]).toEqual([
+    expected,
+    expected,
+  ])
 })

@@ -50,6 +50,8 @@ export type SafetyReader = {
   config(guest: GuestPlace): Promise<ConfigValues | null>
   /** By storage, also of those that the user may not see. */
   storageTraits(): Promise<ReadonlyMap<string, StorageTraits>>
+  /** A node's storages at this moment, which PVE opens one by one for it; null in a run of many. */
+  usage(node: string): Promise<ReadonlyMap<string, { free: number; filled: number | null }> | null>
   /** The used part of the metadata of a node's thin pools, 0 to 1, by the storages in them. */
   thinMetadata(node: string): Promise<ReadonlyMap<string, number> | null>
   /** Counted again, because the QDevice is rarely polled. */

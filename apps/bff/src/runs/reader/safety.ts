@@ -6,6 +6,7 @@ import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest-config.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
 import { readProblems } from './problems.ts'
+import { readUsage } from './storages-now.ts'
 
 export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
   const { api, asked, clusterView, shared } = look
@@ -25,6 +26,7 @@ export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
       const fresh = isOneOfMany && known ? [] : await storageConfig()
       return new Map([...(known ?? []), ...(fresh ?? [])].map((row) => [row.storage, traitsOf(row)]))
     },
+    usage: async (node) => (isOneOfMany ? null : readUsage(api(), node)),
     thinMetadata: async (node) => (isOneOfMany ? null : asked(() => readThinMetadata(api(), node)).catch(whenUnread)),
     async votes() {
       const last = await cluster.votes()

@@ -18,27 +18,29 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
   // In the first minutes this is not known yet, but a plan must check the free space.
   const isNew = ({ unknown }: (typeof rows)[number]) => unknown === 'not-read-yet'
   const isUnsure = rows.some((row) => isNew(row) || (row.state === 'available' && !row.unknown && row.free === null))
-  const free = isUnsure ? await readFree(api, node) : new Map<string, number>()
+  const usage = isUnsure ? await readUsage(api, node) : new Map<string, Usage>()
   return rows.map((row) => ({
     storage: row.storage,
     node,
     content: row.content,
     shared: row.shared,
-    free: row.free ?? free.get(row.storage) ?? null,
+    free: row.free ?? usage.get(row.storage)?.free ?? null,
     filled: filledPart(row),
-    active: row.state === 'available' || (isNew(row) && free.has(row.storage)),
+    active: row.state === 'available' || (isNew(row) && usage.has(row.storage)),
     kind: row.kind,
   }))
 }
 
-/** Free bytes of a node's storages, at this moment. */
-export async function readFree(api: PveApi, node: string): Promise<Map<string, number>> {
+type Usage = { free: number; filled: number | null }
+
+/** The usage of a node's storages at this moment; none if PVE does not answer in time. */
+export async function readUsage(api: PveApi, node: string): Promise<Map<string, Usage>> {
   const answer = await api
     .call('nodeStorage', { node, enabled: true }, { timeoutMs: answersWithinMs })
     .catch(() => null)
   return new Map(
-    answer?.data.flatMap(({ storage, active, avail }) =>
-      active && avail !== undefined ? [[storage, avail] as const] : [],
+    answer?.data.flatMap(({ storage, active, avail: free, used = null, total: max = null }) =>
+      active && free !== undefined ? [[storage, { free, filled: filledPart({ used, max, free }) }] as const] : [],
     ),
   )
 }
