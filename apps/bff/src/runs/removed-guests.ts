@@ -29,7 +29,7 @@ const removing = ['cluster-join', 'guest-restore']
 const restoring = 'backup-restore'
 const Restored = z.object({ archive: z.string() })
 
-/** PVE's lists may show a guest for this long after its removal. */
+/** PVE's lists may take this long to drop a removed guest, or to show a node that has joined. */
 const certainSec = 60
 const setting = 'guests-back'
 const Keys = z.array(z.string())
@@ -56,7 +56,12 @@ export function createRemovedGuests({ clock, store, facts, pictureOf }: Deps): R
         .map((guest) => ({
           cluster: record.cluster,
           at: lastChange(record),
-          guest: { ...guest, run: record.id, isHere: false, hasFailed: record.runbook === 'guest-restore' },
+          guest: {
+            ...guest,
+            run: record.id,
+            isHere: hasJoined(record, guest.node),
+            hasFailed: record.runbook === 'guest-restore',
+          },
         }))
     })
   }
@@ -82,9 +87,10 @@ export function createRemovedGuests({ clock, store, facts, pictureOf }: Deps): R
         if (!picture || back.has(keyOf(guest))) continue
         const row = picture.guests.get(String(guest.vmid))
         const isThere = row !== undefined && row.name === guest.name && row.lock !== 'create'
-        if (!isThere)
-          now.set(cluster, [...(now.get(cluster) ?? []), { ...guest, isHere: picture.nodes.has(guest.node) }])
-        else if (seconds(clock) - at > certainSec) seenBack.push(keyOf(guest))
+        const isListed = seconds(clock) - at > certainSec
+        const isHere = picture.nodes.has(guest.node) || (guest.isHere && !isListed)
+        if (!isThere) now.set(cluster, [...(now.get(cluster) ?? []), { ...guest, isHere }])
+        else if (isListed) seenBack.push(keyOf(guest))
       }
       await keepBack(seenBack)
       for (const cluster of new Set([...now.keys(), ...found.keys()])) {
@@ -97,4 +103,6 @@ export function createRemovedGuests({ clock, store, facts, pictureOf }: Deps): R
 }
 
 const keyOf = ({ run, vmid }: Removed['guest']) => `${run}/${vmid}`
+const hasJoined = ({ steps }: RunRecord, node: string) =>
+  steps.some(({ id, proven }) => id === `join-${node}` && proven)
 const lastChange = ({ steps, startedAt }: RunRecord) => Math.max(startedAt, ...steps.map((step) => step.endedAt ?? 0))
