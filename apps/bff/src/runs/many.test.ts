@@ -98,7 +98,7 @@ test('starting 500 guests respects the limit of four per node and the request bu
   expect(Math.max(...busiest(tasks))).toBeLessThanOrEqual(4)
   expect(busiest(tasks)).toHaveLength(nodes)
   expect(Math.max(...perMinute(seen))).toBeLessThanOrEqual(budget)
-}, 120_000)
+})
 
 /** The highest number of these tasks that ran at the same time on each node. */
 function busiest(tasks: readonly Task[]): number[] {
