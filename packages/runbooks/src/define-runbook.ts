@@ -179,7 +179,7 @@ export type Step = {
    */
   cutsOff?: { says: Said; back: ScreenCommands }
   /** Checked while waiting: why it can no longer succeed. */
-  hopeless?(pve: PveReader): Promise<Said | null>
+  abortReason?(pve: PveReader): Promise<Said | null>
   /**
    * Read after the step has succeeded, and saved with it for later steps. Not taken from the reply to the write, which
    * may be lost; `upid` is the task that did it.

@@ -87,8 +87,8 @@ describe('one step after another', () => {
   })
 
   test('a check that can no longer succeed is not waited for, even if it is optional', async () => {
-    const hopeless = async () => (toy.now > 1001 ? toySays('gone') : null)
-    open(step(1, { act: null, optional: true, waitSec: 100, hopeless }))
+    const abortReason = async () => (toy.now > 1001 ? toySays('gone') : null)
+    open(step(1, { act: null, optional: true, waitSec: 100, abortReason }))
     expect(await toy.go()).toMatchObject({ state: 'failed', problem: toySays('gone') })
     expect(toy.now).toBeLessThan(1010)
   })

@@ -343,8 +343,8 @@ async function settle(doing: Doing): Promise<StepResult> {
       record.endedAt = ports.now()
       return { kind: 'cancelled' }
     }
-    const hopeless = (await step.hopeless?.(ports.proof)) ?? null
-    if (hopeless) return fail(doing, { says: hopeless, words: null, doubtful: false })
+    const abortReason = (await step.abortReason?.(ports.proof)) ?? null
+    if (abortReason) return fail(doing, { says: abortReason, words: null, doubtful: false })
     if (ports.now() >= until) {
       if (!step.optional) {
         await noteFailed(doing)

@@ -270,7 +270,7 @@ function addressStep(made: GuestNow, { lines, wait }: Clone, config: CloneFacts[
         return found === null ? null : say('clone.sign-in', { line: sshLine(values['ciuser'], found) })
       },
       waitSec: 180,
-      hopeless: async (pve) => ((await pve.guest.find(made.vmid)) === null ? say('migrate.nowhere') : null),
+      abortReason: async (pve) => ((await pve.guest.find(made.vmid)) === null ? say('migrate.nowhere') : null),
       optional: true,
       undo: 'nothing-to-undo',
     },

@@ -88,7 +88,7 @@ function wantedStep(guest: GuestNow, wanted: Wanted['wanted']): Step {
       return isAsRequested(now) ? null : say('ha-error.not-yet', { state: now.ha.state ?? '–' })
     },
     // HA does not try again by itself.
-    hopeless: async (pve) => ((await stateOf(pve, vmid)) === 'error' ? say('ha-error.again') : null),
+    abortReason: async (pve) => ((await stateOf(pve, vmid)) === 'error' ? say('ha-error.again') : null),
     waitSec: 180,
     undo: { notPossible: say('ha-error.undo') },
   }

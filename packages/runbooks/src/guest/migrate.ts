@@ -216,7 +216,7 @@ export function migrateStep(
       return runs && now.status !== 'running' ? say('migrate.not-running', { target }) : null
     },
     // HA's own task has ended by then, and PVE does not report its failed migration to the user.
-    async hopeless(pve) {
+    async abortReason(pve) {
       const isOnline = (await pve.cluster.nodes()).some(({ name, online }) => name === target && online)
       return isOnline || (await pve.node.life(target)) === 'online'
         ? null

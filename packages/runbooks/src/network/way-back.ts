@@ -63,7 +63,7 @@ export function holdStep({ node, digest }: Held): Step {
 }
 
 /** The functions with which the step that applies the change relies on the timer. */
-export function protectedBy(held: Held): Pick<Step, 'hopeless' | 'undo'> & { guard: NonNullable<Step['guard']> } {
+export function protectedBy(held: Held): Pick<Step, 'abortReason' | 'undo'> & { guard: NonNullable<Step['guard']> } {
   const { node, digest } = held
   return {
     guard: async (pve) => {
@@ -71,7 +71,7 @@ export function protectedBy(held: Held): Pick<Step, 'hopeless' | 'undo'> & { gua
       const isEnough = now?.state === 'waiting' && now.digest === digest && now.leftSec >= enoughSec
       return isEnough ? null : say('network.hold-over', { node })
     },
-    hopeless: async (pve) => hasReturned(node, await heldOn(node, pve)),
+    abortReason: async (pve) => hasReturned(node, await heldOn(node, pve)),
     undo: {
       says: say('network.return-undo', { node }),
       act: () => shell(node, { name: 'interfaces-return', digest }),

@@ -92,7 +92,7 @@ const isInUse = (guest: GuestNow): boolean =>
 function arrivalOf(
   guests: readonly GuestNow[],
   fits: (node: string) => boolean,
-): Pick<Step, 'act' | 'verify' | 'hopeless' | 'waitSec' | 'undo'> {
+): Pick<Step, 'act' | 'verify' | 'abortReason' | 'waitSec' | 'undo'> {
   const running = guests.filter(({ status }) => status === 'running')
   const read = async (pve: PveReader) =>
     (await Promise.all(running.map(({ vmid }) => pve.guest.find(vmid)))).filter((guest) => guest !== null)
@@ -108,7 +108,7 @@ function arrivalOf(
       const starting = wanted.filter((guest) => !isInUse(guest))
       return starting.length === 0 ? null : say('maintenance.starting', { names: namesOf(starting) })
     },
-    async hopeless(pve) {
+    async abortReason(pve) {
       const failed = (await read(pve)).filter(({ ha }) => ha.state === 'error')
       return failed.length === 0 ? null : say('maintenance.error', { names: namesOf(failed) })
     },

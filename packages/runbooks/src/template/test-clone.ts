@@ -278,7 +278,7 @@ function greetStep({ input, node, agent, known }: Greeting): Step {
       name: async (pve) => (blind ? nowhere : ((await greeting(pve))?.words ?? nowhere)),
     },
     waitSec: 300,
-    hopeless: async (pve) => ((await pve.guest.find(known(made))) === null ? say('migrate.nowhere') : null),
+    abortReason: async (pve) => ((await pve.guest.find(known(made))) === null ? say('migrate.nowhere') : null),
     optional: true,
     undo: 'nothing-to-undo',
   }

@@ -151,7 +151,7 @@ function upgradeStep(node: string): Step {
       if (now?.state === 'ended' && now.status === 0) return null
       return broken(now) ?? say('update.running', { node })
     },
-    hopeless: async (pve) => broken(await upgradeOn(node, pve)),
+    abortReason: async (pve) => broken(await upgradeOn(node, pve)),
     async remark(pve) {
       const files = (await upgradeOn(node, pve))?.log.flatMap((line) => keptFile.exec(line)?.[1] ?? []) ?? []
       return files.length === 0 ? null : say('update.kept', { files: files.join(', ') })
