@@ -275,3 +275,20 @@ test('a load that is no longer reported is unknown, while constant values are ke
   const next = read({ now: 10_100, resources: [node('alder', { uptime: 5100 })] }, first)
   expect(next.nodes.get('alder')).toMatchObject({ load: null, swapUsed: null, version: '9.2.11', swapMax: 10 })
 })
+
+describe('a guest that is off in the first reading after a gap', () => {
+  const guestConfigs = new Map([['100', { startsAtBoot: false, address: null, readAt: 0 }]])
+  const before = read({ resources: [node('alder'), guest(100, { uptime: 4000 })], guestConfigs })
+  const after = (uptime: number) => {
+    const resources = [node('alder', { uptime }), guest(100, { status: 'stopped', uptime: 0 })]
+    return read({ now: 10_200, resources, guestConfigs }, before)
+  }
+
+  test('was lost with its node if that has booted meanwhile', () => {
+    expect(after(40).guests.get('100')).toMatchObject({ lostWithNode: true, offOnPurpose: null })
+  })
+
+  test('has turned itself off if its node kept running', () => {
+    expect(after(5200).guests.get('100')).toMatchObject({ lostWithNode: false, offOnPurpose: 'not-started-at-boot' })
+  })
+})

@@ -76,7 +76,8 @@ export function toGuests(resources: readonly PveResource[], context: GuestContex
     if (kept) motion.set(id, kept)
     else motion.delete(id)
     const row = toGuest({ id, vmid: raw.vmid, kind: raw.type, node: raw.node }, raw, moved, context)
-    row.lostWithNode = isLost(row, context)
+    row.lostWithNode = isLost(row, context) || endedWithBoot(row, held, context)
+    if (row.lostWithNode && row.state === 'stopped' && !row.template) row.offOnPurpose = null
     rows.set(id, row)
     if (row.lostWithNode) lost.add(id)
   }
@@ -95,6 +96,16 @@ function isLost(row: GuestRow, context: GuestContext): boolean {
     last?.unknown === 'node-silent' ? last.rawState === 'running' : last?.state === 'running' && !last.unknown
   const ran = wasUp && row.unknown === 'node-offline'
   return ran || lostWithNode.has(row.id)
+}
+
+/** Start times are derived from uptimes, which are read some seconds apart. */
+const startSlackSec = 30
+
+/** No reading shows a node as offline while all nodes are off, or the only one. Its new start time does, afterwards. */
+function endedWithBoot(row: GuestRow, held: Motion | undefined, context: GuestContext): boolean {
+  if (row.state !== 'stopped' || !held || context.stoppedByPerson.has(row.id)) return false
+  const bootedAt = context.nodes.get(row.node)?.startedAt ?? 0
+  return context.before.get(row.id)?.node === row.node && bootedAt > held.startedAt + startSlackSec
 }
 
 type Identity = Pick<GuestRow, 'id' | 'vmid' | 'kind' | 'node'>
