@@ -1,11 +1,13 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
 import { quorum } from '../guest/checks.ts'
 import { destroyStep } from '../guest/delete.ts'
 import { displayName, nameWithVmid, Vmid } from '../guest/facts.ts'
+import { unprotectStep } from '../guest/unprotect.ts'
 import type { FiledGuest, GuestPlace, NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { path } from '../text.ts'
 import { declaredOff, nodeName, offCheck } from './off.ts'
 import { folderNext } from './remove-folder.ts'
 import { leavesFolder, moveStep, placed, unlockStep } from './start-elsewhere.ts'
@@ -54,6 +56,7 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
     return [
       moveStep(guest, by),
       ...(guest.lock === null ? [] : [unlockStep(there)]),
+      ...(mayBeProtected(guest) ? [unprotect(there)] : []),
       {
         ...destroyStep(there),
         effects: [{ kind: 'deletes-disks', guest: there, by: 'removal', isElsewhere: true }],
@@ -70,12 +73,22 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => (guest ? `${guest.node} ${displayName(vmid, guest)}` : String(vmid)),
   declares: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
-  needs: ({ vmid }) => [
+  needs: ({ vmid }, { guest }) => [
     { path: '/', privilege: 'Sys.Modify' },
     { path: `/vms/${vmid}`, privilege: 'VM.Allocate' },
+    ...(guest?.isProtected ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Options' }] : []),
   ],
   next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [folderNext(guest.node)] : []),
 })
+
+/** Its settings cannot be changed while its node is off, so the user cannot turn the protection off beforehand. */
+const mayBeProtected = ({ isProtected = false }: FiledGuest): boolean => isProtected !== false
+
+const unprotect = ({ kind, node, vmid }: GuestPlace): Step =>
+  unprotectStep(
+    { kind, node, vmid: () => vmid, configPath: path`/nodes/${node}/${kind}/${vmid}/config` },
+    say('discard.unprotect'),
+  )
 
 function checksFor({ by }: Wanted, { life, quorate }: Facts, guest: FiledGuest): RunCheck[] {
   if (guest.node === by) return [block('node', say('migrate.same', { target: by }))]
@@ -93,6 +106,9 @@ function checksFor({ by }: Wanted, { life, quorate }: Facts, guest: FiledGuest):
               : warn(`disk-${volid}`, say('discard.disk', { volid, node: guest.node })),
           )),
     ...(guest.template ? [warn('template', say('delete.template'))] : []),
+    ...(mayBeProtected(guest)
+      ? [warn('protection', say(guest.isProtected ? 'discard.protected' : 'discard.maybe-protected'))]
+      : []),
     ok('by', say('discard.by', { by })),
   ]
 }

@@ -5,6 +5,7 @@ import { present } from '../guest/facts.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { made } from '../guest/new-guest.ts'
 import { isWindows } from '../guest/slots.ts'
+import { unprotectStep } from '../guest/unprotect.ts'
 import { isRootsCopy } from '../guest/vm-rights.ts'
 import { allocate } from '../guest/vmid.ts'
 import { say } from '../say.ts'
@@ -66,7 +67,7 @@ export function stepsOf(making: Making): Step[] {
       ]
   const steps = [
     ...(isCopy ? [allocate({ vmid: input.newid, node, known }), cloneStep(subject, source, facts)] : []),
-    ...(isCopy && isEnabled(facts.config, 'protection') ? [unprotectStep(subject)] : []),
+    ...(isCopy && isEnabled(facts.config, 'protection') ? [unprotectCopy(subject)] : []),
     ...(Object.keys(cables).length > 0 ? [cableStep(subject, cables, 'unplug')] : []),
     ...(isCopy || status === 'stopped' ? [startStep(subject)] : []),
     ...inside,
@@ -116,18 +117,8 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
 }
 
 /** A clone inherits the protection of its source, and could not be removed again. */
-function unprotectStep({ node, vmid, to, name }: Subject): Step {
-  const isFree = async (pve: PveReader) =>
-    !isEnabled((await pve.guest.config({ kind: 'qemu', node, vmid: vmid() })).values, 'protection')
-  return {
-    id: 'unprotect',
-    title: say('convert.unprotect', { name }),
-    act: call('PUT', to('/config'), { node, parameters: { delete: 'protection' } }),
-    already: isFree,
-    verify: async (pve) => ((await isFree(pve)) ? null : say('template.changed', { option: 'protection' })),
-    undo: 'nothing-to-undo',
-  }
-}
+const unprotectCopy = ({ node, vmid, to, name }: Subject): Step =>
+  unprotectStep({ kind: 'qemu', node, vmid, configPath: to('/config') }, say('convert.unprotect', { name }))
 
 /** The network cards without their MAC addresses, so that PVE creates new ones. */
 const networksIn = (config: Facts['config']): Record<string, string> =>

@@ -1,4 +1,4 @@
-import { isCloudInitVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { isCloudInitVolume, isEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import { stoppedIn } from '@steward/snapshot'
 import type { GuestRow, QuorumView } from '@steward/contracts'
@@ -185,6 +185,7 @@ async function readFiledWhere(
       ha: { managed: row.hastate !== undefined && row.hastate !== 'ignored', state: row.hastate ?? null },
       disks: disks ? [...disks, ...(media ?? []).filter(({ cdrom }) => cdrom)] : media,
       ran: ran(String(vmid)),
+      isProtected: last ? isEnabled(last, 'protection') : null,
     }
   })
 }

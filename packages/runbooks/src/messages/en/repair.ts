@@ -175,6 +175,9 @@ export const repair = {
     'Restored, but it does not start. Check that {{target}} has these directories or devices, or remove them from the guest: {{parts}}',
   'discard.disk-missing':
     'PVE cannot remove the guest, because its disk only existed on {{node}}. Delete {{file}} in a root shell of any node, then retry.',
+  'discard.unprotect': 'Turn off its protection',
+  'discard.protected': 'Protection is enabled. This change turns it off to remove the guest.',
+  'discard.maybe-protected': 'Its settings could not be read. If protection is enabled, this change turns it off.',
   'discard.by': '{{by}} removes the guest',
   'folder.keys': 'Remove the SSH key of {{node}} from the cluster',
   'folder.keys-there': 'The SSH key of {{node}} is still accepted',

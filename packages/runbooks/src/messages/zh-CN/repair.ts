@@ -147,6 +147,9 @@ export const repair = translationOf<typeof english>()({
     '已还原，但无法启动。请确认 {{target}} 上有这些目录或设备，或将其从客户机中移除：{{parts}}',
   'discard.disk-missing':
     'PVE 无法删除该客户机，因为其磁盘仅存在于 {{node}}。请在任一节点的 root Shell 中删除 {{file}}，然后重试。',
+  'discard.unprotect': '关闭其保护',
+  'discard.protected': '已启用保护。此变更会关闭保护以删除该客户机。',
+  'discard.maybe-protected': '无法读取其设置。如果已启用保护，此变更会将其关闭。',
   'discard.by': '由 {{by}} 删除该客户机',
   'folder.keys': '从集群中删除 {{node}} 的 SSH 密钥',
   'folder.keys-there': '{{node}} 的 SSH 密钥仍被接受',
