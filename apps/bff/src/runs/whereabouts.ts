@@ -28,7 +28,7 @@ export function whereaboutsOf(
   if (!stopped.has(record.state)) return null
   const records = [record, ...parts.map((part) => part.record)]
   const named = records.flatMap(({ input, facts }) => [...guestsIn(input), ...guestsIn(facts)])
-  const { guests, tasks } = clusterView.poller.picture()
+  const { guests, nodes, tasks, memory } = clusterView.poller.picture()
   const rows = [...new Set(named.map(({ vmid }) => vmid))].flatMap((vmid) => {
     const row = guests.get(String(vmid))
     return (row && clusterView.view.access.row.guests(row)) ?? []
@@ -40,15 +40,27 @@ export function whereaboutsOf(
       ({ subject, type, state, unconfirmed }) =>
         subject === id && type.endsWith('migrate') && state === 'running' && !unconfirmed,
     )
-  return { guests: rows.map(toGuest), next: rows.flatMap((row) => repairOf(row, ran(row), migrationOf(row))) }
+  /** The node on which it ran, if it does not start on its present one, which may lack a bridge or a device. */
+  const homeOf = ({ id, vmid, node }: GuestRow) =>
+    memory.failedToStart?.has(id)
+      ? named.find(
+          (one) => one.vmid === vmid && one.ran && one.node !== node && nodes.get(one.node)?.state === 'online',
+        )?.node
+      : undefined
+  return {
+    guests: rows.map(toGuest),
+    next: rows.flatMap((row) => repairOf(row, { ran: ran(row), migration: migrationOf(row), home: homeOf(row) })),
+  }
 }
 
 /** Every runbook saves the guests that it has read with their VMID, and their status at that time. */
-function guestsIn(value: Json): { vmid: number; ran: boolean }[] {
+function guestsIn(value: Json): { vmid: number; ran: boolean; node: string }[] {
   if (typeof value !== 'object' || value === null) return []
   const fields = new Map<string, Json>(Object.entries(value))
   const vmid = fields.get('vmid')
-  const own = typeof vmid === 'number' ? [{ vmid, ran: fields.get('status') === 'running' }] : []
+  const node = fields.get('node')
+  const ran = fields.get('status') === 'running'
+  const own = typeof vmid === 'number' ? [{ vmid, ran, node: typeof node === 'string' ? node : '' }] : []
   return [...own, ...[...fields.values()].flatMap(guestsIn)]
 }
 
@@ -69,8 +81,10 @@ function stateOf(row: GuestRow): RunGuest['state'] {
   return row.state === 'running' || row.state === 'stopped' ? row.state : 'unknown'
 }
 
+type History = { ran: boolean; migration: TaskRow | undefined; home: string | undefined }
+
 /** HA recovers its own guests. Those on an offline node are recovered on its page, which knows their disks and backups. */
-function repairOf(row: GuestRow, ran: boolean, migration: TaskRow | undefined): NextRun[] {
+function repairOf(row: GuestRow, { ran, migration, home }: History): NextRun[] {
   const { vmid, name, state } = toGuest(row)
   // A migration whose target is gone keeps its lock until SSH gives up, which takes many minutes.
   if (state === 'locked' && migration)
@@ -83,5 +97,8 @@ function repairOf(row: GuestRow, ran: boolean, migration: TaskRow | undefined): 
     ]
   if (state === 'locked') return [{ runbook: 'guest-clear-lock', input: { vmid }, title: say('lock.title', { name }) }]
   if (state !== 'stopped' || !ran || row.template || row.ha !== null) return []
-  return [{ runbook: 'guest-power', input: { vmid, action: 'start' }, title: say('power.title-start', { name }) }]
+  const start = { runbook: 'guest-power', input: { vmid, action: 'start' }, title: say('power.title-start', { name }) }
+  if (home === undefined) return [start]
+  const title = say('migrate.title', { name, target: home })
+  return [{ runbook: 'guest-migrate', input: { vmid, target: home }, title }, start]
 }

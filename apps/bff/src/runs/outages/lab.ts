@@ -31,6 +31,9 @@ const tickMs = 50
 
 export const hasStopped = ({ endedAt, state }: RunReply): boolean => endedAt !== null || state === 'needs-attention'
 
+export const obstaclesOf = ({ checks }: RunPlan): string =>
+  JSON.stringify(checks.flatMap(({ level, says }) => (level === 'block' ? [says] : [])))
+
 export async function openLab(world: RunWorld): Promise<Lab> {
   const { root, simulator, steward } = world
   const endpoints = simulator.nodes.map(({ name, host, port }) => ({ node: name, host, port }))
@@ -62,7 +65,7 @@ export async function openLab(world: RunWorld): Promise<Lab> {
       let obstacle = ''
       const start = async () => {
         const plan = await world.plan(runbook, input)
-        obstacle = JSON.stringify(plan.checks.flatMap(({ level, says }) => (level === 'block' ? [says] : [])))
+        obstacle = obstaclesOf(plan)
         return !plan.blocked && lab.begin(plan)
       }
       const id = await lab.within(90, () => start().catch((error: unknown) => void (obstacle = String(error))))

@@ -32,7 +32,7 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
       await succeed(lab, { runbook: 'guest-start-elsewhere', input: { vmid, target, start: false } })
   }
   const { next } = await succeed(lab, { runbook: 'node-remove', input: { node } })
-  for (const offer of next.filter(({ runbook }) => runbook === 'guest-discard')) await lab.carryOut(offer)
+  for (const offer of next.filter(({ runbook }) => runbook === 'guest-discard')) await succeed(lab, offer)
 }
 
 export async function rejoin(lab: Lab, node: string): Promise<void> {
@@ -63,7 +63,7 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
   }
 }
 
-const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete'])
+const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete', 'guest-migrate'])
 
 /** The offers of the run and of the open problems for a guest that is locked, or that is off although it should run. */
 export async function offeredFor(lab: Lab, id: number | null, vmid: number): Promise<Wish[]> {

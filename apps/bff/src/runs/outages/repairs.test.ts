@@ -212,3 +212,32 @@ test('corosync.conf is changed on the side of a split that has quorum', slow, as
   const run = await lab.until('the run to stop', async () => hasStopped(await lab.read(id)) && lab.read(id))
   expect(run.steps[0]).toMatchObject({ id: 'write', state: 'done' })
 })
+
+test.each([103, 104])('protected guest %i of a dead node is removed, after a warning', slow, async (vmid) => {
+  await open()
+  await event('guest-set', { vmid, config: { protection: 1 } })
+  await lab.until('its protection to be read', async () => {
+    lab.steward.clock.jump(30)
+    return (await keysOf('guest-discard', { vmid, by: 'ash' })).includes('discard.protected')
+  })
+  await event('node-power-off', { node: 'beech' })
+  await becomes('beech', 'offline')
+  const run = await lab.carryOut({ runbook: 'guest-discard', input: { vmid, by: 'ash' } })
+  expect([run.state, await truthOf(vmid)]).toEqual(['succeeded', undefined])
+})
+
+test('a container that does not start after its migration is offered the way back', slow, async () => {
+  await open()
+  await event('guest-set', { vmid: 104, config: { mp0: '/srv/media,mp=/media,shared=1' } })
+  await event('directory-remove', { node: 'ash', path: '/srv/media' })
+  const { id, state } = await lab.carryOut({ runbook: 'guest-migrate', input: { vmid: 104, target: 'ash' } })
+  expect(state).not.toBe('succeeded')
+  if ((await lab.read(id)).may.giveUp)
+    await lab.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'give-up' } })
+  const offer = (runbook: string) =>
+    lab.until(runbook, async () => (await lab.read(id)).next.find((one) => one.runbook === runbook))
+  expect((await lab.carryOut(await offer('guest-power'))).state).not.toBe('succeeded')
+  await lab.carryOut(await offer('guest-migrate'))
+  await lab.carryOut(await offer('guest-power'))
+  expect(await truthOf(104)).toMatchObject({ node: 'beech', state: 'running' })
+})

@@ -1,9 +1,9 @@
 import type { PlannedAct, RunPlan, RunReply } from '@steward/contracts'
 import { drawFrom, type Draw } from '../promises/draw.ts'
-import { offered, wishFor } from '../promises/offers.ts'
+import { offered, wishFor, worldOf } from '../promises/offers.ts'
 import { randomWorld, type RandomWorld } from '../promises/worlds.ts'
 import { openWorldOf, params } from '../testing.ts'
-import { hasStopped, openLab, type ClusterTruth, type Lab, type Wish } from './lab.ts'
+import { hasStopped, obstaclesOf, openLab, type ClusterTruth, type Lab, type Wish } from './lab.ts'
 import { offeredFor, rejoin, removeNode, settle } from './recover.ts'
 
 const outages = ['dies', 'restarts', 'is cut off', 'is reinstalled'] as const
@@ -79,7 +79,7 @@ async function drawPlan(lab: Lab, draw: Draw, truth: ClusterTruth): Promise<RunP
     lab.root.call('listNodes', { params }),
     lab.root.call('listStorages', { params }),
   ])
-  const world = { ...worldOf(truth), guests: byId(guests.rows), nodes: byId(nodes.rows), storages: byId(storages.rows) }
+  const world = worldOf({ guests: byId(guests.rows), nodes: byId(nodes.rows), storages: byId(storages.rows) }, truth)
   for (let tries = 0; tries < 200; tries += 1) {
     const runbook = draw.one(['guest-migrate', 'node-empty', draw.one(offered), draw.one(offered)])
     const wish: Wish | null =
@@ -95,20 +95,6 @@ async function drawPlan(lab: Lab, draw: Draw, truth: ClusterTruth): Promise<RunP
 /** PVE lists them in any order, but a seed has to draw the same change each time. */
 const byId = <Row extends { id: string }>(rows: readonly Row[]): Row[] =>
   rows.toSorted((a, b) => (a.id < b.id ? -1 : 1))
-
-const worldOf = ({ guests, storages }: ClusterTruth) => ({
-  configs: new Map(
-    guests.map(({ vmid, config }) => [
-      String(vmid),
-      Object.fromEntries(Object.entries(config).map(([key, value]) => [key, String(value)])),
-    ]),
-  ),
-  snapshots: new Map(
-    guests.flatMap(({ vmid, snapshots }) => (snapshots.length > 0 ? [[String(vmid), snapshots]] : [])),
-  ),
-  files: storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`)),
-  pools: [],
-})
 
 async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nodes }: ClusterTruth): Promise<void> {
   const others = nodes.flatMap(({ name }) => (name === node ? [] : [name]))
@@ -188,11 +174,12 @@ async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<
           `${vmid} on ${node} is ${state}, lock ${lock}, ${lastTask(vmid)?.type}: ${lastTask(vmid)?.status}`,
       )
       .join('; ')
-    for (const { vmid } of ill) {
-      const offer = (await offeredFor(lab, id, vmid)).find((one) => !tried.has(JSON.stringify(one)))
+    for (const { vmid, node } of ill) {
+      const offer = (await offeredFor(lab, id, vmid)).find((one) => !tried.has(JSON.stringify([node, one])))
       const plan = offer && (await lab.plan(offer.runbook, offer.input).catch(() => null))
+      if (offer && plan?.blocked) left += ` (${offer.runbook} is blocked: ${obstaclesOf(plan)})`
       if (!offer || !plan || plan.blocked || plan.busyWith !== null) continue
-      tried.add(JSON.stringify(offer))
+      tried.add(JSON.stringify([node, offer]))
       await lab.carryOut(offer)
     }
     return ill.length === 0
