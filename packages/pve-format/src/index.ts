@@ -62,4 +62,4 @@ export {
   parseStartup,
   settingOf,
 } from './guest-settings.ts'
-export { judgeGuestPutBack, putBackKeys, type Obstacle } from './put-back.ts'
+export { canPutBack, judgeGuestPutBack, pathsIn, putBackKeys, type Obstacle } from './put-back.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { hiddenLine } from './kept-settings.ts'
-import { judgeGuestPutBack } from './put-back.ts'
+import { canPutBack, judgeGuestPutBack } from './put-back.ts'
 
 const vm = {
   memory: '2048',
@@ -42,4 +42,16 @@ test.each([
 
 test('an unused disk is never removed, which would destroy it', () => {
   expect(judgeGuestPutBack({ unused0: null }, vm).possible).toEqual({})
+})
+
+test.each([
+  ['storage', 'pool', 'fast', { type: 'rbd', pool: 'slow' }, true],
+  ['storage', 'pool', 'tank', { type: 'zfspool', pool: 'rpool' }, false],
+  ['storage', 'blocksize', '16k', { type: 'zfspool' }, true],
+  ['storage', 'blocksize', '16k', { type: 'zfs' }, false],
+  ['storage', 'server', 'nas', { type: 'nfs', server: 'new' }, false],
+  ['job', 'exclude-path', '["/var/cache"]', {}, true],
+  ['job', 'exclude-path', null, { 'exclude-path': '["/a","/b"]' }, false],
+] as const)('putting back a %s’s %s to %s at %o is possible: %s', (kind, key, line, now, expected) => {
+  expect(canPutBack(kind, { key, line }, now)).toBe(expected)
 })

@@ -1,7 +1,7 @@
 import { parseBootOrder } from './boot-order.ts'
 import type { ConfigValues } from './config.ts'
 import { isDiskKey, isHostPath, parseDisk, parseDisks } from './disks.ts'
-import { hiddenLine, isRawKey, keptLine } from './kept-settings.ts'
+import { hiddenLine, isRawKey, keptLine, type KeptSettings } from './kept-settings.ts'
 import { withOption } from './property.ts'
 
 /** Settings by their keys; null: not set. */
@@ -77,18 +77,42 @@ function diskObstacle(key: string, line: string, { lines, now }: Change): Obstac
 
 const keysIn = (keys: string): ReadonlySet<string> => new Set(keys.trim().split(/\s+/))
 
-/**
- * The settings of storages, HA resources and backup jobs that can be put back. Others are fixed by PVE, would run a
- * program on a node, or would send a storage's password to another server.
- */
+/** The settings of storages, HA resources and backup jobs that PVE's API changes, without passwords and keys. */
 export const putBackKeys = {
   storage: keysIn(`
-    blocksize bwlimit content content-dirs create-base-path create-subdirs disable domain fingerprint format fuse
-    is_mountpoint krbd max-protected-backups mkdir mountpoint namespace nocow nodes nowritecache options preallocation prune-backups
-    saferemove saferemove-stepsize saferemove_throughput shared smbversion sparse subdir tagged_only username`),
+    blocksize bwlimit comstar_hg comstar_tg content content-dirs create-base-path create-subdirs data-pool disable domain
+    fingerprint format fs-name fuse is_mountpoint krbd lio_tpg max-protected-backups mkdir monhost mountpoint namespace
+    nocow nodes nowritecache options pool port preallocation prune-backups saferemove saferemove-stepsize
+    saferemove_throughput server shared skip-cert-verification smbversion snapshot-as-volume-chain sparse subdir
+    tagged_only username zfs-base-path`),
   ha: keysIn('comment failback group max_relocate max_restart state'),
   job: keysIn(`
-    all bwlimit comment compress enabled exclude fleecing ionice lockwait mailnotification mailto mode node notes-template
-    notification-mode pbs-change-detection-mode performance pigz pool protected prune-backups quiet remove repeat-missed
-    schedule stdexcludes stop stopwait storage vmid zstd`),
+    all bwlimit comment compress dumpdir enabled exclude exclude-path fleecing ionice lockwait mailnotification mailto mode
+    node notes-template notification-mode pbs-change-detection-mode performance pigz pool protected prune-backups quiet
+    remove repeat-missed schedule script stdexcludes stop stopwait storage tmpdir vmid zstd`),
+}
+
+/** Settings that a type of storage only accepts when it is added (pve-storage: `fixed` in the options of each plugin). */
+const fixedByType = new Map([
+  ['cifs', keysIn('server snapshot-as-volume-chain')],
+  ['dir', keysIn('snapshot-as-volume-chain')],
+  ['nfs', keysIn('server snapshot-as-volume-chain')],
+  ['pbs', keysIn('server')],
+  ['zfs', keysIn('blocksize pool')],
+  ['zfspool', keysIn('pool')],
+])
+
+/** A job's excluded paths are kept as a JSON list. */
+export const pathsIn = (line: string): string[] =>
+  [...line.matchAll(/"((?:[^"\\]|\\.)*)"/g)].map(([, path = '']) => path.replaceAll(/\\(.)/g, '$1'))
+
+type Setting = { key: string; line: string | null }
+
+/** Whether one call can give a storage, an HA resource or a backup job this former setting, and another one undo that. */
+export function canPutBack(kind: keyof typeof putBackKeys, { key, line }: Setting, now: KeptSettings): boolean {
+  const lines = [line, now[key]].filter((one) => typeof one === 'string')
+  if (!putBackKeys[kind].has(key) || lines.includes(hiddenLine)) return false
+  // The calls of a run have one value for each parameter.
+  if (key === 'exclude-path') return lines.every((one) => pathsIn(one).length === 1)
+  return kind !== 'storage' || !fixedByType.get(now['type'] ?? '')?.has(key)
 }

@@ -19,6 +19,7 @@ import { createCleanUps } from './clean-ups.ts'
 import type { Person } from './person.ts'
 import { createPlannedStarts } from './planned-start.ts'
 import { createPlannedTrouble } from './planned-trouble.ts'
+import { versionStore } from '../store/versions.ts'
 import { createPlanner } from './plans.ts'
 import { createDirectConnections } from './reach.ts'
 import { createRemovedGuests } from './removed-guests.ts'
@@ -55,6 +56,7 @@ export function createRuns(deps: Deps) {
   const directConnections = createDirectConnections(clock)
   const findCluster = (id: string) => registry().find(id)
   const makePlan = createPlanner({
+    versions: versionStore(database),
     clock,
     channel,
     secrets,

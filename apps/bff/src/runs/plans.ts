@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { RunHold, RunPlan } from '@steward/contracts'
+import type { RunHold, RunPlan, VersionKind } from '@steward/contracts'
 import {
   byHand,
   findRunbook,
@@ -23,6 +23,7 @@ import type { Clock } from '../clock.ts'
 import type { ChannelService } from '../channel/service.ts'
 import { may } from '../access/visibility.ts'
 import type { Moment, RunStore } from '../store/runs.ts'
+import type { VersionStore } from '../store/versions.ts'
 import { forOverride, refuseOverride, withOverrideKeys } from './override.ts'
 import { createPveReader } from './reader/pve-reader.ts'
 import { createReach, wayInto, type DirectConnections } from './reach.ts'
@@ -56,6 +57,7 @@ export type Planner = (person: Person, wanted: Wanted, shared?: SharedGuests) =>
 type Deps = {
   clock: Clock
   store: RunStore
+  versions: Pick<VersionStore, 'find' | 'versions'>
   secrets: RunSecrets
   directConnections: DirectConnections
   channel: Pick<ChannelService, 'ask' | 'provenNodes'>
@@ -66,6 +68,7 @@ type Deps = {
 }
 
 export function createPlanner({
+  versions,
   clock,
   store,
   secrets,
@@ -141,7 +144,11 @@ export function createPlanner({
         networks: {},
         running: [],
       }
-    const pve = createPveReader({ ...reader, shared, savedWith })
+    const changesOf = async (kind: VersionKind, subject: string) => {
+      const kept = await versions.find({ cluster: cluster.record.id, kind, subject })
+      return kept ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes) : []
+    }
+    const pve = createPveReader({ ...reader, shared, savedWith, changesOf })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the person.
     const find = () => Promise.resolve(null)

@@ -113,9 +113,26 @@ test('options with a password are never written, and never written over', async 
   expect(await planOf('vers=4')).toMatchObject({ blocked: true, steps: [] })
 })
 
-test('a script of a job is never put back, whatever a link asks for', async () => {
+test('a job never gets a script that it has not had, whatever a link asks for', async () => {
   const plan = await world.plan('settings-put-back', { kind: 'job', id: job, lines: { script: '/tmp/mine.sh' } })
   expect(plan).toMatchObject({ blocked: true, steps: [] })
+})
+
+test('the former script of a job is put back with the password of root@pam', async () => {
+  for (const script of ['/usr/local/bin/before.sh', '/usr/local/bin/after.sh']) {
+    await byHand('PUT', `/cluster/backup/${job}`, { script })
+    await list()
+  }
+  const input = { kind: 'job', id: job, ...former(await newest('job', job)) }
+  expect((await world.plan('settings-put-back', input)).steps[0]?.act).toMatchObject({ asRoot: true })
+  await succeeds('settings-put-back', input, { root: { password: 'steward-demo' } })
+  expect((await newest('job', job)).settings['script']).toBe('/usr/local/bin/before.sh')
+})
+
+test('an HA group is not put back after PVE has replaced groups by rules', async () => {
+  const lines = { type: 'vm', group: 'fast' }
+  const { checks } = await world.plan('settings-put-back', { kind: 'ha', id: 'vm:105', lines })
+  expect(checks).toContainEqual(expect.objectContaining({ id: 'group', level: 'block' }))
 })
 
 test('a new HA resource is a change of its guest, and is removed again', async () => {

@@ -1,5 +1,5 @@
 import { cameOrWent, type ObjectVersion, type SettingChange } from '@steward/contracts'
-import { hiddenLine, judgeGuestPutBack, putBackKeys } from '@steward/pve-format'
+import { canPutBack, hiddenLine, judgeGuestPutBack } from '@steward/pve-format'
 import { toSearch, type Wanted } from '../runs/index.ts'
 
 /** An address holds no more. Chinese notes are nine times as long there. */
@@ -13,11 +13,11 @@ export function possibleChanges({ kind, changes, settings }: Version): SettingCh
     const { possible } = judgeGuestPutBack(Object.fromEntries(changes.map(({ key, from }) => [key, from])), settings)
     return changes.filter(({ key }) => key in possible)
   }
-  const keys = kind === 'storage' || kind === 'ha' || kind === 'job' ? putBackKeys[kind] : null
-  return changes.filter(
-    ({ key, from }) =>
-      (settings[key] ?? null) !== from && ![from, settings[key]].includes(hiddenLine) && (keys?.has(key) ?? true),
-  )
+  const isPossible = ({ key, from }: SettingChange) =>
+    kind === 'storage' || kind === 'ha' || kind === 'job'
+      ? canPutBack(kind, { key, line: from }, settings)
+      : ![from, settings[key]].includes(hiddenLine)
+  return changes.filter((change) => (settings[change.key] ?? null) !== change.from && isPossible(change))
 }
 
 /** The settings of a network or of corosync only work together, and an object is added or removed as a whole. */

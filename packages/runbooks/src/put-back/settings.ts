@@ -1,5 +1,5 @@
 import { existsBy, type RunCheck, type Said } from '@steward/contracts'
-import { hiddenLine, inOneSpelling, type KeptSettings } from '@steward/pve-format'
+import { canPutBack, inOneSpelling, pathsIn, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
 import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
@@ -34,6 +34,10 @@ type Facts = {
   excluded?: Excluded
   /** The id under which a removed job is added, if PVE no longer accepts its former one. */
   newId?: string
+  /** Settings for root@pam only, with a value that the job never had. */
+  unrecorded?: readonly string[]
+  /** The former HA group, if PVE no longer has it. */
+  goneGroup?: string
 }
 
 /** Gives a storage, an HA resource or a backup job its former settings. The last two are also added or removed again. */
@@ -54,14 +58,19 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
     if (kind === 'ha') {
       const guest = await pve.guest.find(Number(id.split(':')[1]))
       const rules = former === null ? await pve.cluster.haRulesOf(id) : []
-      return { ...facts, guest: guest && { haState: guest.ha.state }, rules }
+      const group = former?.['group']
+      const isGone =
+        group !== undefined && group !== facts.now?.['group'] && !(await pve.cluster.haGroups()).includes(group)
+      return { ...facts, guest: guest && { haState: guest.ha.state }, rules, ...(isGone && { goneGroup: group }) }
     }
     const storage = kind === 'job' ? former?.['storage'] : undefined
     const isUsable = storage === undefined || (await pve.storage.content(storage))?.includes('backup')
     const shorter = await shorterRetention(kind, { now: facts.now, former }, pve)
     const excluded = kind === 'storage' && found && former && (await excludedUsers(id, { now: found, former }, pve))
+    const unrecorded = kind === 'job' ? await findUnrecorded(input, pve) : []
     return {
       ...facts,
+      ...(unrecorded.length > 0 && { unrecorded }),
       ...(!isUsable && { unusable: storage }),
       ...(shorter !== undefined && { shorter }),
       ...(excluded && excluded.guests.length + excluded.jobs.length > 0 && { excluded }),
@@ -102,6 +111,20 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
 const newJobId = (id: string): string | undefined =>
   /^[a-z][\w-]+$/i.test(id) ? undefined : `backup-${id.replaceAll(/[^\w-]/g, '-')}`.slice(0, 50)
 
+/** pve-manager: PVE/API2/Backup.pm, assert_param_permission_common */
+const isForRoot = (key: string) => ['script', 'tmpdir', 'dumpdir'].includes(key)
+
+/** A script runs as root on every node, so a link to a plan must not be able to name any other than a former one. */
+async function findUnrecorded({ id, lines }: Wanted, pve: PveReader): Promise<string[]> {
+  const wanted = Object.entries(lines).filter(([key, line]) => isForRoot(key) && line !== null)
+  const changes = wanted.length === 0 ? [] : await pve.cluster.changesOf('job', id)
+  return wanted.flatMap(([key, line]) => (changes.some((one) => one.key === key && one.from === line) ? [] : [key]))
+}
+
+/** With other values, a storage shows other volumes. */
+const isLocation = (key: string) =>
+  /^(content-dirs|data-pool|fs-name|monhost|namespace|pool|port|server|subdir)$/.test(key)
+
 /** PVE only accepts these settings of a job in a call that also has its storage. */
 const needsStorage = (key: string) => key === 'notes-template' || key === 'protected'
 
@@ -117,10 +140,8 @@ const listOf = ({ kind }: Wanted): List => lists[kind]
 const wasAdded = ({ kind, lines }: Wanted) => lines[existsBy[kind]] === null
 const wasRemoved = ({ kind, lines }: Wanted) => typeof lines[existsBy[kind]] === 'string'
 
-/** Options with a password are not kept: they can neither be put back, nor be restored by an undo. */
 const isPossible = (input: Wanted, now: State, key: string) =>
-  listOf(input).keys.has(key) &&
-  ![input.lines[key], now?.[key]].includes(hiddenLine) &&
+  canPutBack(input.kind, { key, line: input.lines[key] ?? null }, now ?? {}) &&
   !(needsStorage(key) && input.lines[key] !== null && !withLines(now ?? {}, input.lines)['storage'])
 
 /** The object as it will be, with the settings that can be put back. */
@@ -142,7 +163,7 @@ const isSame = (list: List, from: State, to: State): boolean =>
 
 function checksOf(input: Wanted, facts: Facts): RunCheck[] {
   const { id, lines } = input
-  const { now, guest, unusable, shorter, rules = [], excluded, newId } = facts
+  const { now, guest, unusable, shorter, rules = [], excluded, newId, unrecorded, goneGroup } = facts
   const list = listOf(input)
   if (now === null && !wasAdded(input) && !(wasRemoved(input) && list.add))
     return [block('gone', say(list.add ? 'put-back.gone' : 'put-back.storage-gone', { id }))]
@@ -150,6 +171,9 @@ function checksOf(input: Wanted, facts: Facts): RunCheck[] {
   const left = Object.keys(lines).filter(
     (key) => former !== null && key !== 'type' && !isPossible(input, now, key) && (now?.[key] ?? null) !== lines[key],
   )
+  const changed = former === null ? [] : differing(list, now, former)
+  const forRoot = input.kind === 'job' ? changed.filter(isForRoot) : []
+  const moved = input.kind === 'storage' ? changed.filter(isLocation) : []
   return [
     quorum(facts),
     ...(now === null ? [] : changedSince(input, now)),
@@ -157,6 +181,10 @@ function checksOf(input: Wanted, facts: Facts): RunCheck[] {
     ...(guest === null && former !== null ? [block('guest', say('check.guest-missing'))] : []),
     // PVE only accepts "disabled" then (pve-ha-manager: src/PVE/API2/HA/Resources.pm, check_service_state).
     ...(guest?.haState === 'error' && former !== null ? [block('ha', say('check.ha-error'))] : []),
+    ...(unrecorded ? [block('unrecorded', say('put-back.unrecorded', { keys: unrecorded.join(', ') }))] : []),
+    ...(forRoot.length > 0 ? [warn('root', say('put-back.root', { keys: forRoot.join(', ') }))] : []),
+    ...(moved.length > 0 ? [warn('location', say('put-back.location', { id, keys: moved.join(', ') }))] : []),
+    ...(goneGroup === undefined ? [] : [block('group', say('put-back.group-gone', { group: goneGroup }))]),
     ...(shorter === undefined ? [] : [warn('retention', say('put-back.keeps-less', { rules: shorter }))]),
     // pve-ha-manager: src/PVE/HA/Config.pm, delete_service_from_config
     ...(rules.length > 0 ? [warn('rules', say('put-back.leaves-rules', { id, rules: rules.join(', ') }))] : []),
@@ -178,14 +206,17 @@ function write(input: Wanted, { from, to }: Change): PveAct {
   if (to === null) return call('DELETE', list.pathOf(id), { node: null })
   const keys = from === null ? Object.keys(to).filter((key) => list.keys.has(key)) : differing(list, from, to)
   // PVE refuses to delete some settings that have a default, such as whether a job is enabled.
-  const valueOf = (key: string) => to[key] ?? (key === 'enabled' ? list.defaults[key] : undefined)
+  const lineOf = (key: string) => to[key] ?? (key === 'enabled' ? list.defaults[key] : undefined)
+  const valueOf = (key: string) => (key === 'exclude-path' ? pathsIn(to[key] ?? '')[0] : lineOf(key))
+  const asRoot = input.kind === 'job' && keys.some(isForRoot)
   const set = Object.fromEntries(keys.flatMap((key) => (valueOf(key) === undefined ? [] : [[key, valueOf(key) ?? '']])))
   const gone = keys.filter((key) => !(key in set))
   if (Object.keys(set).some(needsStorage) && to['storage']) set['storage'] = to['storage']
   if (from === null && list.add)
-    return call('POST', list.add.path, { node: null, parameters: { [list.add.idKey]: id, ...set } })
+    return call('POST', list.add.path, { node: null, asRoot, parameters: { [list.add.idKey]: id, ...set } })
   return call('PUT', list.pathOf(id), {
     node: null,
+    asRoot,
     parameters: { ...set, ...(gone.length > 0 && { delete: gone.join(',') }) },
   })
 }

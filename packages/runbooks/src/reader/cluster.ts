@@ -1,3 +1,4 @@
+import type { SettingChange, VersionKind } from '@steward/contracts'
 import type { KeptSettings } from '@steward/pve-format'
 import type { NodeNow } from './node.ts'
 
@@ -97,6 +98,10 @@ export type ClusterReader = {
   kept(kind: 'storage' | 'ha' | 'job' | 'acl', id: string): Promise<KeptSettings | null>
   /** The HA rules that name a resource, such as `vm:101`. None before PVE 9. */
   haRulesOf(sid: string): Promise<readonly string[]>
+  /** None once PVE has replaced them by rules. */
+  haGroups(): Promise<readonly string[]>
+  /** All changes of an object's settings that Steward has recorded. */
+  changesOf(kind: VersionKind, id: string): Promise<readonly SettingChange[]>
   /** All users, roles and `@groups`. */
   accessNames(): Promise<readonly string[]>
   /** The notes of a save point beside its snapshots; empty if another installation made it. */

@@ -1,7 +1,7 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
 import { readBackupJobs, readMembership, readNotifications, readQdevice, readSharedVersion } from './cluster-reads.ts'
 import { readAccessNames, readKept } from './kept-settings.ts'
-import { readHaRulesOf } from './mentions.ts'
+import { readHaGroups, readHaRulesOf } from './mentions.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
 import { readOwnSettings } from './own-settings.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
@@ -9,11 +9,11 @@ import { readUsedAddresses } from './used-addresses.ts'
 import type { VmidReads } from './vmids.ts'
 
 type Quorum = ReturnType<ReaderView['facts']>['quorum']
-type Parts = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith'>
+type Parts = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>
 
 export const clusterReader = (
   { api, asked, clusterView, picture, unread }: Look,
-  { entry, vmids, savedWith }: Parts,
+  { entry, vmids, savedWith, changesOf }: Parts,
 ): ClusterReader => ({
   nodes: async () =>
     [...((await unread()) ?? picture()).nodes.values()].map((node) => ({
@@ -54,8 +54,10 @@ export const clusterReader = (
   ownSettings: () => asked(() => readOwnSettings(api())),
   kept: (kind, id) => asked(() => readKept(api(), kind, id)),
   haRulesOf: (sid) => asked(() => readHaRulesOf(api(), sid)),
+  haGroups: () => asked(() => readHaGroups(api())),
   accessNames: () => asked(() => readAccessNames(api())),
   savedWith,
+  changesOf,
 })
 
 /** Judged from the views of all nodes. In a split each side has its own answer, so the asked node's counts. */

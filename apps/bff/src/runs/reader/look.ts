@@ -40,6 +40,7 @@ export type LookDeps = {
   /** VMIDs that other runs are about to use. */
   promised?: () => Promise<ReadonlySet<string>>
   savedWith?: PveReader['cluster']['savedWith']
+  changesOf?: PveReader['cluster']['changesOf']
 }
 
 /** Shared by the parts of the reader. */

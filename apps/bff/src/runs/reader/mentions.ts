@@ -52,6 +52,9 @@ export async function readHaRulesOf(api: PveApi, sid: string): Promise<string[]>
   return rules.flatMap(({ rule, resources }) => (namesIn(resources).includes(sid) ? [rule] : [])).toSorted()
 }
 
+export const readHaGroups = async (api: PveApi): Promise<string[]> =>
+  (await unlessOtherRelease(api.call('haGroups', {}))).map(({ group }) => group)
+
 const byId = (a: { id: string }, b: { id: string }) => (a.id < b.id ? -1 : 1)
 
 /** HA has groups up to PVE 8 and rules since 9; the other call fails (docs/pve-behaviour.md §14.2). */

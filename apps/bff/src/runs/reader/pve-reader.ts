@@ -32,6 +32,7 @@ export function createPveReader({
   trustFor = () => null,
   promised = () => Promise.resolve(new Set()),
   savedWith = () => Promise.resolve({ networks: {}, running: [] }),
+  changesOf = () => Promise.resolve([]),
 }: LookDeps): PveReader {
   const asked: Look['asked'] = async (read) => {
     try {
@@ -59,7 +60,7 @@ export function createPveReader({
   const starts = startReads(look)
   const vmids = vmidReads({ api, clusterView, promised })
 
-  const clusterReads = clusterReader(look, { entry, vmids, savedWith })
+  const clusterReads = clusterReader(look, { entry, vmids, savedWith, changesOf })
 
   return {
     cluster: clusterReads,

@@ -19,6 +19,10 @@ export const putBack = {
   'put-back.why-volume': 'The former volume is gone, or no longer belongs to this guest: {{keys}}',
   'put-back.why-size': 'A disk cannot be made smaller again: {{keys}}',
   'put-back.why-boot': 'The former order has a device that the guest no longer has: {{keys}}',
+  'put-back.unrecorded': 'Only a value that Steward has recorded for this job is put back: {{keys}}',
+  'put-back.location':
+    '{{id}} then points to another location ({{keys}}). Disks and backups in the present one are no longer found.',
+  'put-back.group-gone': 'HA group {{group}} no longer exists. Since PVE 9, rules replace groups.',
   'put-back.root': 'Only root@pam can change {{keys}}',
   'put-back.detached': 'Detached and kept as an unused disk: {{keys}}',
   'put-back.older-disk': 'The former volume lacks the data that was written since it was replaced: {{keys}}',
