@@ -114,3 +114,17 @@ test('values are taken apart', () => {
   expect(parseSize('4T')).toBe(4 * 1024 ** 4)
   expect(parseSize('none')).toBeNull()
 })
+
+test('a container’s raw lines are shown in their order, without secrets', () => {
+  const lxc = [
+    ['lxc.mount.entry', '/dev/net/tun dev/net/tun none bind,create=file'],
+    ['lxc.environment', 'TOKEN=abc'],
+    ['lxc.mount.entry', '/dev/dri dev/dri none bind,create=dir'],
+  ]
+  const config = JSON.parse(JSON.stringify({ rootfs: 'local:101/vm-101-disk-0.raw', lxc }))
+  expect(describeConfig(config, 'lxc', en).others.map(({ key, value }) => [key, value])).toEqual([
+    lxc[0],
+    ['lxc.environment', '********'],
+    lxc[2],
+  ])
+})

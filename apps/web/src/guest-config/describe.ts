@@ -1,8 +1,10 @@
 import type { GuestKind } from '@steward/contracts'
 import {
+  hiddenLine,
   isNetworkKey,
   isOff,
   isOn,
+  keptLine,
   memoryIn,
   numbered,
   parseProperty,
@@ -47,7 +49,16 @@ export function describeConfig(config: Config, kind: GuestKind, t: T): Described
     .filter(([key]) => !used.has(key) && !elsewhere.has(key) && !isDiskKey(key, kind) && !isNetworkKey(key))
     .map(([key, value]) => ({ key, value: String(value) }))
     .toSorted((a, b) => a.key.localeCompare(b.key))
-  return { lines, others }
+  return { lines, others: [...others, ...rawLines(config['lxc'])] }
+}
+
+/** PVE sends a container's `lxc.*` lines as a list of pairs, in the order in which LXC applies them. */
+function rawLines(pairs: unknown): Described['others'] {
+  if (!Array.isArray(pairs)) return []
+  return pairs.filter(Array.isArray).map(([key, line]: unknown[]) => ({
+    key: String(key),
+    value: keptLine(String(key), String(line)) ?? hiddenLine,
+  }))
 }
 
 const mebi = 1024 ** 2

@@ -188,6 +188,7 @@ export const guest = {
   linkDown: 'disconnected',
   rate: 'rate limit {{rate}} MB/s',
   mtu: 'MTU {{mtu}}',
+  mtuOfBridge: 'MTU of the bridge',
   noBridge: 'none',
   addresses: 'IP addresses',
   askAgent: 'Get IP addresses',

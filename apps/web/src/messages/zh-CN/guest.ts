@@ -186,6 +186,7 @@ export const guest = translationOf<typeof english>()({
   linkDown: '已断开',
   rate: '速率限制 {{rate}} MB/s',
   mtu: 'MTU {{mtu}}',
+  mtuOfBridge: 'MTU 与网桥相同',
   noBridge: '无',
   addresses: 'IP 地址',
   askAgent: '获取 IP 地址',

@@ -42,8 +42,9 @@ function InWords({ config, kind }: { config: ConfigValues; kind: GuestRow['kind'
           >
             <p className="text-sm text-ink-2">{t('guest:othersWhy')}</p>
             <ul className="grid gap-1 text-sm">
-              {others.map(({ key, value }) => (
-                <li key={key}>
+              {others.map(({ key, value }, at) => (
+                // An `lxc.*` line may occur several times.
+                <li key={`${at} ${key}`}>
                   <Quote text={`${key}: ${value}`} max={600} mono />
                 </li>
               ))}

@@ -69,7 +69,7 @@ function sayOptions(network: Network, t: T): string {
     firewall ? t('guest:firewall') : null,
     linkDown ? t('guest:linkDown') : null,
     rate === null ? null : t('guest:rate', { rate }),
-    mtu === null ? null : t('guest:mtu', { mtu }),
+    mtu === null ? null : mtu === '1' ? t('guest:mtuOfBridge') : t('guest:mtu', { mtu }),
     ...addresses,
   ]
   return parts.filter((part) => part !== null).join(t('comma'))
