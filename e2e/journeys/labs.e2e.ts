@@ -10,8 +10,8 @@ const labs = [
   { cluster: 'upgraded', node: 'px2', guest: '101', container: '103' },
 ]
 
-/** The pages that show a cluster. No change has run yet, so there is none with the number 1. */
-const ofCluster = routes.filter((route) => route.startsWith('/c/') && !route.endsWith('/runs/1'))
+/** The pages of a signed-in user. No change has run yet, so there is none with the number 1. */
+const pages = routes.filter((route) => /^\/(c|settings|about)\b/.test(route) && !route.endsWith('/runs/1'))
 
 test.describe.configure({ mode: 'parallel' })
 
@@ -30,7 +30,7 @@ for (const lab of labs)
       const plan = encodeURIComponent(JSON.stringify({ vmid: Number(lab.guest), action: 'stop' }))
       await onEveryRoute(page, (route) => expect(page.getByText('Could not load data'), route).toHaveCount(0), {
         place: { ...lab, plan },
-        only: ofCluster,
+        only: pages,
       })
       expect(refused).toEqual([])
     })
