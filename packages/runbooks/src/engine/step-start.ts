@@ -15,6 +15,8 @@ export async function prepare(doing: Doing, act: Act): Promise<StepResult | null
   if (isCancelled(run)) return { kind: 'cancelled' }
   record.startedAt ??= ports.now()
   if (await isAlready(step, ports)) {
+    // PVE's error from an earlier try no longer describes this step.
+    record.words = null
     await close(doing, 'skipped')
     return { kind: 'go-on' }
   }

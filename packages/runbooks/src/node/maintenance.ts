@@ -76,6 +76,8 @@ export function modeStep({ node, on }: Wanted): Step {
     act: { kind: 'shell', node, command: { name: 'ha-maintenance', node, on } },
     already: isAsRequested,
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('maintenance.not-yet', { node })),
+    abortReason: async (pve) =>
+      (await pve.node.life(node)) === 'online' ? null : say('engine.node-offline', { node }),
     waitSec: 60,
     undo: { notPossible: say(on ? 'maintenance.undo' : 'maintenance.undo-end') },
   }
