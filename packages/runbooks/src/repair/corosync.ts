@@ -3,8 +3,9 @@ import * as z from 'zod'
 import { editCorosync } from '../cluster/corosync-text.ts'
 import { membershipHold } from '../cluster/create.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { PveAway, ReadRefused } from '../engine/ports.ts'
 import { quorum } from '../guest/checks.ts'
-import type { MembershipNow, PveReader } from '../pve-reader.ts'
+import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { nodeName } from './off.ts'
 
@@ -12,7 +13,13 @@ const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
 /** The cluster's file, and the node's own if it can be read; `digest` none: it does not exist. */
 type Files = { at: string; digest: string; text: string; own: string }
-type Facts = { members: MembershipNow['members'] | null; quorate: boolean | null; files: Files | null }
+type Facts = {
+  members: MembershipNow['members'] | null
+  quorate: boolean | null
+  files: Files | null
+  /** Addresses that the cluster's file gives the node, and that it does not have. */
+  foreign?: readonly string[]
+}
 
 /**
  * Gives the cluster's corosync.conf to a node whose corosync does not start. Corosync reads a local copy, which the
@@ -34,7 +41,9 @@ export const corosyncRepair = defineRunbook<Wanted, Facts>({
     const isSure = membership?.quorate ?? false
     const members =
       membership?.members.map((one) => ({ ...one, online: one.online && (isSure || one.name !== node) })) ?? null
-    return { members, quorate, files: files && { ...files } }
+    const member = members?.find(({ name }) => name === node)
+    const foreign = member && !member.online ? await findForeign(member, pve) : []
+    return { members, quorate, files: files && { ...files }, foreign }
   },
   title: (input) => say('corosync-repair.title', input),
   checks: checksFor,
@@ -54,13 +63,23 @@ async function readFiles(pve: PveReader, node: string): Promise<Files | null> {
   return { at: shared.node, digest: shared.digest, text: shared.output, own: own.status === 0 ? own.digest : 'none' }
 }
 
+/** None if the node cannot be asked, which is usual here: only its own address still reaches it. */
+async function findForeign({ name, links }: MemberNow, pve: PveReader): Promise<string[]> {
+  const own = await pve.node.addresses(name).catch((error: unknown) => {
+    if (error instanceof PveAway || error instanceof ReadRefused) return []
+    throw error
+  })
+  const addresses = Object.values(links).filter((link) => /^[\d.]+$|:/.test(link))
+  return own.length === 0 ? [] : addresses.filter((link) => !own.some(({ address }) => address === link))
+}
+
 /** A node that has lost the others still counts itself as online: only a node with quorum can tell. */
 async function isOnlineForOthers(pve: PveReader, node: string): Promise<boolean> {
   const now = await pve.cluster.membership()
   return now !== null && now.quorate && now.members.some(({ name, online }) => name === node && online)
 }
 
-function checksFor({ node }: Wanted, { members, quorate, files }: Facts): RunCheck[] {
+function checksFor({ node }: Wanted, { members, quorate, files, foreign = [] }: Facts): RunCheck[] {
   const member = members?.find(({ name }) => name === node)
   if (!member) return [block('member', say('remove.no-member', { node }))]
   if (member.online) return [block('online', say('off.online', { node }))]
@@ -70,6 +89,13 @@ function checksFor({ node }: Wanted, { members, quorate, files }: Facts): RunChe
       ? ok('others', say('corosync-repair.from', { nodes: others(members ?? []).join(', ') }))
       : block('others', say('corosync-repair.nobody')),
     ...(files && editCorosync(files.text, members ?? []) === null ? [block('file', say('corosync.unread'))] : []),
+    // One link is enough for corosync to start.
+    ...foreign.map((address) =>
+      (foreign.length === Object.keys(member.links).length ? block : warn)(
+        `address-${address}`,
+        say('corosync-repair.foreign', { node, address }),
+      ),
+    ),
     warn('ha', say('service.one-at-a-time', { service: 'corosync' })),
   ]
 }

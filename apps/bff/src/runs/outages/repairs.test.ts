@@ -241,3 +241,14 @@ test('a container that does not start after its migration is offered the way bac
   await lab.carryOut(await offer('guest-power'))
   expect(await truthOf(104)).toMatchObject({ node: 'beech', state: 'running' })
 })
+
+test('the plan that copies corosync.conf to a node names a wrong address in it', slow, async () => {
+  await open()
+  await event('corosync-write', { text: 'config_version: 9 node { name: chestnut ring1_addr: 10.77.0.169 }' })
+  await event('corosync-stop', { node: 'chestnut' })
+  await lab.until('the node to be lost', async () => (await lab.stateOf('chestnut')) !== 'online')
+  expect((await lab.plan('corosync-repair', { node: 'chestnut' })).checks.map(({ says }) => says)).toContainEqual({
+    key: 'corosync-repair.foreign',
+    params: { node: 'chestnut', address: '10.77.0.169' },
+  })
+})

@@ -250,6 +250,8 @@ export const repair = {
     'In a root shell on any node. Otherwise the next change of the cluster uses the old file.',
   'service.log': 'Journal: {{line}}',
   'corosync-repair.title': 'Repair corosync.conf on {{node}}',
+  'corosync-repair.foreign':
+    'The cluster’s own corosync.conf gives {{node}} the address {{address}}, which it does not have. Edit links and votes instead.',
   'corosync-repair.nobody': 'No member of the cluster with quorum answers, so the valid file cannot be read',
   'corosync-repair.from': 'The file is taken from the cluster ({{nodes}})',
   'corosync-repair.version': 'Write /etc/pve/corosync.conf under a new version',

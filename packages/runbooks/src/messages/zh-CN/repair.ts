@@ -215,6 +215,8 @@ export const repair = translationOf<typeof english>()({
   'corosync-alone.share-by-hand': '在任一节点的 root Shell 中执行。否则集群的下一次更改仍会使用旧文件。',
   'service.log': '日志：{{line}}',
   'corosync-repair.title': '修复 {{node}} 上的 corosync.conf',
+  'corosync-repair.foreign':
+    '集群自身的 corosync.conf 为 {{node}} 指定了地址 {{address}}，但该节点没有此地址。请改为编辑链路和票数。',
   'corosync-repair.nobody': '没有具备仲裁的集群成员响应，无法读取有效的配置文件',
   'corosync-repair.from': '文件取自集群（{{nodes}}）',
   'corosync-repair.version': '以新版本号写入 /etc/pve/corosync.conf',
