@@ -57,7 +57,9 @@ export const namesOf = (rows: readonly Named[]): string[] => [...new Set(rows.ma
 
 /** The shortest distinct name of a finding's subject. It is untrusted and has to be cleaned where it is shown. */
 export function nameOf({ subject, params }: Named): string {
-  const [first = ''] = subject.id.split('/')
+  const [first = '', second = '', third] = subject.id.split('/')
+  // A failed backup is a problem of its node, also if it was of a single guest.
+  if (third === 'vzdump' && /^\d+$/.test(second)) return `${second} (${first})`
   if (subject.kind === 'guest') return typeof params['name'] === 'string' ? params['name'] : first
   const { storage = first } = params
   return subject.kind !== 'storage' || storage === first ? first : `${storage} (${first})`

@@ -32,7 +32,7 @@ export function NodeGuests({ node }: { node: NodeRow }) {
     own.length === 0
       ? undefined
       : [
-          `${formatCount(counts.running)} ${t('node:guestsRun', { all: formatCount(counts.all) })}`,
+          `${formatCount(counts.running)} ${t('node:guestsRun', { all: formatCount(counts.all - counts.templates) })}`,
           ...(counts.unknown > 0 ? [t('overview:n-unknown', { count: counts.unknown })] : []),
         ].join(', ')
   return (

@@ -36,7 +36,12 @@ export function NodesPage() {
   const view = useNodeLines()
   const { facts, shown, sort, search, change } = view
   const findings = useOwnFindings()
-  const columns = useMemo(() => nodeColumns(t, cluster, findings), [t, cluster, findings])
+  // A node outside a cluster has no votes, which is not the same as unknown ones.
+  const isAlone = facts.rows.length === 1
+  const columns = useMemo(
+    () => nodeColumns(t, cluster, findings).filter(({ id }) => !isAlone || id !== 'votes'),
+    [t, cluster, findings, isAlone],
+  )
   const clear = () => change({ q: undefined, state: undefined })
   return (
     <>
