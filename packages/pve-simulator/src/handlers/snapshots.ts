@@ -5,7 +5,7 @@ import { needNewest, needNotReplicationBase, needSnapshotPossible, noteRollback 
 import { guestHas } from '../guests/volume-features.ts'
 import { clearLock, setLock } from '../guests/start.ts'
 import type { Call, Handler, Handlers } from '../protocol/context.ts'
-import { badParams, failure } from '../protocol/errors.ts'
+import { failure } from '../protocol/errors.ts'
 import { maxMemory, drivesOf, isAgentEnabled, isRunning, nameOf, type Guest, type Snapshot } from '../world/guest.ts'
 import { agentAnswers } from '../guests/power.ts'
 import type { Worker } from '../tasks/task.ts'
@@ -51,8 +51,10 @@ const create =
     const shared = Object.keys(config).some((key) => /^virtiofs\d+$/.test(key))
     if (call.flag('vmstate') && shared)
       throw failure('Cannot live-migrate, snapshot (with RAM), or hibernate a VM with: virtiofs')
-    if (name === 'current' || name === 'pending')
-      throw badParams({ snapname: `unable to use snapshot name '${name}' (reserved name)` })
+    const reserved =
+      kind === 'qemu' ? (name.toLowerCase() === 'pending' ? 'pending' : null) : name === 'vzdump' ? name : null
+    if (name === 'current' || reserved !== null)
+      throw failure(`unable to use snapshot name '${reserved ?? name}' (reserved name)`)
     return guestTask(call, `${prefix(kind)}snapshot`, (worker, guest) => makeSnapshot(call, guest, worker, name))
   }
 
@@ -61,6 +63,13 @@ const isKeptAtRollback = (key: string): boolean => key === 'description' || /^un
 
 /** Snapshots of guests with such a name fail at the last disk. */
 const neverSaved = 'fails-to-snapshot'
+
+/** What PVE notes beside a VM's memory, in order to start the same machine for it. */
+const runningState = {
+  runningmachine: 'pc-i440fx-10.0+pve1',
+  runningcpu: 'qemu64',
+  'running-nets-host-mtu': 'net0=1500',
+}
 
 async function makeSnapshot(call: Call, guest: Guest, worker: Worker, name: string): Promise<void> {
   const { world } = call
@@ -85,9 +94,10 @@ async function makeSnapshot(call: Call, guest: Guest, worker: Worker, name: stri
     vmstate: withMemory,
     parent: guest.parent,
     snapstate: 'prepare',
-    config: Object.fromEntries(
-      Object.entries(guest.config).filter(([key]) => key !== 'lock' && !isKeptAtRollback(key)),
-    ),
+    config: {
+      ...Object.fromEntries(Object.entries(guest.config).filter(([key]) => key !== 'lock' && !isKeptAtRollback(key))),
+      ...(withMemory && runningState),
+    },
   }
   guest.snapshots.push(made)
   worker.unlock(guest.flock)
@@ -181,6 +191,7 @@ const rollback =
       await worker.sleep(1)
       const kept = Object.entries(guest.config).filter(([key]) => isKeptAtRollback(key))
       guest.config = { ...Object.fromEntries(kept), ...snapshot.config }
+      for (const key of Object.keys(runningState)) delete guest.config[key]
       guest.pending = {}
       guest.pendingDelete.clear()
       guest.parent = name

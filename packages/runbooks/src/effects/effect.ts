@@ -75,7 +75,15 @@ export type SpaceUse =
   /** The storage takes all of it when the snapshot is made. */
   | 'reserved-snapshot'
 /** `bytes`: null if the size is not known. */
-export type TakesSpace = { kind: 'takes-space'; node: string; storage: string; bytes: number | null; use: SpaceUse }
+export type TakesSpace = {
+  kind: 'takes-space'
+  node: string
+  storage: string
+  bytes: number | null
+  use: SpaceUse
+  /** The existing guest that gets a new disk there. */
+  diskOf?: EffectGuest
+}
 
 export type InstallsPackages = { kind: 'installs-packages'; node: string }
 

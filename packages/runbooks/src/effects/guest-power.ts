@@ -6,7 +6,7 @@ import { haHealthy } from '../guest/checks.ts'
 import { usesKvm } from '../guest/kvm.ts'
 import { hotplugChecks } from '../guest/memory.ts'
 import { readStart } from '../guest/next-start.ts'
-import { tooManyCheck, tooManyIn } from '../guest/processors.ts'
+import { activeCpuChecks, tooManyCheck, tooManyIn } from '../guest/processors.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, StartsGuest, StopsGuest } from './effect.ts'
@@ -70,5 +70,6 @@ async function cpuChecks(values: ConfigValues, node: string, pve: PveReader): Pr
   return [
     ...(hvm === false && usesKvm(values) ? [block('kvm', say('kvm.missing', { node }))] : []),
     ...tooManyCheck(node, tooManyIn(values, cpus)),
+    ...activeCpuChecks(values),
   ]
 }

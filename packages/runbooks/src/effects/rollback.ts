@@ -62,7 +62,7 @@ async function otherGuestChecks(
 
 /** PVE keeps these at a rollback, or sets them itself. */
 const notRestored =
-  /^(?:description|digest|lock|parent|pending|snaptime|snapstate|snapshots|vmstate|vmgenid|running\w+|unused\d+)$/
+  /^(?:description|digest|lock|parent|pending|snaptime|snapstate|snapshots|vmstate|vmgenid|running.+|unused\d+)$/
 
 type Settings = { saved: ConfigValues; now: ConfigValues; pending: readonly string[] }
 

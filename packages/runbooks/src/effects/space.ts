@@ -5,6 +5,7 @@ import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { SpaceUse, TakesSpace } from './effect.ts'
 import { overridable, type Context, type EffectResult, type SafetyCheck } from './result.ts'
+import { newDiskChecks } from './stored-disks.ts'
 
 const gibibyte = 1024 ** 3
 /** Every disk has at least a header. */
@@ -51,6 +52,7 @@ async function checkSpaceOn(row: StorageNow | undefined, effect: TakesSpace, con
   return {
     checks: [
       ...amountChecks(effect, row),
+      ...(await newDiskChecks(effect, context)),
       ...(filled === null ? [] : fillChecks(effect, filled, isThin)),
       ...(metadata === undefined ? [] : metadataChecks(effect, metadata)),
       ...(use === 'unattended-snapshot' && row && filled === null

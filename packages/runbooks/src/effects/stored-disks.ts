@@ -1,8 +1,9 @@
 import type { RunCheck } from '@steward/contracts'
 import { isAtLeast, isDataDisk, parseDisks, type ConfigValues, type Disk } from '@steward/pve-format'
-import { block } from '../define-runbook.ts'
+import { block, warn } from '../define-runbook.ts'
 import type { StorageTraits } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { TakesSpace } from './effect.ts'
 import type { Context } from './result.ts'
 
 export type StoredDisk = Disk & { storage: string; traits: StorageTraits | undefined }
@@ -28,8 +29,22 @@ export const storagesOf = (disks: readonly StoredDisk[]): string[] => [...new Se
  * creation (qemu-server: src/PVE/QemuServer.pm, print_drive_commandline_full and qemu_volume_snapshot).
  */
 export async function machineChecks(values: ConfigValues, context: Context): Promise<RunCheck[]> {
-  const version = /\bpc-(?:i440fx-|q35-)?(\d+\.\d+)/.exec(values['machine'] ?? '')?.[1]
-  if (version === undefined || isAtLeast(version, '10.0')) return []
+  const version = versionWithoutChains(values)
+  if (version === null) return []
   const hasChain = (await storedDisks(values, context)).some(isChained)
   return hasChain ? [block('machine', say('safety.machine-too-old', { version }))] : []
+}
+
+/** With volume chains, LVM creates disks as qcow2; a file storage does so if that is its default format. */
+export async function newDiskChecks({ storage, diskOf }: TakesSpace, context: Context): Promise<RunCheck[]> {
+  if (diskOf?.kind !== 'qemu') return []
+  const traits = (await context.once('traits', '', () => context.pve.safety.storageTraits())).get(storage)
+  const version = traits?.chained ? versionWithoutChains((await context.pve.safety.config(diskOf)) ?? {}) : null
+  if (version === null) return []
+  return [(traits?.kind === 'lvm' ? block : warn)('machine', say('safety.machine-too-old', { version }))]
+}
+
+function versionWithoutChains(values: ConfigValues): string | null {
+  const version = /\bpc-(?:i440fx-|q35-)?(\d+\.\d+)/.exec(values['machine'] ?? '')?.[1]
+  return version === undefined || isAtLeast(version, '10.0') ? null : version
 }

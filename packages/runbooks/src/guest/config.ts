@@ -28,6 +28,7 @@ import { optionShape, withOptions } from './config-options.ts'
 import { present, readGuest, titleParams, type GuestFacts } from './facts.ts'
 import { hostnameAfter } from './hostname.ts'
 import { balloonChecks, hotplugChecks } from './memory.ts'
+import { activeCpuChecks } from './processors.ts'
 import { takenIn } from './slots.ts'
 
 const Input = z
@@ -55,6 +56,7 @@ export type ConfigFacts = GuestFacts &
     cards?: PartProblem[]
     /** The memory settings of a VM after the change. Absent in older records. */
     memoryAfter?: ConfigValues
+    cpusAfter?: ConfigValues
   }
 
 /** Changes options of a guest after showing the difference. */
@@ -106,6 +108,7 @@ export async function readChange(
   const { tags } = change.set
   const set = { ...change.set, ...(tags !== undefined && { tags: await pve.cluster.storedTags(tags) }) }
   const lines = factsOfChange(guest.kind, config, { ...change, set })
+  const after = guest.kind === 'qemu' ? { ...nextLines(config), ...lines.wanted } : {}
   const fixed = newAddresses(lines)
   const name = lines.wanted[guest.kind === 'qemu' ? 'name' : 'hostname'] ?? guest.name
   return {
@@ -113,7 +116,8 @@ export async function readChange(
     ...lines,
     memoryFree: node?.memoryFree ?? null,
     cpus: node?.cpus ?? null,
-    memoryAfter: guest.kind === 'qemu' ? memorySettings({ ...nextLines(config), ...lines.wanted }) : {},
+    memoryAfter: settingsOf(memoryKeys, after),
+    cpusAfter: settingsOf(cpuKeys, after),
     hostname: name === guest.name ? null : hostnameAfter(name, guest.kind, config.values),
     addresses: fixed.length > 0 ? await readAddressFacts(fixed, pve, vmid) : null,
     cards: isSame(lines) ? [] : await readCards(lines.wanted, guest, pve),
@@ -141,19 +145,24 @@ export const configChecks = (facts: ConfigFacts): RunCheck[] => [
   ...memoryCheck(facts),
   ...memorySettingChecks(facts),
   ...coresCheck(facts),
+  ...cpuSettingChecks(facts),
   ...(facts.hostname ? [warn('hostname', facts.hostname)] : []),
   ...(facts.addresses ? addressChecks(facts.addresses) : []),
   ...partProblemChecks(facts.cards, facts.guest?.status === 'running'),
 ]
 
 const memoryKeys = ['memory', 'balloon', 'hotplug', 'numa', 'hugepages', 'sockets']
-const memorySettings = (lines: Lines): ConfigValues =>
-  Object.fromEntries(memoryKeys.flatMap((key) => (lines[key] ? [[key, lines[key]]] : [])))
+const cpuKeys = ['cores', 'sockets', 'vcpus']
+const settingsOf = (keys: readonly string[], lines: Lines): ConfigValues =>
+  Object.fromEntries(keys.flatMap((key) => (lines[key] ? [[key, lines[key]]] : [])))
 
 const memorySettingChecks = ({ wanted, memoryAfter = {} }: ConfigFacts): RunCheck[] => [
   ...(wanted['memory'] || wanted['balloon'] ? balloonChecks(memoryAfter) : []),
   ...(memoryKeys.some((key) => key in wanted) ? hotplugChecks(memoryAfter).map(({ id, says }) => warn(id, says)) : []),
 ]
+
+const cpuSettingChecks = ({ wanted, cpusAfter = {} }: ConfigFacts): RunCheck[] =>
+  cpuKeys.some((key) => key in wanted) ? activeCpuChecks(cpusAfter).map(({ id, says }) => warn(id, says)) : []
 
 /** In MiB in the configurations of both kinds, in bytes in the usage of guests and nodes. */
 function memoryCheck({ guest, wanted, memoryFree }: ConfigFacts): RunCheck[] {

@@ -23,3 +23,11 @@ export async function readTooMany({ kind, node, vmid }: GuestNow, pve: PveReader
 /** PVE does not start such a VM (qemu-server: src/PVE/QemuServer.pm, config_to_command). */
 export const tooManyCheck = (node: string, tooMany: TooMany | null | undefined): RunCheck[] =>
   tooMany ? [block('cores', say('new.too-many-cores', { node, ...tooMany }))] : []
+
+/** PVE saves such a VM, but QEMU does not start with more active CPUs than the VM has. */
+export function activeCpuChecks({ cores, sockets, vcpus }: ConfigValues): RunCheck[] {
+  const total = Number(cores ?? 1) * Number(sockets ?? 1)
+  return Number(vcpus ?? 0) > total
+    ? [block('vcpus', say('config.vcpus-over-cores', { vcpus: Number(vcpus), total }))]
+    : []
+}

@@ -19,6 +19,10 @@ import { unsavedIn } from './vmstate.ts'
 /** PVE's names for the present state and for pending changes (PVE/AbstractConfig.pm). */
 const reserved: ReadonlySet<string> = new Set(['current', 'pending'])
 
+/** qemu-server: src/PVE/API2/Qemu.pm, snapshot; pve-container: src/PVE/API2/LXC/Snapshot.pm */
+const isReservedFor = ({ kind }: GuestNow, name: string): boolean =>
+  kind === 'qemu' ? name.toLowerCase() === 'pending' : name === 'vzdump'
+
 export const SnapshotName = text({
   max: 40,
   rule: say('snapshot.name-rule'),
@@ -100,6 +104,7 @@ export const checksToTake = ({ name, memory }: Pick<Take, 'name' | 'memory'>, fa
   ...(facts.snapshots.some((one) => one.name === name)
     ? [block('name', say('snapshot.name-taken', { snapshot: name }))]
     : []),
+  ...(facts.guest && isReservedFor(facts.guest, name) ? [block('reserved', say('snapshot.name-reserved'))] : []),
   ...(memory ? memoryChecks(facts) : []),
 ]
 

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isOn } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../define-runbook.ts'
-import { takesSpace, type TakesSpace } from '../effects/effect.ts'
+import { takesSpace, type EffectGuest, type TakesSpace } from '../effects/effect.ts'
 import { choice, guest as guestField, size, storage as storageField, text, toggle } from '../fields.ts'
 import { attachStep } from '../guest/attach.ts'
 import { exists, notATemplate, quorum, unlocked, unprotected } from '../guest/checks.ts'
@@ -101,7 +101,7 @@ export const guestDiskAdd = defineRunbook<Wanted, Facts>({
       }),
     ]
   },
-  effects: (input, facts) => [spaceForDisk(present(facts).node, input)],
+  effects: (input, facts) => [spaceForDisk(present(facts), input)],
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',
@@ -138,5 +138,7 @@ export function storageChecks({ storage }: Pick<Wanted, 'storage'>, to: StorageN
   return []
 }
 
-export const spaceForDisk = (node: string, { storage, gib }: Pick<Wanted, 'storage' | 'gib'>): TakesSpace =>
-  takesSpace({ node, storage }, 'disk', gib * gibibyte)
+export const spaceForDisk = (guest: EffectGuest, { storage, gib }: Pick<Wanted, 'storage' | 'gib'>): TakesSpace => ({
+  ...takesSpace({ node: guest.node, storage }, 'disk', gib * gibibyte),
+  diskOf: guest,
+})

@@ -111,7 +111,7 @@ function moveStep({ disk, storage }: Wanted, facts: Facts): Step {
     id: 'move',
     title: say('hardware.move-step', { disk, storage }),
     act: moveAct(guest, { disk, storage, format: formatFor(disk, facts.to?.kind ?? null), digest: facts.digest }),
-    effects: [takesSpace({ node: guest.node, storage }, 'disk', facts.size)],
+    effects: [{ ...takesSpace({ node: guest.node, storage }, 'disk', facts.size), diskOf: guest }],
     change: [{ what: disk, from: facts.from, to: storage }],
     already: async (pve) => (await lies(pve)) === storage,
     guard: async (pve) => ((await pve.guest.config(guest)).digest === facts.digest ? null : say('config.changed')),

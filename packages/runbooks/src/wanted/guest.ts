@@ -42,7 +42,7 @@ export const guestWanted = defineRunbook<Wanted, WantedFacts>({
   title: ({ vmid }, { guest }) => say('wanted.title', titleParams(vmid, guest)),
   checks: (_, facts) => [...configChecks(facts).filter(({ id }) => id !== 'same'), ...differenceChecks(facts)],
   steps: (_, facts) => stepsOf(facts),
-  effects: (_, facts) => facts.add.map((one) => spaceForDisk(present(facts).node, one)),
+  effects: (_, facts) => facts.add.map((one) => spaceForDisk(present(facts), one)),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   saves: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
   needs: (input, facts) => [...book.needs(input, facts), ...placesNeeded(input, facts)],

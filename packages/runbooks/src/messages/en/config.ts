@@ -8,6 +8,8 @@ export const config = {
   'config.may-wait': 'Some settings take effect only after the next shutdown and start',
   'config.not-of-it': 'No such option or disk: {{keys}}',
   'config.changed': 'The configuration has changed since the plan was made. Review the new plan.',
+  'config.vcpus-over-cores':
+    'The VM cannot start: its “vcpus” setting ({{vcpus}}) is higher than sockets × cores ({{total}})',
   'config.unprotected': 'Without protection the guest and its disks can be removed',
   'config.not-so': 'Not set according to PVE: {{keys}}',
   'config.not-plugged':

@@ -1,0 +1,35 @@
+import { afterEach, expect, test } from 'vitest'
+import { openWorldOf, type RunWorld } from '../testing.ts'
+import { concerns, nas, thin } from './testing.ts'
+
+let world: RunWorld
+afterEach(() => world.end())
+const open = async (description: object, pve = '9.2') => void (world = await openWorldOf(description, { pve }))
+
+test('a start is blocked by an ISO image on a disabled storage, and a shutdown of many has downtime', async () => {
+  await open({
+    nodes: [{ name: 'pve' }],
+    storages: [thin, { ...nas, disabled: true }],
+    guests: [
+      { vmid: 101, name: 'off', node: 'pve', run: 'stopped', config: { ide2: 'nas:iso/debian.iso,media=cdrom' } },
+      { vmid: 102, name: 'on', node: 'pve' },
+    ],
+  })
+  expect(concerns(await world.plan('guest-power', { vmid: 101, action: 'start' }))).toEqual([
+    'block power.storage-disabled',
+  ])
+  const runs = [101, 102].map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'shutdown' } }))
+  expect(await world.plan('many', { runs })).toMatchObject({
+    impact: { downtime: 'off' },
+    effects: ['101', '102'].map((id) => ({ kind: 'stops-guest', id })),
+  })
+})
+
+test('fewer cores than active CPUs are a warning, and block the next start', async () => {
+  const guests = [{ vmid: 101, node: 'pve', run: 'stopped', config: { cores: 2, vcpus: 2 } }]
+  await open({ nodes: [{ name: 'pve' }], storages: [thin], guests })
+  const { checks } = await world.run('guest-config', { vmid: 101, cores: 1 })
+  expect(checks).toContainEqual(expect.objectContaining({ id: 'vcpus', level: 'warning' }))
+  const start = await world.plan('guest-power', { vmid: 101, action: 'start' })
+  expect(concerns(start)).toEqual(['block config.vcpus-over-cores'])
+})
