@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { withoutSpellings } from './settings.ts'
-import { afterOwnCall, whoInLog } from './who.ts'
+import { afterOwnCall, whoInLog, whoMade } from './who.ts'
 
 const entry = (user: string, time: number, msg: string) => ({
   uid: '1',
@@ -61,4 +61,13 @@ test('an edit that is logged minutes after a rollback is not ascribed to the rol
     whoInLog(afterOwnCall([entry('root@pam', time, 'update VM 113: -memory 256')], by), '113', change)
   expect(authorsAt(1360)).toEqual({ by: { user: 'root@pam', at: 1360, run: null } })
   expect(authorsAt(1002)).toBeUndefined()
+})
+
+test('a user who has removed a lock is not named for a later change by hand', () => {
+  const act = { kind: 'shell', node: 'pve', command: { name: 'guest-unlock', kind: 'lxc', vmid: 201 } }
+  const runs = JSON.parse(
+    JSON.stringify([{ id: 10, steps: [{ intent: { act, at: 110, user: 'root@pam' }, endedAt: 111 }] }]),
+  )
+  const change = { after: 100, at: 200, changes: [{ key: 'mp0', from: '/srv/bind,mp=/data', to: null }] }
+  expect(whoMade({ kind: 'guest', subject: '201' }, change, { tasks: [], runs, last: null })).toBeNull()
 })

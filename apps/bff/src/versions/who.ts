@@ -68,7 +68,9 @@ const concernsDisks = (key: string) => isDiskKey(key) || key === 'template'
 
 /** Whether such a call accounts for this changed setting. */
 function explains(act: Act, { kind, subject }: Target, { key, from, to }: SettingChange): boolean {
-  if (act.kind !== 'pve' || kind === 'network' || kind === 'corosync') return true
+  if (kind === 'network' || kind === 'corosync') return true
+  // The commands for a guest or for HA only remove a lock, move a file or set a node's mode.
+  if (act.kind !== 'pve') return kind === 'packages'
   const { method, parameters } = act
   const removed = typeof parameters['delete'] === 'string' ? parameters['delete'].split(',') : []
   const sent = parameters[key]
