@@ -104,7 +104,7 @@ test('a configuration is not judged if it is incomplete or has changed since its
   expect(read(gathered)).toEqual(['100', '101'])
   const cloning = pictureOf(node('alder'), guest(100, 'alder', { lock: 'clone' }), guest(101, 'alder'))
   expect(read(gathered, cloning)).toEqual(['101'])
-  gathered.madeAt.set('100', 990)
+  gathered.outdatedAt.set('100', 990)
   expect(read(gathered)).toEqual(['101'])
   gathered.configReadAs.set('100', '990')
   expect(read(gathered)).toEqual(['100', '101'])

@@ -80,7 +80,7 @@ export const configIn = (rows: CallReply<'qemuPending'>): GuestConfig => ({
 })
 
 /** Stopped guests first: only their lists show a value from the configuration. */
-function configTargets(picture: Picture, { madeAt }: Gathered): Target[] {
+function configTargets(picture: Picture, { outdatedAt }: Gathered): Target[] {
   const changedAt = new Map<string, number>()
   for (const { type, subject, endedAt, state } of picture.tasks.values())
     // A start often fails because of a change that had no task.
@@ -93,7 +93,7 @@ function configTargets(picture: Picture, { madeAt }: Gathered): Target[] {
     ...readable.filter((guest) => guest.state === 'stopped'),
     ...readable.filter((guest) => guest.state !== 'stopped'),
   ].map(({ id }) => {
-    const times = [changedAt.get(id), madeAt.get(id)].filter((at) => at !== undefined)
+    const times = [changedAt.get(id), outdatedAt.get(id)].filter((at) => at !== undefined)
     return times.length === 0 ? { id } : { id, due: times.join(' ') }
   })
 }

@@ -23,8 +23,11 @@ export type Gathered = {
   guestConfigs: Map<string, GuestConfigFacts>
   /** Why each guest's configuration was due when it was read. A newer reason makes the reading outdated. */
   configReadAs: Map<string, string>
-  /** When a guest last appeared or was being made (Unix seconds): its number may have belonged to another guest before. */
-  madeAt: Map<string, number>
+  /**
+   * When a guest's configuration last became outdated without a task that says so (Unix seconds): it appeared, perhaps
+   * under the number of another one, was being made, or was restarted with pending changes.
+   */
+  outdatedAt: Map<string, number>
   /** Kept when a person asked an agent for them; lists never ask. */
   agentAddresses: Map<string, GuestAddress>
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
@@ -55,7 +58,7 @@ export const nothingGathered = (): Gathered => ({
   arc: new Map(),
   guestConfigs: new Map(),
   configReadAs: new Map(),
-  madeAt: new Map(),
+  outdatedAt: new Map(),
   agentAddresses: new Map(),
   reserved: new Map(),
   failures: new Map(),

@@ -55,8 +55,13 @@ export function createLivePicture({ clock, transport, parts, gathered, main, bef
   function followGuests(before: Picture['guests']) {
     for (const key of gathered.guestConfigs.keys())
       if (before.size > 0 && !before.has(key)) gathered.guestConfigs.delete(key)
-    for (const { id, lock } of picture.guests.values())
-      if (isBeingMade(lock) || (before.size > 0 && !before.has(id))) gathered.madeAt.set(id, seconds(clock))
+    for (const { id, lock, startedAt } of picture.guests.values()) {
+      const last = before.get(id)
+      const isNew = before.size > 0 && !last
+      const isRestarted = last !== undefined && last.startedAt !== startedAt
+      const hasApplied = isRestarted && (gathered.facts.guestConfigs.read.get(id)?.value.pending.length ?? 0) > 0
+      if (isBeingMade(lock) || isNew || hasApplied) gathered.outdatedAt.set(id, seconds(clock))
+    }
   }
 
   /** Switches to the other side of a split if that one may decide; returns whether it did. */
