@@ -128,7 +128,9 @@ function passthrough({ t, config, add }: Writer): void {
     const device = options['mapping'] ?? options['host'] ?? first ?? ''
     return `${key.startsWith('usb') ? 'USB' : 'PCI'} ${device}`
   })
-  add(t('guest:passthrough'), `${said.join(t('comma'))}. ${t('guest:passthroughStays')}`, keys)
+  // A SPICE port belongs to the client, not to the node.
+  const isTied = keys.some((key) => !/^(?:host=)?spice\b/i.test(config[key] ?? ''))
+  add(t('guest:passthrough'), said.join(t('comma')) + (isTied ? `. ${t('guest:passthroughStays')}` : ''), keys)
 }
 
 function special({ t, config, add }: Writer): void {

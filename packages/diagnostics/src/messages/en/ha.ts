@@ -12,8 +12,7 @@ export const ha = {
   'ha-service-stuck.cost': 'HA cannot stop the guest or start it on another node',
   'ha-request-unfulfilled.title': 'HA request state not reached',
   'ha-request-unfulfilled.says': 'HA: guest {{guest}} should be {{wanted}}, is {{state}}',
-  'ha-request-unfulfilled.detail':
-    'Guest {{guest}} on {{node}}: request state {{wanted}} for more than 3 minutes, current state {{state}}',
+  'ha-request-unfulfilled.detail': 'Guest {{guest}} on {{node}}: request state {{wanted}}, current state {{state}}',
   'ha-request-unfulfilled.cost': 'The guest keeps its state although the task was successful',
   'ha-manager-of-node-dead.title': 'HA manager of a node not updating',
   'ha-manager-of-node-dead.says': '{{node}}: HA manager (pve-ha-lrm) not updating',

@@ -14,8 +14,7 @@ export const ha = translationOf<typeof english>()({
   'ha-service-stuck.cost': 'HA 无法停止客户机，也无法在其他节点上启动它',
   'ha-request-unfulfilled.title': '未达到 HA 请求状态',
   'ha-request-unfulfilled.says': 'HA：客户机 {{guest}} 应为 {{wanted}}，实为 {{state}}',
-  'ha-request-unfulfilled.detail':
-    '{{node}} 上的客户机 {{guest}}：请求状态 {{wanted}} 已超过 3 分钟，当前状态 {{state}}',
+  'ha-request-unfulfilled.detail': '{{node}} 上的客户机 {{guest}}：请求状态 {{wanted}}，当前状态 {{state}}',
   'ha-request-unfulfilled.cost': '任务虽已成功，客户机状态仍未改变',
   'ha-manager-of-node-dead.title': '节点的 HA 管理器未更新',
   'ha-manager-of-node-dead.says': '{{node}} 的 HA 管理器（pve-ha-lrm）未更新',
