@@ -36,21 +36,29 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
 }
 
 export async function rejoin(lab: Lab, node: string): Promise<void> {
-  // It has its new certificate once it has booted.
-  const join = await lab.until(`${node} to answer`, async () => {
+  await succeed(lab, await planJoin(lab, node))
+}
+
+/** A reinstalled node has its new certificate once it has booted. */
+export function planJoin(lab: Lab, node: string): Promise<Wish> {
+  return lab.until(`${node} to answer`, async () => {
     const wish = await lab.joinOf(node)
     const plan = await lab.plan(wish.runbook, wish.input).catch(() => null)
     return plan?.checks.every(({ says }) => says.key !== 'join.away') && wish
   })
-  await succeed(lab, join)
 }
 
 /** Decides about a run that asks: once more if its node is back, otherwise it is given up. */
 export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boolean }): Promise<void> {
-  const decide = (run: number, what: 'retry' | 'give-up') =>
+  const decide = (run: number, what: 'retry' | 'give-up' | 'cancel') =>
     lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
   async function stopped(run: number): Promise<RunReply> {
-    await lab.within(600, async () => hasStopped(await lab.read(run)))
+    await lab.within(600, async () => {
+      const now = await lab.read(run)
+      // Nobody can run a command by hand on a node that is gone.
+      if (!mayRetry && now.pausedFor === 'person' && now.may.cancel) await decide(run, 'cancel')
+      return hasStopped(now)
+    })
     const now = await lab.read(run)
     if (hasStopped(now)) return now
     const log = now.log.slice(-4).map(({ text }) => text)

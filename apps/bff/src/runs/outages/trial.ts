@@ -1,13 +1,16 @@
-import type { PlannedAct, RunPlan, RunReply } from '@steward/contracts'
+import type { PlannedAct, RunReply } from '@steward/contracts'
 import { drawFrom, type Draw } from '../promises/draw.ts'
-import { offered, wishFor, worldOf } from '../promises/offers.ts'
 import { randomWorld, type RandomWorld } from '../promises/worlds.ts'
-import { openWorldOf, params } from '../testing.ts'
-import { hasStopped, obstaclesOf, openLab, type ClusterTruth, type Lab, type Wish } from './lab.ts'
+import { openWorldOf } from '../testing.ts'
+import { drawGuestChange, drawNodeChange } from './changes.ts'
+import { hasStopped, obstaclesOf, openLab, type ClusterTruth, type Lab } from './lab.ts'
 import { offeredFor, rejoin, removeNode, settle } from './recover.ts'
 
 const outages = ['dies', 'restarts', 'is cut off', 'is reinstalled'] as const
 type Outage = (typeof outages)[number]
+
+/** A new kernel, so that an update also reboots. */
+const updates = [{ Package: 'proxmox-kernel-7.0.20-1-pve-signed', Version: '7.0.20-1' }]
 
 /** The story of one trial, and the first promise that it broke; null if all were kept. */
 export type Trial = { story: string[]; broken: string | null }
@@ -16,10 +19,12 @@ export type Trial = { story: string[]; broken: string | null }
 export async function tryOutage(seed: number): Promise<Trial> {
   const draw = drawFrom(seed)
   const { pve, world } = randomCluster(draw)
-  const opened = await openWorldOf(world, { pve })
+  const drawChange = Math.floor(seed / outages.length) % 3 === 0 ? drawNodeChange : drawGuestChange
+  const nodes = world.nodes.map((node) => ({ ...node, updates }))
+  const opened = await openWorldOf({ ...world, nodes }, { pve })
   const story: string[] = []
   try {
-    await play(await openLab(opened), { draw, outage: outages[seed % outages.length] ?? 'dies', story })
+    await play(await openLab(opened), { draw, drawChange, outage: outages[seed % outages.length] ?? 'dies', story })
     return { story, broken: null }
   } catch (error) {
     return { story, broken: error instanceof Error ? error.message : String(error) }
@@ -33,12 +38,12 @@ function randomCluster(draw: Draw): RandomWorld {
   return drawn.world.nodes.length > 1 ? drawn : randomCluster(draw)
 }
 
-type Play = { draw: Draw; outage: Outage; story: string[] }
+type Play = { draw: Draw; drawChange: typeof drawGuestChange; outage: Outage; story: string[] }
 
-async function play(lab: Lab, { draw, outage, story }: Play): Promise<void> {
-  const before = await lab.truth()
+async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promise<void> {
   if (draw.chance(0.5)) await lab.simulator.event('dns-remove-nodes', {})
-  const plan = await drawPlan(lab, draw, before)
+  const plan = await drawChange(lab, draw)
+  const before = await lab.truth()
   const involved = before.nodes.filter(({ name }) => JSON.stringify(plan.steps).includes(`/nodes/${name}/`))
   const target: unknown = Object(plan.input).target
   const node = draw.one(
@@ -46,7 +51,7 @@ async function play(lab: Lab, { draw, outage, story }: Play): Promise<void> {
       .map(({ name }) => name)
       .concat(typeof target === 'string' ? [target] : []),
   )
-  const delaySec = draw.one([-1, 0, 1, 2, 4, 8])
+  const delaySec = draw.one(plan.steps.length > 3 ? [-1, 0, 2, 8, 20, 45, 90] : [-1, 0, 1, 2, 4, 8])
   story.push(
     `${plan.runbook} ${JSON.stringify(plan.input)}`,
     `${node} of ${before.nodes.length} ${outage} at ${delaySec} s`,
@@ -62,39 +67,18 @@ async function play(lab: Lab, { draw, outage, story }: Play): Promise<void> {
   if (outage === 'is cut off') await lab.simulator.event('network-heal', { groups: [] })
   if (isBack) await allConnected(lab)
   if (id !== null) await settle(lab, id, { mayRetry: isBack })
-  if (!isBack) await removeNode(lab, node)
+  const isMember = (await lab.truth()).nodes.some((one) => one.name === node && one.member)
+  if (!isBack && isMember) await removeNode(lab, node)
   if (outage === 'is reinstalled') await rejoin(lab, node)
   await allConnected(lab)
   // Guests that were on a node that is gone have been recovered from its page, as far as their disks allow.
   const moved =
-    ['guest-migrate', 'node-empty'].includes(plan.runbook) && id !== null ? ((await lab.read(id)).guests ?? []) : []
+    ['guest-migrate', 'node-empty', 'node-update', 'cluster-update'].includes(plan.runbook) && id !== null
+      ? ((await lab.read(id)).guests ?? [])
+      : []
   const ran = before.guests.filter(({ vmid, state }) => state === 'running' && moved.some((one) => one.vmid === vmid))
   await repairGuests(lab, id, new Set(ran.map(({ vmid }) => vmid)))
 }
-
-/** Changes that involve two nodes are drawn more often. */
-async function drawPlan(lab: Lab, draw: Draw, truth: ClusterTruth): Promise<RunPlan> {
-  const [guests, nodes, storages] = await Promise.all([
-    lab.root.call('listGuests', { params }),
-    lab.root.call('listNodes', { params }),
-    lab.root.call('listStorages', { params }),
-  ])
-  const world = worldOf({ guests: byId(guests.rows), nodes: byId(nodes.rows), storages: byId(storages.rows) }, truth)
-  for (let tries = 0; tries < 200; tries += 1) {
-    const runbook = draw.one(['guest-migrate', 'node-empty', draw.one(offered), draw.one(offered)])
-    const wish: Wish | null =
-      runbook === 'node-empty'
-        ? { runbook, input: { node: draw.one(truth.nodes).name } }
-        : wishFor(runbook, draw, world)
-    const plan = wish && (await lab.plan(wish.runbook, wish.input).catch(() => null))
-    if (plan && !plan.blocked && plan.steps.every(({ act }) => act.kind !== 'person')) return plan
-  }
-  throw new Error('no change is possible in this world')
-}
-
-/** PVE lists them in any order, but a seed has to draw the same change each time. */
-const byId = <Row extends { id: string }>(rows: readonly Row[]): Row[] =>
-  rows.toSorted((a, b) => (a.id < b.id ? -1 : 1))
 
 async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nodes }: ClusterTruth): Promise<void> {
   const others = nodes.flatMap(({ name }) => (name === node ? [] : [name]))
@@ -107,7 +91,7 @@ async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nod
 async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
   const run = await lab.within(60, async () => {
     const now = await lab.read(id)
-    return (hasStopped(now) || now.pausedFor === 'person') && now
+    return (hasStopped(now) || now.pausedFor === 'person' || now.pausedFor === 'confirmation') && now
   })
   if (!run) {
     const now = await lab.read(id)
@@ -180,7 +164,10 @@ async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<
       if (offer && plan?.blocked) left += ` (${offer.runbook} is blocked: ${obstaclesOf(plan)})`
       if (!offer || !plan || plan.blocked || plan.busyWith !== null) continue
       tried.add(JSON.stringify([node, offer]))
-      await lab.carryOut(offer)
+      // Its task may end by itself meanwhile, and then the plan is refused.
+      const started = await lab.begin(plan).catch(() => null)
+      if (started !== null)
+        await lab.until(`the end of ${offer.runbook}`, async () => hasStopped(await lab.read(started)))
     }
     return ill.length === 0
   })
