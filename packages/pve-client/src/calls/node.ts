@@ -90,7 +90,13 @@ export const nodeCalls = {
     slow: true,
   }),
   nodeUsb: define({ method: 'GET', path: '/nodes/{node}/hardware/usb', reply: list(node.UsbDevice) }),
-  nodePci: define({ method: 'GET', path: '/nodes/{node}/hardware/pci', reply: list(node.PciDevice) }),
+  nodePci: define({
+    method: 'GET',
+    path: '/nodes/{node}/hardware/pci',
+    /** By default PVE leaves out bridges, processors and memory controllers. */
+    params: { 'pci-class-blacklist': 'string?' },
+    reply: list(node.PciDevice),
+  }),
   usbMappings: define({ method: 'GET', path: '/cluster/mapping/usb', reply: list(node.Mapping) }),
   pciMappings: define({ method: 'GET', path: '/cluster/mapping/pci', reply: list(node.Mapping) }),
   nodeSubscription: define({ method: 'GET', path: '/nodes/{node}/subscription', reply: node.Subscription }),

@@ -123,12 +123,29 @@ function refuseHardware(world: World, node: Node, guest: Guest, worker: Worker):
 /** qemu-server: src/PVE/QemuServer/PCI.pm, reserve_pci_usage */
 function refuseDevices(world: World, guest: Guest): void {
   const own = new Set(devicesOf(guest))
+  needDevices(world, guest)
   for (const other of world.guests.values()) {
     if (other === guest || other.node !== guest.node || !isRunning(other)) continue
     const taken = devicesOf(other).find((device) => own.has(device))
     if (taken !== undefined) throw new Error(`PCI device '${taken}' already in use by VMID '${other.vmid}'`)
   }
 }
+
+/** A node that is described without its PCI devices has all that its guests name. */
+function needDevices(world: World, guest: Guest): void {
+  const listed = world.node(guest.node).description.pci?.map(({ id }) => id)
+  const missing = devicesOf(guest).find((device) => listed !== undefined && !listed.includes(device))
+  if (missing !== undefined) throw new Error(`no PCI device found for '${missing}'`)
+  for (const [key, value] of Object.entries(guest.config)) {
+    const bus = /^hostpci\d+$/.test(key) ? 'pci' : /^usb\d+$/.test(key) ? 'usb' : undefined
+    const name = /(?:^|,)mapping=([^,]+)/.exec(String(value))?.[1]
+    if (bus === undefined || name === undefined) continue
+    const entries = world.mappings[bus].find(({ id }) => id === name)?.map ?? []
+    if (!entries.some((entry) => entry.split(',').includes(`node=${guest.node}`)))
+      throw new Error(`${bus.toUpperCase()} device mapping not found for '${name}'`)
+  }
+}
+
 /** The simulated nodes only have devices with one function. */
 const devicesOf = ({ config }: Guest): string[] =>
   Object.entries(config).flatMap(([key, value]) => {

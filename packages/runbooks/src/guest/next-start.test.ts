@@ -52,7 +52,7 @@ async function missed(lines: ConfigValues, more: ReaderParts = {}, read = readNe
       atNextStart: async () => lines,
       runningBeside: async () => [{ name: 'games', values: { hostpci0: '0000:01:00,pcie=1' } }],
     },
-    node: { bridges: async () => null },
+    node: { bridges: async () => null, pciDevices: async () => null, hasMapping: async () => null },
     storage: {
       on: async () => [
         { storage: 'nas', node: 'alder', content: [], shared: true, free: null, active: false, kind: 'nfs' },

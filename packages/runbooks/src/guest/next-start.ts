@@ -1,7 +1,9 @@
+import type { Said } from '@steward/contracts'
 import { parseDisks, parseProperty, type ConfigValues, type Disk } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { readCards, type PartProblem } from './cards.ts'
+import { readDevices } from './devices.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
@@ -56,8 +58,12 @@ async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): 
       says: say(role === 'cdrom' ? 'power.no-media' : 'power.no-volume', { volid, node }),
     }
   })
-  return (await Promise.all(found)).filter((one) => one !== null)
+  const problems = (await Promise.all(found)).filter((one) => one !== null)
+  // Several disks on a storage that is gone are one problem.
+  return problems.filter(({ says }, at) => problems.findIndex((one) => isSameSaid(one.says, says)) === at)
 }
+
+const isSameSaid = (a: Said, b: Said): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** A script that PVE runs before each start, and the files for the cloud-init drive. */
 async function readFiles({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
@@ -73,30 +79,4 @@ async function readFiles({ node }: Place, lines: ConfigValues, pve: PveReader): 
     return isGone ? [{ part, isSure: true, says: say('power.no-file', { part, volid, node }) }] : []
   })
   return (await Promise.all(found)).flat()
-}
-
-/** PCI devices of the node. An address without a function means all functions. */
-const devicesIn = (lines: ConfigValues) =>
-  Object.entries(lines).flatMap(([key, line]) => {
-    const { first, options } = parseProperty(line)
-    // With mediated devices, each VM gets its own part.
-    if (!/^hostpci\d+$/.test(key) || options['mdev'] !== undefined) return []
-    const addresses = (options['host'] ?? first ?? '').toLowerCase().split(';').filter(Boolean)
-    return addresses.map((address) => ({ key, address: address.replace(/^0000:/, '') }))
-  })
-const isSame = (a: string, b: string) => a === b || a.startsWith(`${b}.`) || b.startsWith(`${a}.`)
-
-/**
- * Several VMs may have the same device configured, but only one of them can run (qemu-server:
- * src/PVE/QemuServer/PCI.pm, reserve_pci_usage).
- */
-async function readDevices(guest: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
-  const own = devicesIn(lines)
-  const others = own.length === 0 ? [] : await pve.guest.runningBeside(guest)
-  return own.flatMap(({ key, address }) => {
-    const holder = others.find(({ values }) => devicesIn(values).some((one) => isSame(one.address, address)))
-    return holder
-      ? [{ part: key, isSure: true, says: say('power.device-in-use', { device: address, name: holder.name }) }]
-      : []
-  })
 }

@@ -83,11 +83,14 @@ export async function readToTake({ vmid, memory, within }: Take, pve: PveReader)
   const facts = await readSnapshots(vmid, pve)
   const { guest } = facts
   if (!guest) return facts
+  const gone = await readGoneDisks(guest, pve)
+  // PVE cannot answer this for a disk on a storage that is gone.
+  if (gone.length > 0) return { ...facts, gone }
   const able = await pve.guest.canSnapshot(guest)
   return {
     ...facts,
     able,
-    gone: await readGoneDisks(guest, pve),
+    gone,
     ...(!able && (await readSnapshotObstacles(guest, parseDisks((await pve.guest.config(guest)).values), pve))),
     ...(memory && guest.kind === 'qemu' && { unsaved: unsavedIn((await pve.guest.config(guest)).values) }),
     ...(within !== undefined && { readAt: pve.now() }),

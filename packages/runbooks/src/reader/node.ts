@@ -122,6 +122,10 @@ export type NodeReader = {
    * for a person to whom PVE does not show them all: then they are the ones that Steward read last.
    */
   bridges(node: string): Promise<{ all: readonly Interface[]; isFresh: boolean } | null>
+  /** Their addresses; null if the user may not list them. */
+  pciDevices(node: string): Promise<readonly string[] | null>
+  /** Whether a resource mapping names a device on the node; null if the user may not see it. */
+  hasMapping(node: string, wanted: { bus: 'pci' | 'usb'; mapping: string }): Promise<boolean | null>
   /** Whether the node can connect to a service at an address; null when it may not be asked to try. */
   reaches(node: string, address: string, service: 'pve' | 'ssh'): Promise<boolean | null>
 

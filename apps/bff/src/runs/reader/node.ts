@@ -21,6 +21,8 @@ export function nodeReader(look: Look, { onGuest, shell, starts }: Parts): NodeR
     ...guestsOfNode(look, onGuest),
     ...networkReads(look),
     bridges: starts.bridges,
+    pciDevices: starts.pciDevices,
+    hasMapping: starts.hasMapping,
     version: (node) => asked(async () => (await api().call('nodeVersion', { node })).data.version ?? null),
     life: (node) => asked(() => readLife(api(), node, picture().quorum.views, look.cluster.record?.endpoints)),
     uptime: (node) => readUptime(api(), node),

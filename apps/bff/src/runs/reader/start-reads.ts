@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import { readInterface } from '@steward/pve-format'
+import { parseProperty, readInterface } from '@steward/pve-format'
 import {
   nextLines,
   PveAway,
@@ -15,7 +15,7 @@ import { readVnets } from './vnets.ts'
 
 /** The conditions for a guest's start; each is null if PVE does not report it. */
 export type StartReads = Pick<GuestReader, 'atNextStart' | 'runningBeside'> &
-  Pick<NodeReader, 'bridges'> &
+  Pick<NodeReader, 'bridges' | 'pciDevices' | 'hasMapping'> &
   Pick<StorageReader, 'findVolume'>
 
 const answersWithinMs = 5000
@@ -44,6 +44,19 @@ export function startReads({ api, asked, clusterView, clock, may, shared }: Look
       if (!answer || answer.changes) return null
       const vnets = await readVnets(node, { api, clusterView, may }, answersWithinMs).catch(whenUntold)
       return { all: [...answer.data.map(readInterface), ...(vnets ?? [])], isFresh: seesAll }
+    },
+    async pciDevices(node) {
+      const all = { node, 'pci-class-blacklist': '' }
+      const answer = await api().call('nodePci', all, { timeoutMs: answersWithinMs }).catch(whenUntold)
+      // Every machine has some.
+      return answer?.data.length ? answer.data.map(({ id }) => id) : null
+    },
+    async hasMapping(node, { bus, mapping }) {
+      // PVE leaves out the others (pve-manager: PVE/API2/Cluster/Mapping/PCI.pm).
+      if (!['Mapping.Audit', 'Mapping.Use'].some((right) => may(`/mapping/${bus}/${mapping}`, right))) return null
+      const answer = await api().call(`${bus}Mappings`, {}, { timeoutMs: answersWithinMs }).catch(whenUntold)
+      const entries = answer?.data.find(({ id }) => id === mapping)?.map ?? []
+      return answer && entries.some((entry) => parseProperty(entry).options['node'] === node)
     },
     async findVolume({ node, storage, volid }) {
       const askedMs = clock.now()

@@ -33,3 +33,30 @@ test('fewer cores than active CPUs are a warning, and block the next start', asy
   const start = await world.plan('guest-power', { vmid: 101, action: 'start' })
   expect(concerns(start)).toEqual(['block config.vcpus-over-cores'])
 })
+
+test.each([
+  [{ hostpci0: '01:00,pcie=1' }, []],
+  [{ hostpci0: '0000:02:00.0' }, ['block power.no-device']],
+  [{ hostpci0: 'mapping=gpu' }, []],
+  [{ hostpci0: 'mapping=nic' }, ['block power.no-mapping']],
+  [{ usb0: 'mapping=stick' }, ['block power.no-mapping']],
+  [{ usb0: 'host=1a86:55d4' }, []],
+  [{ scsi0: 'gone:vm-101-disk-0,size=8G', scsi1: 'gone:vm-101-disk-1,size=8G' }, ['block power.no-storage']],
+])('the start of a VM with %o has the checks %o', async (config, expected) => {
+  await open({
+    nodes: [{ name: 'pve', pci: [{ id: '0000:01:00.0', class: '0x030000', iommugroup: 1 }] }],
+    storages: [thin],
+    mappings: { usb: [], pci: [{ id: 'gpu', map: ['node=pve,path=0000:01:00.0,id=10de:1c82'] }] },
+    guests: [{ vmid: 101, node: 'pve', run: 'stopped' }],
+  })
+  await world.simulator.event('guest-set', { vmid: 101, config })
+  expect(concerns(await world.plan('guest-power', { vmid: 101, action: 'start' }))).toEqual(expected)
+})
+
+test('a snapshot of a VM whose storage is gone is blocked with that reason', async () => {
+  await open({ nodes: [{ name: 'pve' }], storages: [thin], guests: [{ vmid: 101, node: 'pve', run: 'stopped' }] })
+  await world.simulator.event('guest-set', { vmid: 101, config: { scsi0: 'gone:vm-101-disk-0,size=8G' } })
+  expect(concerns(await world.plan('guest-snapshot', { vmid: 101, name: 'before' }))).toContain(
+    'block power.no-storage',
+  )
+})

@@ -42,6 +42,8 @@ export const power = {
     'Disk {{volid}} not found on {{node}}. Restore it, or remove it from the configuration, then retry.',
   'power.no-file': '{{part}}: file {{volid}} not found on {{node}}. Put it back, or remove the option, then retry.',
   'power.storage-away': 'Storage {{storage}} ({{key}}) is not available on {{node}}: the start may fail',
+  'power.no-device': '{{node}} has no PCI device {{device}} ({{key}})',
+  'power.no-mapping': 'Resource mapping {{mapping}} ({{key}}) has no device on {{node}}',
   'power.device-in-use': 'PCI device {{device}} is in use by {{name}}. Shut that VM down first.',
   'card.no-bridge': '{{card}}: bridge {{bridge}} not found in the network configuration of {{node}}',
   'card.no-vnet':
