@@ -34,7 +34,9 @@ export function whereaboutsOf(
     return (row && clusterView.view.access.row.guests(row)) ?? []
   })
   if (!records.some(isInterrupted) && !rows.some(isOnOfflineNode)) return null
-  const ran = (row: GuestRow) => row.lostWithNode || named.some(({ vmid, ran: did }) => vmid === row.vmid && did)
+  const ran = (row: GuestRow) =>
+    !records.some((one) => mayLackData(row, one)) &&
+    (row.lostWithNode || named.some(({ vmid, ran: did }) => vmid === row.vmid && did))
   const migrationOf = ({ id }: GuestRow) =>
     [...tasks.values()].find(
       ({ subject, type, state, unconfirmed }) =>
@@ -51,6 +53,20 @@ export function whereaboutsOf(
     guests: rows.map(toGuest),
     next: rows.flatMap((row) => repairOf(row, { ran: ran(row), migration: migrationOf(row), home: homeOf(row) })),
   }
+}
+
+/**
+ * A guest that was to be removed, or whose node failed while its disks were copied. If it is on the target now, its
+ * configuration was moved by hand, and the disks there may be half-written.
+ */
+function mayLackData({ vmid, node }: GuestRow, { runbook, input, problem, steps }: RunRecord): boolean {
+  if (runbook === 'guest-discard') return guestsIn(input).some((one) => one.vmid === vmid)
+  return steps.some(({ proven, intent }) => {
+    if (proven || intent?.act.kind !== 'pve' || problem?.key !== 'engine.node-offline') return false
+    const { path, parameters, node: source } = intent.act
+    const isCopied = JSON.stringify(path).includes(`/${vmid}/migrate`) && 'with-local-disks' in parameters
+    return isCopied && parameters['target'] === node && problem.params?.['node'] === source
+  })
 }
 
 /** Every runbook saves the guests that it has read with their VMID, and their status at that time. */

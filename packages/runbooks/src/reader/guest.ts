@@ -96,8 +96,8 @@ export type FiledGuest = Pick<
   disks: readonly FiledDisk[] | null
   /** Whether it ran when its node was lost, or else whether it starts at boot. null: neither is known. */
   ran: boolean | null
-  /** null: its configuration was never read. Runs of earlier releases do not have it. */
-  isProtected?: boolean | null
+  /** As it was last read. Runs of earlier releases do not have it. */
+  isProtected?: boolean
 }
 
 /** `syncedAt`: the start of its last successful run. */

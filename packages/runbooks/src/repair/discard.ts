@@ -10,7 +10,7 @@ import { say } from '../say.ts'
 import { path } from '../text.ts'
 import { declaredOff, nodeName, offCheck } from './off.ts'
 import { folderNext } from './remove-folder.ts'
-import { leavesFolder, moveStep, placed, unlockStep } from './start-elsewhere.ts'
+import { endIncomingSteps, leavesFolder, moveStep, placed, unlockStep } from './start-elsewhere.ts'
 
 const Input = z.object({ vmid: Vmid, /** An online node, which removes it. */ by: nodeName })
 type Wanted = z.infer<typeof Input>
@@ -19,6 +19,8 @@ type Facts = {
   life: NodeLife
   quorate: boolean | null
   leavesFolder: boolean
+  /** Storages on which PVE fails to free a container's volume that only the old node has. */
+  unfreeable?: readonly string[]
 }
 
 /**
@@ -45,7 +47,11 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
       pve.cluster.quorate(by),
       guest ? leavesFolder(pve, guest) : false,
     ])
-    return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves }
+    const storages = guest?.kind === 'lxc' ? await pve.storage.on(by) : []
+    const unfreeable = storages
+      .filter(({ shared, kind }) => !shared && (kind === 'btrfs' || kind === 'lvm'))
+      .flatMap(({ storage }) => (guest?.disks?.some(({ volid }) => volid.startsWith(`${storage}:`)) ? [storage] : []))
+    return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves, unfreeable }
   },
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest) }),
   checks: (input, facts) =>
@@ -56,7 +62,7 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
     return [
       moveStep(guest, by),
       ...(guest.lock === null ? [] : [unlockStep(there)]),
-      ...(mayBeProtected(guest) ? [unprotect(there)] : []),
+      ...(guest.isProtected === undefined ? [] : [...endIncomingSteps(guest, by), unprotect(there)]),
       {
         ...destroyStep(there),
         effects: [{ kind: 'deletes-disks', guest: there, by: 'removal', isElsewhere: true }],
@@ -81,16 +87,14 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
   next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [folderNext(guest.node)] : []),
 })
 
-/** Its settings cannot be changed while its node is off, so the user cannot turn the protection off beforehand. */
-const mayBeProtected = ({ isProtected = false }: FiledGuest): boolean => isProtected !== false
-
+/** While its node is off, the flag can neither be read again nor be turned off, so every plan has this step. */
 const unprotect = ({ kind, node, vmid }: GuestPlace): Step =>
   unprotectStep(
     { kind, node, vmid: () => vmid, configPath: path`/nodes/${node}/${kind}/${vmid}/config` },
     say('discard.unprotect'),
   )
 
-function checksFor({ by }: Wanted, { life, quorate }: Facts, guest: FiledGuest): RunCheck[] {
+function checksFor({ by }: Wanted, { life, quorate, unfreeable = [] }: Facts, guest: FiledGuest): RunCheck[] {
   if (guest.node === by) return [block('node', say('migrate.same', { target: by }))]
   return [
     offCheck(guest.node, life),
@@ -106,8 +110,14 @@ function checksFor({ by }: Wanted, { life, quorate }: Facts, guest: FiledGuest):
               : warn(`disk-${volid}`, say('discard.disk', { volid, node: guest.node })),
           )),
     ...(guest.template ? [warn('template', say('delete.template'))] : []),
-    ...(mayBeProtected(guest)
-      ? [warn('protection', say(guest.isProtected ? 'discard.protected' : 'discard.maybe-protected'))]
+    warn('protection', say(guest.isProtected ? 'discard.protected' : 'discard.maybe-protected')),
+    ...(unfreeable.length > 0
+      ? [
+          warn(
+            'by-hand',
+            say('discard.by-hand', { storages: unfreeable.join(', '), file: configFileOf(placed(guest, by)) }),
+          ),
+        ]
       : []),
     ok('by', say('discard.by', { by })),
   ]

@@ -60,7 +60,7 @@ export const guestStartElsewhere = defineRunbook<Wanted, Facts>({
     return [
       moveStep(guest, input.target),
       ...(guest.lock === null ? [] : [unlockStep(there)]),
-      ...(guest.lock === 'migrate' && guest.kind === 'qemu' ? [endIncomingStep(there)] : []),
+      ...endIncomingSteps(guest, input.target),
       ...(media.length === 0 ? [] : [ejectStep(there, media)]),
       disksStep(there),
       ...(input.start ? [startStep(there, guest.node)] : []),
@@ -86,13 +86,12 @@ function startStep(there: GuestNow, from: string): Step {
   return { ...start, guard: async (pve) => (await stillOff(pve, [from])) ?? (await start.guard?.(pve)) ?? null }
 }
 
-/** The target of a live migration has a process that still waits for the VM's memory, and PVE starts no second one. */
-const endIncomingStep = (there: GuestNow): Step => ({
-  ...powerStep('stop', there),
-  id: 'end-incoming',
-  title: say('elsewhere.end-incoming', { target: there.node }),
-  undo: 'nothing-to-undo',
-})
+/** The target of a live migration has a process that still waits for the VM's memory, so PVE calls the VM running. */
+export function endIncomingSteps(guest: FiledGuest, target: string): Step[] {
+  if (guest.lock !== 'migrate' || guest.kind !== 'qemu') return []
+  const title = say('elsewhere.end-incoming', { target })
+  return [{ ...powerStep('stop', placed(guest, target)), id: 'end-incoming', title, undo: 'nothing-to-undo' }]
+}
 
 /** It is the last guest in a removed node's directory, which no page shows after the move. */
 export async function leavesFolder(pve: PveReader, { node: from }: FiledGuest): Promise<boolean> {

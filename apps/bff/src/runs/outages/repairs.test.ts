@@ -213,17 +213,34 @@ test('corosync.conf is changed on the side of a split that has quorum', slow, as
   expect(run.steps[0]).toMatchObject({ id: 'write', state: 'done' })
 })
 
-test.each([103, 104])('protected guest %i of a dead node is removed, after a warning', slow, async (vmid) => {
+test.each([103, 104])(
+  'guest %i of a dead node is removed, also if it was protected just before',
+  slow,
+  async (vmid) => {
+    await open()
+    await event('guest-set', { vmid, lock: 'migrate', config: { protection: 1 } })
+    await event('node-power-off', { node: 'beech' })
+    await becomes('beech', 'offline')
+    const run = await lab.carryOut({ runbook: 'guest-discard', input: { vmid, by: 'ash' } })
+    expect(run.checks).toContainEqual(expect.objectContaining({ id: 'protection', level: 'warning' }))
+    expect(run.steps.some(({ id }) => id === 'end-incoming')).toBe(vmid === 103)
+    expect([run.state, await truthOf(vmid)]).toEqual(['succeeded', undefined])
+  },
+)
+
+test('a migration whose node has died offers no start from the disk that it was copying', slow, async () => {
   await open()
-  await event('guest-set', { vmid, config: { protection: 1 } })
-  await lab.until('its protection to be read', async () => {
-    lab.steward.clock.jump(30)
-    return (await keysOf('guest-discard', { vmid, by: 'ash' })).includes('discard.protected')
-  })
+  await event('guest-set', { vmid: 103, config: { scsi1: 'local-lvm:vm-103-disk-1,size=64G' } })
+  const id = await lab.begin(await lab.plan('guest-migrate', { vmid: 103, target: 'ash' }))
+  await lab.until('the copy to begin', async () => (await truthOf(103))?.lock === 'migrate')
   await event('node-power-off', { node: 'beech' })
-  await becomes('beech', 'offline')
-  const run = await lab.carryOut({ runbook: 'guest-discard', input: { vmid, by: 'ash' } })
-  expect([run.state, await truthOf(vmid)]).toEqual(['succeeded', undefined])
+  await lab.until('the run to stop', async () => hasStopped(await lab.read(id)))
+  await event('guest-set', { vmid: 103, node: 'ash', lock: null, state: 'stopped' })
+  const run = await lab.until('the VM to be listed there', async () => {
+    const now = await lab.read(id)
+    return now.guests?.some(({ node, state }) => node === 'ash' && state === 'stopped') && now
+  })
+  expect(run.next).toEqual([])
 })
 
 test('a container that does not start after its migration is offered the way back', slow, async () => {

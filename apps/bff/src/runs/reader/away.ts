@@ -185,7 +185,7 @@ async function readFiledWhere(
       ha: { managed: row.hastate !== undefined && row.hastate !== 'ignored', state: row.hastate ?? null },
       disks: disks ? [...disks, ...(media ?? []).filter(({ cdrom }) => cdrom)] : media,
       ran: ran(String(vmid)),
-      isProtected: last ? isEnabled(last, 'protection') : null,
+      isProtected: isEnabled(last ?? {}, 'protection'),
     }
   })
 }

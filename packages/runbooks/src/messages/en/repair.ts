@@ -177,7 +177,9 @@ export const repair = {
     'PVE cannot remove the guest, because its disk only existed on {{node}}. Delete {{file}} in a root shell of any node, then retry.',
   'discard.unprotect': 'Turn off its protection',
   'discard.protected': 'Protection is enabled. This change turns it off to remove the guest.',
-  'discard.maybe-protected': 'Its settings could not be read. If protection is enabled, this change turns it off.',
+  'discard.maybe-protected': 'If protection is enabled, this change turns it off',
+  'discard.by-hand':
+    'PVE cannot remove a container whose volume is missing on {{storages}}. The change then stops, and you delete {{file}} by hand.',
   'discard.by': '{{by}} removes the guest',
   'folder.keys': 'Remove the SSH key of {{node}} from the cluster',
   'folder.keys-there': 'The SSH key of {{node}} is still accepted',
