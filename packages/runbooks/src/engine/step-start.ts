@@ -24,7 +24,7 @@ export async function prepare(doing: Doing, act: Act): Promise<StepResult | null
   if (shut) return { kind: 'paused', pausedFor: shut }
   // For a guest that it creates, its guard checks whether the VMID is free.
   const other = step.makes ? null : await otherStake(doing)
-  const against = other ?? (await step.guard?.(ports.pve)) ?? tooOld(run, ports.now())
+  const against = other ?? (await guardOf(step, ports)) ?? tooOld(run, ports.now())
   if (against) return fail(doing, { says: against, words: null, doubtful: false })
   // The incomplete result of an earlier try is not the state to return to.
   if (!mayHaveChanged(record) || !undoOf(step)) record.before = (await step.capture?.(ports.pve)) ?? null
@@ -59,4 +59,10 @@ export function heldBack({ run, ports }: Doing, act: Act): StepResult | null {
 async function isAlready(step: Step, { pve, proof }: Ports): Promise<boolean> {
   if (!(await step.already?.(pve))) return false
   return pve === proof || ((await step.already?.(proof)) ?? false)
+}
+
+/** An outdated list may also lack what an earlier step has just done, which must not fail this one. */
+async function guardOf(step: Step, { pve, proof }: Ports): Promise<Said | null> {
+  const against = (await step.guard?.(pve)) ?? null
+  return against === null || pve === proof ? against : ((await step.guard?.(proof)) ?? null)
 }
