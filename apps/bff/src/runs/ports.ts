@@ -102,10 +102,14 @@ export function createPorts(deps: PortDeps, taken: Taken): Ports {
     },
     gate: (run, act) => gateOf(deps, cluster, run, act) ?? (deps.isBusy() ? 'busy' : null),
     send: (run, act) => send(deps, cluster, { run, act, taken, ways }),
-    findTask: async (intent) => findTask((await ways.apiAt(targetOf(intent.act)))(), intent, seconds(clock)),
+    async findTask(intent) {
+      const api = ways.ofRootTask(intent.act) ?? (await ways.apiAt(targetOf(intent.act)))
+      return findTask(api(), intent, seconds(clock))
+    },
     async waitTask(upid, cancelled, at) {
-      const api = await ways.apiAt(at)
-      const place = at === null ? '' : JSON.stringify(at)
+      const asRoot = ways.ofRootTask(actOf(record, upid))
+      const api = asRoot ?? (await ways.apiAt(at))
+      const place = asRoot ? `root ${record.id}` : at === null ? '' : JSON.stringify(at)
       const wait = deps.watch.wait(`${record.cluster} ${record.user} ${place}`, upid, {
         api,
         cancelled: () => cancelled() || overtaken.aborted,
@@ -119,12 +123,17 @@ export function createPorts(deps: PortDeps, taken: Taken): Ports {
   }
 }
 
-/** The node of a task if it is offline. A task that sends a guest to another node also needs their connection. */
-function offlineOf(cluster: Cluster, { user, steps }: RunRecord, upid: string): string | null {
+/** The call that has started this task. */
+function actOf({ steps }: RunRecord, upid: string): Act | undefined {
   const step = steps.find((one) => one.upid === upid || one.back?.upid === upid)
-  const act = (step?.back?.intent ?? step?.intent)?.act
+  return (step?.back?.intent ?? step?.intent)?.act
+}
+
+/** The node of a task if it is offline. A task that sends a guest to another node also needs their connection. */
+function offlineOf(cluster: Cluster, record: RunRecord, upid: string): string | null {
+  const act = actOf(record, upid)
   const target = act?.kind === 'pve' ? act.parameters['target'] : undefined
-  const nodes = cluster.clusterView(user)?.poller.picture().nodes
+  const nodes = cluster.clusterView(record.user)?.poller.picture().nodes
   const needed = [parseUpid(upid)?.node, target].filter((name) => typeof name === 'string')
   const lost = new Set(new Set(needed).size > 1 ? ['offline', 'cut-off'] : ['offline'])
   return needed.find((name) => lost.has(nodes?.get(name)?.state ?? '')) ?? null
@@ -161,6 +170,12 @@ function waysOf(deps: PortDeps, cluster: Cluster, { record, secrets, follower }:
     own,
     reach,
     apiAt,
+    /** PVE shows a task of root@pam only to users who may audit its node, so it is followed with root's ticket. */
+    ofRootTask(act: Act | undefined): (() => PveApi) | null {
+      const root = act?.kind === 'pve' && act.asRoot && !targetOf(act) ? deps.roots.of(tree, record.user) : null
+      // A long task outlasts the ticket, which is renewed meanwhile.
+      return root && (() => cluster.api(deps.roots.of(tree, record.user) ?? root))
+    },
     async forWriting(act: PveAct): Promise<PveApi> {
       const at = targetOf(act)
       if (at) return (await apiAt(at))()

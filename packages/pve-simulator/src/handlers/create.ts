@@ -1,4 +1,4 @@
-import { needContainerRights, needMachineRights, needOnGuest, needVolume } from '../access/guest-rights.ts'
+import { needContainerRights, needDevice, needMachineRights, needOnGuest, needVolume } from '../access/guest-rights.ts'
 import { archivedIn } from '../guests/archived.ts'
 import { agentInside, allocateDrives, checkDrives, driveKey } from '../guests/drives.ts'
 import { needUnlocked, needWritable, takeFlock } from '../guests/files.ts'
@@ -108,7 +108,8 @@ async function createBody(call: Call, type: Guest['type'], config: Config, worke
   const kind = type === 'lxc' ? 'CT' : 'VM'
   const backup = backupOf(call)
   // The backup may be of the guest that is replaced here.
-  const held = backup && archivedIn(world, backup)
+  const saved = backup && archivedIn(world, backup)
+  const held = saved && allowedOf(call, saved, worker)
   const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
   guest.config = { ...base(vmid, type, world.seconds()), ...withMacs(config, vmid) }
   guest.config.lock = 'create'
@@ -188,6 +189,16 @@ function backupOf(call: Call) {
   const archive = call.text('archive') ?? (call.flag('restore') ? call.text('ostemplate') : undefined)
   const [storage = '', name] = archive?.split(':') ?? []
   return call.world.storages.get(storage)?.volumes.find((one) => one.name === name)
+}
+
+/** Only root@pam gets the devices and raw lines in a backup back (seen on 9.2). */
+function allowedOf(call: Call, saved: Config, worker: Worker): Config {
+  if (call.authid === 'root@pam') return saved
+  for (const [key, value] of Object.entries(saved))
+    if (/^(?:usb|hostpci)\d+$/.test(key)) needDevice(call, key, String(value))
+  const { lxc, ...others } = saved
+  if (lxc !== undefined) worker.warn('skipping custom lxc options')
+  return others
 }
 
 /** The configuration of a backup, with disks that are to be created. */

@@ -2,6 +2,7 @@ import type { GuestKind, RunCheck, Said } from '@steward/contracts'
 import {
   isEnabled,
   isOn,
+  isRawKey,
   isSameGuest,
   nameIn,
   parseDisks,
@@ -16,7 +17,7 @@ import { addressesIn } from './config.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { nodePartsIn } from '../repair/node-parts.ts'
 import { identityIn, type Identity } from './identity.ts'
-import { bridgeNeeds, unlike } from './vm-rights.ts'
+import { bridgeNeeds, isRootsCopy, mappingNeeds, unlike } from './vm-rights.ts'
 import { say } from '../say.ts'
 
 /** The contents of a backup that matter for a restore. Plain JSON: it is saved with the run. */
@@ -39,6 +40,8 @@ export type Contents = {
   privileged: boolean
   /** Only root may restore a container that uses directories of its node. */
   hasFolders: boolean
+  /** It has devices of its node or `lxc.*` lines, which PVE refuses or drops for anyone but root@pam. */
+  isForRoot?: boolean
   /** The MAC addresses and the UUID in the backup. Absent in older records. */
   identity?: Identity
   /** Absent in older records. */
@@ -79,6 +82,7 @@ export async function readContents(pve: PveReader, { kind, node, volid, own, to 
     unfit: storages.filter((id) => !takes(here, id, kind)),
     privileged: kind === 'lxc' && !isEnabled(config, 'unprivileged'),
     hasFolders: kind === 'lxc' && parseDisks(config).some(isFolder),
+    isForRoot: isRootsCopy(config) || Object.keys(config).some(isRawKey),
     identity: identityIn(config),
     startsAtBoot: isOn(config['onboot']),
     nodeParts: nodePartsIn(config),
@@ -89,7 +93,8 @@ export async function readContents(pve: PveReader, { kind, node, volid, own, to 
 
 function neededToStart(config: ConfigValues): ConfigValues {
   const cds = new Set(parseDisks(config).flatMap(({ key, role }) => (role === 'cdrom' ? [key] : [])))
-  const isNeeded = (key: string) => cds.has(key) || /^(?:net\d+|hostpci\d+|hookscript|cores|sockets|kvm)$/.test(key)
+  const isNeeded = (key: string) =>
+    cds.has(key) || /^(?:net\d+|hostpci\d+|usb\d+|hookscript|cores|sockets|vcpus|kvm)$/.test(key)
   return Object.fromEntries(Object.entries(config).filter(([key]) => isNeeded(key)))
 }
 
@@ -235,6 +240,7 @@ export function contentNeeds(
   return [
     ...reading,
     ...unlike(bridgeNeeds(parseNetworks(config).map(({ key }) => config[key]))),
+    ...unlike(mappingNeeds(config)),
     ...(contents?.storages ?? [])
       .filter((id) => id !== storage || owner === vmid)
       .map((id) => ({ path: `/storage/${id}`, privilege: 'Datastore.AllocateSpace' })),

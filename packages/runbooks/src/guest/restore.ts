@@ -221,7 +221,9 @@ const overStep = (
 })
 
 type How = {
-  contents: (Pick<Contents, 'places' | 'hasFolders' | 'identity'> & Partial<Pick<Contents, 'storages'>>) | undefined
+  contents:
+    | (Pick<Contents, 'places' | 'hasFolders' | 'isForRoot' | 'identity'> & Partial<Pick<Contents, 'storages'>>)
+    | undefined
   force?: true
   /** With new MAC addresses and a new UUID. */
   unique?: boolean
@@ -237,7 +239,7 @@ export function restoreStep(
   archive: Text,
   { contents = { places: {}, hasFolders: false }, force, unique = false, called, staysOff = false }: How,
 ): Step {
-  const { places, hasFolders, identity, storages = [] } = contents
+  const { places, hasFolders, isForRoot = false, identity, storages = [] } = contents
   const guest = { vmid, kind, node: at, name }
   const nameKey = kind === 'qemu' ? 'name' : 'hostname'
   const others = {
@@ -263,7 +265,7 @@ export function restoreStep(
               ['pvesh', 'create', path`/nodes/${at}/qemu`, '--vmid', String(vmid), '--archive', archive, ...options]
           : ['pct', 'restore', String(vmid), archive, ...options],
       task: { types: ['qmrestore', 'vzrestore'], id: String(vmid) },
-      asRoot: hasFolders,
+      asRoot: hasFolders || isForRoot,
     }),
     effects: [
       {
