@@ -60,6 +60,9 @@ test('one fact on seven guests is one entry', () => {
 test('two dead services of one node name it once', () => {
   const services = ['pve1/pvescheduler', 'pve2/pve-ha-lrm', 'pve2/pvescheduler']
   expect(namesOf(services.map((id) => row({ subject: { kind: 'node', id } })))).toEqual(['pve1', 'pve2'])
+  const twins = ['101', '102'].map((id) => row({ subject: { kind: 'guest', id }, params: { name: 'test' } }))
+  expect(namesOf(twins)).toEqual(['test', 'test'])
+  expect(namesOf([row({ subject: { kind: 'node', id: 'pve/101/vzdump' } })])).toEqual(['101 (pve)'])
 })
 
 test('one is one, whatever a text counts, and Chinese parts names in its own way', async () => {

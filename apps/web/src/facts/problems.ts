@@ -52,8 +52,10 @@ export function sayProblem(t: T, { rule, rows }: Pick<Problem, 'rule' | 'rows'>)
 }
 
 type Named = Pick<FindingRow, 'subject' | 'params'>
-/** Two dead services of one node are one name. */
-export const namesOf = (rows: readonly Named[]): string[] => [...new Set(rows.map(nameOf))]
+/** Two dead services of one node are one name, but two guests with the same name are two. */
+export const namesOf = (rows: readonly Named[]): string[] => [
+  ...new Map(rows.map((row) => [`${row.subject.id.split('/')[0]} ${nameOf(row)}`, nameOf(row)])).values(),
+]
 
 /** The shortest distinct name of a finding's subject. It is untrusted and has to be cleaned where it is shown. */
 export function nameOf({ subject, params }: Named): string {
