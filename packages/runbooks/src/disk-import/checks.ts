@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { sizeText } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effects/effect.ts'
-import { exists, notATemplate, quorum, unlocked } from '../guest/checks.ts'
+import { exists, notATemplate, quorum, responsive, unlocked } from '../guest/checks.ts'
 import { kvmChecks } from '../guest/kvm.ts'
 import { vmidChecks } from '../guest/vmid.ts'
 import { say } from '../say.ts'
@@ -32,6 +32,7 @@ export const checksOf = (input: Input, facts: Facts): RunCheck[] => [
 const guestChecks = (facts: Facts): RunCheck[] => [
   exists(facts),
   ...unlocked(facts),
+  ...responsive(facts),
   ...notATemplate(facts),
   ...(facts.guest?.kind === 'lxc' ? [block('kind', say('import.not-a-vm', { name: facts.guest.name }))] : []),
 ]

@@ -22,7 +22,7 @@ import { bestStorage } from '../suggest.ts'
 import { diskName, isUnsaved, storagesOf } from './backup-contents.ts'
 import { readBackupProblems } from './backup-start.ts'
 import { partProblemChecks, type PartProblem } from './cards.ts'
-import { exists, quorum, unlocked } from './checks.ts'
+import { exists, quorum, responsive, unlocked } from './checks.ts'
 import { endAct } from './end-task.ts'
 import { present, readGuest, titleParams, type GuestFacts } from './facts.ts'
 import { readSnapshotObstacles } from './snapshot-storages.ts'
@@ -100,6 +100,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
     exists(facts),
     quorum(facts),
     ...unlocked(facts),
+    ...responsive(facts),
     ...storageChecks(input.storage, facts),
     ...(facts.refused && facts.refused.length > 0
       ? [block('disks', say('backup.refused', { storages: facts.refused.join(', ') }))]

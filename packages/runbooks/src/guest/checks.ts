@@ -29,6 +29,10 @@ export function unlocked({ guest, stuck }: GuestFacts, allowed: readonly string[
   return [block('lock', say(stuck?.verdict === 'held-by-task' ? 'check.lock-held' : 'check.lock', { lock }))]
 }
 
+/** For changes that QEMU itself carries out. PVE would time out, and leave its lock behind. */
+export const responsive = ({ guest }: GuestFacts): RunCheck[] =>
+  guest?.status === 'running' && !guest.qemuAnswers ? [block('answers', say('power.frozen'))] : []
+
 export const notATemplate = ({ guest }: GuestFacts): RunCheck[] =>
   guest?.template ? [block('template', say('check.template', { name: guest.name }))] : []
 

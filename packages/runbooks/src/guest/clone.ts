@@ -18,7 +18,7 @@ import { secret, type Secret } from '../fields.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path, text } from '../text.ts'
-import { exists, quorum, unlocked } from './checks.ts'
+import { exists, quorum, responsive, unlocked } from './checks.ts'
 import { lineDifferences, writeLines } from './config-change.ts'
 import { rightFor } from './config-keys.ts'
 import { isDataDisk } from './drive-line.ts'
@@ -63,7 +63,7 @@ export const guestClone = defineRunbook<Clone, CloneFacts>({
   },
   title: ({ vmid, newid, name }, { guest }) =>
     say('clone.title-one', { source: titleParams(vmid, guest).name, name, vmid: newid }),
-  checks: (_, facts) => [exists(facts), quorum(facts), ...unlocked(facts)],
+  checks: (_, facts) => [exists(facts), quorum(facts), ...unlocked(facts), ...responsive(facts)],
   steps(wanted, facts) {
     const source = present(facts)
     const made = { ...source, vmid: wanted.newid, name: wanted.name, node: wanted.target ?? source.node }

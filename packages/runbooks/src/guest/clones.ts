@@ -4,7 +4,7 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import type { Effect } from '../effects/effect.ts'
 import { say } from '../say.ts'
 import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from './addresses.ts'
-import { exists, quorum, unlocked } from './checks.ts'
+import { exists, quorum, responsive, unlocked } from './checks.ts'
 import { allAddresses, waysOf } from './clone-addresses.ts'
 import { boundIn, snippetStorages, spaceForCopies } from './clone-sources.ts'
 import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
@@ -169,6 +169,7 @@ function checksFor(wanted: Wanted, facts: Facts): RunCheck[] {
   return [
     quorum(facts),
     ...unlocked(facts),
+    ...responsive(facts),
     ...copyChecks(wanted, facts),
     ...accessChecks(wanted, facts),
     ...networkChecks(wanted, facts),

@@ -8,7 +8,7 @@ import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { partProblemChecks, readCards, type PartProblem } from './cards.ts'
-import { exists, haHealthy, notSelf, quorum, unlocked } from './checks.ts'
+import { exists, haHealthy, notSelf, quorum, responsive, unlocked } from './checks.ts'
 import { endAct } from './end-task.ts'
 import { present, readGuest, titleParams, type GuestFacts } from './facts.ts'
 import { afterCleanUp } from './lock-file.ts'
@@ -95,6 +95,7 @@ function checksFor(input: Wanted, facts: Facts, guest: GuestNow): RunCheck[] {
   return [
     quorum(facts),
     ...unlocked(facts),
+    ...responsive(facts),
     ...haHealthy(facts),
     ...haChecks(input, facts, guest),
     ...targetChecks(input, facts, guest),

@@ -9,7 +9,7 @@ import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
 import { partProblemChecks, type PartProblem } from './cards.ts'
-import { exists, quorum, unlocked } from './checks.ts'
+import { exists, quorum, responsive, unlocked } from './checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
 import { afterCleanUp } from './lock-file.ts'
 import { readGoneDisks } from './next-start.ts'
@@ -101,6 +101,7 @@ export const checksToTake = ({ name, memory }: Pick<Take, 'name' | 'memory'>, fa
   exists(facts),
   quorum(facts),
   ...unlocked(facts),
+  ...responsive(facts),
   ...noTemplate(facts),
   ...(facts.able === false ? [notAble(facts)] : []),
   ...partProblemChecks(facts.gone),
@@ -201,6 +202,7 @@ export const checksToDelete = ({ name, force }: { name: string; force: boolean }
   exists(facts),
   quorum(facts),
   ...unlocked(facts),
+  ...responsive(facts),
   snapshotExists(facts, name),
   ...(force ? [warn('force', say('snapshot.force'))] : []),
 ]

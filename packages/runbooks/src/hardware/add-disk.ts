@@ -5,7 +5,7 @@ import { block, defineRunbook } from '../define-runbook.ts'
 import { takesSpace, type EffectGuest, type TakesSpace } from '../effects/effect.ts'
 import { choice, guest as guestField, size, storage as storageField, text, toggle } from '../fields.ts'
 import { attachStep } from '../guest/attach.ts'
-import { exists, notATemplate, quorum, unlocked, unprotected } from '../guest/checks.ts'
+import { exists, notATemplate, quorum, responsive, unlocked, unprotected } from '../guest/checks.ts'
 import { present, readGuest, titleParams, type GuestFacts } from '../guest/facts.ts'
 import { busOf, formatOn, freeMount, freeSlots, takenIn, usualOptions } from '../guest/slots.ts'
 import type { StorageNow } from '../pve-reader.ts'
@@ -84,6 +84,7 @@ export const guestDiskAdd = defineRunbook<Wanted, Facts>({
     exists(facts),
     quorum(facts),
     ...unlocked(facts),
+    ...responsive(facts),
     ...notATemplate(facts),
     ...unprotected(facts.isProtected && facts.guest?.kind === 'lxc'),
     ...(facts.guest ? placeChecks(input, facts) : []),

@@ -5,7 +5,7 @@ import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, type Step } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField } from '../fields.ts'
-import { exists, quorum, unlocked } from '../guest/checks.ts'
+import { exists, quorum, responsive, unlocked } from '../guest/checks.ts'
 import { endAct } from '../guest/end-task.ts'
 import { present, readGuest, titleParams, type GuestFacts } from '../guest/facts.ts'
 import { needsQcow2 } from '../guest/slots.ts'
@@ -73,6 +73,7 @@ export const guestDiskMove = defineRunbook<Wanted, Facts>({
     exists(facts),
     quorum(facts),
     ...unlocked(facts),
+    ...responsive(facts),
     ...(facts.guest ? moveChecks(input, facts, facts.guest) : []),
   ],
   steps: (input, facts) => [moveStep(input, facts)],

@@ -166,3 +166,11 @@ test('a rollback to a snapshot with memory does not call PVE’s own notes chang
   await world.run('guest-snapshot', { vmid: 101, name: 'live', memory: true })
   expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'live' }))).toEqual(['warning check.no-backup'])
 })
+
+test('a VM whose QEMU does not respond gets no snapshot, which would leave its lock behind', async () => {
+  const config = { scsi0: 'local-lvm:vm-101-disk-0,size=8G' }
+  const guests = [{ vmid: 101, node: 'pve', config, behaviour: 'frozen-qemu' }]
+  // Only the time that PVE waits for QEMU shows that it is frozen.
+  world = await openWorldOf({ nodes: [{ name: 'pve' }], storages: [thin], guests }, { speed: 1 })
+  expect(concerns(await world.plan('guest-snapshot', { vmid: 101, name: 'before' }))).toEqual(['block power.frozen'])
+})
