@@ -88,7 +88,8 @@ export function doubtLowered(
   if (!quorum.expectedLowered) return { quorum, firstAt: null }
   const readAt = bestOf(quorum.views.filter((view) => view.quorate === true))?.readAt ?? 0
   if (firstAt !== null && readAt > firstAt) return { quorum, firstAt }
-  return { quorum: { ...quorum, ...uncounted(quorum.votes), mayFail: null }, firstAt: firstAt ?? readAt }
+  const needed = quorum.expected === null ? null : Math.floor(quorum.expected / 2) + 1
+  return { quorum: { ...quorum, ...uncounted(quorum.votes), mayFail: null, needed }, firstAt: firstAt ?? readAt }
 }
 
 /** Prefers a view with a list of visible nodes, because votes cannot be counted without one. */
