@@ -8,6 +8,7 @@ export type Ready = {
   control: string
   scenario: string
   nodes: SimulatedNode[]
+  proxy: Pick<SimulatedNode, 'host' | 'port' | 'fingerprint'> | null
   accounts: { username: string; password: string; totpSecret?: string; recoveryCodes?: string[] }[]
   readingToken: string
 }

@@ -20,6 +20,7 @@ const World = z.object({
       sshPort: z.number().nullable().default(null),
     }),
   ),
+  proxy: z.object({ host: z.string(), port: z.number(), fingerprint: z.string() }).nullable().default(null),
   accounts: z.array(
     z.object({
       username: z.string(),
@@ -57,7 +58,7 @@ export function createDemo(controlUrl: string, deps: { registry: Registry; sessi
   }
 
   /** The connections that a person would have added: a cluster, or each single node. The first one has the world's name. */
-  const recordsOf = ({ nodes, isCluster, readingToken, scenario }: World): StoredConnection[] =>
+  const recordsOf = ({ nodes, proxy, isCluster, readingToken, scenario }: World): StoredConnection[] =>
     (isCluster ? [nodes] : nodes.map((node) => [node])).map((members, index) => {
       const name = index === 0 ? scenario : (members[0]?.name ?? '')
       return {
@@ -67,7 +68,7 @@ export function createDemo(controlUrl: string, deps: { registry: Registry; sessi
         reading: 'token',
         token: readingToken,
         madeReader: false,
-        endpoints: members.map((node) => ({
+        endpoints: (proxy ? [{ ...proxy, name: null }] : members).map((node) => ({
           node: node.name,
           host: node.host,
           port: node.port,

@@ -6,6 +6,7 @@ import { UsageError } from './usage-error.ts'
 import { readFileSync } from 'node:fs'
 import { SshPort } from './shell/ssh-port.ts'
 import { Listener } from './protocol/listener.ts'
+import { ReverseProxy } from './protocol/reverse-proxy.ts'
 import { ownVersions, scenarios } from './scenarios/index.ts'
 import { accountNotes, demoPassword, ottoCodes, ottoSecret, readingToken } from './world/accounts.ts'
 import { buildWorld } from './world/build.ts'
@@ -31,6 +32,8 @@ export interface Ready {
     fingerprint: string
     sshPort: number | null
   }[]
+  /** The only address that clients use, if the nodes are behind a reverse proxy. */
+  readonly proxy: { host: string; port: number; fingerprint: string } | null
   readonly accounts: readonly object[]
   readonly readingToken: string
 }
@@ -49,6 +52,7 @@ export class Simulator {
   control = ''
   #world: World
   #listeners: Listener[] = []
+  #proxy: ReverseProxy | null = null
   readonly #sshPorts = new Map<string, SshPort>()
   readonly #dispatcher: string | undefined
   #speed: number
@@ -111,6 +115,7 @@ export class Simulator {
         fingerprint,
         sshPort: this.#sshPorts.get(name)?.port ?? null,
       })),
+      proxy: this.#proxy && { host: '127.0.0.1', port: this.#proxy.port, fingerprint: this.#proxy.fingerprint },
       accounts: Object.entries(accountNotes).map(([username, note]) => ({
         username,
         password: demoPassword,
@@ -128,6 +133,7 @@ export class Simulator {
 
   stop(): void {
     this.#world.scheduler.stop()
+    this.#proxy?.close()
     for (const listener of this.#listeners) listener.close()
     for (const port of this.#sshPorts.values()) port.close()
   }
@@ -145,6 +151,7 @@ export class Simulator {
     const description = sent ?? file?.description ?? scenarios[name]?.({ pve, guests: this.#guests })
     if (!description) throw new UsageError(`There is no scenario "${name}".`)
     const world = buildWorld(description, { scenario: name, pve, speed: this.#speed })
+    world.proxyName = description.proxy
     startHa(world)
     if (!quiet) startLife(world, description.life ?? (file ? usualLife(description) : []))
     return world
@@ -157,10 +164,20 @@ export class Simulator {
       listeners.push(await this.#openNode(world, node, { known: known[index], index }))
     }
     this.#listeners = listeners
+    await this.#openProxy(world)
     for (const node of world.nodes.values()) this.#addSshPort(node.name)
     for (const port of this.#sshPorts.values()) await port.follow()
     world.onNodeChange = (node) => void this.#follow(world, node)
     for (const node of world.nodes.values()) await this.#follow(world, node)
+  }
+
+  async #openProxy({ scenario, proxyName }: World): Promise<void> {
+    this.#proxy?.close()
+    this.#proxy = null
+    if (proxyName === undefined) return
+    const open = () => this.#listeners.flatMap(({ isOpen, port }) => (isOpen ? [port] : []))
+    this.#proxy = new ReverseProxy(await certificateFor(scenario, proxyName, 0, 90), open)
+    await this.#proxy.open()
   }
 
   #addSshPort(name: string): void {

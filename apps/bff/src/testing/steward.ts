@@ -102,7 +102,7 @@ export async function startSteward(
 
 /** Settings that connect Steward to the simulator with its reading token, as in containers. */
 export function environmentOf(simulator: Simulator, tokenFile: string): Record<string, string> {
-  const node = simulator.nodes[0]
+  const node = simulator.proxy ?? simulator.nodes[0]
   return {
     STEWARD_PVE_URL: `https://${node?.host}:${node?.port}`,
     STEWARD_PVE_FINGERPRINT: node?.fingerprint ?? '',

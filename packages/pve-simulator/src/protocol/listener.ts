@@ -48,6 +48,10 @@ export class Listener {
     return this.#port
   }
 
+  get isOpen(): boolean {
+    return this.#server !== undefined
+  }
+
   get fingerprint(): string {
     return this.#certificate.fingerprint
   }

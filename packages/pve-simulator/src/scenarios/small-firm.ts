@@ -48,6 +48,7 @@ export const smallFirm: Scenario = () => {
   const guests = [...machines, proxy]
   return {
     cluster: { name: 'office' },
+    proxy: 'gateway',
     nodes: ['node1', 'node2', 'node3', 'node4'].map(server),
     ceph: {
       health: 'HEALTH_OK',

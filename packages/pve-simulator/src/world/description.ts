@@ -378,6 +378,8 @@ export const World = z.strictObject({
   replications: z.array(Replication).exactOptional(),
   /** Mappings of devices. */
   mappings: Mappings.exactOptional(),
+  /** The name of a reverse proxy in front of all nodes. */
+  proxy: z.string().exactOptional(),
   vnets: z.array(Vnet).exactOptional(),
   /** Left out if Ceph is not installed. */
   ceph: Ceph.exactOptional(),

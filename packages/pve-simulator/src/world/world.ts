@@ -91,6 +91,7 @@ export class World {
   cluster: Cluster | undefined
   mappings: MappingsDescription = { usb: [], pci: [] }
   vnets: readonly VnetDescription[] = []
+  proxyName: string | undefined
   jobs: BackupJobDescription[] = []
   readonly webhooks = new Map<string, Webhook>()
   readonly matchers = new Map<string, Matcher>()
