@@ -26,6 +26,7 @@ const exceptions = new Set([
   '/cluster/sdn/vnets',
   '/cluster/sdn/zones',
   '/nodes/{node}/ceph/cmd-safety',
+  '/nodes/{node}/ceph/mds',
   '/nodes/{node}/ceph/mon',
   '/nodes/{node}/ceph/osd',
   '/nodes/{node}/ceph/status',

@@ -8,7 +8,8 @@ export const cephCalls = {
   cephStatus: define({ method: 'GET', path: '/nodes/{node}/ceph/status', reply: ceph.CephStatus }),
   cephOsds: define({ method: 'GET', path: '/nodes/{node}/ceph/osd', reply: ceph.CephOsds }),
   cephMonitors: define({ method: 'GET', path: '/nodes/{node}/ceph/mon', reply: list(ceph.CephMonitor) }),
-  /** For one daemon. `id` is the number of an OSD or the name of a monitor. */
+  cephMetadataServers: define({ method: 'GET', path: '/nodes/{node}/ceph/mds', reply: list(ceph.CephMetadataServer) }),
+  /** For one daemon. `id` is the number of an OSD, or the name of another daemon. */
   cephSafety: define({
     method: 'GET',
     path: '/nodes/{node}/ceph/cmd-safety',

@@ -7,6 +7,9 @@ import { define } from './define.ts'
 
 const cf = { maybe: ['AVERAGE', 'MAX'] } as const
 
+/** The node compares its devices with the mappings. */
+const onNode = { 'check-node': 'string?' } as const
+
 export const nodeCalls = {
   nodeStatus: define({ method: 'GET', path: '/nodes/{node}/status', reply: node.NodeStatus }),
   nodeVersion: define({ method: 'GET', path: '/nodes/{node}/version', reply: Version }),
@@ -97,8 +100,9 @@ export const nodeCalls = {
     params: { 'pci-class-blacklist': 'string?' },
     reply: list(node.PciDevice),
   }),
-  usbMappings: define({ method: 'GET', path: '/cluster/mapping/usb', reply: list(node.Mapping) }),
-  pciMappings: define({ method: 'GET', path: '/cluster/mapping/pci', reply: list(node.Mapping) }),
+  usbMappings: define({ method: 'GET', path: '/cluster/mapping/usb', params: onNode, reply: list(node.Mapping) }),
+  dirMappings: define({ method: 'GET', path: '/cluster/mapping/dir', params: onNode, reply: list(node.Mapping) }),
+  pciMappings: define({ method: 'GET', path: '/cluster/mapping/pci', params: onNode, reply: list(node.Mapping) }),
   nodeSubscription: define({ method: 'GET', path: '/nodes/{node}/subscription', reply: node.Subscription }),
   nodeJournal: define({
     method: 'GET',

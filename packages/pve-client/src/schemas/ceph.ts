@@ -51,3 +51,6 @@ export const CephOsds = z
 export const CephMonitor = z.object({ name: text, host: maybe(text), quorum: maybe(flag), state: maybe(text) })
 
 export const CephSafety = z.object({ safe: flag, status: maybe(text) })
+
+/** `state` is Ceph's, such as `up:active` or `up:standby`, or else `stopped`. */
+export const CephMetadataServer = z.object({ name: text, host: maybe(text), state: maybe(text) })

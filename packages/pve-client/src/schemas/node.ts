@@ -194,7 +194,9 @@ export const PciDevice = z.object({
   vendor_name: maybe(text),
   device_name: maybe(text),
 })
-export const Mapping = z.object({ id: text, map: maybe(z.array(text)) })
+const MappingChecks = maybe(z.array(z.object({ severity: text, message: text })))
+/** USB mappings have their checks in `errors`. */
+export const Mapping = z.object({ id: text, map: maybe(z.array(text)), checks: MappingChecks, errors: MappingChecks })
 
 export const PackageUpdate = z.object({
   Package: text,

@@ -500,6 +500,7 @@ export const callTable: CallTable = {
   "GET /nodes/{node}/capabilities/qemu/cpu-flags": {"params":{"accel":257,"arch":113,"node":7},"user":"all"},
   "GET /nodes/{node}/capabilities/qemu/machines": {"params":{"arch":113,"node":7},"user":"all","proxied":true},
   "GET /nodes/{node}/ceph/cmd-safety": {"params":{"action":229,"id":16,"node":7,"service":230},"check":["perm","/",["Sys.Audit"]],"protected":true,"proxied":true},
+  "GET /nodes/{node}/ceph/mds": {"params":{"node":7},"check":["perm","/",["Sys.Audit","Datastore.Audit"],"any",1],"protected":true,"proxied":true},
   "GET /nodes/{node}/ceph/mon": {"params":{"node":7},"check":["perm","/",["Sys.Audit","Datastore.Audit"],"any",1],"protected":true,"proxied":true},
   "GET /nodes/{node}/ceph/osd": {"params":{"node":7},"check":["perm","/",["Sys.Audit","Datastore.Audit"],"any",1],"protected":true,"proxied":true},
   "GET /nodes/{node}/ceph/status": {"params":{"node":7},"check":["perm","/",["Sys.Audit","Datastore.Audit"],"any",1],"protected":true,"proxied":true},

@@ -102,13 +102,25 @@ function monitors(call: Call): Row[] {
   }))
 }
 
+/** The first one that runs serves the file system. */
+function metadataServers(call: Call): Row[] {
+  const [ceph] = connect(call)
+  const running = ceph.metadataServers.filter((name) => call.world.nodes.get(name)?.power === 'on')
+  const stateOf = (name: string) =>
+    name === running[0] ? 'up:active' : running.includes(name) ? 'up:standby' : 'stopped'
+  return ceph.metadataServers.map((name) => ({ name, host: name, state: stateOf(name) }))
+}
+
 /** Ceph's `ok-to-stop`, for one daemon at a time (pve-manager: PVE/API2/Ceph.pm, cmd_safety). */
 function safety(call: Call): Row {
   const [ceph, { quorum, degradedHosts }] = connect(call)
   const [service, id] = [call.needed('service'), call.needed('id')]
   if (service === 'mds' && call.text('action') === 'destroy')
     throw failure('Service does not support this action: mds: destroy')
-  if (service === 'mds') return { safe: true }
+  if (service === 'mds')
+    return metadataServers(call).some(({ name, state }) => name !== id && state !== 'stopped')
+      ? { safe: true }
+      : { safe: false, status: 'no standby could take over' }
   if (service === 'mon')
     return isMajority(ceph, quorum.filter((name) => name !== id).length)
       ? { safe: true, status: 'quorum should be preserved' }
@@ -139,5 +151,6 @@ export const cephHandlers: Handlers = {
   'GET /nodes/{node}/ceph/status': status,
   'GET /nodes/{node}/ceph/osd': osdTree,
   'GET /nodes/{node}/ceph/mon': monitors,
+  'GET /nodes/{node}/ceph/mds': metadataServers,
   'GET /nodes/{node}/ceph/cmd-safety': safety,
 }

@@ -167,6 +167,21 @@ const index =
   () =>
     names.map((name) => ({ name }))
 
+/** With `check-node`, that node looks for the devices; one that is described without its devices has them all. */
+function pciMappings(call: Call): object[] {
+  const name = call.text('check-node')
+  const listed = name === undefined ? undefined : call.world.node(name).description.pci?.map(({ id }) => id)
+  if (listed === undefined) return [...call.world.mappings.pci]
+  return call.world.mappings.pci.map((mapping) => ({
+    ...mapping,
+    checks: mapping.map
+      .filter((entry) => entry.split(',').includes(`node=${name}`))
+      .map((entry) => /(?:^|,)path=([^,]+)/.exec(entry)?.[1])
+      .filter((path) => !listed.includes(path))
+      .map((path) => ({ severity: 'error', message: `Invalid configuration: pci device '${path}' not found` })),
+  }))
+}
+
 export const clusterHandlers: Handlers = {
   'GET /version': ({ world }) => versionOf(world),
   'GET /cluster/status': status,
@@ -191,7 +206,7 @@ export const clusterHandlers: Handlers = {
   'GET /cluster/firewall/options': () => ({ digest: 'da39a3ee5e6b4b0d3255bfef95601890afd80709' }),
   'GET /cluster/bulk-action/guest': index('start', 'shutdown', 'suspend', 'migrate'),
   'GET /cluster/mapping/usb': ({ world }) => world.mappings.usb,
-  'GET /cluster/mapping/pci': ({ world }) => world.mappings.pci,
+  'GET /cluster/mapping/pci': pciMappings,
   'GET /cluster/mapping/dir': () => [],
 }
 

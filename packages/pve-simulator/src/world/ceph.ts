@@ -12,6 +12,7 @@ export interface Ceph {
   readonly installedOn: readonly string[]
   readonly osds: readonly Osd[]
   readonly monitors: readonly string[]
+  readonly metadataServers: readonly string[]
   readonly flags: Set<string>
   /** Checks that fail for reasons that are not simulated, with their messages. */
   readonly checks: ReadonlyMap<string, string>
@@ -30,6 +31,7 @@ export function makeCeph(given: CephDescription, nodes: readonly string[], messa
   return {
     installedOn: hosts.map(({ node }) => node),
     osds: osds.map(({ node, stopped }, id) => ({ id, node, stopped })),
+    metadataServers: hosts.filter(({ metadataServer }) => metadataServer).map(({ node }) => node),
     monitors: hosts.filter(({ monitor }) => monitor).map(({ node }) => node),
     flags: new Set(given.flags),
     checks: new Map([...(given.checks ?? []), ...(given.muted ?? [])].map((name) => [name, message])),

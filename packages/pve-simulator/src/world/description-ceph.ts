@@ -19,6 +19,7 @@ export const Ceph = z.strictObject({
         osds: amount.exactOptional(),
         osdsDown: amount.exactOptional(),
         monitor: z.boolean().exactOptional(),
+        metadataServer: z.boolean().exactOptional(),
       }),
     )
     .exactOptional(),

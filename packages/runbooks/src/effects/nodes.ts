@@ -75,7 +75,8 @@ async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
   const ceph = await pve.safety.ceph(node)
   if (ceph === null) return unknown
   // A node whose daemons are all down takes nothing more from Ceph, and its reboot may be the repair.
-  if (ceph === 'none' || ceph.osds.length + ceph.monitors.length === 0) return { checks: [], replaces: cephRules }
+  if (ceph === 'none' || [ceph.osds, ceph.monitors, ceph.metadataServers ?? []].flat().length === 0)
+    return { checks: [], replaces: cephRules }
   const answer = await pve.safety.cephMayStop(node, ceph)
   if (answer === null) return unknown
   const check =

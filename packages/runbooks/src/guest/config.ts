@@ -8,7 +8,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { addressChecks, addressHolds, readAddressFacts, type AddressFacts } from './addresses.ts'
 import { partProblemChecks, readCards, type PartProblem } from './cards.ts'
-import { exists, quorum, unlocked } from './checks.ts'
+import { exists, quorum, responsive, unlocked } from './checks.ts'
 import {
   changeShape,
   changeStep,
@@ -139,6 +139,7 @@ export const configChecks = (facts: ConfigFacts): RunCheck[] => [
   exists(facts),
   quorum(facts),
   ...unlocked(facts),
+  ...(Object.keys(facts.wanted).some(isHotplugged) ? responsive(facts) : []),
   ...impossibleChecks(facts),
   ...(isSame(facts) ? [ok('same', say('config.same'))] : []),
   ...lineWarnings(facts),
@@ -150,6 +151,10 @@ export const configChecks = (facts: ConfigFacts): RunCheck[] => [
   ...(facts.addresses ? addressChecks(facts.addresses) : []),
   ...partProblemChecks(facts.cards, facts.guest?.status === 'running'),
 ]
+
+/** PVE passes these on to a running VM's QEMU. */
+const isHotplugged = (key: string): boolean =>
+  /^(?:(?:net|ide|sata|scsi|virtio|usb)\d+|balloon|vcpus|tablet)$/.test(key)
 
 const memoryKeys = ['memory', 'balloon', 'hotplug', 'numa', 'hugepages', 'sockets']
 const cpuKeys = ['cores', 'sockets', 'vcpus']

@@ -5,7 +5,7 @@ import type { PartProblem } from './cards.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
-/** Devices of the node that a VM would not get at its start. A missing USB device does not prevent that. */
+/** Devices of the node that a VM would not get at its start. It starts without a USB device that is not mapped. */
 export async function readDevices(guest: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
   const [missing, unmapped, taken] = await Promise.all([
     readMissing(guest, lines, pve),
@@ -44,12 +44,19 @@ async function readMissing({ node }: Place, lines: ConfigValues, pve: PveReader)
     }))
 }
 
+function mappingIn(key: string, line: string): Parameters<PveReader['node']['hasMapping']>[1] | null {
+  const { first, options } = parseProperty(line)
+  if (/^virtiofs\d+$/.test(key)) return { kind: 'dir', mapping: options['dirid'] ?? first ?? '' }
+  const { mapping } = options
+  if (mapping === undefined) return null
+  return /^hostpci\d+$/.test(key) ? { kind: 'pci', mapping } : /^usb\d+$/.test(key) ? { kind: 'usb', mapping } : null
+}
+
 async function readUnmapped({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
   const found = Object.entries(lines).map(async ([key, line]) => {
-    const bus = /^hostpci\d+$/.test(key) ? 'pci' : /^usb\d+$/.test(key) ? 'usb' : null
-    const mapping = bus && parseProperty(line).options['mapping']
-    if (!bus || !mapping || (await pve.node.hasMapping(node, { bus, mapping })) !== false) return []
-    return [{ part: key, isSure: true, says: say('power.no-mapping', { key, mapping, node }) }]
+    const wanted = mappingIn(key, line)
+    if (!wanted || (await pve.node.hasMapping(node, wanted)) !== false) return []
+    return [{ part: key, isSure: true, says: say('power.no-mapping', { key, mapping: wanted.mapping, node }) }]
   })
   return (await Promise.all(found)).flat()
 }

@@ -124,8 +124,8 @@ export type NodeReader = {
   bridges(node: string): Promise<{ all: readonly Interface[]; isFresh: boolean } | null>
   /** Their addresses; null if the user may not list them. */
   pciDevices(node: string): Promise<readonly string[] | null>
-  /** Whether a resource mapping names a device on the node; null if the user may not see it. */
-  hasMapping(node: string, wanted: { bus: 'pci' | 'usb'; mapping: string }): Promise<boolean | null>
+  /** Whether the node has the device or directory of a resource mapping; null if the user may not see it. */
+  hasMapping(node: string, wanted: { kind: 'pci' | 'usb' | 'dir'; mapping: string }): Promise<boolean | null>
   /** Whether the node can connect to a service at an address; null when it may not be asked to try. */
   reaches(node: string, address: string, service: 'pve' | 'ssh'): Promise<boolean | null>
 

@@ -35,6 +35,8 @@ export type CephNow = {
   /** The node's own OSDs and monitors that are up. */
   osds: readonly number[]
   monitors: readonly string[]
+  /** Those of CephFS. */
+  metadataServers?: readonly string[]
   /** All nodes with an OSD or a monitor that is up. */
   hosts: readonly string[]
   /** Placement groups that are not active, or lack a copy. */
@@ -62,5 +64,8 @@ export type SafetyReader = {
   /** `none`: the node has no Ceph. */
   ceph(node: string): Promise<CephNow | 'none' | null>
   /** Asks Ceph whether these daemons may stop. `reason` is Ceph's own text. */
-  cephMayStop(node: string, daemons: Pick<CephNow, 'osds' | 'monitors'>): Promise<{ reason: string | null } | null>
+  cephMayStop(
+    node: string,
+    daemons: Pick<CephNow, 'osds' | 'monitors' | 'metadataServers'>,
+  ): Promise<{ reason: string | null } | null>
 }

@@ -15,11 +15,12 @@ export function cephReads({ api, asked, clusterView, picture }: Look): Pick<Safe
       const polled = clusterView().poller.gathered().facts.ceph.read.get(whole)
       return now ?? (polled?.value === null ? 'none' : null)
     },
-    cephMayStop: (node, { osds, monitors }) =>
+    cephMayStop: (node, { osds, monitors, metadataServers = [] }) =>
       asked(async () => {
         const daemons = [
           ...osds.map((id) => ({ service: 'osd' as const, id: String(id) })),
           ...monitors.map((id) => ({ service: 'mon' as const, id })),
+          ...metadataServers.map((id) => ({ service: 'mds' as const, id })),
         ]
         for (const daemon of daemons) {
           const { safe, status = '' } = (await api().call('cephSafety', { node, ...daemon, action: 'stop' })).data
@@ -41,10 +42,12 @@ async function readCeph(api: PveApi, node: string, nodes: readonly string[]): Pr
   // An OSD that belongs to no known node may be on this one.
   if (up.some(({ host }) => host === undefined)) return null
   const monitors = (await api.call('cephMonitors', { node })).data.filter(({ quorum }) => quorum === 1)
+  const servers = (await api.call('cephMetadataServers', { node })).data.filter(({ state }) => state?.startsWith('up:'))
   const groups = status.data.pgmap?.pgs_by_state ?? []
   return {
     osds: up.flatMap(({ id, host }) => (host === node ? [id] : [])),
     monitors: monitors.flatMap(({ name, host = name }) => (host === node ? [name] : [])),
+    metadataServers: servers.flatMap(({ name, host = name }) => (host === node ? [name] : [])),
     hosts: [...new Set([...up, ...monitors].flatMap(({ host }) => host ?? []))].toSorted(),
     degraded: groups.reduce((sum, { state_name: state, count }) => sum + (isDegraded(state) ? count : 0), 0),
     noout: flags.includes('noout'),

@@ -51,12 +51,16 @@ export function startReads({ api, asked, clusterView, clock, may, shared }: Look
       // Every machine has some.
       return answer?.data.length ? answer.data.map(({ id }) => id) : null
     },
-    async hasMapping(node, { bus, mapping }) {
+    async hasMapping(node, { kind, mapping }) {
       // PVE leaves out the others (pve-manager: PVE/API2/Cluster/Mapping/PCI.pm).
-      if (!['Mapping.Audit', 'Mapping.Use'].some((right) => may(`/mapping/${bus}/${mapping}`, right))) return null
-      const answer = await api().call(`${bus}Mappings`, {}, { timeoutMs: answersWithinMs }).catch(whenUntold)
-      const entries = answer?.data.find(({ id }) => id === mapping)?.map ?? []
-      return answer && entries.some((entry) => parseProperty(entry).options['node'] === node)
+      if (!['Mapping.Audit', 'Mapping.Use'].some((right) => may(`/mapping/${kind}/${mapping}`, right))) return null
+      const answer = await api()
+        .call(`${kind}Mappings`, { 'check-node': node }, { timeoutMs: answersWithinMs })
+        .catch(whenUntold)
+      if (!answer) return null
+      const { map = [], checks = [], errors = [] } = answer.data.find(({ id }) => id === mapping) ?? {}
+      const isMapped = map.some((entry) => parseProperty(entry).options['node'] === node)
+      return isMapped && [...checks, ...errors].every(({ severity }) => severity !== 'error')
     },
     async findVolume({ node, storage, volid }) {
       const askedMs = clock.now()

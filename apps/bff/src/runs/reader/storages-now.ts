@@ -24,8 +24,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
     node,
     content: row.content,
     shared: row.shared,
-    free: row.free ?? usage.get(row.storage)?.free ?? null,
-    filled: filledPart(row),
+    ...(usage.get(row.storage) ?? { free: row.free, filled: filledPart(row) }),
     active: row.state === 'available' || (isNew(row) && usage.has(row.storage)),
     kind: row.kind,
   }))

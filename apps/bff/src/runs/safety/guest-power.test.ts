@@ -39,6 +39,8 @@ test.each([
   [{ hostpci0: '0000:02:00.0' }, ['block power.no-device']],
   [{ hostpci0: 'mapping=gpu' }, []],
   [{ hostpci0: 'mapping=nic' }, ['block power.no-mapping']],
+  [{ hostpci0: 'mapping=moved' }, ['block power.no-mapping']],
+  [{ virtiofs0: 'share' }, ['block power.no-mapping']],
   [{ usb0: 'mapping=stick' }, ['block power.no-mapping']],
   [{ usb0: 'host=1a86:55d4' }, []],
   [{ scsi0: 'gone:vm-101-disk-0,size=8G', scsi1: 'gone:vm-101-disk-1,size=8G' }, ['block power.no-storage']],
@@ -46,7 +48,13 @@ test.each([
   await open({
     nodes: [{ name: 'pve', pci: [{ id: '0000:01:00.0', class: '0x030000', iommugroup: 1 }] }],
     storages: [thin],
-    mappings: { usb: [], pci: [{ id: 'gpu', map: ['node=pve,path=0000:01:00.0,id=10de:1c82'] }] },
+    mappings: {
+      usb: [],
+      pci: [
+        { id: 'gpu', map: ['node=pve,path=0000:01:00.0,id=10de:1c82'] },
+        { id: 'moved', map: ['node=pve,path=0000:05:00.0,id=8086:1533'] },
+      ],
+    },
     guests: [{ vmid: 101, node: 'pve', run: 'stopped' }],
   })
   await world.simulator.event('guest-set', { vmid: 101, config })

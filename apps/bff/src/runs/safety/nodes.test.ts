@@ -55,7 +55,7 @@ describe('stopping a node', () => {
 
 describe('Ceph', () => {
   const names = ['pve1', 'pve2', 'pve3']
-  const withCeph = ({ osdsDown = 0, flags = [] as string[] } = {}) =>
+  const withCeph = ({ osdsDown = 0, flags = [] as string[], servers = [] as string[] } = {}) =>
     open({
       cluster: { name: 'lab' },
       nodes: [...names, 'pve4'].map((name) => ({ name })),
@@ -64,7 +64,13 @@ describe('Ceph', () => {
       ceph: {
         health: 'HEALTH_OK',
         flags,
-        hosts: names.map((node) => ({ node, osds: 1, monitor: true, osdsDown: node === 'pve3' ? osdsDown : 0 })),
+        hosts: names.map((node) => ({
+          node,
+          osds: 1,
+          monitor: true,
+          metadataServer: servers.includes(node),
+          osdsDown: node === 'pve3' ? osdsDown : 0,
+        })),
       },
     })
   const reboot = (node: string) => ({ node, command: 'reboot' })
@@ -85,6 +91,15 @@ describe('Ceph', () => {
     }, 'the reboot')
     return world.read(id)
   }
+
+  test.each([
+    [['pve1'], 'block'],
+    [['pve1', 'pve2'], 'ok'],
+  ])('with metadata servers on %o, the reboot of the first is: %s', async (servers, level) => {
+    await withCeph({ servers })
+    const { checks } = await world.plan('node-power', reboot('pve1'))
+    expect(checks.find(({ says }) => says.key.startsWith('safety.ceph'))?.level).toBe(level)
+  })
 
   test('is asked whether a node may stop, and a node that it does not need may', async () => {
     await withCeph({ osdsDown: 1 })

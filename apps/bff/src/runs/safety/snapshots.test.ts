@@ -173,4 +173,5 @@ test('a VM whose QEMU does not respond gets no snapshot, which would leave its l
   // Only the time that PVE waits for QEMU shows that it is frozen.
   world = await openWorldOf({ nodes: [{ name: 'pve' }], storages: [thin], guests }, { speed: 1 })
   expect(concerns(await world.plan('guest-snapshot', { vmid: 101, name: 'before' }))).toEqual(['block power.frozen'])
+  expect(concerns(await world.plan('guest-network', { vmid: 101, bridge: 'vmbr0' }))).toEqual(['block power.frozen'])
 })

@@ -3,7 +3,8 @@ export const storage = {
   'storage-unavailable.title': 'Storage unavailable',
   'storage-unavailable.says': 'Storage {{storage}} unavailable on {{nodes}}',
   'storage-unavailable.detail': 'Storage {{storage}} is unavailable on {{nodes}}. Affected: {{names}}',
-  'storage-unavailable.detail_unused': 'Storage {{storage}} is unavailable on {{nodes}}. No guest has disks on it.',
+  'storage-unavailable.detail_unused':
+    'Storage {{storage}} is unavailable on {{nodes}}. No guest there is known to use it.',
   'storage-unavailable.cost': 'Starts, stops and backups hang or fail, later the node status stops updating',
   'storage-filling.title': 'Storage nearly full',
   'storage-filling.says': 'Storage {{storage}} is {{percent}} % full',

@@ -2,7 +2,7 @@ export const storage = {
   'storage-unavailable.title': '存储不可用',
   'storage-unavailable.says': '{{nodes}} 上的存储 {{storage}} 不可用',
   'storage-unavailable.detail': '存储 {{storage}} 在 {{nodes}} 上不可用。受影响：{{names}}',
-  'storage-unavailable.detail_unused': '存储 {{storage}} 在 {{nodes}} 上不可用。没有客户机的磁盘在其上。',
+  'storage-unavailable.detail_unused': '存储 {{storage}} 在 {{nodes}} 上不可用。未发现该处有客户机使用它。',
   'storage-unavailable.cost': '启动、停止和备份会卡住或失败，之后节点状态也会停止更新',
   'storage-filling.title': '存储即将写满',
   'storage-filling.says': '存储 {{storage}} 已用 {{percent}}%',

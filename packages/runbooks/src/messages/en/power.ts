@@ -43,7 +43,7 @@ export const power = {
   'power.no-file': '{{part}}: file {{volid}} not found on {{node}}. Put it back, or remove the option, then retry.',
   'power.storage-away': 'Storage {{storage}} ({{key}}) is not available on {{node}}: the start may fail',
   'power.no-device': '{{node}} has no PCI device {{device}} ({{key}})',
-  'power.no-mapping': 'Resource mapping {{mapping}} ({{key}}) has no device on {{node}}',
+  'power.no-mapping': 'The device or directory of resource mapping {{mapping}} ({{key}}) is missing on {{node}}',
   'power.device-in-use': 'PCI device {{device}} is in use by {{name}}. Shut that VM down first.',
   'card.no-bridge': '{{card}}: bridge {{bridge}} not found in the network configuration of {{node}}',
   'card.no-vnet':

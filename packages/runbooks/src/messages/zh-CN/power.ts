@@ -43,7 +43,7 @@ export const power = translationOf<typeof english>()({
   'power.no-file': '{{part}}：{{node}} 上没有文件 {{volid}}。请放回该文件，或移除该选项，然后重试。',
   'power.storage-away': '存储 {{storage}}（{{key}}）在 {{node}} 上不可用，启动可能失败',
   'power.no-device': '{{node}} 没有 PCI 设备 {{device}}（{{key}}）',
-  'power.no-mapping': '资源映射 {{mapping}}（{{key}}）在 {{node}} 上没有设备',
+  'power.no-mapping': '{{node}} 上缺少资源映射 {{mapping}}（{{key}}）的设备或目录',
   'power.device-in-use': 'PCI 设备 {{device}} 正由 {{name}} 使用，请先关闭该虚拟机。',
   'card.no-bridge': '{{card}}：{{node}} 的网络配置中没有网桥 {{bridge}}',
   'card.no-vnet': '{{card}}：VNet {{bridge}} 在 {{node}} 上不可用。请检查其区域包含的节点，并应用 SDN 配置。',
