@@ -31,6 +31,7 @@ export const quorum = {
   'lead-split': 'One side has quorum, the other has not. Check the network between them and the corosync service.',
   'head-unknown': 'Quorum unknown',
   'lead-unknown': 'No node reports the quorum status: {{why}}',
+  'lead-away': 'No node answers. Last known: {{lastKnown}}',
   'lead-unknownBare': 'No node reports the quorum status yet',
   asSeenBy: 'reported by {{node}}, {{time}}',
   noteHere: 'online',

@@ -24,6 +24,7 @@ export const quorum = translationOf<typeof english>()({
   'lead-split': '一侧有仲裁，另一侧没有。请检查它们之间的网络和 corosync 服务。',
   'head-unknown': '仲裁状态未知',
   'lead-unknown': '没有节点报告仲裁状态：{{why}}',
+  'lead-away': '没有节点响应。最后已知状态：{{lastKnown}}',
   'lead-unknownBare': '尚无节点报告仲裁状态',
   asSeenBy: '由 {{node}} 报告，{{time}}',
   noteHere: '在线',

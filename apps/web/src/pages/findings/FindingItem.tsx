@@ -2,7 +2,16 @@ import type { FindingRow } from '@steward/contracts'
 import { Link, useParams } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useNow } from '../../api/index.ts'
-import { flagOf, guideLines, guideTitle, sayRule, shownState, useClusterId, useGuests } from '../../facts/index.ts'
+import {
+  flagOf,
+  guideLines,
+  guideTitle,
+  nameOf,
+  sayRule,
+  shownState,
+  useClusterId,
+  useGuests,
+} from '../../facts/index.ts'
 import { formatAge, formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import {
@@ -142,7 +151,7 @@ export function SubjectLink({ row }: { row: FindingRow }) {
   if (kind === 'node')
     return (
       <Link className="link" {...paths.node(cluster, first)}>
-        <Quote text={first} max={63} />
+        <Quote text={nameOf(row)} max={80} />
       </Link>
     )
   if (kind === 'storage' && typeof storage === 'string' && typeof node === 'string')

@@ -54,13 +54,15 @@ function Known({ facts }: { facts: ClusterFacts }) {
   const head = headOf(facts)
   // Old values may be shown, but nothing is called fine by them.
   const level = isOld && head.level === 'fine' ? 'unknown' : head.level
-  const title = t(`quorum:head-${head.key}`)
+  const lastKnown = t(`quorum:head-${head.key}`)
+  const isAway = facts.connection.state === 'away' && quorum.state !== 'single-node' && quorum.state !== 'unknown'
+  const title = isAway ? t('quorum:head-unknown') : lastKnown
   return (
     <>
       <PageHead
         title={title}
         size="headline"
-        lead={<Lead facts={facts} />}
+        lead={isAway ? t('quorum:lead-away', { lastKnown }) : <Lead facts={facts} />}
         aside={
           <>
             {quorum.votes.length > 0 && <Figure facts={facts} />}
