@@ -213,7 +213,10 @@ function leftIn(record: RunRecord): NextRun[] {
 function hasWayBack(record: RunRecord): boolean {
   const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
   const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
-  return !isLasting && hasAnyWayBack(record, steps)
+  // Taking back what only prepared a permanent step, such as the stop before a rollback, restores nothing.
+  const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
+  const wasPermanent = record.steps.some((one) => one.id === steps[lastPermanent]?.id && mayHaveChanged(one))
+  return !isLasting && hasAnyWayBack(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)
 }
 
 /** Whether at least one step that reached PVE can be undone. */

@@ -143,6 +143,7 @@ describe('snapshots', () => {
     const snapshot = { vmid: 101, name: 'one' }
     await world.run('guest-snapshot', snapshot)
     const run = await world.run('guest-rollback', { ...snapshot, start: true }, { confirm: 'files' })
+    expect(run.may.undo).toBe(false)
     expect(run.steps.map(({ id, state, problem: note }) => [id, state, note])).toEqual(
       ['stop', 'rollback', 'start', 'replicate-101-0'].map((id) => [id, 'done', null]),
     )
