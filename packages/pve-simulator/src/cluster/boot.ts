@@ -65,7 +65,9 @@ export function powerOff(world: World, node: Node): void {
 export function powerOn(world: World, node: Node): void {
   if (node.power !== 'off') return
   node.power = 'booting'
+  const { powerCuts } = node
   world.scheduler.after(25, () => {
+    if (node.powerCuts !== powerCuts) return
     node.power = 'on'
     node.bootedAt = world.now()
     node.kernel = node.nextKernel

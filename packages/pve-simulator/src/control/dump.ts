@@ -42,6 +42,7 @@ export function dumpWorld(world: World): object {
       name: nameOf(guest),
       state: guest.state,
       lock: lockOf(guest),
+      disksOn: guest.disksOn,
       behaviour: guest.behaviour,
       agent: guest.agent,
       pid: guest.pid,

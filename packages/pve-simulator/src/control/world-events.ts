@@ -239,10 +239,15 @@ function removeFolder(world: World, body: Fields): void {
 }
 
 export const worldEvents: Readonly<Record<string, WorldEvent>> = {
-  'node-power-off': (world, body) => powerOff(world, nodeOf(world, body)),
+  'node-power-off': (world, body) => {
+    const node = nodeOf(world, body)
+    node.powerCuts += 1
+    powerOff(world, node)
+  },
   'node-power-on': (world, body) => powerOn(world, nodeOf(world, body)),
   'node-reinstall': (world, body) => {
     const node = nodeOf(world, body)
+    node.powerCuts += 1
     powerOff(world, node)
     reinstall(node)
     powerOn(world, node)

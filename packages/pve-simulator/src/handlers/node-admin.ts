@@ -89,9 +89,11 @@ function power(call: Call): null {
   const { world, node } = call
   const restarts = call.text('command') === 'reboot'
   world.record(node.name, { user: call.authid, msg: `${restarts ? 'reboot' : 'shutdown'} requested` })
+  const { powerCuts } = node
   world.scheduler.after(5, () => {
+    if (node.powerCuts !== powerCuts) return
     powerOff(world, node)
-    if (restarts) world.scheduler.after(20, () => powerOn(world, node))
+    if (restarts) world.scheduler.after(20, () => node.powerCuts === powerCuts && powerOn(world, node))
   })
   return null
 }

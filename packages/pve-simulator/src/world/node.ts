@@ -55,6 +55,8 @@ export interface Node {
   readonly ip: string
   /** The address on the cluster's second link, if there is one. */
   secondIp: string | undefined
+  /** How often it has lost its power, which ends a reboot or a boot that is under way. */
+  powerCuts: number
   votes: number
   /** The node's own /etc/pve/corosync.conf since it lost the others; undefined if it is the same as theirs. */
   corosyncShared?: string | undefined
@@ -201,6 +203,7 @@ export function makeNode(given: NodeDescription, place: NodePlace): Node {
     config: {},
     id: place.clustered ? (given.id ?? place.index + 1) : 0,
     secondIp: given.secondIp,
+    powerCuts: 0,
     ip: given.ip ?? `192.168.1.${11 + place.index}`,
     votes: given.votes ?? 1,
     member,

@@ -2,6 +2,7 @@ import type { Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { defineRunbook, type NextRun, type Step } from '../define-runbook.ts'
+import { PveAway } from '../engine/ports.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { isKnown, type Known, output, text as filled } from '../text.ts'
@@ -193,7 +194,11 @@ async function checkAllMembers(
   { node, members }: { node: string; members: readonly Pick<MemberNow, 'name'>[] },
 ): Promise<Said | null> {
   for (const { name } of members) {
-    const against = await isMember(await pve.at({ node: name }), node)
+    const against = await isMember(await pve.at({ node: name }), node).catch(async (error: unknown) => {
+      // A member that has failed meanwhile must not keep the node's guests from being restored.
+      if (error instanceof PveAway && (await pve.node.life(name)) !== 'online') return null
+      throw error
+    })
     if (against) return say('join.not-seen', { node, member: name })
   }
   return null

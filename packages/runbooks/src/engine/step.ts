@@ -209,6 +209,7 @@ async function settleDoubt(
   if (act.kind === 'pve' && act.task !== null && intent !== null) {
     await ports.sleep(taskAppearsMs)
     const upid = await askThere(doing, () => ports.findTask(intent))
+    if (typeof upid === 'object' && upid !== null) return failUnproven(doing, upid)
     if (upid !== null && upid !== 'proven') {
       // The missing answer no longer matters.
       Object.assign(record, { upid, accepted: true, words: null })
@@ -244,6 +245,7 @@ async function followTask(doing: Doing): Promise<StepResult> {
     const end = await waitTask(doing, record.upid, mayStop)
     if (end === 'proven') return close(doing, 'done')
     if (end === 'cancelled') return stopTask(doing, record.upid, stop)
+    if ('unproven' in end) return failUnproven(doing, end)
     record.end = await endByLog(doing, end)
     await ports.save(run)
     await ports.note(run, { step: record.id, kind: 'task', text: record.end.words })
@@ -273,20 +275,35 @@ const waitTask = (doing: Doing, upid: string, mayStop: () => boolean) =>
  * before its task has ended: it can no longer be queried, so only the effect shows the result
  * (docs/pve-behaviour.md §6.12). It is not contacted meanwhile, because it counts each refused sign-in.
  */
-async function askThere<Answer>({ step, record, ports }: Doing, ask: () => Promise<Answer>) {
-  const at = targetOf(step.act)
+async function askThere<Answer>(doing: Doing, ask: () => Promise<Answer>) {
+  const at = targetOf(doing.step.act)
   try {
     return await ask()
   } catch (error) {
     if (at === null || !('stranger' in at) || !wasNeverSent(error) || error instanceof Overtaken) throw error
-    const until = ports.now() + (step.waitSec ?? verifySec)
-    while ((await step.verify(ports.proof, record.before)) !== null) {
-      if (ports.now() >= until) throw new PveAway(error instanceof Error ? error.message : String(error))
-      await ports.sleep(betweenLooksMs)
-    }
-    return 'proven' as const
+    const unproven = await awaitEffect(doing)
+    return unproven ? { unproven } : ('proven' as const)
   }
 }
+
+/** A join passes from one stage to the next within seconds, unless its node has failed. */
+const withoutProgressSec = 50
+
+/** Why the step's effect has not shown, once that reason has stayed the same for too long; null when it shows. */
+async function awaitEffect({ step, record, ports }: Doing): Promise<Said | null> {
+  const until = ports.now() + (step.waitSec ?? verifySec)
+  let last = { key: '', since: ports.now() }
+  for (;;) {
+    const problem = await step.verify(ports.proof, record.before)
+    if (problem === null) return null
+    if (problem.key !== last.key) last = { key: problem.key, since: ports.now() }
+    if (ports.now() >= Math.min(until, last.since + withoutProgressSec)) return problem
+    await ports.sleep(betweenLooksMs)
+  }
+}
+
+const failUnproven = (doing: Doing, { unproven }: { unproven: Said }): Promise<StepResult> =>
+  fail(doing, { says: unproven, words: null, doubtful: true })
 
 async function stopTask(doing: Doing, upid: string, act: Act | null): Promise<StepResult> {
   const { run, step, record, ports } = doing

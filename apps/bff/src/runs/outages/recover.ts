@@ -48,12 +48,15 @@ export function planJoin(lab: Lab, node: string): Promise<Wish> {
   })
 }
 
+/** A run waits 20 minutes for a node that it has rebooted. */
+const longestWaitSec = 1500
+
 /** Decides about a run that asks: once more if its node is back, otherwise it is given up. */
 export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boolean }): Promise<void> {
   const decide = (run: number, what: 'retry' | 'give-up' | 'cancel') =>
     lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
   async function stopped(run: number): Promise<RunReply> {
-    await lab.within(600, async () => {
+    await lab.within(longestWaitSec, async () => {
       const now = await lab.read(run)
       // Nobody can run a command by hand on a node that is gone.
       if (!mayRetry && now.pausedFor === 'person' && now.may.cancel) await decide(run, 'cancel')

@@ -77,7 +77,12 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
       ? ((await lab.read(id)).guests ?? [])
       : []
   const ran = before.guests.filter(({ vmid, state }) => state === 'running' && moved.some((one) => one.vmid === vmid))
-  await repairGuests(lab, id, new Set(ran.map(({ vmid }) => vmid)))
+  const { guests, storages } = await lab.truth()
+  const isLocal = (volid: string) => storages.some((one) => !one.shared && volid.startsWith(`${one.id}:`))
+  // HA also moves a guest whose only disks are gone with its node.
+  const lost = guests.filter(({ disksOn, disks }) => !isBack && disksOn === node && disks.some(isLocal))
+  const saved = ran.filter(({ vmid }) => !lost.some((one) => one.vmid === vmid))
+  await repairGuests(lab, id, new Set(saved.map(({ vmid }) => vmid)))
 }
 
 async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nodes }: ClusterTruth): Promise<void> {
@@ -116,6 +121,8 @@ const waitsFor = (run: RunReply, node: string): boolean =>
 function needsNode(act: PlannedAct, node: string): boolean {
   if (act.kind === 'shell') return act.node === node
   if (act.kind !== 'pve') return false
+  // A node that reboots is expected to be away for minutes, so the run asks only after its own limit.
+  if (act.parameters['command'] === 'reboot') return false
   return JSON.stringify(act.path).includes(`/nodes/${node}/`) || act.parameters['target'] === node
 }
 

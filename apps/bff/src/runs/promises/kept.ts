@@ -5,6 +5,9 @@ export type Truth = {
   guests: {
     vmid: number
     node: string
+    /** The node that has its local disks. */
+    disksOn: string
+    disks: string[]
     state: string
     pid: number
     lock?: string
@@ -13,7 +16,7 @@ export type Truth = {
     pendingDelete: string[]
     snapshots: string[]
   }[]
-  storages: { id: string; volumes: { name: string }[] }[]
+  storages: { id: string; shared: boolean; volumes: { name: string }[] }[]
 }
 
 /** Each promise of an accepted plan that was broken, as text. */
