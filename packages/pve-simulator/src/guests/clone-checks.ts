@@ -31,6 +31,8 @@ export function checkPlace(call: Call, guest: Guest, { target, storage }: CloneW
 /** qemu-server: src/PVE/API2/Qemu.pm, clone_vm with check_storage_access_clone */
 export function checkMachine(call: Call, guest: Guest, { full, target, storage }: CloneWish): void {
   const drives = drivesOf(guest.config).filter(({ key, volid }) => !key.startsWith('unused') && volid !== 'none')
+  const ofNode = drives.find(({ volid }) => volid.startsWith('/'))
+  if (ofNode) throw failure(`unable to parse volume ID '${ofNode.volid}'`)
   for (const drive of drives.filter(({ cdrom }) => !cdrom))
     call.need(`/storage/${storage?.id ?? drive.storage ?? ''}`, 'Datastore.AllocateSpace')
   for (const [key, value] of Object.entries(guest.config)) {

@@ -211,7 +211,7 @@ function archivedConfig(call: Call, type: Guest['type'], { config, held }: Resto
   // If the request names the root disk, only the volumes that it names are created.
   if (type === 'lxc' && config.rootfs !== undefined) return others
   const places = drives.map((drive) => ({ ...drive, to: call.text('storage') ?? placeOf(type, drive.storage) }))
-  if (type === 'qemu') for (const { to } of places) needImages(call, to)
+  if (type === 'qemu') for (const { to, volid } of places) if (!volid.startsWith('/')) needImages(call, to)
   const anew = places.map(({ key, to, size, volid }) => [
     key,
     // Directories and devices of the node are not in a backup, and their lines are restored as they were.

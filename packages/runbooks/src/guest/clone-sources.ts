@@ -1,17 +1,34 @@
-import type { GuestKind } from '@steward/contracts'
-import { parseProperty, type ConfigValues } from '@steward/pve-format'
+import type { GuestKind, RunCheck } from '@steward/contracts'
+import { isHostPath, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
+import { block } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effects/effect.ts'
 import type { disksIn } from './clone.ts'
+import type { GuestNow } from '../pve-reader.ts'
+import { say } from '../say.ts'
 
 type Disks = ReturnType<typeof disksIn>
 
 /** Directories of the node, which PVE does not copy into clones (pve-container: src/PVE/API2/LXC.pm, clone_vm). */
-export const boundIn = (kind: GuestKind, config: ConfigValues): string[] =>
+const boundIn = (kind: GuestKind, config: ConfigValues): string[] =>
   Object.entries(config).flatMap(([key, line]) =>
     kind === 'lxc' && /^mp\d+$/.test(key) && /^(?:volume=)?\//.test(line)
       ? [`${key}: ${line.split(',')[0] ?? ''}`]
       : [],
   )
+
+/** Why PVE refuses to clone this guest (qemu-server: src/PVE/API2/Qemu.pm, clone_vm). */
+export function sourceChecks({ kind, status }: GuestNow, config: ConfigValues): RunCheck[] {
+  const mounts = boundIn(kind, config)
+  const ofNode = kind === 'qemu' ? parseDisks(config).filter((disk) => isHostPath(disk) && disk.role !== 'unused') : []
+  return [
+    ...(mounts.length > 0 ? [block('mounts', say('clone.mounts', { mounts: mounts.join(', ') }))] : []),
+    ...(ofNode.length > 0
+      ? [block('host-disks', say('clone.host-disks', { disks: ofNode.map(({ key }) => key).join(', ') }))]
+      : []),
+    // A guest that runs is no template, so its clone is a full one.
+    ...(status === 'running' && 'tpmstate0' in config ? [block('tpm', say('clone.tpm-runs'))] : []),
+  ]
+}
 
 /** PVE reads the files in `cicustom` at every start, on the guest's node. */
 export const snippetStorages = ({ cicustom = '' }: ConfigValues): string[] =>

@@ -6,7 +6,7 @@ import { say } from '../say.ts'
 import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from './addresses.ts'
 import { exists, quorum, responsive, unlocked } from './checks.ts'
 import { allAddresses, waysOf } from './clone-addresses.ts'
-import { boundIn, snippetStorages, spaceForCopies } from './clone-sources.ts'
+import { snippetStorages, sourceChecks, spaceForCopies } from './clone-sources.ts'
 import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
 import { ClonesInput, cloudInitIn, isUntouchedImage, type ClonesWanted as Wanted } from './clones-form.ts'
 import { present, readGuest } from './facts.ts'
@@ -201,7 +201,6 @@ function copyChecks(wanted: Wanted, facts: Facts): RunCheck[] {
   const away = target !== undefined && target !== source.node
   const local = storagesIn(config).find((id) => !storages[id]?.shared)
   const full = isFull(wanted, facts)
-  const mounts = boundIn(source.kind, config)
   const snippet = snippetStorages(config).find((id) => !storages[id]?.shared)
   return [
     ...(away && snippet !== undefined
@@ -213,7 +212,7 @@ function copyChecks(wanted: Wanted, facts: Facts): RunCheck[] {
     ...(away && storage !== undefined && !storages[storage]?.shared
       ? [block('target', say('clone.target-local', { storage }))]
       : []),
-    ...(mounts.length > 0 ? [block('mounts', say('clone.mounts', { mounts: mounts.join(', ') }))] : []),
+    ...sourceChecks(source, config),
     ...(full && source.kind === 'lxc' && source.status === 'running'
       ? [block('runs', say('clone.container-runs'))]
       : []),

@@ -51,6 +51,9 @@ async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): 
     if (state === 'no-storage') return { part: key, isSure: true, says: say('power.no-storage', { storage }) }
     if (state === 'disabled')
       return { part: key, isSure: true, says: say('power.storage-disabled', { key, storage, node }) }
+    // Images are deleted far more often than disks, and by other users.
+    if (state === 'hidden' && role === 'cdrom')
+      return { part: key, isSure: false, says: say('power.media-unseen', { volid }) }
     if (state !== 'missing') return null
     return {
       part: key,
@@ -75,7 +78,7 @@ async function readFiles({ node }: Place, lines: ConfigValues, pve: PveReader): 
   ]
   const found = files.map(async ({ part, volid }) => {
     const state = await pve.storage.findVolume({ node, storage: volid.split(':')[0] ?? '', volid })
-    const isGone = state !== null && state !== 'there'
+    const isGone = state !== null && state !== 'there' && state !== 'hidden'
     return isGone ? [{ part, isSure: true, says: say('power.no-file', { part, volid, node }) }] : []
   })
   return (await Promise.all(found)).flat()

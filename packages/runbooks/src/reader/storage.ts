@@ -55,8 +55,8 @@ export type StorageReader = {
   keepRules(place: { node: string; storage: string }): Promise<Keep>
   /** The configuration in a backup; null when it cannot be read. */
   backupConfig(place: { node: string; volid: string }): Promise<ConfigValues | null>
-  /** null when it cannot be told. */
-  findVolume(place: VolumePlace): Promise<'there' | 'missing' | 'no-storage' | 'disabled' | null>
+  /** `hidden`: the user may not look. null when PVE cannot tell. */
+  findVolume(place: VolumePlace): Promise<'there' | 'missing' | 'no-storage' | 'disabled' | 'hidden' | null>
   /** Size and format of a volume; null when it is missing or cannot be read. */
   volume(place: VolumePlace): Promise<VolumeNow | null>
   /** VMIDs whose configuration, as last read, names a volume; includes guests that the person may not see. */

@@ -2,8 +2,8 @@ import { agentIsOn } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn, type Need } from '../define-runbook.ts'
 import type { Effect } from '../effects/effect.ts'
-import { exists, notATemplate, quorum, unlocked } from '../guest/checks.ts'
-import { spaceForCopies } from '../guest/clone-sources.ts'
+import { exists, notATemplate, quorum, responsive, unlocked } from '../guest/checks.ts'
+import { sourceChecks, spaceForCopies } from '../guest/clone-sources.ts'
 import { disksIn, sourceNeeds } from '../guest/clone.ts'
 import { displayName, present, readGuest, titleParams } from '../guest/facts.ts'
 import { vmidChecks, vmidHolds, readVmid } from '../guest/vmid.ts'
@@ -99,6 +99,7 @@ function checksFor(input: Input, facts: Facts): RunCheck[] {
     quorum(facts),
     ...notATemplate(facts),
     ...unlocked(facts),
+    ...responsive(facts),
     ...(input.way === 'copy' ? copyChecks(input, facts) : itselfChecks(facts)),
     isByHand(input, facts)
       ? warn('inside', say(`convert.hand-${facts.agent ?? 'none'}`, { name }))
@@ -113,6 +114,7 @@ function copyChecks(input: Input, facts: Facts): RunCheck[] {
   const runs = status === 'running'
   return [
     ok('keeps', say('convert.keeps', { name })),
+    ...sourceChecks(present(facts), facts.config),
     ...vmidChecks(input.newid, facts.number),
     ...(runs && !isNone(packagesOf(input)) ? [block('packages', say('convert.no-network', { name }))] : []),
   ]

@@ -135,6 +135,7 @@ const foretold = [
   },
   // Not everybody may see a storage's features.
   { warning: /migrate\.storage-unseen/, end: /can't migrate local disk/ },
+  { warning: /power\.media-unseen/, end: /power\.no-media|\.iso' does not exist/ },
   { warning: /convert\.agent-unseen/, end: /convert\.agent-silent/ },
 ]
 /** Refused although PVE accepts the call, because the result would be useless or harmful. */
@@ -167,8 +168,8 @@ async function singleOf(place: Place, wish: Wish): Promise<Wish | null> {
     scenario: '',
   })
   const input = book.input.parse(wish.input)
-  const facts = await book.read(input, pve)
-  if (book.checks(input, facts).some(({ level }) => level === 'block')) return null
+  const { facts, checks } = await makePlan(book, input, pve)
+  if (checks.some(({ level }) => level === 'block')) return null
   const [part] = book.parts(input, facts).runs
   // The password is entered again, because it is sealed for one run.
   const typed = (key: string, value: unknown) => (key === 'password' ? 'correct horse' : value)

@@ -69,6 +69,7 @@ export function startReads({ api, asked, clusterView, clock, may, shared }: Look
         return 'there'
       } catch (error) {
         whenUntold(error)
+        if (error instanceof PveError && error.kind === 'forbidden') return 'hidden'
         const isSure = error instanceof PveError && error.kind === 'failed' && clock.now() - askedMs < surelyLookedMs
         if (!isSure) return null
         if (error.reason.includes(`storage '${storage}' does not exist`)) return 'no-storage'

@@ -81,6 +81,8 @@ export const clone = {
   'clone.room-tight': 'Storage {{storage}} has less than {{gib}} GiB free',
   'clone.room-unknown': 'Free space of storage {{storage}} is unknown ({{gib}} GiB needed)',
   'clone.mounts': 'PVE cannot clone a container that has directories of its node mounted: {{mounts}}',
+  'clone.host-disks': 'PVE cannot clone a VM that has disks of its node: {{disks}}',
+  'clone.tpm-runs': 'PVE cannot clone a running VM that has a TPM. Shut it down first.',
   'clone.no-access': 'No way to sign in: enter an SSH key or a password',
   'clone.address-taken': 'Already in use by another guest: {{addresses}}',
   'clone.address-node': '{{address}} is an address of node {{node}}',

@@ -37,6 +37,8 @@ export const power = {
   'power.state-tight': 'Storage {{storage}} has less free space than the guest has memory',
   'power.no-storage':
     'Storage {{storage}} no longer exists. Empty the CD drive or remove the disk that is on it, then retry.',
+  'power.media-unseen':
+    'You may not check whether {{volid}} in its CD drive still exists. Without it, the VM does not start.',
   'power.no-media': 'The ISO image {{volid}} is not on {{node}}. Remove it from the CD drive, then retry.',
   'power.no-volume':
     'Disk {{volid}} not found on {{node}}. Restore it, or remove it from the configuration, then retry.',

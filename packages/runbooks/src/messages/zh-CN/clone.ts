@@ -78,6 +78,8 @@ export const clone = translationOf<typeof english>()({
   'clone.room-tight': '存储 {{storage}} 的可用空间不足 {{gib}} GiB',
   'clone.room-unknown': '存储 {{storage}} 的可用空间未知（需要 {{gib}} GiB）',
   'clone.mounts': 'PVE 无法克隆挂载了节点目录的容器：{{mounts}}',
+  'clone.host-disks': 'PVE 无法克隆使用节点磁盘的虚拟机：{{disks}}',
+  'clone.tpm-runs': 'PVE 无法克隆带 TPM 且正在运行的虚拟机，请先将其关机。',
   'clone.no-access': '将无法登录：请填写 SSH 公钥或密码',
   'clone.address-taken': '已被其他客户机使用：{{addresses}}',
   'clone.address-node': '{{address}} 是节点 {{node}} 的地址',

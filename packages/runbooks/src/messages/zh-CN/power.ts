@@ -38,6 +38,7 @@ export const power = translationOf<typeof english>()({
   'power.not-for-containers': '仅适用于虚拟机',
   'power.state-tight': '存储 {{storage}} 的可用空间小于客户机的内存',
   'power.no-storage': '存储 {{storage}} 已不存在。请清空光驱或移除位于其上的磁盘，然后重试。',
+  'power.media-unseen': '你无权检查其光驱中的 {{volid}} 是否仍然存在。缺少该文件时虚拟机无法启动。',
   'power.no-media': '{{node}} 上没有 ISO 镜像 {{volid}}。请将其从光驱中移除，然后重试。',
   'power.no-volume': '{{node}} 上没有磁盘 {{volid}}。请还原该磁盘，或将其从配置中移除，然后重试。',
   'power.no-file': '{{part}}：{{node}} 上没有文件 {{volid}}。请放回该文件，或移除该选项，然后重试。',
