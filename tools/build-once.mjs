@@ -44,6 +44,7 @@ function digest() {
   const add = (folder) => {
     for (const entry of readdirSync(folder, { withFileTypes: true })) {
       const path = join(folder, entry.name)
+      if (entry.name === 'node_modules') continue
       if (entry.isDirectory()) add(path)
       else hash.update(readFileSync(path))
     }
