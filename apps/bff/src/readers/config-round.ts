@@ -80,8 +80,7 @@ export const configIn = (rows: CallReply<'qemuPending'>): GuestConfig => ({
 })
 
 /** Stopped guests first: only their lists show a value from the configuration. */
-function configTargets(picture: Picture, { outdatedAt }: Gathered): Target[] {
-  const changedAt = new Map<string, number>()
+function configTargets(picture: Picture, { outdatedAt, changedAt }: Gathered): Target[] {
   for (const { type, subject, endedAt, state } of picture.tasks.values())
     // A start often fails because of a change that had no task.
     if (endedAt !== null && (changesConfig.test(type) || (state === 'failed' && /^(qm|vz)start$/.test(type))))

@@ -28,6 +28,8 @@ export type Gathered = {
    * under the number of another one, was being made, or was restarted with pending changes.
    */
   outdatedAt: Map<string, number>
+  /** The end of the last task that changed a guest's configuration. PVE's list drops a task after 25 newer ones. */
+  changedAt: Map<string, number>
   /** Kept when a person asked an agent for them; lists never ask. */
   agentAddresses: Map<string, GuestAddress>
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
@@ -59,6 +61,7 @@ export const nothingGathered = (): Gathered => ({
   guestConfigs: new Map(),
   configReadAs: new Map(),
   outdatedAt: new Map(),
+  changedAt: new Map(),
   agentAddresses: new Map(),
   reserved: new Map(),
   failures: new Map(),
