@@ -77,6 +77,7 @@ export function powerOn(world: World, node: Node): void {
     node.quorate = !world.cluster || isReinstalled(node)
     node.shownQuorate = node.quorate
     node.expected = undefined
+    node.corosyncVersion = undefined
     for (const [name, state] of node.services) if (state === 'failed') node.services.set(name, 'running')
     world.tasks.boot(node.name)
     membershipChanges(world)

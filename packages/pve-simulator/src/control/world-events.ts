@@ -199,13 +199,17 @@ function writeCorosync(world: World, body: Fields): void {
   if (!world.cluster || !(version > world.cluster.version)) return
   const before = corosyncText(world)
   for (const node of world.members()) if (!node.quorate) node.corosyncShared ??= before
+  const running = world.cluster.version
   world.cluster.version = version
   for (const [, block = ''] of text.matchAll(/ node \{([^}]*)\}/g)) {
     const valueOf = (key: string) => new RegExp(`${key}: (\\S+)`).exec(block)?.[1]
     const node = world.nodes.get(valueOf('name') ?? '')
     if (!node) continue
     node.votes = Number(valueOf('quorum_votes') ?? 1)
-    node.secondIp = valueOf('ring1_addr')
+    const secondIp = valueOf('ring1_addr')
+    if (secondIp && node.secondIp && secondIp !== node.secondIp)
+      for (const member of world.members()) member.corosyncVersion ??= running
+    node.secondIp = secondIp
   }
   configurationChanges(world)
 }
@@ -225,6 +229,7 @@ function repairCorosync(world: World, body: Fields): void {
   writeCorosync(world, body)
   for (const node of world.members()) {
     node.corosyncFile = undefined
+    node.corosyncVersion = undefined
     node.services.set('corosync', 'running')
   }
   membershipChanges(world)

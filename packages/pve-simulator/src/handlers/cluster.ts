@@ -14,7 +14,14 @@ function status(call: Call): Row[] {
   if (!inCluster(call)) return rows
   const { name, version } = world.cluster ?? { name: '', version: 0 }
   return [
-    { type: 'cluster', id: 'cluster', name, version, nodes: rows.length, quorate: node.shownQuorate ? 1 : 0 },
+    {
+      type: 'cluster',
+      id: 'cluster',
+      name,
+      version: node.corosyncVersion ?? version,
+      nodes: rows.length,
+      quorate: node.shownQuorate ? 1 : 0,
+    },
     ...rows,
   ]
 }

@@ -92,6 +92,7 @@ const systemctl: Program = (world, node, [what, service = '']) => {
   }
   if (service === upgradeUnit) return { status: isUpgrading(node) ? 0 : 3, output: '' }
   if (what === 'restart') {
+    if (service === 'corosync') node.corosyncVersion = undefined
     if (service === 'corosync' && hasBrokenCorosync(node)) {
       setService(world, node, service, 'failed')
       return {

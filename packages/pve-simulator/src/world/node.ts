@@ -57,6 +57,8 @@ export interface Node {
   secondIp: string | undefined
   /** How often it has lost its power, which ends a reboot or a boot that is under way. */
   powerCuts: number
+  /** The `config_version` that its corosync keeps until a restart, after it has refused a newer file. */
+  corosyncVersion?: number | undefined
   votes: number
   /** The node's own /etc/pve/corosync.conf since it lost the others; undefined if it is the same as theirs. */
   corosyncShared?: string | undefined

@@ -79,30 +79,18 @@ export function aloneSteps(wanted: readonly LinkedMember[], alone: Alone, change
   const changed = change === undefined ? {} : { change }
   if (!files) return [{ ...handStep(wanted, alone), ...changed }, quorateStep(alone), shareStep(shareByHand, alone)]
   const { own, text } = files
-  const holds = async (pve: PveReader, node: string) =>
-    (await pve.node.printed({ name: 'corosync-read', local: true }, node))?.output.trim() === text.trim()
   return [
-    ...own.map(({ node, digest }, at): Step => ({
-      id: `write-${node}`,
-      title: say('corosync-alone.write', { node }),
-      act: { kind: 'shell', node, command: { name: 'corosync-replace-local', digest, content: text } },
+    ...own.map((file, at): Step => ({
+      ...localStep(file, text),
       ...(at === 0 ? changed : {}),
-      already: (pve) => holds(pve, node),
       guard: (pve) => stillAlone(pve, own.slice(0, at)),
-      verify: async (pve) => ((await holds(pve, node)) ? null : say('corosync.not-yet')),
-      undo: { notPossible: say('corosync-alone.undo') },
     })),
     ...own.map(({ node }, at): Step => ({
-      id: `restart-${node}`,
-      title: say('corosync-alone.restart', { node }),
-      act: { kind: 'shell', node, command: { name: 'service-restart', service: 'corosync' } },
-      already: (pve) => runsIt(pve, node, alone),
+      ...restartStep(node, alone),
       // Only for the first restart: each one may bring quorum back.
       guard: async (pve) =>
-        (at === 0 ? await stillAlone(pve, own) : null) ?? ((await holds(pve, node)) ? null : say('corosync.changed')),
-      verify: async (pve) => ((await runsIt(pve, node, alone)) ? null : say('corosync-alone.not-running', { node })),
-      waitSec: 60,
-      undo: 'nothing-to-undo',
+        (at === 0 ? await stillAlone(pve, own) : null) ??
+        ((await holds(pve, node, text)) ? null : say('corosync.changed')),
     })),
     quorateStep(alone),
     shareStep(
@@ -116,6 +104,29 @@ export function aloneSteps(wanted: readonly LinkedMember[], alone: Alone, change
   ]
 }
 
+export const holds = async (pve: PveReader, node: string, text: string): Promise<boolean> =>
+  (await pve.node.printed({ name: 'corosync-read', local: true }, node))?.output.trim() === text.trim()
+
+/** Writes the file that corosync reads on this node. */
+export const localStep = ({ node, digest }: { node: string; digest: string }, text: string): Step => ({
+  id: `write-${node}`,
+  title: say('corosync-alone.write', { node }),
+  act: { kind: 'shell', node, command: { name: 'corosync-replace-local', digest, content: text } },
+  already: (pve) => holds(pve, node, text),
+  verify: async (pve) => ((await holds(pve, node, text)) ? null : say('corosync.not-yet')),
+  undo: { notPossible: say('corosync-alone.undo') },
+})
+
+export const restartStep = (node: string, wanted: Pick<Alone, 'version'>): Step => ({
+  id: `restart-${node}`,
+  title: say('corosync-alone.restart', { node }),
+  act: { kind: 'shell', node, command: { name: 'service-restart', service: 'corosync' } },
+  already: (pve) => runsIt(pve, node, wanted),
+  verify: async (pve) => ((await runsIt(pve, node, wanted)) ? null : say('corosync-alone.not-running', { node })),
+  waitSec: 60,
+  undo: 'nothing-to-undo',
+})
+
 /** With quorum, a node that starts with a newer file ends corosync on the others. */
 async function stillAlone(pve: PveReader, written: readonly { node: string }[]) {
   if (!(await pve.cluster.membership())?.quorate) return null
@@ -123,9 +134,10 @@ async function stillAlone(pve: PveReader, written: readonly { node: string }[]) 
   return nodes === '' ? say('corosync-alone.back') : say('corosync-alone.back-late', { nodes })
 }
 
-const runsIt = async (pve: PveReader, node: string, { version }: Alone) => (await runningVersion(pve, node)) >= version
+export const runsIt = async (pve: PveReader, node: string, { version }: Pick<Alone, 'version'>): Promise<boolean> =>
+  (await runningVersion(pve, node)) >= version
 
-const quorateStep = ({ reached }: Alone): Step => ({
+export const quorateStep = ({ reached }: Pick<Alone, 'reached'>): Step => ({
   id: 'quorate',
   title: say('corosync-alone.heard'),
   act: null,
@@ -192,7 +204,7 @@ const handStep = (wanted: readonly LinkedMember[], alone: Alone): Step => ({
 })
 
 /** Finds a node by its address: in a file that was written by hand, the address may come before the name. */
-const editsFor = (wanted: readonly LinkedMember[], { version, addresses = [] }: Alone) =>
+export const editsFor = (wanted: readonly LinkedMember[], { version, addresses = [] }: Alone): string =>
   [
     `s/^\\([[:space:]]*config_version:\\).*/\\1 ${version}/`,
     ...wanted.flatMap((member) => {

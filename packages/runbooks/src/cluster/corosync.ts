@@ -7,6 +7,7 @@ import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
 import { type Alone, aloneChecks, aloneSteps, readAlone } from './corosync-alone.ts'
+import { movesAddress, readRestart, restartChecks, restartSteps, type Restart } from './corosync-restart.ts'
 import { editCorosync, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
 import { membershipHold } from './create.ts'
 
@@ -36,6 +37,8 @@ type Facts = {
   foreign: readonly { node: string; address: string }[]
   /** Without quorum: the nodes that can be written to one by one. */
   alone: Alone | null
+  /** With quorum, if a link gets another address. */
+  restart?: Restart
 }
 
 /** Changes links and votes in corosync.conf for all members at once, with the next version. */
@@ -56,15 +59,21 @@ export const corosyncEdit = defineRunbook<Wanted, Facts>({
     // A running corosync may have an older version, and refuses a configuration that is older than the file.
     const version = file ? versionOf(file.text) : membership && Math.max(membership.version, shared ?? 0)
     const alone = members && quorate === false ? await readAlone(input.members, members, pve) : null
-    const there = members?.filter(({ name, online }) => alone?.reached.includes(name) ?? online) ?? []
-    return { members, quorate, version, file, foreign: await findForeign(input, there, pve), alone }
+    const isMoved = members !== null && !alone && movesAddress(input.members, members)
+    const restart = isMoved ? await readRestart(input.members, members, pve) : null
+    const there = members?.filter(({ name, online }) => (alone ?? restart)?.reached.includes(name) ?? online) ?? []
+    const foreign = await findForeign(input, there, pve)
+    return { members, quorate, version, file, foreign, alone, ...(restart && { restart }) }
   },
   title: () => say('corosync.title'),
   checks: checksFor,
   steps: (input, facts) =>
     facts.alone
       ? aloneSteps(input.members, facts.alone, changeOf(input, facts, facts.alone.version))
-      : [writeStep(input, facts), onlineStep(facts)],
+      : [
+          writeStep(input, facts),
+          ...(facts.restart ? restartSteps(input.members, facts.restart) : [onlineStep(facts)]),
+        ],
   impact: () => ({ downtime: 'none', data: 'none', says: say('corosync.costs') }),
   // No node can return by itself: all need the former text with a higher version, even without quorum.
   wayBack: (_, { members }) =>
@@ -93,7 +102,10 @@ async function findForeign({ members }: Wanted, now: readonly MemberNow[], pve: 
 
 const totalOf = (members: readonly { votes: number }[]) => members.reduce((sum, { votes }) => sum + votes, 0)
 
-function checksFor({ members: wanted }: Wanted, { members, quorate, file, foreign, alone }: Facts): RunCheck[] {
+function checksFor(
+  { members: wanted }: Wanted,
+  { members, quorate, file, foreign, alone, restart }: Facts,
+): RunCheck[] {
   if (!members) return [block('member', say('corosync.single'))]
   const names = (list: readonly { name: string }[]) => list.map(({ name }) => name).toSorted()
   if (names(wanted).join() !== names(members).join()) return [block('members', say('corosync.members'))]
@@ -103,7 +115,7 @@ function checksFor({ members: wanted }: Wanted, { members, quorate, file, foreig
   const links = new Set(wanted.map((member) => linksOf(member).length))
   const present = totalOf(wanted.filter(({ name }) => members.some((one) => one.name === name && one.online)))
   const needed = Math.floor(totalOf(wanted) / 2) + 1
-  const away = members.filter(({ name, online }) => !(alone?.reached.includes(name) ?? online))
+  const away = members.filter(({ name, online }) => !((alone ?? restart)?.reached.includes(name) ?? online))
   return [
     // A node's local file may be wrong although the cluster's file is right.
     ...(alone
@@ -115,6 +127,7 @@ function checksFor({ members: wanted }: Wanted, { members, quorate, file, foreig
             ? ok('votes', say('corosync.votes', { present, needed }))
             : block('votes', say('corosync.votes-lost', { present, needed })),
         ]),
+    ...(restart ? restartChecks(restart) : []),
     ...(twice === undefined ? [] : [block('twice', say('corosync.twice', { address: twice }))]),
     ...(bare ? [block('bare', say('corosync.bare', { node: bare.name }))] : []),
     ...foreign.map(({ node, address }) => block(`address-${address}`, say('corosync.foreign', { node, address }))),
@@ -148,17 +161,20 @@ const changeOf = ({ members: wanted }: Wanted, { members, version }: Facts, next
 
 function writeStep(input: Wanted, facts: Facts): Step {
   const { members: wanted } = input
-  const { version, file } = facts
+  const { version, file, restart } = facts
+  const next = restart?.version ?? (version ?? 0) + 1
   // With the same version, the nodes would disagree after the next start of corosync.
   const isAsRequested = async (pve: PveReader) => {
     const now = await pve.cluster.membership()
-    return changesIn(wanted, now?.members ?? []).length === 0 && (now?.version ?? 0) > (version ?? 0)
+    // Until its restart, corosync keeps the former version.
+    const written = restart ? await pve.cluster.sharedVersion() : now?.version
+    return changesIn(wanted, now?.members ?? []).length === 0 && (written ?? 0) >= next
   }
   return {
     id: 'write',
     title: say('corosync.step'),
-    act: actFor(wanted, file),
-    change: changeOf(input, facts, (version ?? 0) + 1),
+    act: actFor(wanted, file, next),
+    change: changeOf(input, facts, next),
     already: isAsRequested,
     guard: (pve) => unchanged(pve, file),
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('corosync.not-yet')),
@@ -166,8 +182,8 @@ function writeStep(input: Wanted, facts: Facts): Step {
   }
 }
 
-function actFor(wanted: readonly LinkedMember[], file: File | null): Act {
-  const content = file && editCorosync(file.text, wanted)
+function actFor(wanted: readonly LinkedMember[], file: File | null, version: number): Act {
+  const content = file && editCorosync(file.text, wanted, version)
   if (file && content !== null)
     return { kind: 'shell', node: file.at, command: { name: 'corosync-replace', digest: file.digest, content } }
   const conf = '/etc/pve/corosync.conf'

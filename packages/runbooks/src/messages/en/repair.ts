@@ -229,6 +229,14 @@ export const repair = {
   'corosync.not-yet': 'The cluster does not use the new file yet',
   'corosync.undo': 'The former settings need a higher config_version. Steward offers that change afterwards.',
   'corosync.changed': 'corosync.conf was changed since the plan was made, so nothing was done',
+  'corosync.restarts':
+    'Corosync only takes another address at its start. It is restarted on {{nodes}}, and the cluster has no quorum for up to a few minutes. Guests keep running.',
+  'corosync.ha-resets':
+    'HA would reset {{nodes}} if quorum did not return within a minute. First stop pve-ha-lrm on all nodes, then pve-ha-crm, and start them again afterwards.',
+  'corosync.ha-unknown': 'The state of HA could not be read. It resets its nodes after a minute without quorum.',
+  'corosync.copied': 'Check that every node has the new file',
+  'corosync.not-copied': '{{node}} does not have the new file yet',
+  'corosync.restart-by-hand': 'Run these commands as root, on one node right after the other',
   'corosync.heard': 'Check that all nodes are still online',
   'corosync.lost': 'Offline since the change: {{nodes}}',
   'corosync-alone.quorum':

@@ -196,6 +196,14 @@ export const repair = translationOf<typeof english>()({
   'corosync.not-yet': '集群尚未采用新文件',
   'corosync.undo': '改回之前的设置需要更高的 config_version。完成后 Steward 会提供该操作。',
   'corosync.changed': '制定执行计划后 corosync.conf 已被更改，因此未执行任何操作',
+  'corosync.restarts':
+    'Corosync 只在启动时采用新地址。将在 {{nodes}} 上重启它，集群最多会有几分钟失去仲裁，客户机继续运行。',
+  'corosync.ha-resets':
+    '如果一分钟内未恢复仲裁，HA 会重置 {{nodes}}。请先在所有节点上停止 pve-ha-lrm，再停止 pve-ha-crm，完成后重新启动它们。',
+  'corosync.ha-unknown': '无法读取 HA 状态。失去仲裁一分钟后，HA 会重置其节点。',
+  'corosync.copied': '检查每个节点是否已有新文件',
+  'corosync.not-copied': '{{node}} 还没有新文件',
+  'corosync.restart-by-hand': '请以 root 身份在各节点上依次连续执行以下命令',
   'corosync.heard': '检查所有节点是否仍在线',
   'corosync.lost': '更改后离线：{{nodes}}',
   'corosync-alone.quorum': '无仲裁：将在每个有响应的节点（{{nodes}}）上写入该文件，然后重启其 corosync',

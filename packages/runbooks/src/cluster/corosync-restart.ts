@@ -1,0 +1,95 @@
+import type { RunCheck } from '@steward/contracts'
+import { block, type Step, warn } from '../define-runbook.ts'
+import type { MemberNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import {
+  editsFor,
+  holds,
+  localStep,
+  quorateStep,
+  readAlone,
+  restartStep,
+  runsIt,
+  type Alone,
+} from './corosync-alone.ts'
+import { linksOf, type LinkedMember } from './corosync-text.ts'
+
+/**
+ * A running corosync refuses a file in which a link has another address, so it has to be restarted on every node
+ * (docs/pve-behaviour.md §6.14).
+ */
+export type Restart = Alone & {
+  /** Nodes that are on but without quorum: the cluster file system does not bring the new file to them. */
+  cutOff: readonly string[]
+  /** Nodes that HA resets after a minute without quorum; null if that could not be read. */
+  watched: readonly string[] | null
+}
+
+export const movesAddress = (wanted: readonly LinkedMember[], members: readonly MemberNow[]): boolean =>
+  wanted.some((member) => {
+    const before = members.find(({ name }) => name === member.name)?.links ?? {}
+    return linksOf(member).some(([link, address]) => (before[link] ?? address) !== address)
+  })
+
+export async function readRestart(
+  wanted: readonly LinkedMember[],
+  members: readonly MemberNow[],
+  pve: PveReader,
+): Promise<Restart> {
+  // The cluster's file is read from the first member, and those without quorum may have an older one.
+  const inOrder = members.toSorted((a, b) => Number(b.online) - Number(a.online))
+  const [alone, ha] = await Promise.all([readAlone(wanted, inOrder, pve), pve.safety.ha()])
+  const cutOff = alone.reached.filter((node) => !members.some(({ name, online }) => name === node && online))
+  return { ...alone, cutOff, watched: ha && ha.watched }
+}
+
+export const restartChecks = ({ reached, watched }: Restart): RunCheck[] => [
+  warn('restart', say('corosync.restarts', { nodes: reached.join(', ') })),
+  ...(watched === null ? [warn('ha', say('corosync.ha-unknown'))] : []),
+  ...(watched?.length ? [block('ha', say('corosync.ha-resets', { nodes: watched.join(', ') }))] : []),
+]
+
+/** The steps after the cluster's file has been written. */
+export function restartSteps(wanted: readonly LinkedMember[], restart: Restart): Step[] {
+  const { files, cutOff } = restart
+  if (!files) return [byHandStep(wanted, restart), quorateStep(restart)]
+  const { own, text } = files
+  return [
+    ...own.filter(({ node }) => cutOff.includes(node)).map((file) => localStep(file, text)),
+    {
+      id: 'copied',
+      title: say('corosync.copied'),
+      act: null,
+      async verify(pve) {
+        for (const { node } of own) if (!(await holds(pve, node, text))) return say('corosync.not-copied', { node })
+        return null
+      },
+      undo: 'nothing-to-undo',
+    },
+    ...own.map(({ node }) => restartStep(node, restart)),
+    quorateStep(restart),
+  ]
+}
+
+function byHandStep(wanted: readonly LinkedMember[], restart: Restart): Step {
+  const { reached, cutOff } = restart
+  const edit = `sed -i.bak ${editsFor(wanted, restart)} /etc/corosync/corosync.conf`
+  return {
+    id: 'restart',
+    title: say('corosync-alone.restart', { node: reached.join(', ') }),
+    act: {
+      kind: 'person',
+      says: say('corosync.restart-by-hand'),
+      commands: [
+        ...(cutOff.length > 0 ? [{ on: cutOff.join(', '), lines: [edit] }] : []),
+        { on: reached.join(', '), lines: ['systemctl restart corosync'] },
+      ],
+    },
+    async verify(pve) {
+      for (const node of reached)
+        if (!(await runsIt(pve, node, restart))) return say('corosync-alone.not-running', { node })
+      return null
+    },
+    undo: 'nothing-to-undo',
+  }
+}
