@@ -55,11 +55,11 @@ function decide(world: World, leader: Node, service: HaService): void {
   if (world.haArmed !== 'armed') return become(world, service, 'freeze')
   if (service.crm === 'ignored') become(world, service, isRunning(guest) ? 'started' : 'stopped')
   if (service.crm === 'freeze') become(world, service, service.request === 'started' ? 'started' : 'stopped')
-  if (!leader.members.has(node.name)) return loseNode(world, leader, service, guest)
   if (service.crm === 'error') {
     if (service.request === 'disabled') become(world, service, 'stopped')
     return
   }
+  if (!leader.members.has(node.name)) return loseNode(world, leader, service, guest)
   if (service.crm === 'migrate') return
   service.node = guest.node
   if (node.maintenance) return leaveMaintenance(world, node, service)

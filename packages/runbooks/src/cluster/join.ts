@@ -158,6 +158,9 @@ function joinSteps(input: Wanted, facts: Facts, known: Known): Step[] {
         task: { types: ['clusterjoin'], id: '' },
       }),
       already: async (pve) => (await isMember(pve, node)) === null,
+      // Once it is listed, it has the cluster's certificate and cannot be asked to join again.
+      guard: async (pve) =>
+        (await pve.cluster.membership())?.members.some(({ name }) => name === node) ? isMember(pve, node) : null,
       verify: (pve) => isMember(pve, node),
       outputs: { name: () => Promise.resolve(node) },
       failure: ({ words }) => (/may join a cluster failed/.test(words) ? say('join.refused', { node }) : null),

@@ -4,6 +4,7 @@ import { pveAct } from '../acts.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { placed } from '../repair/start-elsewhere.ts'
 import { say } from '../say.ts'
 import { exists, quorum } from './checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
@@ -21,7 +22,10 @@ export const haClearError = defineRunbook<Wanted, GuestFacts>({
   input: Input,
   overtakes: ['guest-power'],
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  read: ({ vmid }, pve) => readGuest(vmid, pve),
+  async read({ vmid }, pve) {
+    const guest = await onOfflineNode(pve, vmid)
+    return guest ? { guest, quorate: await pve.cluster.quorate(), self: false, stuck: null } : readGuest(vmid, pve)
+  },
   title: ({ vmid }, { guest }) => say('ha-error.title', titleParams(vmid, guest)),
   checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
   steps: ({ wanted }, facts) => [disableStep(present(facts)), wantedStep(present(facts), wanted)],
@@ -51,7 +55,15 @@ const setState = ({ kind, vmid }: GuestNow, state: string) => {
     shell: ['ha-manager', 'set', sid, '--state', state],
   })
 }
-const stateOf = async (pve: PveReader, vmid: number) => (await pve.guest.find(vmid))?.ha.state ?? null
+
+/** HA does not recover a guest in its error state from a failed node, until that state is cleared. */
+async function onOfflineNode(pve: PveReader, vmid: number): Promise<GuestNow | null> {
+  const offline = (await pve.cluster.nodes()).filter(({ online }) => !online)
+  const filed = offline.length === 0 ? null : await pve.guest.filed(vmid)
+  return filed && offline.some(({ name }) => name === filed.node) ? placed(filed, filed.node) : null
+}
+const find = async (pve: PveReader, vmid: number) => (await onOfflineNode(pve, vmid)) ?? pve.guest.find(vmid)
+const stateOf = async (pve: PveReader, vmid: number) => (await find(pve, vmid))?.ha.state ?? null
 
 const disableStep = (guest: GuestNow): Step => ({
   id: 'disable',
@@ -78,12 +90,12 @@ function wantedStep(guest: GuestNow, wanted: Wanted['wanted']): Step {
     // A disabled guest is also off, but HA would not keep it off after a node has restarted.
     ...(wanted === 'started' && {
       already: async (pve: PveReader) => {
-        const now = await pve.guest.find(vmid)
+        const now = await find(pve, vmid)
         return now !== null && isAsRequested(now)
       },
     }),
     async verify(pve) {
-      const now = await pve.guest.find(vmid)
+      const now = await find(pve, vmid)
       if (!now) return say('power.gone')
       return isAsRequested(now) ? null : say('ha-error.not-yet', { state: now.ha.state ?? '–' })
     },

@@ -38,7 +38,7 @@ export async function openLab(world: RunWorld): Promise<Lab> {
   const { root, simulator, steward } = world
   const endpoints = simulator.nodes.map(({ name, host, port }) => ({ node: name, host, port }))
   await root.call('updateConnection', { params, body: { endpoints } })
-  await Promise.all(simulator.nodes.map(({ name, sshPort }) => setUpSsh(world, name, sshPort ?? 0)))
+  await Promise.all(simulator.nodes.map(({ name }) => setUpSsh(world, name)))
   const lab: Lab = {
     ...world,
     truth: () => simulator.ask<ClusterTruth>('/world'),
@@ -88,7 +88,8 @@ export async function openLab(world: RunWorld): Promise<Lab> {
   return lab
 }
 
-async function setUpSsh({ root }: RunWorld, node: string, port: number): Promise<void> {
+export async function setUpSsh({ root, simulator }: RunWorld, node: string): Promise<void> {
+  const port = simulator.nodes.find(({ name }) => name === node)?.sshPort ?? 0
   const at = { params: { cluster, node } }
   const { nodes } = await root.call('setUpChannel', { ...at, body: { host: '127.0.0.1', port } })
   const fingerprint = nodes.find((one) => one.node === node)?.seenHostKey ?? ''

@@ -24,6 +24,8 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
   if (!first.quorate) await succeed(lab, { runbook: 'cluster-expected', input: { node: first.alive[0] } })
   const { guests } = await lab.until('HA to recover its guests', async () => {
     const loss = await readLoss(lab, node)
+    for (const { vmid } of loss?.guests.filter(({ ha }) => ha === 'error') ?? [])
+      await succeed(lab, { runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } })
     return loss?.guests.every(({ ha }) => ha === null) && loss
   })
   for (const { vmid, targets, template } of guests) {
@@ -58,8 +60,8 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
   async function stopped(run: number): Promise<RunReply> {
     await lab.within(longestWaitSec, async () => {
       const now = await lab.read(run)
-      // Nobody can run a command by hand on a node that is gone.
-      if (!mayRetry && now.pausedFor === 'person' && now.may.cancel) await decide(run, 'cancel')
+      // It asks for a command by hand because its node was away.
+      if (now.pausedFor === 'person' && now.may.cancel) await decide(run, 'cancel')
       return hasStopped(now)
     })
     const now = await lab.read(run)

@@ -269,3 +269,37 @@ test('the plan that copies corosync.conf to a node names a wrong address in it',
     params: { node: 'chestnut', address: '10.77.0.169' },
   })
 })
+
+test('another address for a link restarts corosync everywhere, but not while HA could reset a node', slow, async () => {
+  await open()
+  await event('network-stage', { node: 'beech', iface: 'vmbr7', set: { type: 'bridge', cidr: '10.10.10.92/24' } })
+  const members = ['ash', 'beech', 'chestnut'].map((name, at) => ({
+    name,
+    votes: 1,
+    links: { 0: `192.168.1.1${at + 1}`, 1: name === 'beech' ? '10.10.10.92' : `10.10.10.1${at + 1}` },
+  }))
+  const run = await lab.carryOut({ runbook: 'corosync-edit', input: { members } })
+  expect([run.state, run.steps.map(({ id, state }) => `${id} ${state}`)]).toEqual([
+    'succeeded',
+    ['write', 'copied', 'restart-ash', 'restart-beech', 'restart-chestnut', 'quorate'].map((id) => `${id} done`),
+  ])
+  await addToHa('ct:104', 104)
+  await lab.until('the way back to be refused', async () =>
+    (await keysOf('corosync-edit', Object(run.next[0]?.input))).includes('corosync.ha-resets'),
+  )
+})
+
+test('a guest in HA’s error state is recovered from a dead node once that state is cleared', slow, async () => {
+  await open()
+  await addToHa('vm:103', 103)
+  await event('guest-set', { vmid: 103, state: 'stopped', config: { ide2: 'local:iso/gone.iso,media=cdrom' } })
+  const rowOf = async () => (await guestsOf(lab.root, cluster)).find(({ vmid }) => vmid === 103)
+  const { node = '' } = await lab.until('HA to give up', async () => (await rowOf())?.ha === 'error' && truthOf(103))
+  await event('node-power-off', { node })
+  await becomes(node, 'offline')
+  await lab.within(150, async () => null)
+  expect(await truthOf(103)).toMatchObject({ node })
+  const run = await lab.carryOut({ runbook: 'ha-clear-error', input: { vmid: 103, wanted: 'stopped' } })
+  expect(run.state).toBe('succeeded')
+  await lab.until('HA to move it', async () => (await truthOf(103))?.node !== node)
+})

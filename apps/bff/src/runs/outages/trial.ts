@@ -3,7 +3,7 @@ import { drawFrom, type Draw } from '../promises/draw.ts'
 import { randomWorld, type RandomWorld } from '../promises/worlds.ts'
 import { openWorldOf } from '../testing.ts'
 import { drawGuestChange, drawNodeChange } from './changes.ts'
-import { hasStopped, obstaclesOf, openLab, type ClusterTruth, type Lab } from './lab.ts'
+import { hasStopped, obstaclesOf, openLab, setUpSsh, type ClusterTruth, type Lab } from './lab.ts'
 import { offeredFor, rejoin, removeNode, settle } from './recover.ts'
 
 const outages = ['dies', 'restarts', 'is cut off', 'is reinstalled'] as const
@@ -68,6 +68,7 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   if (isBack) await allConnected(lab)
   if (id !== null) await settle(lab, id, { mayRetry: isBack })
   const isMember = (await lab.truth()).nodes.some((one) => one.name === node && one.member)
+  if (!isBack && plan.runbook === 'cluster-join') await setUpJoined(lab, before, node)
   if (!isBack && isMember) await removeNode(lab, node)
   if (outage === 'is reinstalled') await rejoin(lab, node)
   await allConnected(lab)
@@ -83,6 +84,19 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   const lost = guests.filter(({ disksOn, disks }) => !isBack && disksOn === node && disks.some(isLocal))
   const saved = ran.filter(({ vmid }) => !lost.some((one) => one.vmid === vmid))
   await repairGuests(lab, id, new Set(saved.map(({ vmid }) => vmid)))
+}
+
+/** A node that has just joined has no SSH access yet, and may have to take over the guests of the lost one. */
+async function setUpJoined(lab: Lab, before: ClusterTruth, lost: string): Promise<void> {
+  const name = before.nodes.find(({ member }) => !member)?.name
+  if (name === undefined || name === lost) return
+  if (!(await lab.truth()).nodes.some((one) => one.name === name && one.member)) return
+  await lab.until(`SSH access to ${name}`, () =>
+    setUpSsh(lab, name).then(
+      () => true,
+      () => false,
+    ),
+  )
 }
 
 async function interrupt({ simulator }: Lab, node: string, outage: Outage, { nodes }: ClusterTruth): Promise<void> {

@@ -23,12 +23,15 @@ export type Truth = {
 export function brokenPromises(plan: Planned, record: RunRecord, before: Truth, after: Truth): string[] {
   // The plan announces this: the original and the restored copy beside it.
   const isSecond = plan.checks.some(({ says }) => says.key === 'restore.twice-beside')
+  const keepsIdentity = plan.checks.some(({ says }) => says.key === 'restore.old-identity')
   const writes = record.steps.flatMap(({ intent }) => (intent?.act.kind === 'pve' ? [intent.act] : []))
   return [
     ...writes.flatMap((act, at) => notStored(act, writes.slice(at + 1), after)),
     ...disturbed(plan, before, after),
     ...lost(plan, before, after),
-    ...conflictsLeft(before, after).filter((one) => !(isSecond && one.startsWith('address'))),
+    ...conflictsLeft(before, after).filter(
+      (one) => !(isSecond && one.startsWith('address')) && !(keepsIdentity && /^(card|address)/.test(one)),
+    ),
   ]
 }
 

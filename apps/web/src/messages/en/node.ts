@@ -65,6 +65,8 @@ export const node = {
   lostBackWhy: 'Check power, screen and network cable. Guests with start at boot start again with the node.',
   lostHa_one: 'HA restarts {{count}} guest on another node',
   lostHa_other: 'HA restarts {{count}} guests on other nodes',
+  lostHaError: 'HA does not move it while it is in the error state',
+  lostHaClear: 'Clear HA error',
   lostHaWhy: 'About 2 minutes after the failure, when the node is fenced',
   lostRemove: 'If {{node}} is gone for good',
   lostRemoveWhy:

@@ -60,6 +60,7 @@ function Disks({ guest, node }: { guest: LostGuest; node: string }) {
   const now = useNow()
   const { template, ha, local, targets } = guest
   if (template) return <Point mark="off">{t('node:lostTemplate')}</Point>
+  if (ha === 'error') return <Point mark="stop">{t('node:lostHaError')}</Point>
   if (ha !== null && isManaged(ha)) return <Point mark="busy">{t('node:lostByHa', { state: ha })}</Point>
   if (local === null) return <Point mark="unknown">{t('node:lostDisksUnknown')}</Point>
   const [target] = targets
@@ -112,6 +113,14 @@ function Acts({ guest, loss: { life, quorate, alive }, ghost }: ActsProps) {
           )}
         >
           {t('node:lostStartOn', { node: inSentence(target.node) })}
+        </ButtonLink>
+      )}
+      {guest.ha === 'error' && (
+        <ButtonLink
+          wrap
+          {...paths.planRun(cluster, toSearch({ runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } }))}
+        >
+          {t('node:lostHaClear')}
         </ButtonLink>
       )}
       {local === null && isGone(life) && (
