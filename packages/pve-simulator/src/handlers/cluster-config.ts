@@ -31,7 +31,7 @@ export async function removeMember(
   if (!world.cluster || !gone?.member) throw failure(`Node/IP: ${name} is not a known host of the cluster.`)
   await world.scheduler.sleep(2)
   world.record(node.name, { user, msg: `deleting node ${name} from cluster`, tag: 'cluster', pri: 5 })
-  gone.formerGhosts = [...world.ghosts]
+  gone.formerGhosts = isReinstalled(gone) ? [] : [...world.ghosts]
   gone.former = isReinstalled(gone) ? undefined : world.members().map((one) => one.name)
   gone.member = false
   world.cluster.version += 1
@@ -116,6 +116,7 @@ async function joinBody(call: Call, worker: Worker): Promise<void> {
     worker.log(`No cluster network links passed explicitly, fallback to local node IP '${node.ip}'`)
   worker.log('Request addition of this node')
   await worker.sleep(1.2)
+  if (peer.power !== 'on') throw new Error(`500 Can't connect to ${call.needed('hostname')}:8006 (No route to host)`)
   if (!world.cluster || !peer.member) throw new Error('500 node is not in a cluster')
   worker.log('Join request OK, finishing setup locally')
   await becomeMember(call, worker, peer)
@@ -161,8 +162,9 @@ async function becomeMember(call: Call, worker: Worker, peer: Node): Promise<voi
   configurationChanges(world)
   world.scheduler.after(8, () => settleMembership(world))
   membershipChanges(world)
+  const { keys } = peer
   await worker.sleep(10)
-  node.keys = peer.keys
+  node.keys = keys
   worker.log('waiting for quorum...OK')
   worker.log('(re)generate node files')
   worker.log('generate new node certificate')
