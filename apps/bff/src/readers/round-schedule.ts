@@ -9,6 +9,7 @@ import { TooEarly, whole } from './fact-store.ts'
 import { factNames } from './facts.ts'
 import { createPace } from './pace.ts'
 import { createProgress } from './progress.ts'
+import { CallPaused } from './hang-guard.ts'
 import type { Round, RoundContext, Target } from './round.ts'
 import { rounds } from './rounds.ts'
 
@@ -189,9 +190,9 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       entry.failures += 1
       const refused = error instanceof PveError && (error.kind === 'forbidden' || error.kind === 'unauthorized')
       // An urgent target is never read less often than usual: otherwise its return would be noticed late.
-      const again = round.urgent
-        ? Math.min(every, backoffMs(entry.failures))
-        : Math.max(every, backoffMs(entry.failures))
+      // Nor is a quick one that was held back because of another call, and so has not failed itself.
+      const isSoon = round.urgent || (!round.slow && error instanceof CallPaused)
+      const again = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
       settle({ nextAtMs: clock.now() + (refused ? round.refusedRetryMs : again) })
       // A single guest or node that cannot be read is not a failure of the whole part.
       if (mostFail(round.part)) deps.onMostFailed(round.part, error)
