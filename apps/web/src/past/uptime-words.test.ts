@@ -20,6 +20,6 @@ test('a share of the time is told after an hour, and before that since when', as
       },
       { kind: 'node', t, locale: 'en', now },
     ).join(' · ')
-  expect(say(107, 13)).toMatch(/^recorded since .+ · 1 stop · 1 pause · down for 13/)
+  expect(say(107, 13)).toMatch(/^recorded since .+ · 1 stop · 1 pause · not running for 13/)
   expect(say(3600, 0)).toMatch(/^online 100\u00a0% of the time/)
 })

@@ -13,7 +13,7 @@ export const history = {
   stops_other: '{{count}} stops',
   pauses_one: '{{count}} pause',
   pauses_other: '{{count}} pauses',
-  downFor: 'down for {{age}}',
+  downFor: 'not running for {{age}}',
   unknownFor: 'unknown for {{age}}',
   noState: 'State unknown in this period',
   never: 'No history yet',

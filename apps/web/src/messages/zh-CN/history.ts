@@ -14,7 +14,7 @@ export const history = translationOf<typeof english>()({
   recordedSince: '自 {{time}} 起记录',
   stops_other: '停止 {{count}} 次',
   pauses_other: '暂停 {{count}} 次',
-  downFor: '中断时长 {{age}}',
+  downFor: '未运行 {{age}}',
   unknownFor: '未知时长 {{age}}',
   noState: '此时间范围内状态未知',
   never: '暂无历史',
