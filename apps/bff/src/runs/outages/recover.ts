@@ -24,8 +24,11 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
   if (!first.quorate) await succeed(lab, { runbook: 'cluster-expected', input: { node: first.alive[0] } })
   const { guests } = await lab.until('HA to recover its guests', async () => {
     const loss = await readLoss(lab, node)
-    for (const { vmid } of loss?.guests.filter(({ ha }) => ha === 'error') ?? [])
-      await succeed(lab, { runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } })
+    for (const { vmid } of loss?.guests.filter(({ ha }) => ha === 'error') ?? []) {
+      const wish = { runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } }
+      // The page shows the error for some seconds after it was cleared.
+      if (!(await lab.plan(wish.runbook, wish.input)).blocked) await succeed(lab, wish)
+    }
     return loss?.guests.every(({ ha }) => ha === null) && loss
   })
   for (const { vmid, targets, template } of guests) {

@@ -67,10 +67,13 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   if (outage === 'is cut off') await lab.simulator.event('network-heal', { groups: [] })
   if (isBack) await allConnected(lab)
   if (id !== null) await settle(lab, id, { mayRetry: isBack })
-  const isMember = (await lab.truth()).nodes.some((one) => one.name === node && one.member)
+  const { member: isMember, power, members = [] } = (await lab.truth()).nodes.find(({ name }) => name === node) ?? {}
+  // A node that was reinstalled before its join began has joined all the same.
+  const hasJoined =
+    outage === 'is reinstalled' && isJoining(before, node) && isMember && power === 'on' && members.length > 1
   if (!isBack && plan.runbook === 'cluster-join') await setUpJoined(lab, before, node)
-  if (!isBack && isMember) await removeNode(lab, node)
-  if (outage === 'is reinstalled') await rejoin(lab, node)
+  if (!isBack && isMember && !hasJoined) await removeNode(lab, node)
+  if (outage === 'is reinstalled' && !hasJoined) await rejoin(lab, node)
   await allConnected(lab)
   // Guests that were on a node that is gone have been recovered from its page, as far as their disks allow.
   const moved =
@@ -85,6 +88,9 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   const saved = ran.filter(({ vmid }) => !lost.some((one) => one.vmid === vmid))
   await repairGuests(lab, id, new Set(saved.map(({ vmid }) => vmid)))
 }
+
+const isJoining = ({ nodes }: ClusterTruth, node: string): boolean =>
+  nodes.some(({ name, member }) => name === node && !member)
 
 /** A node that has just joined has no SSH access yet, and may have to take over the guests of the lost one. */
 async function setUpJoined(lab: Lab, before: ClusterTruth, lost: string): Promise<void> {
