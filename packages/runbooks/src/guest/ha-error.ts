@@ -4,6 +4,7 @@ import { pveAct } from '../acts.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { isGone } from '../repair/off.ts'
 import { placed } from '../repair/start-elsewhere.ts'
 import { say } from '../say.ts'
 import { exists, quorum } from './checks.ts'
@@ -60,7 +61,9 @@ const setState = ({ kind, vmid }: GuestNow, state: string) => {
 async function onOfflineNode(pve: PveReader, vmid: number): Promise<GuestNow | null> {
   const offline = (await pve.cluster.nodes()).filter(({ online }) => !online)
   const filed = offline.length === 0 ? null : await pve.guest.filed(vmid)
-  return filed && offline.some(({ name }) => name === filed.node) ? placed(filed, filed.node) : null
+  if (!filed || !offline.some(({ name }) => name === filed.node)) return null
+  // A node whose statistics have stopped still answers.
+  return isGone(await pve.node.life(filed.node)) ? placed(filed, filed.node) : null
 }
 const find = async (pve: PveReader, vmid: number) => (await onOfflineNode(pve, vmid)) ?? pve.guest.find(vmid)
 const stateOf = async (pve: PveReader, vmid: number) => (await find(pve, vmid))?.ha.state ?? null
