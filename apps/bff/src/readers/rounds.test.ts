@@ -103,7 +103,8 @@ test('a configuration is read at once after a change', () => {
   expect(targets([task('qmconfig', 900), task('qmconfig', 950)])).toEqual([{ id: '101', due: '950' }])
   // A clone's configuration is nearly empty until it is complete.
   expect(targets([], 'clone')).toEqual([])
-  expect(targets([], 'backup')).toEqual([{ id: '101' }])
+  // It stays due after its task has left PVE's list.
+  expect(targets([], 'backup')).toEqual([{ id: '101', due: '950' }])
 })
 
 test('the configuration of a guest that is being made is not kept, and is read again within seconds', async () => {

@@ -61,7 +61,11 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
   const decide = (run: number, what: 'retry' | 'give-up' | 'cancel') =>
     lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
   async function stopped(run: number): Promise<RunReply> {
+    let second = 0
     await lab.within(longestWaitSec, async () => {
+      // Simulated seconds pass faster than Steward lets one browser ask.
+      second += 1
+      if (second % 4 !== 1) return false
       const now = await lab.read(run)
       // It asks for a command by hand because its node was away.
       if (now.pausedFor === 'person' && now.may.cancel) await decide(run, 'cancel')
