@@ -10,7 +10,7 @@ import { namesOf } from './disks.ts'
 import type { EffectGuest, RollsBackSnapshot } from './effect.ts'
 import { ownGuestChecks } from './guest-power.ts'
 import type { Context, EffectResult } from './result.ts'
-import { isZfs, keysOf, storagesOf, storedDisks, type StoredDisk } from './stored-disks.ts'
+import { isInSnapshot, isZfs, keysOf, storagesOf, storedDisks, type StoredDisk } from './stored-disks.ts'
 
 /** pve-storage: volume_rollback_is_possible of ZFSPoolPlugin.pm, and of Plugin.pm and LVMPlugin.pm for chains. */
 const newestOnly = (disks: readonly StoredDisk[]): string[] =>
@@ -18,14 +18,14 @@ const newestOnly = (disks: readonly StoredDisk[]): string[] =>
 
 /** Whether newer snapshots have to be deleted before a rollback to this one. */
 export const rollsBackToNewestOnly = async (guest: EffectGuest, name: string, context: Context): Promise<boolean> =>
-  newestOnly(await storedDisks(await context.pve.guest.snapshotConfig(guest, name), context)).length > 0
+  newestOnly(await storedDisks(await context.pve.guest.snapshotConfig(guest, name), context, isInSnapshot)).length > 0
 
 /** PVE rolls back the volumes of the snapshot, not the present ones (pve-guest-common: src/PVE/AbstractConfig.pm). */
 export async function checkRollback(effect: RollsBackSnapshot, context: Context): Promise<EffectResult> {
   const { guest, name, deletedFirst = [] } = effect
   const { pve } = context
   const [saved, now] = await Promise.all([pve.guest.snapshotConfig(guest, name), pve.guest.config(guest)])
-  const disks = await storedDisks(saved, context)
+  const disks = await storedDisks(saved, context, isInSnapshot)
   const storages = newestOnly(disks)
   const listed = storages.length === 0 ? [] : await pve.guest.snapshots(guest)
   const newest = findNewestSnapshot(listed.filter((one) => !deletedFirst.includes(one.name)))
@@ -39,7 +39,7 @@ export async function checkRollback(effect: RollsBackSnapshot, context: Context)
       ...(await otherGuestChecks(guest, disks, pve)),
       // A rollback also discards changes that wait for a restart.
       ...settingChecks(guest, { saved, now: now.values, pending: Object.keys(now.pending) }),
-      ...(await lastBackupChecks(guest, disks, pve)),
+      ...(await lastBackupChecks(guest, disks.filter(isDataDisk), pve)),
       ...ownGuestChecks(guest, pve, 'warning'),
     ],
     storages: storagesOf(disks),
@@ -105,9 +105,9 @@ async function otherToolsChecks(
         ),
       ]
   }
-  return unlisted.length > 0 && deletedFirst.length > 0
-    ? [warn('other-tools', say('safety.zfs-other-tools', { storages: storagesOf(unlisted).join(', ') }))]
-    : []
+  if (unlisted.length === 0) return []
+  const key = deletedFirst.length > 0 ? 'safety.zfs-other-tools' : 'safety.zfs-unlisted'
+  return [warn('other-tools', say(key, { storages: storagesOf(unlisted).join(', ') }))]
 }
 
 /** The oldest first; null without SSH access, and for a pool on another host. */

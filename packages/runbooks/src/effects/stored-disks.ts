@@ -9,14 +9,21 @@ import type { Context } from './result.ts'
 export type StoredDisk = Disk & { storage: string; traits: StorageTraits | undefined }
 
 /** The data disks of a configuration that are on a storage, with the properties of that storage. */
-export async function storedDisks(values: ConfigValues, context: Context): Promise<StoredDisk[]> {
+export async function storedDisks(
+  values: ConfigValues,
+  context: Context,
+  isWanted = isDataDisk,
+): Promise<StoredDisk[]> {
   const traits = await context.once('traits', '', () => context.pve.safety.storageTraits())
   return parseDisks(values).flatMap((disk) =>
-    isDataDisk(disk) && disk.storage !== null
+    isWanted(disk) && disk.storage !== null
       ? [{ ...disk, storage: disk.storage, traits: traits.get(disk.storage) }]
       : [],
   )
 }
+
+/** Snapshots also include the small volumes for EFI and TPM. */
+export const isInSnapshot = (disk: Disk): boolean => isDataDisk(disk) || /^(?:efidisk|tpmstate)\d/.test(disk.key)
 
 export const isZfs = ({ traits }: StoredDisk): boolean => traits?.kind === 'zfspool' || traits?.kind === 'zfs'
 export const isChained = ({ traits, volume }: StoredDisk): boolean =>

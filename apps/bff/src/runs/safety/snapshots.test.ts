@@ -176,3 +176,19 @@ test('a VM whose QEMU does not respond gets no snapshot, which would leave its l
   expect(concerns(await world.plan('guest-snapshot', { vmid: 101, name: 'before' }))).toEqual(['block power.frozen'])
   expect(concerns(await world.plan('guest-network', { vmid: 101, bridge: 'vmbr0' }))).toEqual(['block power.frozen'])
 })
+
+test('an EFI disk on ZFS is enough to allow only a rollback to the newest snapshot', async () => {
+  const config = { scsi0: 'local-lvm:vm-101-disk-0,size=8G', efidisk0: 'tank:vm-101-disk-1,size=1M' }
+  const snapshots = [
+    { name: 'one', age: 7200 },
+    { name: 'two', age: 3600, parent: 'one' },
+  ]
+  const storages = [thin, { ...thin, id: 'tank', type: 'zfspool' }]
+  await open({ nodes: [{ name: 'pve' }], storages, guests: [{ vmid: 101, node: 'pve', config, snapshots }] })
+  expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'one' }))).toContain(
+    'block snapshot.not-newest',
+  )
+  expect(concerns(await world.plan('guest-rollback', { vmid: 101, name: 'two' }))).toContain(
+    'warning safety.zfs-unlisted',
+  )
+})

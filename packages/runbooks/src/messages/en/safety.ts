@@ -17,6 +17,8 @@ export const safety = {
   'safety.machine-too-old':
     'A storage with snapshots as a volume chain needs machine version 10.0 or newer, and this VM has {{version}}. Raise the version in PVE.',
   'safety.fuse': 'FUSE is enabled. A FUSE mount can hang the container when it is frozen for the snapshot.',
+  'safety.zfs-unlisted':
+    'PVE does not list ZFS snapshots of other tools on {{storages}}. If there is a newer one, PVE refuses the rollback.',
   'safety.zfs-other-tools':
     'PVE does not list ZFS snapshots of other tools on {{storages}}. A newer one prevents the rollback, after the later save points are already removed. Check with zfs list -t snapshot.',
   'safety.damaged': 'This backup failed verification. The restore may fail, or restore damaged data.',
