@@ -213,7 +213,7 @@ function leftIn(record: RunRecord): NextRun[] {
 function hasWayBack(record: RunRecord): boolean {
   const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
   const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
-  // Taking back what only prepared a permanent step, such as the stop before a rollback, restores nothing.
+  // Undoing a step that only prepared a permanent one, such as the stop before a rollback, restores nothing.
   const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
   const wasPermanent = record.steps.some((one) => one.id === steps[lastPermanent]?.id && mayHaveChanged(one))
   return !isLasting && hasAnyWayBack(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)

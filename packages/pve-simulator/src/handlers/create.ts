@@ -1,4 +1,11 @@
-import { needContainerRights, needDevice, needMachineRights, needOnGuest, needVolume } from '../access/guest-rights.ts'
+import {
+  needBridge,
+  needContainerRights,
+  needDevice,
+  needMachineRights,
+  needOnGuest,
+  needVolume,
+} from '../access/guest-rights.ts'
 import { archivedIn } from '../guests/archived.ts'
 import { agentInside, allocateDrives, checkDrives, driveKey } from '../guests/drives.ts'
 import { needUnlocked, needWritable, takeFlock } from '../guests/files.ts'
@@ -109,7 +116,7 @@ async function createBody(call: Call, type: Guest['type'], config: Config, worke
   const backup = backupOf(call)
   // The backup may be of the guest that is replaced here.
   const saved = backup && archivedIn(world, backup)
-  const held = saved && allowedOf(call, saved, worker)
+  const held = saved && allowedOf(call, type === 'qemu' ? withoutHostDisks(saved) : saved, worker)
   const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
   guest.config = { ...base(vmid, type, world.seconds()), ...withMacs(config, vmid) }
   guest.config.lock = 'create'
@@ -191,11 +198,17 @@ function backupOf(call: Call) {
   return call.world.storages.get(storage)?.volumes.find((one) => one.name === name)
 }
 
+/** PVE turns the lines of such disks into comments (qemu-server: src/PVE/QemuServer.pm, restore_update_config_line). */
+const withoutHostDisks = (saved: Config): Config =>
+  Object.fromEntries(Object.entries(saved).filter(([, line]) => !/^\/dev\/.*\bbackup=0/.test(String(line))))
+
 /** Only root@pam gets the devices and raw lines in a backup back (seen on 9.2). */
 function allowedOf(call: Call, saved: Config, worker: Worker): Config {
   if (call.authid === 'root@pam') return saved
-  for (const [key, value] of Object.entries(saved))
+  for (const [key, value] of Object.entries(saved)) {
     if (/^(?:usb|hostpci)\d+$/.test(key)) needDevice(call, key, String(value))
+    if (/^net\d+$/.test(key)) needBridge(call, String(value))
+  }
   const { lxc, ...others } = saved
   if (lxc !== undefined) worker.warn('skipping custom lxc options')
   return others

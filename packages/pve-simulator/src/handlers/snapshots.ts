@@ -64,7 +64,7 @@ const isKeptAtRollback = (key: string): boolean => key === 'description' || /^un
 /** Snapshots of guests with such a name fail at the last disk. */
 const neverSaved = 'fails-to-snapshot'
 
-/** What PVE notes beside a VM's memory, in order to start the same machine for it. */
+/** PVE saves these beside a VM's memory, in order to start the same machine for it. */
 const runningState = {
   runningmachine: 'pc-i440fx-10.0+pve1',
   runningcpu: 'qemu64',

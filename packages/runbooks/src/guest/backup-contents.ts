@@ -117,8 +117,12 @@ export const diskName = ({ key, options }: Disk): string =>
 /** Compares with what was saved at that time, not with what the next backup would contain. */
 function unsavedIn(kind: GuestKind, own: ConfigValues, held: ConfigValues | null): string[] {
   const saved = new Set(parseDisks(held ?? own).flatMap((disk) => (isUnsaved(kind)(disk) ? [] : [placeOf(disk)])))
+  // A container keeps its bind mounts, but a VM loses the line of a disk of its node.
   return parseDisks(own)
-    .filter((disk) => parseVolume(disk.volume) !== null && isData(kind, disk) && !saved.has(placeOf(disk)))
+    .filter(
+      (disk) =>
+        (kind === 'qemu' || parseVolume(disk.volume) !== null) && isData(kind, disk) && !saved.has(placeOf(disk)),
+    )
     .map(placeOf)
 }
 /** A container's volume is identified by its mount path, a VM's by the disk's name. */
@@ -201,6 +205,10 @@ export function ownChecks(contents: Contents | undefined, name: string, { isOver
   const says: Said = say('restore.other', params)
   return [isOver ? block('own', says) : warn('own', says)]
 }
+
+/** For a copy beside the original. */
+export const folderChecks = (contents: Contents | undefined): RunCheck[] =>
+  contents?.hasFolders ? [warn('folders', say('restore.same-folders'))] : []
 
 /** Other losses if it replaces the guest, besides the changes since the backup. */
 export function replaceChecks(

@@ -13,6 +13,7 @@ import { optionWords } from '../shell-words.ts'
 import { path, type Text } from '../text.ts'
 import {
   contentNeeds,
+  folderChecks,
   ownChecks,
   readContents,
   replaceChecks,
@@ -151,6 +152,7 @@ export function twinChecks(facts: Twin): RunCheck[] {
   const addresses = facts.contents?.sharedAddresses?.join(', ')
   const twice = [
     warn('twice', say('restore.twice-beside')),
+    ...folderChecks(facts.contents),
     ...(addresses ? [warn('addresses', say('restore.same-addresses', { addresses }))] : []),
   ]
   if (!startsToo(facts)) return twice

@@ -24,13 +24,17 @@ export function brokenPromises(plan: Planned, record: RunRecord, before: Truth, 
   // The plan announces this: the original and the restored copy beside it.
   const isSecond = plan.checks.some(({ says }) => says.key === 'restore.twice-beside')
   const keepsIdentity = plan.checks.some(({ says }) => says.key === 'restore.old-identity')
+  const sharesFolders = plan.checks.some(({ says }) => says.key === 'restore.same-folders')
   const writes = record.steps.flatMap(({ intent }) => (intent?.act.kind === 'pve' ? [intent.act] : []))
   return [
     ...writes.flatMap((act, at) => notStored(act, writes.slice(at + 1), after)),
     ...disturbed(plan, before, after),
     ...lost(plan, before, after),
     ...conflictsLeft(before, after).filter(
-      (one) => !(isSecond && one.startsWith('address')) && !(keepsIdentity && /^(card|address)/.test(one)),
+      (one) =>
+        !(isSecond && one.startsWith('address')) &&
+        !(sharesFolders && /^disk \/(?!dev\/)/.test(one)) &&
+        !(keepsIdentity && /^(card|address)/.test(one)),
     ),
   ]
 }

@@ -9,7 +9,7 @@ import { planOnly } from './planning.ts'
 let simulator: Simulator
 beforeAll(async () => {
   simulator = await startSimulator(['--scenario', 'healthy'])
-}, 60_000)
+})
 afterAll(() => simulator.stop())
 
 const guestOf = ({ input }: Wish, { guests }: World): number | undefined =>

@@ -23,7 +23,7 @@ beforeAll(async () => {
   simulators.push(
     ...(await Promise.all(Array.from({ length: lanes }, () => startSimulator(['--scenario', 'healthy'])))),
   )
-}, 60_000)
+})
 afterAll(() => Promise.all(simulators.map((simulator) => simulator.stop())))
 
 /** Tries one world after the other, as many as this share of the number or of the time allows. Returns their number. */

@@ -135,7 +135,8 @@ const foretold = [
   },
   // Not everybody may see a storage's features.
   { warning: /migrate\.storage-unseen/, end: /can't migrate local disk/ },
-  { warning: /power\.media-unseen/, end: /power\.no-media|\.iso' does not exist/ },
+  { warning: /power\.media-unseen/, end: /power\.(?:no-media|is-still)|\.iso' does not exist/ },
+  { warning: /safety\.zfs-unlisted/, end: /snapshot\.newer-on-storage/ },
   { warning: /convert\.agent-unseen/, end: /convert\.agent-silent/ },
 ]
 /** Refused although PVE accepts the call, because the result would be useless or harmful. */

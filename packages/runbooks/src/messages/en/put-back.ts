@@ -21,7 +21,7 @@ export const putBack = {
   'put-back.why-boot': 'The former order has a device that the guest no longer has: {{keys}}',
   'put-back.unrecorded': 'Only a value that Steward has recorded for this job is put back: {{keys}}',
   'put-back.location':
-    '{{id}} then points to another location ({{keys}}). Disks and backups in the present one are no longer found.',
+    'With this change ({{keys}}), {{id}} is at another location. Disks and backups in the present one are no longer found.',
   'put-back.group-gone': 'HA group {{group}} no longer exists. Since PVE 9, rules replace groups.',
   'put-back.root': 'Only root@pam can change {{keys}}',
   'put-back.detached': 'Detached and kept as an unused disk: {{keys}}',

@@ -66,6 +66,8 @@ export const repair = {
   'restore.starts-too':
     'The copy starts at boot like the original. Turning that off needs the right VM.Config.Options.',
   'restore.stays-off': 'Start at boot is turned off for the copy',
+  'restore.same-folders':
+    'The copy mounts the same directories of the node as the original, and writes to the same files',
   'restore.twice-beside':
     'A fixed IP address inside the guest is the same in both. Start the copy only while the original is stopped, or change it first.',
   'restore.age-minutes_one': 'The backup is {{count}} minute old',
@@ -261,7 +263,7 @@ export const repair = {
   'service.log': 'Journal: {{line}}',
   'corosync-repair.title': 'Repair corosync.conf on {{node}}',
   'corosync-repair.foreign':
-    'The cluster’s own corosync.conf gives {{node}} the address {{address}}, which it does not have. Edit links and votes instead.',
+    'The cluster’s own corosync.conf has {{address}} for {{node}}, which that node does not have. Edit links and votes instead.',
   'corosync-repair.nobody': 'No member of the cluster with quorum answers, so the valid file cannot be read',
   'corosync-repair.from': 'The file is taken from the cluster ({{nodes}})',
   'corosync-repair.version': 'Write /etc/pve/corosync.conf under a new version',

@@ -61,6 +61,7 @@ export const repair = translationOf<typeof english>()({
   'restore.replaced': '此 VMID 现在属于另一台客户机，未作任何替换。',
   'restore.starts-too': '副本会像原客户机一样开机自启。关闭此选项需要 VM.Config.Options 权限。',
   'restore.stays-off': '副本的开机自启将关闭',
+  'restore.same-folders': '副本挂载的节点目录与原客户机相同，会写入相同的文件',
   'restore.twice-beside': '客户机内的固定 IP 地址在两者中相同。请仅在原客户机停止时启动副本，或先修改地址。',
   'restore.age-minutes_other': '备份于 {{count}} 分钟前创建',
   'restore.age-hours_other': '备份于 {{count}} 小时前创建',
