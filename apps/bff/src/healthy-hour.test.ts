@@ -131,4 +131,4 @@ test('a shutdown that a guest ignores is reported within 30 s, and stays reporte
   await post('/nodes/beech/qemu/103/status/stop')
   for (let step = 0; step < 3; step += 1) await pass(10)
   expect(await reported()).not.toContain(stuck)
-}, 200_000)
+})

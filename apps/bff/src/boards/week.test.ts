@@ -74,4 +74,4 @@ test('in a week with every kind of trouble, a board never shows a broken service
   await simulator.stop()
   steward.clock.jump(hour)
   expect(new Set(await states())).toEqual(new Set(['unknown']))
-}, 120_000)
+})

@@ -11,7 +11,7 @@ beforeAll(async () => {
   // The setting that starts a guest with its node is read guest by guest, in real time.
   await eventually(async () => (await factsOf(world.root, cluster)).judgement.complete, 'the first round of checks')
   await pass(60)
-}, 120_000)
+})
 afterAll(() => world.end())
 
 /** Advances PVE’s and Steward’s time in small steps. Without an open page, tasks are read every 30 seconds. */
@@ -50,7 +50,7 @@ test('a crash is reported after two minutes', async () => {
   await post('/nodes/beech/qemu/103/status/start')
   for (let step = 0; step < 10 && (await reported()).length > 0; step += 1) await pass(30)
   expect(await reported()).toEqual([])
-}, 60_000)
+})
 
 test('a guest stopped by a backup, a migration or a slow boot of its node is not reported as crashed', async () => {
   const { simulator } = world
@@ -78,7 +78,7 @@ test('a guest stopped by a backup, a migration or a slow boot of its node is not
   }
   await pass(60)
   expect(await reported()).toEqual([])
-}, 120_000)
+})
 
 test('a guest that stopped while Steward was off is reported only after ten minutes', async () => {
   await world.steward.end(true)
@@ -90,4 +90,4 @@ test('a guest that stopped while Steward was off is reported only after ten minu
   expect(await reported()).toEqual([])
   await pass(300)
   expect(await reported()).toEqual(['101'])
-}, 120_000)
+})

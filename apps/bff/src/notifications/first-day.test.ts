@@ -78,7 +78,7 @@ test('a VM that fails to start is reported at once; existing problems are listed
     return received.some((message) => countIn(message) > 5)
   }, 'all that was held back')
   expect(await waiting()).toEqual([])
-}, 120_000)
+})
 
 test('only people who may change settings see or send the messages', async () => {
   const auditor = world.steward.browser()

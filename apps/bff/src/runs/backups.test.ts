@@ -5,7 +5,7 @@ import { openWorld, params, type RunWorld } from './testing.ts'
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('healthy', 100)
-}, 60_000)
+})
 afterAll(() => world.end())
 
 type Volume = { vmid: number; age: number; archived?: Record<string, string> }

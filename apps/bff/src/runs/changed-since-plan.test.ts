@@ -4,7 +4,7 @@ import { openWorld, params, pressKey, type RunWorld } from './testing.ts'
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('healthy', 100)
-}, 60_000)
+})
 afterAll(() => world.end())
 
 test('a guest that was changed after its removal was planned is kept, and the new plan is shown', async () => {

@@ -54,7 +54,7 @@ test('all settings arrive in each clone (1)', async () => {
     expect(config).toHaveProperty('cipassword')
     expect(String(config['scsi0'])).toContain('size=40G')
   }
-}, 60_000)
+})
 
 test('an address of another guest is refused before anything is created', async () => {
   await eventually(async () => {

@@ -7,7 +7,7 @@ const password = 'steward-demo'
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('joinable')
-}, 60_000)
+})
 afterAll(() => world.end())
 
 const joining = () => {

@@ -4,7 +4,7 @@ import { openWorld, type RunWorld } from './testing.ts'
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('broken-everything')
-}, 60_000)
+})
 afterAll(() => world.end())
 
 test('a guest that HA cannot start again is reported as soon as HA gives up', async () => {

@@ -24,7 +24,7 @@ beforeAll(async () => {
     )),
   )
   free.push(...simulators)
-}, 60_000)
+})
 afterAll(async () => {
   const asked = await Promise.all(simulators.map((one) => one.ask<{ byCall: Record<string, number> }>('/requests')))
   await Promise.all(simulators.map((simulator) => simulator.stop()))

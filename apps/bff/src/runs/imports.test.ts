@@ -7,7 +7,7 @@ let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('healthy', 50)
   for (const name of ['site.ova', 'haos-efi.ova', 'win-two-disks.ova', 'disk.qcow2']) await fetchFile(name)
-}, 60_000)
+})
 afterAll(() => world.end())
 beforeEach(async () => {
   await world.simulator.event('storage-set', { storage: 'local', content: 'iso,vztmpl,import' })

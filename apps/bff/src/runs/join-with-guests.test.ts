@@ -8,7 +8,7 @@ beforeAll(async () => {
   world = await openWorld('joinable')
   await world.simulator.event('cluster-create', { node: 'first', name: 'home' })
   await world.simulator.event('guest-set', { vmid: 101, node: 'second', disksOn: 'second' })
-}, 60_000)
+})
 afterAll(() => world.end())
 
 const joining = () => {

@@ -11,7 +11,7 @@ const vmids = Array.from({ length: bulk + single }, (_, index) => 1000 + index)
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('large', speed, ['--guests', String(vmids.length)])
-}, 60_000)
+})
 afterAll(() => world.end())
 
 type Task = { upid: string; type: string; node: string; starttime: number; endtime?: number }
@@ -22,12 +22,21 @@ const tasksOf = async (type: RegExp): Promise<Task[]> =>
 async function passing<T>(pve: () => Promise<T | null>): Promise<T> {
   const stepMs = 100
   for (let turn = 0; turn < 1200; turn += 1) {
-    await new Promise((done) => setTimeout(done, stepMs))
+    await untilIdle(stepMs)
     world.steward.clock.jump((stepMs / 1000) * (speed - 1))
     const found = await pve()
     if (found !== null) return found
   }
   throw new Error('waited in vain')
+}
+
+/** Each jump makes Steward read the whole cluster. On a busy machine that alone would leave no time for the runs. */
+async function untilIdle(stepMs: number) {
+  for (let waits = 0; waits < 20; waits += 1) {
+    const before = performance.eventLoopUtilization()
+    await new Promise((done) => setTimeout(done, stepMs))
+    if (performance.eventLoopUtilization(before).utilization < 0.7) return
+  }
 }
 
 async function setAll(ids: readonly number[], state: string) {

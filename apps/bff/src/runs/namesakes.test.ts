@@ -42,4 +42,4 @@ test("a change without undo also shows the guest's number if another guest has t
   await eventually(async () => !(await world.plan('guest-delete', { vmid: one.vmid })).blocked, 'it to be off')
   await expect(world.start('guest-delete', { vmid: one.vmid }, { confirm: 'twin' })).rejects.toThrow(twin)
   expect((await world.run('guest-delete', { vmid: one.vmid }, { confirm: twin })).state).toBe('succeeded')
-}, 60_000)
+})

@@ -12,7 +12,7 @@ beforeAll(async () => {
   const fingerprint = nodes.find((one) => one.node === node)?.seenHostKey ?? ''
   await world.root.call('confirmHostKey', { ...at, body: { fingerprint } })
   await world.root.call('proveChannel', at)
-}, 60_000)
+})
 afterAll(() => world.end())
 
 type Dump = { nodes: { name: string; network: unknown }[] }
@@ -49,7 +49,7 @@ test('a change of the network stays once a person has confirmed it', async () =>
   const ended = await world.settled(id)
   expect(ended).toMatchObject({ state: 'succeeded', may: { undo: false } })
   expect(JSON.stringify(await network())).toContain('house')
-}, 60_000)
+})
 
 test('without a confirmation the node returns to its former settings, and the run says so', async () => {
   await stage({ comments: 'nobody looks' })
@@ -64,7 +64,7 @@ test('without a confirmation the node returns to its former settings, and the ru
     ['keep', 'failed'],
   ])
   expect(await network()).toEqual(before)
-}, 60_000)
+})
 
 test('a wrong bridge cuts the node off until it takes itself back', async () => {
   await stage({ bridge_ports: '' })
@@ -75,7 +75,7 @@ test('a wrong bridge cuts the node off until it takes itself back', async () => 
   await timerEnds()
   expect(await world.settled(id)).toMatchObject({ state: 'undone', problem: { key: 'network.returned' } })
   expect(await network()).toEqual(before)
-}, 60_000)
+})
 
 test('who cancels the change gets the former settings at once', async () => {
   await stage({ comments: 'not like this' })
@@ -84,7 +84,7 @@ test('who cancels the change gets the former settings at once', async () => {
   await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'cancel' } })
   expect(await world.settled(id)).toMatchObject({ state: 'undone' })
   expect(await network()).toEqual(before)
-}, 60_000)
+})
 
 test('a reload that fails is taken back at once', async () => {
   await stage({ comments: 'broken' })
@@ -92,4 +92,4 @@ test('a reload that fails is taken back at once', async () => {
   const { id } = await start()
   expect(await world.settled(id)).toMatchObject({ state: 'undone', problem: { key: 'engine.task-failed-words' } })
   expect(await network()).toEqual(before)
-}, 60_000)
+})

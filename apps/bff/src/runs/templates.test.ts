@@ -6,7 +6,7 @@ import { cluster, openWorld, type RunWorld } from './testing.ts'
 let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('healthy', 50)
-}, 60_000)
+})
 afterAll(() => world.end())
 beforeEach(async () => {
   await world.simulator.event('storage-set', { storage: 'local', content: 'iso,vztmpl,import' })

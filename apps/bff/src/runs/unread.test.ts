@@ -13,7 +13,7 @@ beforeAll(async () => {
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken.replace(/=.*/, '=00000000-0000-0000-0000-000000000000'))
   steward = await startSteward(environmentOf(simulator, tokenFile))
-}, 60_000)
+})
 afterAll(async () => {
   await steward.end()
   await simulator.stop()

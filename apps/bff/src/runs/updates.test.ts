@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { eventually } from '../testing/steward.ts'
 import { cluster, openWorld, type RunWorld } from './testing.ts'
 
 let world: RunWorld
@@ -12,7 +13,7 @@ beforeAll(async () => {
     await world.root.call('confirmHostKey', { ...at, body: { fingerprint } })
     await world.root.call('proveChannel', at)
   }
-}, 60_000)
+})
 afterAll(() => world.end())
 
 type Dump = { nodes: { name: string }[]; guests: { vmid: number; node: string; state: string }[] }
@@ -40,7 +41,9 @@ test('nodes are updated at night one by one, stop at the first failure, and get 
     expect.objectContaining({ id: 'order', says: expect.objectContaining({ params: { names: 'hazel, rowan' } }) }),
   )
   const part = async (at: number) => (await world.read(id)).runs[at]?.id ?? 0
-  await expect.poll(() => part(1), { timeout: 60_000 }).toBeGreaterThan(0)
+  const secondPart = () => (world.steward.clock.jump(1), part(1))
+  await world.settled(await eventually(() => part(0), 'the first node’s update'))
+  await eventually(secondPart, 'the second node’s update')
   const [hazel, rowan] = [await world.read(await part(0)), await world.settled(await part(1))]
   expect(hazel.state).toBe('succeeded')
   expect(hazel.steps.find((step) => step.id === 'upgrade')?.problem).toMatchObject({
@@ -54,7 +57,7 @@ test('nodes are updated at night one by one, stop at the first failure, and get 
   expect(await world.settled(rowan.id)).toMatchObject({ state: 'succeeded' })
   expect(await places()).toEqual(before)
   expect(await world.plan('cluster-update', { guests: 'migrate' })).toMatchObject({ blocked: true })
-}, 180_000)
+})
 
 test('a refresh that reached no repository has failed, though PVE calls it successful, and others go on', async () => {
   await world.simulator.event('repositories-away', { node: 'hazel' })
@@ -68,4 +71,4 @@ test('a refresh that reached no repository has failed, though PVE calls it succe
   expect(run.problem?.key).toBe('sources.unreachable')
   expect(run.steps[1]?.words).toContain("Temporary failure resolving 'deb.debian.org'")
   await world.simulator.event('repositories-away', { node: 'hazel', on: false })
-}, 60_000)
+})

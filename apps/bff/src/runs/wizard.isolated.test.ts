@@ -31,7 +31,7 @@ beforeAll(async () => {
   await world.root.call('pasteToken', { params: { cluster: second }, body: { token: other.readingToken } })
   await world.root.signIn(second)
   await eventually(async () => (await guestsOf(world.root, second)).length > 0, 'the second cluster')
-}, 60_000)
+})
 afterAll(async () => {
   await world.end()
   await other.stop()

@@ -54,4 +54,4 @@ test('a node that did not answer is not said to have no address, and is asked ag
   expect(screen.queryByText('none available')).toBeNull()
   answers = true
   await screen.findByText('10.0.0.1 · vmbr0', {}, { timeout: 20_000 })
-}, 60_000)
+})

@@ -69,6 +69,8 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
       const now = await lab.read(run)
       // It asks for a command by hand because its node was away.
       if (now.pausedFor === 'person' && now.may.cancel) await decide(run, 'cancel')
+      // A rolling update asks through the part that holds up the others.
+      for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
       return hasStopped(now)
     })
     const now = await lab.read(run)
@@ -76,11 +78,12 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
     const log = now.log.slice(-4).map(({ text }) => text)
     throw new Error(`${now.runbook} neither ends nor asks (${now.pausedFor ?? now.state}): ${log.join(' · ')}`)
   }
-  const { runs } = await stopped(id)
-  for (const run of [...runs.map((part) => part.id), id]) {
+  async function answer(run: number): Promise<void> {
     if (mayRetry && (await lab.read(run)).may.retry) await decide(run, 'retry')
     if ((await stopped(run)).may.giveUp) await decide(run, 'give-up')
   }
+  const { runs } = await stopped(id)
+  for (const run of [...runs.map((part) => part.id), id]) await answer(run)
 }
 
 const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete', 'guest-migrate'])

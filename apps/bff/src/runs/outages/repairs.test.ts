@@ -1,12 +1,11 @@
 import { afterEach, expect, test } from 'vitest'
-import { callAsRoot, guestsOf } from '../../testing/steward.ts'
+import { callAsRoot, eventually, guestsOf } from '../../testing/steward.ts'
 import { cluster, openWorld, params } from '../testing.ts'
 import { hasStopped, openLab, type Lab } from './lab.ts'
 import { rejoin } from './recover.ts'
 
 let lab: Lab
 afterEach(() => lab.end())
-const slow = { timeout: 180_000 }
 
 const open = async () => (lab = await openLab(await openWorld('healthy')))
 const event = (type: string, values: object = {}) => lab.simulator.event(type, { ...values })
@@ -22,104 +21,96 @@ const addToHa = async (sid: string, vmid: number) => {
   )
 }
 
-test(
-  'after a power cut without DNS, a dead node is emptied and removed, and joins again reinstalled',
-  slow,
-  async () => {
-    await open()
-    await addToHa('ct:102', 102)
-    await event('dns-remove-nodes')
-    // A new installation has no address for a second link.
-    const members = ['ash', 'beech', 'chestnut'].map((name) => ` node { name: ${name} }`).join('')
-    await event('corosync-write', { text: `config_version: 9${members}` })
-    await event('guest-set', { vmid: 104, config: { mp0: '/srv/media,mp=/media' } })
-    await callAsRoot(lab.simulator, {
-      method: 'POST',
-      path: '/nodes/beech/vzdump',
-      args: { vmid: '104', storage: 'nas' },
-    })
-    await lab.simulator.advance(120)
-    for (const node of ['ash', 'beech', 'chestnut']) await event('node-power-off', { node })
-    for (const node of ['ash', 'chestnut']) await event('node-power-on', { node })
-    await becomes('beech', 'offline')
-    await lab.until('the others to answer', () =>
-      lab.plan('node-remove', { node: 'beech' }).then(
-        ({ blocked }) => !blocked,
-        () => false,
-      ),
-    )
-    await expect(callAsRoot(lab.simulator, { method: 'GET', path: '/cluster/config/join' })).rejects.toThrow(
-      /hostname lookup 'beech'/,
-    )
+test('after a power cut without DNS, a dead node is emptied and removed, and joins again reinstalled', async () => {
+  await open()
+  await addToHa('ct:102', 102)
+  await event('dns-remove-nodes')
+  // A new installation has no address for a second link.
+  const members = ['ash', 'beech', 'chestnut'].map((name) => ` node { name: ${name} }`).join('')
+  await event('corosync-write', { text: `config_version: 9${members}` })
+  await event('guest-set', { vmid: 104, config: { mp0: '/srv/media,mp=/media' } })
+  await callAsRoot(lab.simulator, {
+    method: 'POST',
+    path: '/nodes/beech/vzdump',
+    args: { vmid: '104', storage: 'nas' },
+  })
+  await lab.simulator.advance(120)
+  for (const node of ['ash', 'beech', 'chestnut']) await event('node-power-off', { node })
+  for (const node of ['ash', 'chestnut']) await event('node-power-on', { node })
+  await becomes('beech', 'offline')
+  await lab.until('the others to answer', () =>
+    lab.plan('node-remove', { node: 'beech' }).then(
+      ({ blocked }) => !blocked,
+      () => false,
+    ),
+  )
+  await expect(callAsRoot(lab.simulator, { method: 'GET', path: '/cluster/config/join' })).rejects.toThrow(
+    /hostname lookup 'beech'/,
+  )
 
-    expect(await lab.carryOut({ runbook: 'guest-start-elsewhere', input: { vmid: 103, target: 'ash' } })).toMatchObject(
-      { state: 'succeeded' },
-    )
-    await event('directory-remove', { node: 'ash', path: '/srv/media' })
-    const restored = await lab.carryOut({
-      runbook: 'guest-restore-elsewhere',
-      input: { vmid: 104, target: 'ash', storage: 'local-lvm' },
-    })
-    const parts = { parts: '/srv/media', target: 'ash' }
-    expect(restored.checks).toContainEqual(
-      expect.objectContaining({ says: { key: 'restore.node-parts', params: parts } }),
-    )
-    expect(restored.problem).toEqual({ key: 'restore.node-parts-failed', params: parts })
+  expect(await lab.carryOut({ runbook: 'guest-start-elsewhere', input: { vmid: 103, target: 'ash' } })).toMatchObject({
+    state: 'succeeded',
+  })
+  await event('directory-remove', { node: 'ash', path: '/srv/media' })
+  const restored = await lab.carryOut({
+    runbook: 'guest-restore-elsewhere',
+    input: { vmid: 104, target: 'ash', storage: 'local-lvm' },
+  })
+  const parts = { parts: '/srv/media', target: 'ash' }
+  expect(restored.checks).toContainEqual(
+    expect.objectContaining({ says: { key: 'restore.node-parts', params: parts } }),
+  )
+  expect(restored.problem).toEqual({ key: 'restore.node-parts-failed', params: parts })
 
-    const removed = await lab.carryOut({ runbook: 'node-remove', input: { node: 'beech' } })
-    expect(removed.checks.map(({ says }) => says.key)).toContain('remove.two-with-ha')
-    expect(removed.next.map(({ runbook }) => runbook)).toEqual(['guest-start-elsewhere', 'guest-discard'])
-    await lab.until('its SSH access to be forgotten', async () =>
-      (await lab.root.call('readChannel', { params })).nodes.every(
-        ({ node, state }) => node !== 'beech' || state === 'off',
-      ),
-    )
+  const removed = await lab.carryOut({ runbook: 'node-remove', input: { node: 'beech' } })
+  expect(removed.checks.map(({ says }) => says.key)).toContain('remove.two-with-ha')
+  expect(removed.next.map(({ runbook }) => runbook)).toEqual(['guest-start-elsewhere', 'guest-discard'])
+  await lab.until('its SSH access to be forgotten', async () =>
+    (await lab.root.call('readChannel', { params })).nodes.every(
+      ({ node, state }) => node !== 'beech' || state === 'off',
+    ),
+  )
 
-    await event('node-reinstall', { node: 'beech' })
-    const discard = { runbook: 'guest-discard', input: { vmid: 104, by: 'ash' } }
-    await lab.until('the new installation', async () =>
-      (await keysOf(discard.runbook, discard.input)).includes('off.reinstalled'),
-    )
-    expect(await lab.carryOut(discard)).toMatchObject({ state: 'succeeded' })
-    await rejoin(lab, 'beech')
-  },
-)
+  await event('node-reinstall', { node: 'beech' })
+  const discard = { runbook: 'guest-discard', input: { vmid: 104, by: 'ash' } }
+  await lab.until('the new installation', async () =>
+    (await keysOf(discard.runbook, discard.input)).includes('off.reinstalled'),
+  )
+  expect(await lab.carryOut(discard)).toMatchObject({ state: 'succeeded' })
+  await rejoin(lab, 'beech')
+})
 
-test(
-  'a node that dies while it is emptied leaves a run that says where its guests are, and offers to start them',
-  slow,
-  async () => {
-    await open()
-    const id = await lab.begin(await lab.plan('node-empty', { node: 'beech' }))
-    // The VM takes much longer to move than the container, which is put where PVE has it before its start.
-    await lab.until(
-      'both migrations',
-      async () => (await truthOf(103))?.lock === 'migrate' && (await lab.read(id)).runs.length === 2,
-    )
-    await event('node-power-off', { node: 'beech' })
-    await event('guest-set', { vmid: 104, node: 'ash', state: 'stopped', lock: 'migrate' })
-    const run = await lab.within(60, async () => {
-      const now = await lab.read(id)
-      return hasStopped(now) && now.next.some(({ runbook }) => runbook === 'guest-clear-lock') && now
-    })
-    expect(run?.guests?.toSorted((a, b) => a.vmid - b.vmid)).toEqual([
-      { vmid: 103, name: 'files', node: 'beech', state: 'offline' },
-      { vmid: 104, name: 'paperless', node: 'ash', state: 'locked' },
-    ])
-    expect(await lab.plan('guest-clear-lock', { vmid: 104 })).toMatchObject({ blocked: false, confirm: 'beech' })
-    expect(await lab.carryOut({ runbook: 'guest-clear-lock', input: { vmid: 104 } })).toMatchObject({
-      state: 'succeeded',
-    })
-    await lab.until('the offer to start it', async () =>
-      (await lab.read(id)).next.some(({ runbook }) => runbook === 'guest-power'),
-    )
-    expect(await lab.carryOut({ runbook: 'guest-power', input: { vmid: 104, action: 'start' } })).toMatchObject({
-      state: 'succeeded',
-    })
-  },
-)
+test('a node that dies while it is emptied leaves a run that says where its guests are, and offers to start them', async () => {
+  await open()
+  const id = await lab.begin(await lab.plan('node-empty', { node: 'beech' }))
+  // The VM takes much longer to move than the container, which is put where PVE has it before its start.
+  await lab.until(
+    'both migrations',
+    async () => (await truthOf(103))?.lock === 'migrate' && (await lab.read(id)).runs.length === 2,
+  )
+  await event('node-power-off', { node: 'beech' })
+  await event('guest-set', { vmid: 104, node: 'ash', state: 'stopped', lock: 'migrate' })
+  const run = await lab.within(60, async () => {
+    const now = await lab.read(id)
+    return hasStopped(now) && now.next.some(({ runbook }) => runbook === 'guest-clear-lock') && now
+  })
+  expect(run?.guests?.toSorted((a, b) => a.vmid - b.vmid)).toEqual([
+    { vmid: 103, name: 'files', node: 'beech', state: 'offline' },
+    { vmid: 104, name: 'paperless', node: 'ash', state: 'locked' },
+  ])
+  expect(await lab.plan('guest-clear-lock', { vmid: 104 })).toMatchObject({ blocked: false, confirm: 'beech' })
+  expect(await lab.carryOut({ runbook: 'guest-clear-lock', input: { vmid: 104 } })).toMatchObject({
+    state: 'succeeded',
+  })
+  await lab.until('the offer to start it', async () =>
+    (await lab.read(id)).next.some(({ runbook }) => runbook === 'guest-power'),
+  )
+  expect(await lab.carryOut({ runbook: 'guest-power', input: { vmid: 104, action: 'start' } })).toMatchObject({
+    state: 'succeeded',
+  })
+})
 
-test('maintenance is done when HA’s guests run on their node, in both directions', slow, async () => {
+test('maintenance is done when HA’s guests run on their node, in both directions', async () => {
   await open()
   await event('guest-set', { vmid: 103, config: { hostpci0: '0000:01:00.0' } })
   await addToHa('ct:104', 104)
@@ -131,7 +122,7 @@ test('maintenance is done when HA’s guests run on their node, in both directio
   expect([back.state, await truthOf(104)]).toMatchObject(['succeeded', { node: 'beech', state: 'running' }])
 })
 
-test('a reboot is shown as that change, and the page of a node without pmxcfs names the service', slow, async () => {
+test('a reboot is shown as that change, and the page of a node without pmxcfs names the service', async () => {
   await open()
   const problemsOf = async (node: string) =>
     (await lab.root.call('listFindings', { params })).rows
@@ -157,15 +148,16 @@ test('a reboot is shown as that change, and the page of a node without pmxcfs na
   })
 })
 
-test('an address for a second network card is in use after it was applied', slow, async () => {
-  await open()
+test('an address for a second network card is in use after it was applied', async () => {
+  // The node takes an unconfirmed change back after 90 simulated seconds, which must outlast a busy machine.
+  lab = await openLab(await openWorld('healthy', 2))
   await event('card-plug', { node: 'beech', iface: 'eno2' })
   await lab.carryOut({ runbook: 'network-edit', input: { node: 'beech', name: 'eno2', cidr: '10.99.1.17/24' } })
   const id = await lab.begin(await lab.plan('network-apply', { node: 'beech' }))
-  const run = await lab.until('the question', async () => {
+  const run = await eventually(async () => {
     const now = await lab.read(id)
     return (hasStopped(now) || now.pausedFor === 'confirmation') && now
-  })
+  }, 'the question')
   expect(run.steps.find((step) => step.id === 'apply')?.state).toBe('done')
   const { nodes } = await lab.simulator.ask<{ nodes: { name: string; network: object[] }[] }>('/world')
   expect(nodes.find(({ name }) => name === 'beech')?.network).toContainEqual(
@@ -173,7 +165,7 @@ test('an address for a second network card is in use after it was applied', slow
   )
 })
 
-test('a VM whose node dies in a migration is not started from a disk that was being copied', slow, async () => {
+test('a VM whose node dies in a migration is not started from a disk that was being copied', async () => {
   await open()
   const config = { scsi1: 'local-lvm:vm-103-disk-1,size=1G' }
   await event('guest-set', { vmid: 103, lock: 'migrate', config })
@@ -187,7 +179,7 @@ test('a VM whose node dies in a migration is not started from a disk that was be
   )
 })
 
-test('before such a VM on shared storage is started, the process that waits for it is ended', slow, async () => {
+test('before such a VM on shared storage is started, the process that waits for it is ended', async () => {
   await open()
   await event('guest-set', { vmid: 103, lock: 'migrate' })
   await event('node-power-off', { node: 'beech' })
@@ -197,7 +189,7 @@ test('before such a VM on shared storage is started, the process that waits for 
   expect([run.state, await truthOf(103)]).toMatchObject(['succeeded', { node: 'ash', state: 'running' }])
 })
 
-test('corosync.conf is changed on the side of a split that has quorum', slow, async () => {
+test('corosync.conf is changed on the side of a split that has quorum', async () => {
   lab = await openLab(await openWorld('split'))
   const members = ['left', 'middle', 'right'].map((name, at) => ({
     name,
@@ -213,22 +205,18 @@ test('corosync.conf is changed on the side of a split that has quorum', slow, as
   expect(run.steps[0]).toMatchObject({ id: 'write', state: 'done' })
 })
 
-test.each([103, 104])(
-  'guest %i of a dead node is removed, also if it was protected just before',
-  slow,
-  async (vmid) => {
-    await open()
-    await event('guest-set', { vmid, lock: 'migrate', config: { protection: 1 } })
-    await event('node-power-off', { node: 'beech' })
-    await becomes('beech', 'offline')
-    const run = await lab.carryOut({ runbook: 'guest-discard', input: { vmid, by: 'ash' } })
-    expect(run.checks).toContainEqual(expect.objectContaining({ id: 'protection', level: 'warning' }))
-    expect(run.steps.some(({ id }) => id === 'end-incoming')).toBe(vmid === 103)
-    expect([run.state, await truthOf(vmid)]).toEqual(['succeeded', undefined])
-  },
-)
+test.each([103, 104])('guest %i of a dead node is removed, also if it was protected just before', async (vmid) => {
+  await open()
+  await event('guest-set', { vmid, lock: 'migrate', config: { protection: 1 } })
+  await event('node-power-off', { node: 'beech' })
+  await becomes('beech', 'offline')
+  const run = await lab.carryOut({ runbook: 'guest-discard', input: { vmid, by: 'ash' } })
+  expect(run.checks).toContainEqual(expect.objectContaining({ id: 'protection', level: 'warning' }))
+  expect(run.steps.some(({ id }) => id === 'end-incoming')).toBe(vmid === 103)
+  expect([run.state, await truthOf(vmid)]).toEqual(['succeeded', undefined])
+})
 
-test('a migration whose node has died offers no start from the disk that it was copying', slow, async () => {
+test('a migration whose node has died offers no start from the disk that it was copying', async () => {
   await open()
   await event('guest-set', { vmid: 103, config: { scsi1: 'local-lvm:vm-103-disk-1,size=64G' } })
   const id = await lab.begin(await lab.plan('guest-migrate', { vmid: 103, target: 'ash' }))
@@ -243,7 +231,7 @@ test('a migration whose node has died offers no start from the disk that it was 
   expect(run.next).toEqual([])
 })
 
-test('a container that does not start after its migration is offered the way back', slow, async () => {
+test('a container that does not start after its migration is offered the way back', async () => {
   await open()
   await event('guest-set', { vmid: 104, config: { mp0: '/srv/media,mp=/media,shared=1' } })
   await event('directory-remove', { node: 'ash', path: '/srv/media' })
@@ -259,7 +247,7 @@ test('a container that does not start after its migration is offered the way bac
   expect(await truthOf(104)).toMatchObject({ node: 'beech', state: 'running' })
 })
 
-test('the plan that copies corosync.conf to a node names a wrong address in it', slow, async () => {
+test('the plan that copies corosync.conf to a node names a wrong address in it', async () => {
   await open()
   await event('corosync-write', { text: 'config_version: 9 node { name: chestnut ring1_addr: 10.77.0.169 }' })
   await event('corosync-stop', { node: 'chestnut' })
@@ -270,7 +258,7 @@ test('the plan that copies corosync.conf to a node names a wrong address in it',
   })
 })
 
-test('another address for a link restarts corosync everywhere, but not while HA could reset a node', slow, async () => {
+test('another address for a link restarts corosync everywhere, but not while HA could reset a node', async () => {
   await open()
   await event('network-stage', { node: 'beech', iface: 'vmbr7', set: { type: 'bridge', cidr: '10.10.10.92/24' } })
   const members = ['ash', 'beech', 'chestnut'].map((name, at) => ({
@@ -289,12 +277,12 @@ test('another address for a link restarts corosync everywhere, but not while HA 
   )
 })
 
-test('a guest in HA’s error state is recovered from a dead node once that state is cleared', slow, async () => {
+test('a guest in HA’s error state is recovered from a dead node once that state is cleared', async () => {
   await open()
   await addToHa('vm:103', 103)
   await event('guest-set', { vmid: 103, state: 'stopped', config: { ide2: 'local:iso/gone.iso,media=cdrom' } })
   const rowOf = async () => (await guestsOf(lab.root, cluster)).find(({ vmid }) => vmid === 103)
-  const { node = '' } = await lab.until('HA to give up', async () => (await rowOf())?.ha === 'error' && truthOf(103))
+  const { node } = await lab.until('HA to give up', async () => (await rowOf())?.ha === 'error' && truthOf(103))
   await event('node-power-off', { node })
   await becomes(node, 'offline')
   await lab.within(150, async () => null)
