@@ -122,7 +122,11 @@ async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
     const now = await lab.read(id)
     const all = [now, ...(await Promise.all(now.runs.map((part) => lab.read(part.id))))]
     const waits = all.find((one) => waitsFor(one, node))
-    if (waits && (await lab.stateOf(node)) !== 'online')
+    const state = await lab.stateOf(node)
+    // An upgrade goes on in the shell of a node that only the cluster has lost.
+    const isWorking =
+      state === 'cut-off' && waits?.steps.some((step) => step.id === 'upgrade' && step.state === 'doing')
+    if (waits && state !== 'online' && !isWorking)
       throw new Error(`${waits.runbook} still waits for its node after a minute (${waits.state})`)
     return 'still running'
   }
