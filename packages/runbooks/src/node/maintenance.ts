@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
 import { quorum } from '../guest/checks.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
-import { nodeName } from '../repair/off.ts'
+import { nodeName, whenNodeFails } from '../repair/off.ts'
 import { say } from '../say.ts'
 import { findHaMoves, stayChecks, type Move } from './moves.ts'
 
@@ -129,8 +129,12 @@ export const emptiedStep = ({ node }: Wanted, guests: readonly GuestNow[]): Step
 })
 
 /** Follows the end of maintenance mode. `guests`: those that HA has moved away. */
-export const returnedStep = (node: string, guests: readonly GuestNow[]): Step => ({
-  id: 'returned',
-  title: say('maintenance.wait-end', { node }),
-  ...arrivalOf(guests, (there) => there === node),
-})
+export function returnedStep(node: string, guests: readonly GuestNow[]): Step {
+  const arrival = arrivalOf(guests, (there) => there === node)
+  return {
+    id: 'returned',
+    title: say('maintenance.wait-end', { node }),
+    ...arrival,
+    abortReason: async (pve) => (await whenNodeFails(pve, node)) ?? (await arrival.abortReason?.(pve)) ?? null,
+  }
+}

@@ -36,3 +36,9 @@ export const declaredOff = (nodes: readonly string[], life?: NodeLife): { text: 
     count: nodes.length,
   }),
 })
+
+/** Ends a long wait that needs this node, when the node has failed. */
+export async function whenNodeFails(pve: PveReader, node: string): Promise<Said | null> {
+  if ((await pve.cluster.nodes()).some(({ name, online }) => name === node && online)) return null
+  return isGone(await pve.node.life(node)) ? say('engine.node-offline', { node }) : null
+}

@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { pveAct, type PveAct } from '../acts.ts'
 import { warn, type Step } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
+import { whenNodeFails } from '../repair/off.ts'
 import { say } from '../say.ts'
 
 /** Ceph before a node reboots. */
@@ -110,6 +111,7 @@ const recoveryStep = (node: string, { osds, degraded }: CephBefore): Step => ({
     if (osds.some((id) => !now.osds.includes(id))) return say('ceph.osds-down', { node })
     return now.degraded > degraded ? say('ceph.degraded') : null
   },
+  abortReason: (pve) => whenNodeFails(pve, node),
   waitSec: recoverySec,
   undo: 'nothing-to-undo',
 })
