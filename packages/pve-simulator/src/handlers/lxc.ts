@@ -1,5 +1,6 @@
 import { allocateDrives, checkDrives } from '../guests/drives.ts'
 import { needContainerRights } from '../access/guest-rights.ts'
+import { cardFault, cardsOf } from '../guests/cards.ts'
 import { digestOf, needDigest } from '../guests/digest.ts'
 import { lockedText, needUnlocked, needWritable, takeFlock, withFlock } from '../guests/files.ts'
 import { processEnds, shutDownContainer } from '../guests/power.ts'
@@ -158,6 +159,11 @@ async function put(call: Call): Promise<null> {
     needDigest(call, guest)
     needWritable(call.world, guest)
     checkChange(guest, set, remove)
+    // Unlike a VM, a container keeps nothing of a change whose card could not be connected.
+    for (const [key, value] of isRunning(guest) ? cardsOf(set) : []) {
+      const fault = /link_down=1/.test(String(value)) ? undefined : cardFault(call.world.node(guest.node), value)
+      if (fault) throw badParams({ [key]: `unable to hotplug ${key}: ${fault.text}` })
+    }
     for (const key of remove) {
       if (guest.config[key] !== undefined && !takesAtOnce(guest, key, null)) guest.pendingDelete.add(key)
       else {
