@@ -149,8 +149,9 @@ test('a full disk stops the run, and the remaining files are named and removed',
 })
 
 test('a clone is possible as soon as its full storage has room again', async () => {
-  const template = (await guestsOf(world.root, cluster)).find(({ name }) => name === 'debian-13')
-  const isBlocked = async () => (await world.plan('template-test', { vmid: template?.vmid })).blocked
+  const { guests } = await world.simulator.ask<Dump>('/world')
+  const vmid = guests.find(({ config }) => config['name'] === 'debian-13')?.vmid
+  const isBlocked = async () => (await world.plan('template-test', { vmid })).blocked
   await world.simulator.event('storage-fill', { storage: 'nas', percent: 100 })
   await eventually(() => (world.steward.clock.jump(5), isBlocked()), 'the full storage to be read')
   await world.simulator.event('storage-fill', { storage: 'nas', percent: 40 })

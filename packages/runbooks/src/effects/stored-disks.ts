@@ -12,7 +12,7 @@ export type StoredDisk = Disk & { storage: string; traits: StorageTraits | undef
 export async function storedDisks(
   values: ConfigValues,
   context: Context,
-  isWanted = isDataDisk,
+  isWanted: (disk: Disk) => boolean = isDataDisk,
 ): Promise<StoredDisk[]> {
   const traits = await context.once('traits', '', () => context.pve.safety.storageTraits())
   return parseDisks(values).flatMap((disk) =>
