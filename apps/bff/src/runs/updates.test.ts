@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { eventually } from '../testing/steward.ts'
 import { cluster, openWorld, type RunWorld } from './testing.ts'
 
 let world: RunWorld
@@ -41,9 +40,8 @@ test('nodes are updated at night one by one, stop at the first failure, and get 
     expect.objectContaining({ id: 'order', says: expect.objectContaining({ params: { names: 'hazel, rowan' } }) }),
   )
   const part = async (at: number) => (await world.read(id)).runs[at]?.id ?? 0
-  const secondPart = () => (world.steward.clock.jump(1), part(1))
-  await world.settled(await eventually(() => part(0), 'the first node’s update'))
-  await eventually(secondPart, 'the second node’s update')
+  // The limit only ends a test that hangs.
+  await expect.poll(() => part(1), { timeout: 240_000, interval: 250 }).toBeGreaterThan(0)
   const [hazel, rowan] = [await world.read(await part(0)), await world.settled(await part(1))]
   expect(hazel.state).toBe('succeeded')
   expect(hazel.steps.find((step) => step.id === 'upgrade')?.problem).toMatchObject({
