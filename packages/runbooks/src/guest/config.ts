@@ -54,7 +54,7 @@ export type ConfigFacts = GuestFacts &
     addresses?: AddressFacts | null
     /** Network cards that the node could not connect after the change. Absent in older records. */
     cards?: PartProblem[]
-    /** The memory settings of a VM after the change. Absent in older records. */
+    /** The memory settings of a VM after the change. Not stored by earlier releases. */
     memoryAfter?: ConfigValues
     cpusAfter?: ConfigValues
   }

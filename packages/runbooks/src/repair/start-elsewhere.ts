@@ -32,7 +32,7 @@ type Facts = {
   missing: readonly FiledDisk[] | null
   /** For disks on the target's own storages: their age. */
   replica: { ageSec: number | null } | null
-  /** A migration was interrupted, so a disk on the target's own storage may be a part of one. Absent in older records. */
+  /** An interrupted migration may have left a half-copied disk on the target. Not stored by earlier releases. */
   mayBePartial?: boolean
   leavesFolder: boolean
 }
