@@ -87,6 +87,8 @@ export type RunCheck = {
   instead?: { runbook: string; input: unknown }
   /** The problem ends by itself, so a scheduled run waits for that. */
   passes?: true
+  /** A warning about what Steward could not check. A harmless change still starts with one press. */
+  unchecked?: true
   /** The problem behind it, for the texts `rules:<rule>.*`. `id` is null if the list of problems does not show it. */
   problem?: { id: string | null; rule: string; params: Record<string, string | number> }
   /** A block that an administrator may override, by sending this key in `override`. */

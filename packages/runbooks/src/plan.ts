@@ -27,9 +27,11 @@ export async function makePlan(
   book: Runbook,
   input: unknown,
   pve: PveReader,
-  { wayOf = byHand, overrides = [] }: { wayOf?: WayOf; overrides?: readonly string[] } = {},
+  { readWays, overrides = [] }: { readWays?: () => Promise<WayOf>; overrides?: readonly string[] } = {},
 ): Promise<Planned> {
   const facts = await book.read(input, pve)
+  // Only now: a reading over SSH may have found that the node shows another host key.
+  const wayOf = (await readWays?.()) ?? byHand
   const own = planOf(book, input, facts, { wayOf })
   if (own.blocked) return own
   const declared = effectsOf(book, { input, facts }, book.steps(input, facts, knownTo({ steps: [] })))

@@ -110,7 +110,7 @@ test('“why is it stuck?” names the process that holds the lock file, to peop
   await prove('cellar')
   expect(await why()).toMatchObject({
     verdict: 'held-by-process',
-    params: { pid: 4711, command: 'task' },
+    params: { pid: 4711, command: 'qm' },
   })
   const lena = world.steward.browser()
   await lena.signIn(cluster, 'lena@pve')
@@ -195,15 +195,27 @@ describe('a run', () => {
     await eventually(async () => (await world.read(id)).pausedFor === 'person', 'the run to wait for a person')
   })
 
-  test('sends nothing and asks a person if the node shows another host key, and continues when the work is done', async () => {
+  test('is planned by hand if a reading for its plan meets another host key', async () => {
     await prove('attic')
     await world.simulator.event('ssh-host-key-renew', { node: 'attic' })
-    const { id, plan } = await world.start('guest-clear-lock', input)
+    const { plan } = await world.start('guest-clear-lock', input)
+    expect(plan.steps[0]?.act).toMatchObject({ by: 'hand', command: 'pct unlock 108' })
+  })
+
+  test('sends nothing and asks a person if the node shows another host key, and continues when the work is done', async () => {
+    await world.end()
+    world = await openWorld('maintenance')
+    await prove('alder')
+    await world.simulator.event('ssh-host-key-renew', { node: 'alder' })
+    const { id, plan } = await world.start('node-maintenance', { node: 'alder', on: true })
     expect(plan.steps[0]?.act).toMatchObject({ by: 'ssh' })
     await eventually(async () => (await world.read(id)).pausedFor === 'person', 'the run to wait for a person')
     const run = await world.read(id)
-    expect(run.steps[0]?.act).toMatchObject({ by: 'hand', command: 'pct unlock 108' })
-    await world.simulator.event('guest-set', { vmid: 108, lock: null })
+    expect(run.steps[0]?.act).toMatchObject({
+      by: 'hand',
+      command: 'ha-manager crm-command node-maintenance enable alder',
+    })
+    await world.simulator.event('node-maintenance', { node: 'alder', on: true })
     expect((await world.settled(id)).state).toBe('succeeded')
   })
 

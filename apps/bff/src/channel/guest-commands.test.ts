@@ -50,6 +50,16 @@ describe('the process that holds a guest’s lock file', () => {
   })
 })
 
+test('the type of each path is shown, and nothing in a path is run', () => {
+  node.write('/srv/my photos/.keep', '')
+  node.write('/dev/.keep', '')
+  symlinkSync('/dev/null', `${node.root}/dev/ttyUSB0`)
+  symlinkSync('/nowhere', `${node.root}/dev/unplugged`)
+  const paths = ['/srv/my photos', '/dev/ttyUSB0', '/dev/.keep', '/dev/unplugged', '/srv/*', '/srv/$(echo my) photos']
+  const { status, out } = node.send({ name: 'path-types', content: `${paths.join('\n')}\n` })
+  expect([status, out]).toEqual([0, 'directory\ndevice\nother\nmissing\nmissing\nmissing\n'])
+})
+
 describe('a guest’s configuration', () => {
   const from = '/etc/pve/nodes/barn/qemu-server/100.conf'
   const to = '/etc/pve/nodes/attic/qemu-server/100.conf'

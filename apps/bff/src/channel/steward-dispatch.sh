@@ -584,6 +584,20 @@ show_upgrade() {
   tail -n +2 "$log" 2>/dev/null | tail -n 40 | head -c "$((longest - 200))"
 }
 
+# Only the type of each path is shown, never its content. A mount that hangs ends the list early.
+show_path_types() {
+  read_input "$1" '/[^[:cntrl:]]*'
+  note info "runs: $asked"
+  # shellcheck disable=SC2016
+  types=$(printf '%s' "$text" | clean timeout -s KILL 5 sh -c 'while IFS= read -r path; do
+    if [ -d "$0$path" ]; then echo directory
+    elif [ -b "$0$path" ] || [ -c "$0$path" ]; then echo device
+    elif [ -e "$0$path" ]; then echo other
+    else echo missing; fi
+  done' "$root" 2>/dev/null 4>&-)
+  printf '%s\n' "$types"
+}
+
 # A sensor that sleeps cannot be read; the others still count.
 show_temperatures() {
   note info "runs: $asked"
@@ -614,6 +628,7 @@ case $asked in
   'pct unlock '*) words 3 && vmid "$3" && run 30 pct unlock "$3" ;;
   'pct unmount '*) words 3 && vmid "$3" && run 60 pct unmount "$3" ;;
   'lock-holders '*) words 2 && lock_file "$2" && lock_holders "$2" ;;
+  'path-types '*) words 2 && bytes "$2" && show_path_types "$2" ;;
   'guest-config move '*) words 6 && kind "$3" && vmid "$4" && node "$5" && node "$6" && move_config "$3" "$4" "$5" "$6" ;;
   'zfs list -H -t snapshot -o name -s creation '*) words 10 && dataset "${10}" && run 20 zfs list -H -t snapshot -o name -s creation "${10}" ;;
   'systemctl is-active '*) words 3 && service "$3" && run 20 systemctl is-active "$3" ;;

@@ -129,7 +129,7 @@ export function createPlannedStarts(deps: Deps): PlannedStarts {
 function doubtIn({ plan, record }: StoredRun, planned: PlannedStart, made: Made): Doubt | null {
   const known = new Set(plan.checks.map(keyOf))
   const [against] = made.plan.checks
-    .filter(({ level }) => level !== 'ok')
+    .filter(({ level, unchecked }) => level !== 'ok' && !unchecked)
     // A person who starts it now has seen the warnings.
     .filter((check) => check.level === 'block' || (planned.until !== null && !known.has(keyOf(check))))
     .toSorted((a, b) => Number(a.passes ?? false) - Number(b.passes ?? false))

@@ -153,7 +153,7 @@ export function createPlanner({
     // A hidden guest looks missing to the person.
     const find = () => Promise.resolve(null)
     const seen = kind === 'guest' && isHidden(person, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
-    const made = await makePlan(book, parsed, seen, { wayOf: await waysFor(person), overrides }).catch(
+    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(person), overrides }).catch(
       (error: unknown) => planUnread(book, parsed, { error, pve: seen }),
     )
     const settled: Json = JSON.parse(JSON.stringify(made.settled))

@@ -8,7 +8,7 @@ import { needsPerson } from './run-states.ts'
 import { useRuns } from './use-runs.ts'
 import { newKey, toSearch, type Wanted } from './wanted.ts'
 
-/** Nothing is lost, nothing is switched off, and no check has anything to say: a plan would only be in the way. */
+/** Nothing is lost, nothing is switched off, and no check has found anything: a plan would only be in the way. */
 export const isHarmless = ({ blocked, busyWith, confirm, needsRoot, impact, checks }: RunPlan): boolean =>
   !blocked &&
   busyWith === null &&
@@ -16,7 +16,7 @@ export const isHarmless = ({ blocked, busyWith, confirm, needsRoot, impact, chec
   !needsRoot &&
   impact.data === 'none' &&
   (impact.downtime === 'none' || impact.downtime === 'maybe') &&
-  checks.every(({ level }) => level === 'ok')
+  checks.every(({ level, unchecked }) => level === 'ok' || unchecked)
 
 /**
  * Starts a run without leaving the page. Harmless runs start at once, all others open their plan. The run's own page

@@ -3,7 +3,7 @@ import { hang, powerOff, powerOn } from '../cluster/boot.ts'
 import { corosyncText } from '../cluster/corosync-file.ts'
 import { configurationChanges, membershipChanges, settleMembership, votesChange } from '../cluster/membership.ts'
 import { reinstall } from '../cluster/reinstall.ts'
-import { removeDirectory } from '../guests/bind-mounts.ts'
+import { removePath } from '../guests/host-paths.ts'
 import { holdFlock, powersItselfOff, processEnds, processStarts } from '../guests/power.ts'
 import { found } from '../handlers/cluster-config.ts'
 import { setService } from '../handlers/node-admin.ts'
@@ -257,7 +257,7 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     reinstall(node)
     powerOn(world, node)
   },
-  'directory-remove': (world, body) => removeDirectory(nodeOf(world, body), textOf(body, 'path') ?? ''),
+  'directory-remove': (world, body) => removePath(nodeOf(world, body), textOf(body, 'path') ?? ''),
   'dns-remove-nodes': removeFromDns,
   'node-hang': (world, body) => hang(world, nodeOf(world, body), true),
   'node-unhang': (world, body) => hang(world, nodeOf(world, body), false),
@@ -392,6 +392,8 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     world.cephCluster = makeCeph(given, [...world.nodes.keys()], textOf(body, 'message'))
   },
   'guest-cleanup-wait': (world, body) => holdFlock(world, guestOf(world, body), numberOf(body, 'seconds') ?? 30),
+  'guest-lock-file-hold': (world, body) =>
+    holdFlock(world, guestOf(world, body), numberOf(body, 'seconds') ?? 3600, textOf(body, 'command') ?? 'flock'),
   'certificate-renew': renewCertificate,
   'token-revoke': revokeToken,
   'acl-clear': clearAcl,

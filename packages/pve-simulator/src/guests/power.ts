@@ -22,8 +22,9 @@ function cleanUp(world: World, guest: Guest, stoppedAt: number): void {
   holdFlock(world, guest, 30)
 }
 
-export function holdFlock(world: World, guest: Guest, seconds: number): void {
-  const owner = {}
+/** `command`: the name of the process; by default PVE's own clean-up. */
+export function holdFlock(world: World, guest: Guest, seconds: number, command = 'qm'): void {
+  const owner = { command }
   void guest.flock.take(owner, 60, world.scheduler).then((got) => {
     if (got) world.scheduler.after(seconds, () => guest.flock.release(owner))
   })

@@ -3,9 +3,9 @@ import { drivesOf, isRunning, isTemplate, lockOf, maxCpu, maxMemory, type Guest 
 import { hasKvm, type Node } from '../world/node.ts'
 import { volumesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
-import { lacksBindMount } from './bind-mounts.ts'
 import { cardFault, cardsOf } from './cards.ts'
 import { goneStorage, lockedText, missingVolume, needWritable, takeFlock } from './files.ts'
+import { missingPath } from './host-paths.ts'
 import { applyPending, processStarts } from './power.ts'
 
 /** Guests whose names begin like this fail at every start, so that this can be tried. */
@@ -104,6 +104,7 @@ function refuseHardware(world: World, node: Node, guest: Guest, worker: Worker):
   if (missing !== undefined) throw new Error(`volume '${missing}' does not exist`)
   connectCards(node, guest, worker)
   refuseDevices(world, guest)
+  refusePaths(node, guest)
   const kvm = String(guest.config.kvm ?? '1') !== '0'
   if (kvm && !hasKvm(node))
     throw new Error(
@@ -118,6 +119,14 @@ function refuseHardware(world: World, node: Node, guest: Guest, worker: Worker):
     worker.log("qemu-system-x86_64: cannot set up guest memory 'pc.ram': Cannot allocate memory")
   if (maxMemory(guest) > node.memory || String(guest.config.name ?? '').startsWith(neverStarts))
     throw new Error('start failed: QEMU exited with code 1')
+}
+
+function refusePaths(node: Node, guest: Guest): void {
+  const lacking = missingPath(node, guest)
+  if (!lacking) return
+  const port = /^(serial|parallel)/.exec(lacking.key)?.[1]
+  if (port !== undefined) throw new Error(`no such ${port} device`)
+  throw new Error(`stat for '${lacking.path}' failed - No such file or directory`)
 }
 
 /** qemu-server: src/PVE/QemuServer/PCI.pm, reserve_pci_usage */
@@ -174,7 +183,9 @@ export async function startContainer(world: World, guest: Guest, worker: Worker,
   const missing = missingVolume(world, guest)
   if (missing !== undefined) throw new Error(`volume '${missing}' does not exist`)
   connectCards(world.node(guest.node), guest, worker)
-  if (String(guest.config.hostname ?? '').startsWith(neverStarts) || lacksBindMount(world.node(guest.node), guest)) {
+  const lacking = missingPath(world.node(guest.node), guest)
+  if (lacking?.key.startsWith('dev')) throw new Error(`Device ${lacking.path} does not exist`)
+  if (String(guest.config.hostname ?? '').startsWith(neverStarts) || lacking) {
     worker.log(`run_buffer: 571 Script exited with status 255`)
     throw new Error(`startup for container '${guest.vmid}' failed`)
   }

@@ -10,9 +10,10 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, extname, join } from 'node:path'
+import { dirname, extname, join, normalize } from 'node:path'
 import { corosyncText } from '../cluster/corosync-file.ts'
 import { worldEvents } from '../control/world-events.ts'
+import { hasPath, hostPathsOf } from '../guests/host-paths.ts'
 import { UsageError } from '../usage-error.ts'
 import type { Guest } from '../world/guest.ts'
 import { isSeen, runs, type Node } from '../world/node.ts'
@@ -90,6 +91,23 @@ export class NodeFolder {
         write(join(folder, name.slice('snippets/'.length)), text ?? '')
     }
     this.#fillGuests(world, node)
+    this.#fillHostPaths(world, node)
+  }
+
+  /** Those of all guests, because a guest may be about to move here. */
+  #fillHostPaths(world: World, node: Node): void {
+    for (const { path } of [...world.guests.values()].flatMap(hostPathsOf)) {
+      const place = this.#at(normalize(path))
+      if (place === `${this.#root}/`) continue
+      if (!hasPath(node, path)) rmSync(place, { recursive: true, force: true })
+      else if (existsSync(place)) continue
+      else if (!isDevice(path)) mkdirSync(place, { recursive: true })
+      else {
+        mkdirSync(dirname(place), { recursive: true })
+        // Only root could create a real device.
+        symlinkSync('/dev/null', place)
+      }
+    }
   }
 
   #fillSystem(node: Node): void {
@@ -164,6 +182,9 @@ export class NodeFolder {
   }
 }
 
+/** Directories of devices, such as /dev/dri, are bound as a whole. */
+const isDevice = (path: string): boolean => /^\/dev\/(?!(?:dri|snd|serial\/by-id|bus\/usb(?:\/\d+)?)$)/.test(path)
+
 const corosyncShared = 'etc/pve/corosync.conf'
 const corosyncLocal = 'etc/corosync/corosync.conf'
 const authorizedKeys = 'etc/pve/priv/authorized_keys'
@@ -182,10 +203,9 @@ function holdLock(proc: string, { type, vmid, flock: { owner } }: Guest): void {
   const folder = join(proc, String('task' in owner && isTask(owner.task) ? owner.task.pid : 4711))
   const file = type === 'qemu' ? `qemu-server/lock-${vmid}.conf` : `lxc/pve-config-${vmid}.lock`
   for (const made of ['fd', 'fdinfo']) mkdirSync(join(folder, made), { recursive: true })
-  writeFileSync(join(folder, 'comm'), 'task\n')
-  rmSync(join(folder, 'fd/3'), { force: true })
-  symlinkSync(`/run/lock/${file}`, join(folder, 'fd/3'))
-  writeFileSync(join(folder, 'fdinfo/3'), 'pos:\t0\nlock:\t1: FLOCK  ADVISORY  WRITE 1 00:19:1 0 EOF\n')
+  writeFileSync(join(folder, 'comm'), `${'command' in owner ? String(owner.command) : 'task'}\n`)
+  symlinkSync(`/run/lock/${file}`, join(folder, `fd/${vmid}`))
+  writeFileSync(join(folder, `fdinfo/${vmid}`), 'pos:\t0\nlock:\t1: FLOCK  ADVISORY  WRITE 1 00:19:1 0 EOF\n')
 }
 const isTask = (value: unknown): value is { pid: number } =>
   typeof value === 'object' && value !== null && 'pid' in value && typeof value.pid === 'number'

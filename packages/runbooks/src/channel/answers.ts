@@ -101,3 +101,12 @@ export function heldNetworkIn(output: string): HeldNetwork | null {
     file,
   }
 }
+
+const pathTypes = ['directory', 'device', 'other', 'missing'] as const
+export type PathType = (typeof pathTypes)[number]
+
+/** Parses `path-types`. The list ends before the first path that did not answer, such as a mount that hangs. */
+export function pathTypesIn(output: string): PathType[] {
+  const found = output.split('\n').map((line) => pathTypes.find((type) => type === line))
+  return found.slice(0, [...found, undefined].indexOf(undefined)).filter((type) => type !== undefined)
+}

@@ -41,6 +41,11 @@ const Dataset = z
   .string()
   .max(255)
   .regex(/^[A-Za-z][\w.:/-]*\/(?:vm|subvol)-[\w.-]+$/)
+/** Absolute paths, one a line. */
+const PathList = z
+  .string()
+  .max(16_000)
+  .regex(/^(?:\/\P{Cc}*\n)+$/u)
 const AptFile = z
   .string()
   .max(150)
@@ -64,6 +69,8 @@ const Command = z.discriminatedUnion('name', [
    * storage stay behind. Refused while the former node is online.
    */
   z.object({ name: z.literal('guest-config-move'), kind: Kind, vmid: Vmid, from: NodeName, to: NodeName }),
+  /** The type of each path in `content`, one a line, for `pathTypesIn`. PVE's API cannot tell whether a path exists. */
+  z.object({ name: z.literal('path-types'), content: PathList }),
   /** One `dataset@snapshot` a line, the oldest first. PVE's API lists only its own snapshots. */
   z.object({ name: z.literal('zfs-snapshots'), dataset: Dataset }),
   z.object({ name: z.literal('service-state'), service: Service }),
@@ -185,6 +192,8 @@ export function commandWords(given: ShellCommand): readonly string[] {
       return ['lock-holders', lockFileOf(command.kind, command.vmid)]
     case 'guest-config-move':
       return ['guest-config', 'move', command.kind, String(command.vmid), command.from, command.to]
+    case 'path-types':
+      return ['path-types', bytesOf(command.content)]
     case 'zfs-snapshots':
       return ['zfs', 'list', '-H', '-t', 'snapshot', '-o', 'name', '-s', 'creation', command.dataset]
     case 'service-state':
@@ -286,6 +295,8 @@ export function commandText(command: ShellCommand): string {
       const [from, to] = [command.from, command.to].map((node) => configFile({ ...command, node }))
       return `test ! -e ${to} && mv ${from} ${to}`
     }
+    case 'path-types':
+      return shellLine(['stat', '-L', '-c', '%F', ...command.content.split('\n').filter(Boolean)])
     case 'ghost-list':
       return listing(command.node)
     case 'ghost-remove':
@@ -381,6 +392,7 @@ const writes = new Set<ShellCommand['name']>([
 /** Without these services the cluster file system or the whole cluster stops, and HA may reset the node. */
 const vital = new Set<PveService>(['corosync', 'pve-cluster'])
 
+export const isPathList = (text: string): boolean => PathList.safeParse(text).success
 export const isDataset = (text: string): boolean => Dataset.safeParse(text).success
 
 /** The damage that a mistake with this command can do. */

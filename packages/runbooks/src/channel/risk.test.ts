@@ -29,7 +29,7 @@ function planOf(command: ShellCommand, more: Partial<Step> = {}) {
     impact: () => ({ downtime: 'none', data: 'none', says: null }),
     needs: () => [],
   })
-  return makePlan(book, {}, pve, { wayOf: (node) => (node === 'attic' ? 'ssh' : 'hand') })
+  return makePlan(book, {}, pve, { readWays: async () => (node) => (node === 'attic' ? 'ssh' : 'hand') })
 }
 const guard = () => Promise.resolve(null)
 

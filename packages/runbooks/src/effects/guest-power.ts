@@ -49,11 +49,13 @@ export async function checkStart(effect: StartsGuest, context: Context): Promise
       : []),
   ]
   return {
-    checks: [...ha, ...(optional ? obstacles.map(({ id, says }) => warn(id, says)) : obstacles)],
+    checks: [...ha, ...(optional ? obstacles.map(asWarning) : obstacles)],
     storages: parseDisks(known).flatMap(({ role, storage }) => (storage === null || role === 'unused' ? [] : storage)),
     replaces: ['ha-service-error', 'vcpus-over-node', ...(values ? readAgain : [])],
   }
 }
+
+const asWarning = (check: RunCheck): RunCheck => (check.level === 'warning' ? check : warn(check.id, check.says))
 
 const readAgain = ['bridge-missing-on-node', 'storage-gone-in-use', 'storage-unavailable', 'storage-disabled-in-use']
 

@@ -13,6 +13,11 @@ const known: readonly (readonly [RegExp, (found: RegExpExecArray) => Said])[] = 
   [/storage '([^']+)' is not online/, ([, storage = '']) => say('engine.storage-offline', { storage })],
   [/storage '([^']+)' does not exist/, ([, storage = '']) => say('engine.no-storage', { storage })],
   [/bridge '([^']+)' does not exist/, ([, bridge = '']) => say('engine.no-bridge', { bridge })],
+  [
+    /(?:stat for '|Device |directory ')(\/[^']+?)'? (?:failed - No such file|does not exist)/,
+    ([, path = '']) => say('engine.no-path', { path }),
+  ],
+  [/no such (?:serial|parallel) device/, () => say('engine.no-port')],
   [/cluster not ready - no quorum|no quorum/i, () => say('engine.no-quorum')],
 ]
 

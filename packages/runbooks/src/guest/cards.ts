@@ -6,14 +6,16 @@ import { say } from '../say.ts'
 
 type Lines = Readonly<Record<string, string | null>>
 /** Why PVE could not start a guest, or attach one of its parts. `isSure`: false if it might still succeed. */
-export type PartProblem = { part: string; isSure: boolean; says: Said }
+export type PartProblem = { part: string; isSure: boolean; says: Said; unchecked?: true }
 type Place = { kind: GuestKind; node: string }
 
 /**
  * `isNow`: PVE attaches the part as a step of the change. Otherwise PVE accepts the change, and a later start fails.
  */
 export const partProblemChecks = (all: readonly PartProblem[] = [], isNow = true): RunCheck[] =>
-  all.map(({ part, isSure, says }) => (isNow && isSure ? block(part, says) : warn(part, says)))
+  all.map(({ part, isSure, says, unchecked }) =>
+    isNow && isSure ? block(part, says) : { ...warn(part, says), ...(unchecked && { unchecked }) },
+  )
 
 /** Length limit of the kernel for interface names. */
 const longestName = 15

@@ -21,8 +21,22 @@ export function quorum({ quorate }: Pick<GuestFacts, 'quorate'>): RunCheck {
   return quorate ? ok('quorum', say('check.quorum-ok')) : block('quorum', say('check.quorum-lost'))
 }
 
-/** The config lock. `allowed`: locks that do not prevent this run (a hibernated guest may be started). */
-export function unlocked({ guest, stuck }: GuestFacts, allowed: readonly string[] = []): RunCheck[] {
+/** The config lock and the lock file. `allowed`: locks that do not prevent this run (a hibernated guest may be started). */
+export const unlocked = (facts: GuestFacts, allowed: readonly string[] = []): RunCheck[] => [
+  ...configLockChecks(facts, allowed),
+  ...lockFileChecks(facts),
+]
+
+/** Every change to a guest takes its lock file, and fails after waiting ten seconds (docs/pve-behaviour.md §5.2). */
+export function lockFileChecks({ guest, lockFile }: GuestFacts): RunCheck[] {
+  if (!guest || !lockFile) return []
+  const { node } = guest
+  if (lockFile.state === 'timed-out') return [warn('lock-file', say('check.lock-file-timed-out', { node }))]
+  const { command, pid } = lockFile
+  return [{ ...block('lock-file', say('check.lock-file-held', { command, pid, node })), passes: true }]
+}
+
+export function configLockChecks({ guest, stuck }: GuestFacts, allowed: readonly string[]): RunCheck[] {
   const lock = guest?.lock
   if (!lock) return []
   if (allowed.includes(lock)) return [ok('lock', say('check.lock-fits', { lock }))]

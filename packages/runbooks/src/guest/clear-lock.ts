@@ -6,7 +6,7 @@ import { block, defineRunbook, ok, type NextRun, type Step, warn } from '../defi
 import type { GuestNow, NodeLife, PveReader } from '../pve-reader.ts'
 import { declaredOff, isGone, offCheck } from '../repair/off.ts'
 import { say, type RunKey } from '../say.ts'
-import { exists, quorum } from './checks.ts'
+import { exists, lockFileChecks, quorum } from './checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
 import { findNewestSnapshot } from './newest-snapshot.ts'
 
@@ -47,7 +47,11 @@ export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockFacts>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readLock(vmid, pve),
   title: ({ vmid }, { guest }) => say('lock.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
+  checks: (_, facts) => [
+    exists(facts),
+    ...(facts.guest ? checksFor(facts, facts.guest) : []),
+    ...lockFileChecks(facts),
+  ],
   steps: (_, facts) => [clearStep(facts, present(facts))],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: (_, facts) => declarationOf(facts)?.text ?? null,

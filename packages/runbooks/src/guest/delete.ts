@@ -7,7 +7,7 @@ import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import { say } from '../say.ts'
-import { exists, unlocked } from './checks.ts'
+import { exists, lockFileChecks, unlocked } from './checks.ts'
 import { clearStep, creationLocks, readLock, type LockFacts } from './clear-lock.ts'
 import { displayName, nameWithVmid, present, Vmid } from './facts.ts'
 import { beforeRemoval, isStill, type BeforeRemoval } from './identity.ts'
@@ -104,11 +104,11 @@ function whenUnseen(error: unknown): [] {
 const ownerless = new Set(['left-over-lock', 'half-made'])
 
 function lockChecks(facts: Facts, guest: GuestNow): RunCheck[] {
-  if (guest.lock === null) return []
+  if (guest.lock === null) return lockFileChecks(facts)
   const leftOver =
     creationLocks.has(guest.lock) && ownerless.has(facts.stuck?.verdict ?? '') && facts.elsewhere === null
   return leftOver && facts.unasked.length === 0
-    ? [warn('lock', say('delete.half-made', { lock: guest.lock }))]
+    ? [warn('lock', say('delete.half-made', { lock: guest.lock })), ...lockFileChecks(facts)]
     : unlocked(facts)
 }
 

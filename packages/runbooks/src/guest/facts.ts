@@ -1,4 +1,4 @@
-import type { GuestNow, PveReader, StuckNow } from '../pve-reader.ts'
+import type { GuestNow, LockFileNow, PveReader, StuckNow } from '../pve-reader.ts'
 
 export { Vmid } from '../fields.ts'
 
@@ -10,15 +10,19 @@ export type GuestFacts = {
   self: boolean
   /** Why it is stuck; only read if it has a lock or was paused because of a write error. */
   stuck: StuckNow | null
+  /** Only present if something holds the guest's lock file. */
+  lockFile?: LockFileNow
 }
 
 export async function readGuest(vmid: number, pve: PveReader): Promise<GuestFacts> {
   const guest = await pve.guest.find(vmid)
+  const lockFile = guest && (await pve.guest.lockFile(guest))
   return {
     guest,
     quorate: await pve.cluster.quorate(guest?.node),
     self: pve.self.vmid === vmid,
     stuck: guest && (guest.lock || guest.qmp === 'io-error') ? await pve.guest.stuck(vmid) : null,
+    ...(lockFile && { lockFile }),
   }
 }
 

@@ -6,7 +6,7 @@ import { path } from '../text.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { exists } from './checks.ts'
+import { exists, lockFileChecks } from './checks.ts'
 import { endAct } from './end-task.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
 import { powerStep, stillThere, stopOf } from './power.ts'
@@ -114,6 +114,7 @@ function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
     ...(waiting ? [ok('task', say('rescue.waits', { type: waiting.type, user: waiting.user }))] : []),
     ...others.map((task) => block(`task-${task.type}`, say('rescue.other-task', { type: task.type, user: task.user }))),
     ...(guest.lock ? [block('lock', say('check.lock', { lock: guest.lock }))] : []),
+    ...lockFileChecks(facts),
     guest.qemuAnswers ? ok('answers', say('rescue.qemu-answers')) : warn('answers', say('rescue.qemu-frozen')),
     ...(waiting
       ? [ok('way', say(oneCall ? 'rescue.one-call' : guest.ha.managed ? 'rescue.by-ha' : 'rescue.two-calls'))]

@@ -52,7 +52,12 @@ async function missed(lines: ConfigValues, more: ReaderParts = {}, read = readNe
       atNextStart: async () => lines,
       runningBeside: async () => [{ name: 'games', values: { hostpci0: '0000:01:00,pcie=1' } }],
     },
-    node: { bridges: async () => null, pciDevices: async () => null, hasMapping: async () => null },
+    node: {
+      bridges: async () => null,
+      pciDevices: async () => null,
+      hasMapping: async () => null,
+      printed: async () => null,
+    },
     storage: {
       on: async () => [
         { storage: 'nas', node: 'alder', content: [], shared: true, free: null, active: false, kind: 'nfs' },
@@ -84,6 +89,7 @@ test('a start requires the guest’s disks and images, but not its cloud-init dr
     unused0: 'local:101/vm-101-gone-7.qcow2',
   }
   expect((await missed(lines)).toSorted(([a], [b]) => (String(a) < String(b) ? -1 : 1))).toEqual([
+    ['host-paths', 'power.paths-unchecked', false],
     ['ide0', 'power.no-media', true],
     ['ide1', 'power.no-storage', true],
     ['sata0', 'power.storage-away', false],
@@ -119,4 +125,16 @@ test('a PCI device that another running VM uses is not available', async () => {
       },
     ),
   ).toEqual([])
+})
+
+test('a path of the wrong type blocks a start, and one that does not respond is a warning', async () => {
+  const lines = { mp0: '/srv/file,mp=/a', mp1: '/mnt/nas,mp=/b', dev0: '/dev/dri' }
+  const printing = (output: string): ReaderParts => ({
+    node: { printed: async () => ({ node: 'alder', status: 0, output, digest: '' }) },
+  })
+  expect(await missed(lines, printing('other\ndirectory\ndirectory\n'))).toEqual([
+    ['mp0', 'power.not-a-directory', true],
+    ['dev0', 'power.not-a-device', true],
+  ])
+  expect(await missed(lines, printing('directory\n'))).toEqual([['host-paths', 'power.path-hangs', false]])
 })

@@ -4,6 +4,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { readCards, type PartProblem } from './cards.ts'
 import { readDevices } from './devices.ts'
+import { readHostPaths } from './host-paths.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
@@ -14,17 +15,18 @@ export async function readNextStart(guest: Place, pve: PveReader): Promise<PartP
 }
 
 /**
- * Disks, images, scripts, bridges and devices in a configuration that PVE would not find at a start (qemu-server:
+ * Disks, images, scripts, bridges, devices and paths in a configuration that PVE would not find at a start (qemu-server:
  * src/PVE/QemuServer.pm, vm_start_nolock). Parts that cannot be checked are left out.
  */
 export async function readStart(lines: ConfigValues, guest: Place, pve: PveReader): Promise<PartProblem[]> {
-  const [disks, files, cards, devices] = await Promise.all([
+  const found = await Promise.all([
     readDisks(guest, lines, pve),
     readFiles(guest, lines, pve),
     readCards(lines, guest, pve),
     readDevices(guest, lines, pve),
+    readHostPaths(guest.node, lines, pve),
   ])
-  return [...disks, ...files, ...cards, ...devices]
+  return found.flat()
 }
 
 /**

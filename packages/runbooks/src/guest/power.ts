@@ -6,7 +6,7 @@ import { path } from '../text.ts'
 import { block, defineRunbook, ok, type Json, type Step, warn } from '../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader, TaskEndNow } from '../pve-reader.ts'
 import { say, type RunKey } from '../say.ts'
-import { exists, notATemplate, quorum, unlocked } from './checks.ts'
+import { configLockChecks, exists, lockFileChecks, notATemplate, quorum } from './checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestFacts } from './facts.ts'
 import { heldByCleanUp } from './lock-file.ts'
 import { readStatePlace, type StatePlace } from './vmstate.ts'
@@ -196,7 +196,8 @@ function checksFor(action: PowerAction, facts: Facts, guest: GuestNow): RunCheck
   return [
     ...(starts || action === 'hibernate' ? [quorum(facts)] : []),
     ...notATemplate(facts),
-    ...unlocked(facts, lockedAllowed(action, guest)),
+    ...configLockChecks(facts, lockedAllowed(action, guest)),
+    ...(isOffAlready(action, guest) || (starts && runs(guest)) ? [] : lockFileChecks(facts)),
     // PVE would shut it down first and then find that it cannot start it.
     ...(action === 'reboot' && guest.kind === 'lxc' && guest.lock !== null
       ? [block('restart', say('power.locked-container'))]

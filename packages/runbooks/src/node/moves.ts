@@ -60,11 +60,17 @@ export const byRoom = (free: ReadonlyMap<string, number>): string[] =>
 const beginningWith = (first: string | undefined, order: readonly string[]): readonly string[] =>
   first !== undefined && order.includes(first) ? [first, ...order.filter((name) => name !== first)] : order
 
+/** Each would be a call over SSH. The plan of the migration itself checks it, right before it starts. */
+const withoutLockFiles = (pve: PveReader): PveReader => ({
+  ...pve,
+  guest: { ...pve.guest, lockFile: () => Promise.resolve(null) },
+})
+
 async function findMove({ vmid, name }: GuestNow, order: readonly string[], pve: PveReader): Promise<Move> {
   let against: Said | null = null
   for (const target of order) {
     const input = { vmid, target, storage: null }
-    const checks = guestMigrate.checks(input, await guestMigrate.read(input, pve))
+    const checks = guestMigrate.checks(input, await guestMigrate.read(input, withoutLockFiles(pve)))
     const stop = checks.find(({ level }) => level === 'block')
     if (!stop) return { vmid, name, target, against: null }
     against ??= stop.says

@@ -137,6 +137,8 @@ export type GuestReader = {
   tasks(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly LiveTask[]>
   /** The newest task that may have changed the guest, so neither a backup nor a console. Needs no Sys.Audit. */
   lastTask(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<LiveTask | null>
+  /** null: nothing shows that the guest's lock file is held. Always null in a run of hundreds. */
+  lockFile(guest: GuestPlace): Promise<LockFileNow | null>
   stuck(vmid: number): Promise<StuckNow>
 
   /** Asks the guest agent, except in a run of many; null when none is configured or the guest is off. */
@@ -160,3 +162,6 @@ export type GuestReader = {
   /** Other running guests of the same node. `name`: the VMID when the person may not see the guest. */
   runningBeside(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly { name: string; values: ConfigValues }[]>
 }
+
+/** `held`: by a process that is not PVE's, as seen over SSH. `timed-out`: without SSH, the last task failed on it. */
+export type LockFileNow = { state: 'held'; pid: number; command: string } | { state: 'timed-out' }

@@ -130,6 +130,7 @@ export const attacks: readonly string[] = [
   'cat /etc/network/interfaces/../../shadow',
   'cat //etc/shadow',
   'cat /etc/network/./interfaces',
+  'path-types /etc/shadow',
   'lock-holders /etc/shadow',
   'lock-holders /var/lock/qemu-server/lock-../../../etc/shadow.conf',
   'lock-holders /var/lock/qemu-server/lock-100.conf/../x.conf',

@@ -184,6 +184,7 @@ export const samples: { [N in ShellCommand['name']]: readonly Extract<ShellComma
     { name: 'lock-holders', kind: 'qemu', vmid: 101 },
     { name: 'lock-holders', kind: 'lxc', vmid: 108 },
   ],
+  'path-types': [{ name: 'path-types', content: '/dev/ttyUSB0\n/srv/my photos\n' }],
   'service-state': [{ name: 'service-state', service: 'pveproxy' }],
   'guest-config-move': [
     { name: 'guest-config-move', kind: 'qemu', vmid: 100, from: 'barn', to: 'attic' },

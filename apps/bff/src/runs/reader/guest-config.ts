@@ -1,23 +1,32 @@
 import type { PveApi } from '@steward/pve-client'
-import type { ConfigNow, GuestNow } from '@steward/runbooks'
+import type { ConfigValues } from '@steward/pve-format'
+import { nextLines, type ConfigNow, type GuestNow } from '@steward/runbooks'
+
+type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
 /** A guest's configuration with its pending changes. */
-export async function readConfig(api: PveApi, guest: Pick<GuestNow, 'kind' | 'node' | 'vmid'>): Promise<ConfigNow> {
+export const readConfig = async (api: PveApi, guest: Place): Promise<ConfigNow> => (await readWhole(api, guest)).config
+
+/** The configuration of the next start. A container's `lxc.mount.entry` has one entry a line. */
+export async function readNextLines(api: PveApi, guest: Place): Promise<ConfigValues> {
+  const { config, raw } = await readWhole(api, guest)
+  const entries = raw.flatMap(([key, value = '']) => (key === 'lxc.mount.entry' ? [value] : []))
+  return { ...nextLines(config), ...(entries.length > 0 && { 'lxc.mount.entry': entries.join('\n') }) }
+}
+
+async function readWhole(api: PveApi, guest: Place): Promise<{ config: ConfigNow; raw: readonly string[][] }> {
   const at = { node: guest.node, vmid: guest.vmid }
-  const [config, pending] = await Promise.all([
+  const [current, changes] = await Promise.all([
     api.call(guest.kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { ...at, current: true }),
     api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at),
   ])
-  const values = textsOf(config.data)
-  return {
-    digest: values['digest'] ?? '',
-    values,
-    pending: Object.fromEntries(
-      pending.data.flatMap((row): [string, string | null][] =>
-        row.pending !== undefined ? [[row.key, row.pending]] : row.delete === undefined ? [] : [[row.key, null]],
-      ),
+  const values = textsOf(current.data)
+  const pending = Object.fromEntries(
+    changes.data.flatMap((row): [string, string | null][] =>
+      row.pending !== undefined ? [[row.key, row.pending]] : row.delete === undefined ? [] : [[row.key, null]],
     ),
-  }
+  )
+  return { config: { digest: values['digest'] ?? '', values, pending }, raw: current.data.lxc ?? [] }
 }
 
 export const textsOf = (config: object): Record<string, string> =>

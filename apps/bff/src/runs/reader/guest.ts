@@ -6,8 +6,10 @@ import type { backupReads } from './backups.ts'
 import { agentReads } from './guest-agent.ts'
 import { readConfig, textsOf } from './guest-config.ts'
 import { findGuest, guestAt } from './guest-status.ts'
+import { readLockFile } from './lock-file.ts'
 import { whenUnread, type Look } from './look.ts'
 import { readMigration } from './migration.ts'
+import type { ShellReads } from './shell-reads.ts'
 import type { StartReads } from './start-reads.ts'
 import { readActiveTasks, readLastTask } from './tasks.ts'
 import type { VmidReads } from './vmids.ts'
@@ -15,11 +17,12 @@ import type { VmidReads } from './vmids.ts'
 type Parts = {
   onGuest: (guest: GuestNow) => void
   backups: ReturnType<typeof backupReads>
+  shell: ShellReads
   starts: StartReads
   vmids: VmidReads
 }
 
-export function guestReader(look: Look, { onGuest, backups, starts, vmids }: Parts): GuestReader {
+export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids }: Parts): GuestReader {
   const { api, asked, clock, cluster, clusterView, shared, user } = look
   return {
     ...snapshotReads(look),
@@ -57,6 +60,7 @@ export function guestReader(look: Look, { onGuest, backups, starts, vmids }: Par
         return tasks.filter((task) => task.id === String(vmid))
       }),
     lastTask: ({ node, vmid }) => asked(() => readLastTask(api(), { node, vmid })),
+    lockFile: (guest) => readLockFile(look, shell, guest),
     stuck: (vmid) =>
       asked(async () => {
         const rights = cluster.userAccess.get(user)?.rights ?? {}

@@ -53,6 +53,9 @@ export type Look = Pick<LookDeps, 'api' | 'clusterView' | 'clock' | 'cluster' | 
   may: PveReader['may']
 }
 
+/** In a run of hundreds, the parts must not send requests of their own. */
+export const isOneOfHundreds = ({ shared }: Look): boolean => shared !== undefined && !shared.isHandful
+
 /** For a reading that is useful but not required. */
 export function whenUnread(error: unknown): null {
   if (error instanceof ReadRefused || error instanceof PveAway) return null

@@ -65,7 +65,7 @@ export function createPveReader({
   return {
     cluster: clusterReads,
     safety: safetyReader(look, clusterReads),
-    guest: guestReader(look, { onGuest, backups, starts, vmids }),
+    guest: guestReader(look, { onGuest, backups, shell, starts, vmids }),
     node: nodeReader(look, { onGuest, shell, starts }),
     storage: storageReader(look, { backups, starts }),
     task: taskReader(look, hide),

@@ -1,16 +1,9 @@
 import { PveError } from '@steward/pve-client'
 import { parseProperty, readInterface } from '@steward/pve-format'
-import {
-  nextLines,
-  PveAway,
-  ReadRefused,
-  type GuestReader,
-  type NodeReader,
-  type StorageReader,
-} from '@steward/runbooks'
+import { PveAway, ReadRefused, type GuestReader, type NodeReader, type StorageReader } from '@steward/runbooks'
 import { asTrouble } from '../errors.ts'
-import { readConfig } from './guest-config.ts'
-import type { Look } from './look.ts'
+import { readNextLines } from './guest-config.ts'
+import { isOneOfHundreds, type Look } from './look.ts'
 import { readVnets } from './vnets.ts'
 
 /** The conditions for a guest's start; each is null if PVE does not report it. */
@@ -27,11 +20,11 @@ const isMissing = (reason: string, volid: string): boolean =>
   // PVE 8 gives no other reason, also for folders without a size.
   (/^volume_size_info on .* failed$/.test(reason.trim()) && !/subvol/.test(volid))
 
-export function startReads({ api, asked, clusterView, clock, may, shared }: Look): StartReads {
-  // In a run of hundreds, the parts must not send requests of their own.
-  const isOneOfMany = shared !== undefined && !shared.isHandful
+export function startReads(look: Look): StartReads {
+  const { api, asked, clusterView, clock, may } = look
+  const isOneOfMany = isOneOfHundreds(look)
   return {
-    atNextStart: async (guest) => (isOneOfMany ? null : nextLines(await asked(() => readConfig(api(), guest)))),
+    atNextStart: async (guest) => (isOneOfMany ? null : asked(() => readNextLines(api(), guest))),
     async bridges(node) {
       if (isOneOfMany) return null
       // PVE leaves out bridges that the person may neither see nor use.

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { callAsRoot } from '../../testing/steward.ts'
 import { cluster, openWorldOf, params, type RunWorld } from '../testing.ts'
-import { checkOf, concerns, gib, thin } from './testing.ts'
+import { checkOf, concerns, gib, setUpSsh, thin } from './testing.ts'
 
 let world: RunWorld
 afterEach(() => world.end())
@@ -119,11 +119,7 @@ describe('snapshots', () => {
     const back = () => world.plan('save-point-return', { name, vmids: [101] })
     expect(concerns(await back())).toContain('warning safety.zfs-other-tools')
 
-    const at = { params: { cluster, node: 'pve' } }
-    const body = { host: '127.0.0.1', port: world.simulator.nodes[0]?.sshPort ?? 0 }
-    const { nodes } = await world.root.call('setUpChannel', { ...at, body })
-    await world.root.call('confirmHostKey', { ...at, body: { fingerprint: nodes[0]?.seenHostKey ?? '' } })
-    await world.root.call('proveChannel', at)
+    await setUpSsh(world)
     const plan = await back()
     expect([plan.blocked, checkOf(plan, 'safety.zfs-newer')?.says.params?.['count']]).toEqual([true, 2])
   })

@@ -21,6 +21,9 @@ export const engine = {
   'engine.lock-file': 'A process on the node holds the lock file of the guest. Use Diagnose on the page of the guest.',
   'engine.refused-words': 'PVE refused the request: {{words}}',
   'engine.task-failed-words': 'The task failed: {{words}}',
+  'engine.no-path': '{{path}} does not exist on the node. Connect or mount it, or remove it from the guest.',
+  'engine.no-port':
+    'A serial or parallel port of the guest does not exist on the node. Connect the device, or remove the port.',
   'engine.no-kvm':
     'The node has no hardware virtualization. Disable KVM in the options of the VM, or enable VT-x or AMD-V in the BIOS of the node.',
   'engine.no-memory': 'The node does not have enough free memory',

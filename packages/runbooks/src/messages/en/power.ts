@@ -10,6 +10,10 @@ export const power = {
   'check.quorum-unknown': 'Quorum could not be checked',
   'check.lock-fits': 'Locked ({{lock}}). This change handles the lock.',
   'check.lock': 'Locked ({{lock}}). Diagnose the guest first.',
+  'check.lock-file-held':
+    '{{command}} (PID {{pid}}) on {{node}} holds the lock file of the guest, so PVE would time out. Wait for this process or end it.',
+  'check.lock-file-timed-out':
+    'The last task of this guest timed out on its lock file. If a process on {{node}} still holds it, this change fails too.',
   'check.lock-held': 'Locked ({{lock}}) by a running task. Wait for the task or stop it.',
   'check.template': '{{name}} is a template and cannot be started',
   'check.ha-error': 'HA state is error: HA accepts the request and does nothing',
@@ -44,6 +48,12 @@ export const power = {
     'Disk {{volid}} not found on {{node}}. Restore it, or remove it from the configuration, then retry.',
   'power.no-file': '{{part}}: file {{volid}} not found on {{node}}. Put it back, or remove the option, then retry.',
   'power.storage-away': 'Storage {{storage}} ({{key}}) is not available on {{node}}: the start may fail',
+  'power.no-path': '{{path}} ({{key}}) does not exist on {{node}}',
+  'power.not-a-directory': '{{path}} ({{key}}) is not a directory on {{node}}',
+  'power.not-a-device': '{{path}} ({{key}}) is not a device on {{node}}',
+  'power.path-hangs': '{{path}} does not respond on {{node}}, so the start may hang. Check its mount.',
+  'power.paths-unchecked':
+    'Not checked: the start fails if {{node}} lacks {{paths}}. Steward can check this for root@pam with SSH access.',
   'power.no-device': '{{node}} has no PCI device {{device}} ({{key}})',
   'power.no-mapping': 'The device or directory of resource mapping {{mapping}} ({{key}}) is missing on {{node}}',
   'power.device-in-use': 'PCI device {{device}} is in use by {{name}}. Shut that VM down first.',

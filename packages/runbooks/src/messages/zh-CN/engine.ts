@@ -19,6 +19,8 @@ export const engine = translationOf<typeof english>()({
   'engine.lock-file': '节点上有进程占用了客户机的锁文件。请在客户机页面点击“诊断”。',
   'engine.refused-words': 'PVE 拒绝了请求：{{words}}',
   'engine.task-failed-words': '任务失败：{{words}}',
+  'engine.no-path': '节点上不存在 {{path}}。请连接或挂载它，或将其从客户机中移除。',
+  'engine.no-port': '节点上不存在该客户机的串口或并口。请连接该设备，或移除该端口。',
   'engine.no-kvm': '节点没有硬件虚拟化。请在虚拟机选项中禁用 KVM，或在节点的 BIOS 中启用 VT-x 或 AMD-V。',
   'engine.no-memory': '节点的可用内存不足',
   'engine.no-space': '存储空间已满',

@@ -12,6 +12,10 @@ export const power = translationOf<typeof english>()({
   'check.quorum-unknown': '无法检查仲裁状态',
   'check.lock-fits': '已锁定（{{lock}}），该操作会处理此锁。',
   'check.lock': '已锁定（{{lock}}），请先诊断客户机。',
+  'check.lock-file-held':
+    '{{node}} 上的 {{command}}（PID {{pid}}）持有该客户机的锁文件，PVE 会因此超时。请等待该进程结束，或将其终止。',
+  'check.lock-file-timed-out':
+    '该客户机的上一个任务因等待锁文件而超时。如果 {{node}} 上仍有进程持有该文件，此变更也会失败。',
   'check.lock-held': '被正在运行的任务锁定（{{lock}}）。请等待任务完成，或停止任务。',
   'check.template': '{{name}} 是模板，无法启动',
   'check.ha-error': 'HA 状态为 error：HA 会接受请求但不执行',
@@ -43,6 +47,12 @@ export const power = translationOf<typeof english>()({
   'power.no-volume': '{{node}} 上没有磁盘 {{volid}}。请还原该磁盘，或将其从配置中移除，然后重试。',
   'power.no-file': '{{part}}：{{node}} 上没有文件 {{volid}}。请放回该文件，或移除该选项，然后重试。',
   'power.storage-away': '存储 {{storage}}（{{key}}）在 {{node}} 上不可用，启动可能失败',
+  'power.no-path': '{{node}} 上不存在 {{path}}（{{key}}）',
+  'power.not-a-directory': '{{node}} 上的 {{path}}（{{key}}）不是目录',
+  'power.not-a-device': '{{node}} 上的 {{path}}（{{key}}）不是设备',
+  'power.path-hangs': '{{node}} 上的 {{path}} 没有响应，启动可能会卡住。请检查其挂载。',
+  'power.paths-unchecked':
+    '未检查：如果 {{node}} 上缺少 {{paths}}，启动会失败。配置 SSH 访问后，Steward 可以为 root@pam 检查此项。',
   'power.no-device': '{{node}} 没有 PCI 设备 {{device}}（{{key}}）',
   'power.no-mapping': '{{node}} 上缺少资源映射 {{mapping}}（{{key}}）的设备或目录',
   'power.device-in-use': 'PCI 设备 {{device}} 正由 {{name}} 使用，请先关闭该虚拟机。',

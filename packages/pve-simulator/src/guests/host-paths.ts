@@ -1,0 +1,27 @@
+import { drivesOf, type Guest } from '../world/guest.ts'
+import type { Node } from '../world/node.ts'
+
+/** Every other path that a guest names is assumed to exist. */
+const missing = new WeakMap<Node, ReadonlySet<string>>()
+
+export const removePath = (node: Node, path: string): void =>
+  void missing.set(node, new Set([...(missing.get(node) ?? []), path]))
+
+export const hasPath = (node: Node, path: string): boolean => !missing.get(node)?.has(path)
+
+export type HostPath = { key: string; path: string; isOptional?: boolean }
+
+/** Bind mounts, disks and devices of the node in a guest's configuration. */
+export function hostPathsOf({ config }: Guest): HostPath[] {
+  const drives = drivesOf(config).map(({ key, volid }) => ({ key, path: volid }))
+  const devices = Object.entries(config)
+    .filter(([key]) => /^(?:dev|serial|parallel)\d+$/.test(key))
+    .map(([key, value]) => ({ key, path: /(?:^|path=)(\/[^,]*)/.exec(String(value))?.[1] ?? '' }))
+  const entries = [...String(config.lxc ?? '').matchAll(/^(lxc\.mount\.entry) ?[:=] ?(\S+)(.*)$/gm)].map(
+    ([, key = '', path = '', rest = '']) => ({ key, path, isOptional: rest.includes('optional') }),
+  )
+  return [...drives, ...devices, ...entries].filter(({ path }) => path.startsWith('/'))
+}
+
+export const missingPath = (node: Node, guest: Guest): HostPath | undefined =>
+  hostPathsOf(guest).find(({ path, isOptional }) => !isOptional && !hasPath(node, path))
