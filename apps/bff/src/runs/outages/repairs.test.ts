@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest'
 import { callAsRoot, eventually, guestsOf } from '../../testing/steward.ts'
 import { cluster, openWorld, params } from '../testing.ts'
 import { hasStopped, openLab, type Lab } from './lab.ts'
-import { rejoin } from './recover.ts'
+import { offeredFor, rejoin } from './recover.ts'
 
 let lab: Lab
 afterEach(() => lab.end())
@@ -290,4 +290,17 @@ test('a guest in HA’s error state is recovered from a dead node once that stat
   const run = await lab.carryOut({ runbook: 'ha-clear-error', input: { vmid: 103, wanted: 'stopped' } })
   expect(run.state).toBe('succeeded')
   await lab.until('HA to move it', async () => (await truthOf(103))?.node !== node)
+})
+
+test('a snapshot that a restart of its node cuts off leaves a lock, for which a repair is offered', async () => {
+  await open()
+  const { vmid, node } = (await truthOf(101)) ?? expect.fail('no guest 101')
+  await event('guest-set', { vmid, lock: 'snapshot' })
+  await event('node-power-off', { node })
+  await event('node-power-on', { node })
+  const repair = await lab.until('the offer', async () =>
+    (await offeredFor(lab, null, vmid)).find(({ runbook }) => runbook === 'guest-clear-lock'),
+  )
+  expect((await lab.carryOut(repair)).state).toBe('succeeded')
+  expect((await truthOf(vmid))?.lock).toBeUndefined()
 })

@@ -189,17 +189,20 @@ async function repairGuests(lab: Lab, id: number | null, shouldRun: ReadonlySet<
           `${vmid} on ${node} is ${state}, lock ${lock}, ${lastTask(vmid)?.type}: ${lastTask(vmid)?.status}`,
       )
       .join('; ')
-    for (const { vmid, node } of ill) {
-      const offer = (await offeredFor(lab, id, vmid)).find((one) => !tried.has(JSON.stringify([node, one])))
-      const plan = offer && (await lab.plan(offer.runbook, offer.input).catch(() => null))
-      if (offer && plan?.blocked) left += ` (${offer.runbook} is blocked: ${obstaclesOf(plan)})`
-      if (!offer || !plan || plan.blocked || plan.busyWith !== null) continue
-      tried.add(JSON.stringify([node, offer]))
-      // Its task may end by itself meanwhile, and then the plan is refused.
-      const started = await lab.begin(plan).catch(() => null)
-      if (started !== null)
-        await lab.until(`the end of ${offer.runbook}`, async () => hasStopped(await lab.read(started)))
-    }
+    for (const { vmid, node } of ill)
+      for (const offer of await offeredFor(lab, id, vmid)) {
+        if (tried.has(JSON.stringify([node, offer]))) continue
+        const plan = await lab.plan(offer.runbook, offer.input).catch(() => null)
+        if (plan?.blocked) left += ` (${offer.runbook} is blocked: ${obstaclesOf(plan)})`
+        // A later offer may remove what blocks this one, such as a lock.
+        if (!plan || plan.blocked || plan.busyWith !== null) continue
+        tried.add(JSON.stringify([node, offer]))
+        // Its task may end by itself meanwhile, and then the plan is refused.
+        const started = await lab.begin(plan).catch(() => null)
+        if (started !== null)
+          await lab.until(`the end of ${offer.runbook}`, async () => hasStopped(await lab.read(started)))
+        break
+      }
     return ill.length === 0
   })
   if (!isWell) throw new Error(`no offered step repairs it: ${left}`)
