@@ -20,6 +20,8 @@ function tick(): void {
 
 function subscribe(listener: () => void): () => void {
   listeners.add(listener)
+  // Without listeners the time has stood still.
+  if (timer === undefined) now = serverNow()
   timer ??= setInterval(tick, 1000)
   return () => {
     listeners.delete(listener)
