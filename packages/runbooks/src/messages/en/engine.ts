@@ -15,7 +15,7 @@ export const engine = {
   'engine.cancelled-task': 'Task stopped because the change was cancelled',
   'engine.cancelled-made': 'Cancelled: {{name}} exists without all of its settings',
   'engine.cancelled-half': 'Cancelled halfway. Retry to finish, or undo.',
-  'engine.node-offline': '{{node}} went offline. Retry when it is back, or recover its guests on its page.',
+  'engine.node-offline': '{{node}} went offline. If it comes back, retry. Otherwise recover its guests on its page.',
   'engine.task-lost': 'The task was interrupted, its result is unknown',
   'engine.task-failed': 'The task failed',
   'engine.lock-file': 'A process on the node holds the lock file of the guest. Use Diagnose on the page of the guest.',

@@ -276,7 +276,7 @@ export const repair = {
   'wake.not-yet': '{{node}} is not online yet. Wake-on-LAN must be enabled in its firmware.',
   'elsewhere.end-incoming': 'End what is left of the migration on {{target}}',
   'elsewhere.partial':
-    'The disks on {{target}} come from an interrupted migration and may be incomplete. Turn on {{node}}, or restore a backup.',
+    'The disks on {{target}} come from an interrupted migration and may be incomplete. The complete ones are on {{node}}. If it is gone for good, restore a backup.',
   'elsewhere.partly-updated':
     'An interrupted migration may have written to the disks on {{target}}. Check the guest’s file systems.',
 } as const

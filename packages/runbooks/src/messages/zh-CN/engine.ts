@@ -13,7 +13,7 @@ export const engine = translationOf<typeof english>()({
   'engine.cancelled-task': '操作已取消，任务已停止',
   'engine.cancelled-made': '已取消：{{name}} 已创建，但设置不完整',
   'engine.cancelled-half': '中途已取消。可重试以完成，或撤销。',
-  'engine.node-offline': '{{node}} 已离线。请在它恢复后重试，或在它的页面上恢复其客户机。',
+  'engine.node-offline': '{{node}} 已离线。如果它恢复，请重试；否则请在它的页面上恢复其客户机。',
   'engine.task-lost': '任务中断，结果未知',
   'engine.task-failed': '任务失败',
   'engine.lock-file': '节点上有进程占用了客户机的锁文件。请在客户机页面点击“诊断”。',

@@ -238,6 +238,7 @@ export const repair = translationOf<typeof english>()({
   'wake.step': '发送 Wake-on-LAN 数据包',
   'wake.not-yet': '{{node}} 尚未上线。其固件中必须启用 Wake-on-LAN。',
   'elsewhere.end-incoming': '结束 {{target}} 上残留的迁移进程',
-  'elsewhere.partial': '{{target}} 上的磁盘来自中断的迁移，可能不完整。请开启 {{node}}，或恢复备份。',
+  'elsewhere.partial':
+    '{{target}} 上的磁盘来自中断的迁移，可能不完整。完整的磁盘在 {{node}} 上。如果该节点无法恢复，请恢复备份。',
   'elsewhere.partly-updated': '中断的迁移可能已写入 {{target}} 上的磁盘。请检查客户机的文件系统。',
 })
