@@ -63,6 +63,8 @@ export type PlannedAct =
       /** Relative to /api2/json, filled in. */
       path: PlannedText
       parameters: Record<string, PlannedText>
+      /** The parameters that PVE takes as arrays. Their value has one item a line. */
+      lists?: readonly string[]
       /** The equivalent for a shell of the node; null if there is none. */
       shell: PlannedText | null
       /** Requires a ticket of root@pam. */

@@ -51,7 +51,7 @@ test.each([
   ['storage', 'blocksize', '16k', { type: 'zfs' }, false],
   ['storage', 'server', 'nas', { type: 'nfs', server: 'new' }, false],
   ['job', 'exclude-path', '["/var/cache"]', {}, true],
-  ['job', 'exclude-path', null, { 'exclude-path': '["/a","/b"]' }, false],
+  ['job', 'exclude-path', null, { 'exclude-path': '["/a","/b"]' }, true],
 ] as const)('putting back a %s’s %s to %s at %o is possible: %s', (kind, key, line, now, expected) => {
   expect(canPutBack(kind, { key, line }, now)).toBe(expected)
 })

@@ -102,9 +102,11 @@ const fixedByType = new Map([
   ['zfspool', keysIn('pool')],
 ])
 
-/** A job's excluded paths are kept as a JSON list. */
+/** A job's excluded paths are kept as a JSON list; any other text is one path. */
 export const pathsIn = (line: string): string[] =>
-  [...line.matchAll(/"((?:[^"\\]|\\.)*)"/g)].map(([, path = '']) => path.replaceAll(/\\(.)/g, '$1'))
+  !line.startsWith('[')
+    ? [line]
+    : [...line.matchAll(/"((?:[^"\\]|\\.)*)"/g)].map(([, path = '']) => path.replaceAll(/\\(.)/g, '$1'))
 
 type Setting = { key: string; line: string | null }
 
@@ -112,7 +114,5 @@ type Setting = { key: string; line: string | null }
 export function canPutBack(kind: keyof typeof putBackKeys, { key, line }: Setting, now: KeptSettings): boolean {
   const lines = [line, now[key]].filter((one) => typeof one === 'string')
   if (!putBackKeys[kind].has(key) || lines.includes(hiddenLine)) return false
-  // The calls of a run have one value for each parameter.
-  if (key === 'exclude-path') return lines.every((one) => pathsIn(one).length === 1)
   return kind !== 'storage' || !fixedByType.get(now['type'] ?? '')?.has(key)
 }

@@ -27,6 +27,8 @@ export type PveAct = {
   /** Relative to /api2/json, each part encoded. */
   path: Text
   parameters: Readonly<Record<string, ActValue>>
+  /** The parameters that PVE takes as arrays. Their value has one item a line. */
+  lists?: readonly string[]
   /** The node in the path; null for calls to the whole cluster. */
   node: string | null
   /** The same command for a shell of the node; null if there is none. */
@@ -55,13 +57,14 @@ export type PersonAct = {
 
 export type Act = PveAct | ShellAct | PersonAct
 
-type PveActOptions = Partial<Pick<PveAct, 'parameters' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
+type PveActOptions = Partial<Pick<PveAct, 'parameters' | 'lists' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
 
 export const pveAct = (method: PveAct['method'], to: Text, options: PveActOptions = {}): PveAct => ({
   kind: 'pve',
   method,
   path: to,
   parameters: options.parameters ?? {},
+  ...(options.lists && { lists: options.lists }),
   node: options.node ?? null,
   shell: options.shell ?? null,
   asRoot: options.asRoot ?? false,
@@ -155,6 +158,7 @@ export function toPlanned(act: Act | null, { wayOf = byHand, numberOf = () => 0 
     parameters: Object.fromEntries(
       Object.entries(act.parameters).map(([name, value]) => [name, shown(wireText(value))]),
     ),
+    ...(act.lists && { lists: act.lists }),
     shell: act.shell === null ? null : shown(shellText(act.shell)),
     asRoot: act.asRoot,
     at: act.at === undefined ? null : placeOf(act.at),

@@ -1,5 +1,5 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import { TicketGone, toWire, type PveAct, type Sent } from '@steward/runbooks'
+import { mapParameters, TicketGone, toWire, type PveAct, type Sent } from '@steward/runbooks'
 import { awayOf, isDoubtful, wasNotSent, wordsOf } from './errors.ts'
 import type { OpenSecrets } from './secrets.ts'
 
@@ -12,7 +12,11 @@ export async function sendCall(
   act: PveAct,
   secrets: OpenSecrets,
 ): Promise<Sent & { status: number | null }> {
-  const { path, parameters: args } = toWire(act, secrets.textOf)
+  const { path, parameters } = toWire(act, secrets.textOf)
+  const args = mapParameters<string, string | string[]>(
+    { parameters, lists: act.lists },
+    { value: String, list: (items) => items },
+  )
   try {
     const { data } = await api.callRaw({ method: act.method, path, args })
     return typeof data === 'string' && data.startsWith('UPID:')

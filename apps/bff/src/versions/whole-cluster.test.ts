@@ -17,7 +17,7 @@ beforeAll(async () => {
 afterAll(() => world.end())
 
 const job = 'backup-5f1c2a90-3d1e'
-const byHand = (method: RawCall['method'], path: string, args: Record<string, string> = {}) =>
+const byHand = (method: RawCall['method'], path: string, args: Record<string, string | string[]> = {}) =>
   callAsRoot(world.simulator, { method, path, args })
 const read = (kind: VersionKind, id: string) =>
   world.root.call('readVersions', { params: { cluster, kind }, query: { id } })
@@ -127,6 +127,23 @@ test('the former script of a job is put back with the password of root@pam', asy
   expect((await world.plan('settings-put-back', input)).steps[0]?.act).toMatchObject({ asRoot: true })
   await succeeds('settings-put-back', input, { root: { password: 'steward-demo' } })
   expect((await newest('job', job)).settings['script']).toBe('/usr/local/bin/before.sh')
+})
+
+test('all former excluded paths of a job are put back, and each export sends them as a list', async () => {
+  for (const paths of [['/var/cache', '/srv/my files'], ['/tmp']]) {
+    await byHand('PUT', `/cluster/backup/${job}`, { 'exclude-path': paths })
+    await list()
+  }
+  const input = { kind: 'job', id: job, ...former(await newest('job', job)) }
+  const body = { runbook: 'settings-put-back', input }
+  const exported = async (form: 'shell' | 'curl' | 'python' | 'ansible') =>
+    (await world.root.call('exportRun', { params, body: { ...body, form } })).text
+  expect(await exported('shell')).toContain("--exclude-path /var/cache --exclude-path '/srv/my files'")
+  expect(await exported('curl')).toMatch(/exclude-path=\/var\/cache .*exclude-path='\/srv\/my files'/)
+  expect(await exported('python')).toMatch(/"exclude-path": \[\s+"\/var\/cache",\s+"\/srv\/my files",\s+\]/)
+  expect(await exported('ansible')).toMatch(/exclude-path:\s+- "?\/var\/cache"?\s+- "?\/srv\/my files/)
+  await succeeds('settings-put-back', input)
+  expect((await newest('job', job)).settings['exclude-path']).toBe('["/var/cache","/srv/my files"]')
 })
 
 test('an HA group is not put back after PVE has replaced groups by rules', async () => {

@@ -129,6 +129,7 @@ const jobRow = (job: BackupJobDescription): Row => ({
   ...(job.exclude === undefined ? {} : { exclude: job.exclude }),
   ...(job.comment === undefined ? {} : { comment: job.comment }),
   ...job.more,
+  ...(job.more?.['exclude-path'] !== undefined && { 'exclude-path': String(job.more['exclude-path']).split('\n') }),
 })
 
 function jobOf(call: Call): BackupJobDescription {
@@ -166,7 +167,7 @@ function jobFrom(call: Call, before?: BackupJobDescription): BackupJobDescriptio
   const more = Object.fromEntries(
     Object.entries(call.params)
       .filter(([key]) => !known.has(key))
-      .map(([key, value]) => [key, typeof value === 'boolean' ? Number(value) : String(value)]),
+      .map(([key, value]) => [key, typeof value === 'boolean' ? Number(value) : [value].flat().join('\n')]),
   )
   const texts = {
     vmid: keep('vmid', before?.vmid),

@@ -1,3 +1,4 @@
+import { parameterPairs } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
 import { onlyAsBefore, shellAsBefore } from './as-before.ts'
@@ -86,9 +87,7 @@ function toLines(step: ExportedStep, words: Exported['words']): string[] {
   if (act.kind === 'look') return [head]
   if (act.kind === 'person') return [head, ...personLines(act, words)]
   if (act.kind === 'shell') return [head, comment(`in a root shell of ${act.node}: ${act.command}`)]
-  const fields = Object.entries(act.parameters).map(
-    ([name, value]) => `--data-urlencode ${shellWord(`${name}=`)}${word(value)}`,
-  )
+  const fields = parameterPairs(act).map(([name, value]) => `--data-urlencode ${shellWord(`${name}=`)}${word(value)}`)
   // PVE accepts the parameters of a DELETE only in the address (docs/pve-behaviour.md §2.3).
   const inAddress = act.method === 'DELETE' && fields.length > 0 ? ['--get'] : []
   const path = write(act.path, (blank) => `"$(encode "$${variableOf(blank)}")"`, shellWord)

@@ -1,4 +1,5 @@
 import type { PlannedStep, PlannedText } from '@steward/contracts'
+import { mapParameters } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { notAsBefore } from './as-before.ts'
 import {
@@ -191,7 +192,8 @@ function callOf(step: ExportedStep, words: Exported['words']): string[] {
   if (act.kind === 'shell') return [...about, comment(`in a root shell of ${act.node}: ${act.command}`)]
   const path = sum(act.path, (name) => `quote(${name}, safe="")`)
   const verb = act.method.toLowerCase()
-  const call = `run(pve(${path}).${verb}(**${literal(act.parameters)}))`
+  const parameters = mapParameters<PlannedText, Data>(act, { value: (value) => value, list: (list) => ({ list }) })
+  const call = `run(pve(${path}).${verb}(**${literal(parameters)}))`
   if (endOfPlace(step) !== '') return [...about, comment(call)]
   const { before } = step
   if (!before) return [...about, call]

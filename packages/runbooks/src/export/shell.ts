@@ -1,4 +1,5 @@
 import type { PlannedAct } from '@steward/contracts'
+import { parameterPairs } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { shellLine, shellWord } from '../shell-words.ts'
 import { onlyAsBefore, shellAsBefore } from './as-before.ts'
@@ -84,6 +85,6 @@ function toLines(step: ExportedStep, { words, own }: Pick<Exported, 'words'> & {
 function lineOf(act: Sent, own: string | null): string {
   if (act.kind === 'shell') return own === null ? shellLine(['ssh', `root@${act.node}`, act.command]) : act.command
   if (own !== null && act.shell !== null) return shellSource(act.shell)
-  const options = Object.entries(act.parameters).map(([name, value]) => `${shellWord(`--${name}`)} ${word(value)}`)
+  const options = parameterPairs(act).map(([name, value]) => `${shellWord(`--${name}`)} ${word(value)}`)
   return ['api', verbs[act.method], word(decoded(act.path)), ...options].join(' ')
 }

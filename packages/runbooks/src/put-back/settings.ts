@@ -207,16 +207,19 @@ function write(input: Wanted, { from, to }: Change): PveAct {
   const keys = from === null ? Object.keys(to).filter((key) => list.keys.has(key)) : differing(list, from, to)
   // PVE refuses to delete some settings that have a default, such as whether a job is enabled.
   const lineOf = (key: string) => to[key] ?? (key === 'enabled' ? list.defaults[key] : undefined)
-  const valueOf = (key: string) => (key === 'exclude-path' ? pathsIn(to[key] ?? '')[0] : lineOf(key))
+  const valueOf = (key: string) =>
+    key === 'exclude-path' ? pathsIn(to[key] ?? '').join('\n') || undefined : lineOf(key)
   const asRoot = input.kind === 'job' && keys.some(isForRoot)
   const set = Object.fromEntries(keys.flatMap((key) => (valueOf(key) === undefined ? [] : [[key, valueOf(key) ?? '']])))
   const gone = keys.filter((key) => !(key in set))
   if (Object.keys(set).some(needsStorage) && to['storage']) set['storage'] = to['storage']
+  const lists = set['exclude-path']?.includes('\n') ? { lists: ['exclude-path'] } : {}
   if (from === null && list.add)
-    return call('POST', list.add.path, { node: null, asRoot, parameters: { [list.add.idKey]: id, ...set } })
+    return call('POST', list.add.path, { node: null, asRoot, ...lists, parameters: { [list.add.idKey]: id, ...set } })
   return call('PUT', list.pathOf(id), {
     node: null,
     asRoot,
+    ...lists,
     parameters: { ...set, ...(gone.length > 0 && { delete: gone.join(',') }) },
   })
 }

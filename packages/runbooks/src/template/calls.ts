@@ -1,9 +1,11 @@
 import { pveAct, type PveAct } from '../acts.ts'
+import { parameterPairs } from '../list-parameters.ts'
 import { decoded, type Text } from '../text.ts'
 
 type Call = {
   node: string | null
   parameters?: Readonly<Record<string, Text>>
+  lists?: readonly string[]
   task?: PveAct['task']
   asRoot?: boolean
 }
@@ -14,17 +16,18 @@ const verbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
 export const call = (
   method: PveAct['method'],
   to: Text,
-  { node, parameters = {}, task = null, asRoot = false }: Call,
+  { node, parameters = {}, lists, task = null, asRoot = false }: Call,
 ): PveAct =>
   pveAct(method, to, {
     node,
     parameters,
+    ...(lists && { lists }),
     task,
     asRoot,
     shell: [
       'pvesh',
       verbs[method],
       decoded(to),
-      ...Object.entries(parameters).flatMap(([name, value]) => [`--${name}`, value]),
+      ...parameterPairs({ parameters, lists }).flatMap(([name, value]) => [`--${name}`, value]),
     ],
   })
