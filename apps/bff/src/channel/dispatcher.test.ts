@@ -235,6 +235,7 @@ describe('corosync.conf', () => {
       'a priority of a second link',
       next.replace('  ip_version', '  interface {\n    linknumber: 1\n    knet_link_priority: 10\n  }\n  ip_version'),
     ],
+    ['the former name of a link’s number', next.replace('linknumber', 'ringnumber')],
     ['a switch of votequorum', next.replace('votequorum\n', 'votequorum\n  wait_for_all: 1\n')],
     ['comments', `# by hand\n${next}`],
   ])('may follow with %s', (_, content) => {

@@ -197,9 +197,11 @@ remove_keys() {
 # a template engine would look at (ifupdown2 renders the file, comments too).
 quorum_keys='allow_downscale|auto_tie_breaker|expected_votes|last_man_standing|last_man_standing_window|provider|two_node|wait_for_all'
 device_keys='algorithm|host|model|sync_timeout|tie_breaker|timeout|tls|votes'
-node_keys='debug|to_syslog|name|nodeid|quorum_votes|ring[0-7]_addr'
+node_keys='debug|timestamp|to_syslog|name|nodeid|quorum_votes|ring[0-7]_addr'
 totem_keys='cluster_name|config_version|crypto_cipher|crypto_hash|ip_version|link_mode|secauth|token|token_coefficient|transport|version'
-link_keys='bindnetaddr|knet_link_priority|knet_transport|linknumber|mcastport'
+totem_keys="$totem_keys|consensus|join|netmtu|rrp_mode|token_retransmits_before_loss_const"
+link_keys='bindnetaddr|knet_link_priority|knet_transport|linknumber|mcastaddr|mcastport|ringnumber'
+link_keys="$link_keys|knet_ping_interval|knet_ping_timeout|knet_pong_count"
 sections='device|interface|logging|net|node|nodelist|quorum|totem|heuristics'
 corosync_line="#[A-Za-z0-9 .,:/_-]*|($sections) *\\{|\\}|($quorum_keys|$device_keys|$node_keys|$totem_keys|$link_keys): *[A-Za-z0-9.:_-]+"
 corosync_line="[[:blank:]]*($corosync_line)?[[:blank:]]*"
@@ -226,7 +228,7 @@ read_input() {
 }
 
 # May the second corosync.conf follow from the first? Members may leave, one at a time, and get other addresses and votes;
-# links may get another priority; votequorum's own switches may be turned. All else stays: the cluster's name, its
+# links may get another priority, or go with their settings; votequorum's own switches may be turned. All else stays: the cluster's name, its
 # encryption, its QDevice. Who joins does that with "pvecm add" on the new node. Prints what is wrong, or nothing.
 may_follow='
 function wrong(what) { if (!said) { said = 1; print what } }
@@ -251,7 +253,12 @@ $0 == "}" { if (depth < 1) wrong("its braces do not match"); else path = above[d
   where = path "/" key
 }
 where == "/totem/config_version" { version[part] = value; versions[part]++; next }
-where ~ /^\/totem\/interface\/(linknumber|knet_link_priority)$/ && value ~ /^[0-9][0-9]?[0-9]?$/ { next }
+where ~ /^\/totem\/interface\/(linknumber|ringnumber|knet_link_priority)$/ && value ~ /^[0-9][0-9]?[0-9]?$/ { next }
+path == "/totem/interface" {
+  of_links[where "=" value] += part == 1 ? 1 : -1
+  if (of_links[where "=" value] < 0) wrong("this may not change: " substr(where, 2) "=" value)
+  next
+}
 where ~ /^\/quorum\/(auto_tie_breaker|last_man_standing|two_node|wait_for_all)$/ && value ~ /^[01]$/ {
   if (part == 2 && seen[where]++) wrong(key " stands there twice")
   next

@@ -6,10 +6,12 @@
 const corosyncKeys = [
   'allow_downscale|auto_tie_breaker|expected_votes|last_man_standing|last_man_standing_window|provider|two_node|wait_for_all',
   'algorithm|host|model|sync_timeout|tie_breaker|timeout|tls|votes',
-  'debug|to_syslog',
+  'debug|timestamp|to_syslog',
   'name|nodeid|quorum_votes|ring[0-7]_addr',
   'cluster_name|config_version|crypto_cipher|crypto_hash|ip_version|link_mode|secauth|token|token_coefficient|transport|version',
-  'bindnetaddr|knet_link_priority|knet_transport|linknumber|mcastport',
+  'consensus|join|netmtu|rrp_mode|token_retransmits_before_loss_const',
+  'bindnetaddr|knet_link_priority|knet_transport|linknumber|mcastaddr|mcastport|ringnumber',
+  'knet_ping_interval|knet_ping_timeout|knet_pong_count',
 ].join('|')
 const sections = 'device|interface|logging|net|node|nodelist|quorum|totem|heuristics'
 const corosyncLine = new RegExp(

@@ -4,7 +4,7 @@ import { block, type Step, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { isGone } from '../repair/off.ts'
 import { say } from '../say.ts'
-import { editCorosync, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
+import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
 
 /**
  * Without quorum the cluster file system is read-only, but corosync reads a local file on each node: all reachable
@@ -34,7 +34,8 @@ export async function readAlone(
     ...reached.map((node) => pve.node.printed({ name: 'corosync-read', local: true }, node)),
   ])
   const version = 1 + Math.max(0, ...running, ...[shared, ...own].map((one) => versionOf(one?.output ?? '') || 0))
-  const text = shared?.status === 0 ? editCorosync(shared.output, wanted, version) : null
+  const isWritable = shared?.status === 0 && !needsEditByHand(shared.output)
+  const text = isWritable ? editCorosync(shared.output, wanted, version) : null
   const files = reached.flatMap((node, at) => {
     const file = own[at]
     return file ? [{ node, digest: file.status === 0 ? file.digest : 'none' }] : []

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { editCorosync } from './corosync-text.ts'
+import { editCorosync, needsEditByHand } from './corosync-text.ts'
 
 const before = `logging {
   debug: off
@@ -77,4 +77,11 @@ test('a link that is named by `ringnumber` is kept once, and removed with its ad
     editCorosync(old, [{ name: 'a', votes: 2, links }])?.match(/\w+number: \d/g)
   expect(linksAfter({ 0: '10.0.0.1', 1: '10.0.1.1' })).toEqual(['ringnumber: 0', 'ringnumber: 1'])
   expect(linksAfter({ 0: '10.0.0.1' })).toEqual(['ringnumber: 0'])
+})
+
+test('a file with a line that may not be written over SSH is left to a person', () => {
+  expect(needsEditByHand(before)).toBe(false)
+  expect(needsEditByHand(before.replace('totem {\n', 'totem {\n  rrp_mode: passive\n'))).toBe(false)
+  expect(needsEditByHand(before.replace('totem {\n', 'totem {\n  keyfile: /root/key\n'))).toBe(true)
+  expect(needsEditByHand(before.replace('totem {\n', 'totem {\n  # Büro\n'))).toBe(true)
 })

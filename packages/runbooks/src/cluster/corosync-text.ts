@@ -1,3 +1,5 @@
+import { corosyncText } from '../channel/texts.ts'
+
 /** A member as requested for corosync.conf: its votes, and its address on each link by the link's number. */
 export type LinkedMember = { name: string; votes: number; links: Readonly<Record<string, string>> }
 
@@ -75,6 +77,12 @@ export function editCorosync(
   const there = new Set(totem.lines.filter(isSection).map(linkOf))
   for (const link of used) if (!there.has(link)) totem.lines.push({ name: 'interface', lines: [`linknumber: ${link}`] })
   return print(root)
+}
+
+/** The file has a line that may not be written over SSH, such as the path of a log file. A person has to edit it. */
+export function needsEditByHand(text: string): boolean {
+  const root = parse(text)
+  return root !== null && versionOf(text) > 0 && !corosyncText(print(root))
 }
 
 export const linksOf = ({ links }: LinkedMember): [string, string][] =>

@@ -8,7 +8,7 @@ import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
 import { type Alone, aloneChecks, aloneSteps, readAlone } from './corosync-alone.ts'
 import { movesAddress, readRestart, restartChecks, restartSteps, type Restart } from './corosync-restart.ts'
-import { editCorosync, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
+import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
 import { membershipHold } from './create.ts'
 
 const Input = z.object({
@@ -55,7 +55,8 @@ export const corosyncEdit = defineRunbook<Wanted, Facts>({
     ])
     const printed = await pve.node.printed({ name: 'corosync-read' }, node)
     const members = membership?.members.map((one) => ({ ...one })) ?? null
-    const file = printed?.status === 0 ? { at: printed.node, digest: printed.digest, text: printed.output } : null
+    const isWritable = printed?.status === 0 && !needsEditByHand(printed.output)
+    const file = isWritable ? { at: printed.node, digest: printed.digest, text: printed.output } : null
     // A running corosync may have an older version, and refuses a configuration that is older than the file.
     const version = file ? versionOf(file.text) : membership && Math.max(membership.version, shared ?? 0)
     const alone = members && quorate === false ? await readAlone(input.members, members, pve) : null

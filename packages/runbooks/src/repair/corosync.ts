@@ -1,6 +1,6 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
-import { editCorosync } from '../cluster/corosync-text.ts'
+import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
 import { membershipHold } from '../cluster/create.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
@@ -59,7 +59,7 @@ async function readFiles(pve: PveReader, node: string): Promise<Files | null> {
     pve.node.printed({ name: 'corosync-read' }),
     pve.node.printed({ name: 'corosync-read', local: true }, node),
   ])
-  if (shared?.status !== 0 || shared.node === node || !own) return null
+  if (shared?.status !== 0 || shared.node === node || !own || needsEditByHand(shared.output)) return null
   return { at: shared.node, digest: shared.digest, text: shared.output, own: own.status === 0 ? own.digest : 'none' }
 }
 
