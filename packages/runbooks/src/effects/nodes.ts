@@ -78,6 +78,11 @@ async function checkCeph(node: string, pve: PveReader): Promise<EffectResult> {
   if (ceph === 'none' || [ceph.osds, ceph.monitors, ceph.metadataServers ?? []].flat().length === 0)
     return { checks: [], replaces: cephRules }
   const answer = await pve.safety.cephMayStop(node, ceph)
+  // Ceph's own answer only counts copies, and allows a stop beside damaged data or a full pool.
+  if (ceph.errors && !answer?.reason) {
+    const says = say('safety.ceph-errors', { node, words: ceph.errors })
+    return { checks: [overridable('ceph', node, says, cephRules)], replaces: cephRules }
+  }
   if (answer === null) return unknown
   const check =
     answer.reason !== null

@@ -1,4 +1,4 @@
-import { PveError, type PveApi } from '@steward/pve-client'
+import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import type { CephNow, SafetyReader } from '@steward/runbooks'
 import { whole } from '../../readers/fact-store.ts'
 import { whenUnread, type Look } from './look.ts'
@@ -51,7 +51,17 @@ async function readCeph(api: PveApi, node: string, nodes: readonly string[]): Pr
     hosts: [...new Set([...up, ...monitors].flatMap(({ host }) => host ?? []))].toSorted(),
     degraded: groups.reduce((sum, { state_name: state, count }) => sum + (isDegraded(state) ? count : 0), 0),
     noout: flags.includes('noout'),
+    errors: errorsIn(status.data.health),
   }
+}
+
+/** Ceph stops all writes to a full pool or OSD, although it may only call that a warning. */
+function errorsIn({ status, checks = {} }: CallReply<'cephStatus'>['health']): string | null {
+  const grave = Object.entries(checks).filter(
+    ([name, { severity, muted }]) => !muted && (severity === 'HEALTH_ERR' || /^(?:POOL|OSD)_FULL$/.test(name)),
+  )
+  if (grave.length > 0) return grave.map(([name, { summary }]) => summary?.message || name).join('; ')
+  return status === 'HEALTH_ERR' ? status : null
 }
 
 /** PVE reports the name of an OSD's CRUSH bucket, such as `pve1` or `pve1-ssd`. */

@@ -55,7 +55,7 @@ describe('stopping a node', () => {
 
 describe('Ceph', () => {
   const names = ['pve1', 'pve2', 'pve3']
-  const withCeph = ({ osdsDown = 0, flags = [] as string[], servers = [] as string[] } = {}) =>
+  const withCeph = ({ osdsDown = 0, flags = [] as string[], servers = [] as string[], health = {} } = {}) =>
     open({
       cluster: { name: 'lab' },
       nodes: [...names, 'pve4'].map((name) => ({ name })),
@@ -63,6 +63,7 @@ describe('Ceph', () => {
       guests: [{ vmid: 101, name: 'web', node: 'pve1', config: { scsi0: 'ceph:vm-101-disk-0,size=32G' } }],
       ceph: {
         health: 'HEALTH_OK',
+        ...health,
         flags,
         hosts: names.map((node) => ({
           node,
@@ -106,6 +107,15 @@ describe('Ceph', () => {
     expect(concerns(await world.plan('node-power', reboot('pve2')))).toEqual(['block safety.ceph-unsafe'])
     expect(concerns(await world.plan('node-power', reboot('pve4')))).toEqual([])
     expect((await world.plan('node-power', reboot('pve3'))).blocked).toBe(false)
+  })
+
+  test.each([
+    ['HEALTH_ERR', 'OSD_SCRUB_ERRORS', ['block safety.ceph-errors']],
+    ['HEALTH_WARN', 'POOL_FULL', ['block safety.ceph-errors']],
+    ['HEALTH_WARN', 'BLUESTORE_SLOW_OP_ALERT', []],
+  ])('with %s and %s, a reboot has the checks %o', async (status, check, expected) => {
+    await withCeph({ health: { health: status, checks: [check] } })
+    expect(concerns(await world.plan('node-power', reboot('pve2')))).toEqual(expected)
   })
 
   test('has noout during a reboot, which ends after its recovery', async () => {

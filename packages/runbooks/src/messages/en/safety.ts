@@ -37,6 +37,7 @@ export const safety = {
   'safety.ceph-safe': 'Ceph allows each OSD and monitor of {{node}} to stop',
   'safety.ceph-degraded':
     'Ceph allows each OSD and monitor of {{node}} to stop, but some data already has too few copies',
+  'safety.ceph-errors': 'Repair Ceph before {{node}} stops. Ceph reports: {{words}}',
   'safety.ceph-unsafe': 'Without {{node}}, Ceph would stop the disks of guests. Ceph reports: {{words}}',
   'safety.major-upgrade':
     'This would upgrade {{node}} from PVE {{from}} to PVE {{to}}. Follow the upgrade guide of Proxmox in the node’s shell, starting with its checklist.',

@@ -33,6 +33,7 @@ export const safety = translationOf<typeof english>()({
   'safety.ceph-unknown': '无法检查 Ceph 在没有 {{node}} 时能否继续工作',
   'safety.ceph-safe': 'Ceph 允许停止 {{node}} 的每个 OSD 和监视器',
   'safety.ceph-degraded': 'Ceph 允许停止 {{node}} 的每个 OSD 和监视器，但部分数据的副本已经不足',
+  'safety.ceph-errors': '请先修复 Ceph，再停止 {{node}}。Ceph 报告：{{words}}',
   'safety.ceph-unsafe': '没有 {{node}} 时，Ceph 会停止客户机的磁盘读写。Ceph 报告：{{words}}',
   'safety.major-upgrade':
     '这会把 {{node}} 从 PVE {{from}} 升级到 PVE {{to}}。请在节点的 Shell 中按照 Proxmox 的升级指南操作，先运行其检查清单。',
