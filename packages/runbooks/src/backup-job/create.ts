@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { choice, guests, number, storage, text } from '../fields.ts'
 import { wrong } from '../form.ts'
+import { leftOutChecks, leftOutIn, type LeftOutDisks } from '../guest/backup-left-out.ts'
 import { quorum } from '../guest/checks.ts'
 import type { BackupJobNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -62,6 +63,8 @@ type Facts = {
   /** Nodes without access to the storage. */
   without: readonly string[]
   same: string | null
+  /** Guests whose backups will lack disks. Absent in older records. */
+  partial?: readonly (LeftOutDisks & { vmid: number })[]
 }
 
 /** Creates a job with which PVE makes backups on a schedule. */
@@ -86,6 +89,7 @@ export const backupJobCreate = defineRunbook<Input, Facts>({
       content,
       without: on === null ? [] : nodes.map(({ name }) => name).filter((name) => !on.includes(name)),
       same: jobs.find((job) => isSame(job, input))?.id ?? null,
+      partial: partialOf(input, pve),
     }
   },
   title: ({ storage: name }) => say('job.title', { storage: name }),
@@ -165,8 +169,20 @@ const isSame = (job: BackupJobNow, input: Input): boolean =>
   job.schedule === scheduleOf(input) &&
   (input.which === 'all' ? job.all : sorted(job.vmids) === sorted(input.guests ?? []))
 
+function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNullable<Facts['partial']> {
+  return pve.safety
+    .knownConfigs()
+    .filter(({ vmid }) => which === 'all' || some.includes(vmid))
+    .map(({ vmid, kind, values }) => ({ vmid, ...leftOutIn({ kind }, values) }))
+    .filter((one) => leftOutChecks(one).length > 0)
+    .toSorted((a, b) => a.vmid - b.vmid)
+}
+
+/** More would bury the rest of the plan. */
+const mostNamed = 30
+
 function checksOf({ storage: name }: Input, facts: Facts): RunCheck[] {
-  const { content, without, same } = facts
+  const { content, without, same, partial = [] } = facts
   return [
     quorum(facts),
     content?.includes('backup')
@@ -176,5 +192,9 @@ function checksOf({ storage: name }: Input, facts: Facts): RunCheck[] {
       ? [warn('nodes', say('job.not-everywhere', { storage: name, nodes: without.join(', ') }))]
       : []),
     ...(same === null ? [] : [warn('same', say('job.same', { id: same }))]),
+    ...partial
+      .slice(0, mostNamed)
+      .flatMap((one) => leftOutChecks(one).map((check) => ({ ...check, id: `${one.vmid}/${check.id}` }))),
+    ...(partial.length > mostNamed ? [warn('partial', say('job.more-partial', { count: partial.length }))] : []),
   ]
 }

@@ -3,11 +3,9 @@ import {
   backupLimit,
   backupsDeletedBy,
   isDataDisk,
-  isOn,
   parseDisks,
   readBackupName,
   type ConfigValues,
-  type Disk,
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
@@ -19,7 +17,8 @@ import type { GuestNow, LiveTask, StorageNow, PveReader } from '../pve-reader.ts
 import { say } from '../say.ts'
 import { optionWords } from '../shell-words.ts'
 import { bestStorage } from '../suggest.ts'
-import { diskName, isUnsaved, storagesOf } from './backup-contents.ts'
+import { isUnsaved, storagesOf } from './backup-contents.ts'
+import { leftOutChecks, leftOutIn } from './backup-left-out.ts'
 import { readBackupProblems } from './backup-start.ts'
 import { partProblemChecks, type PartProblem } from './cards.ts'
 import { exists, quorum, responsive, unlocked } from './checks.ts'
@@ -164,22 +163,6 @@ function storageChecks(name: string, { storage, running }: Facts): RunCheck[] {
       : block('storage', say('backup.inactive', { storage: name })),
     ...(running ? [warn('running', say('backup.waits', { user: running.user }))] : []),
   ]
-}
-
-/** PVE names these only in its log. */
-function leftOutChecks({ leftOut = [], bound = [] }: Facts): RunCheck[] {
-  return [
-    ...(leftOut.length > 0 ? [warn('left-out', say('backup.left-out', { disks: leftOut.join(', ') }))] : []),
-    ...(bound.length > 0 ? [warn('bind-mounts', say('backup.left-out-bind', { disks: bound.join(', ') }))] : []),
-  ]
-}
-
-function leftOutIn({ kind }: GuestNow, values: ConfigValues): Pick<Facts, 'leftOut' | 'bound'> {
-  const disks = parseDisks(values).filter(isDataDisk)
-  const isBound = ({ role, storage }: Disk) => role === 'mount' && storage === null
-  // A disk of the node is saved like any other, unless it is excluded.
-  const isLeftOut = (disk: Disk) => (kind === 'qemu' ? !isOn(disk.options['backup'] ?? '1') : isUnsaved(kind)(disk))
-  return { leftOut: disks.filter(isLeftOut).map(diskName), bound: disks.filter(isBound).map(diskName) }
 }
 
 /** vzdump asks only about the volumes that it saves (pve-container: src/PVE/VZDump/LXC.pm, prepare). */

@@ -1,7 +1,7 @@
 import type { EffectKind, FindingSubject } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import type { VotesNow } from './cluster.ts'
-import type { GuestPlace } from './guest.ts'
+import type { GuestNow, GuestPlace } from './guest.ts'
 
 /** An effect with the objects that it touches. */
 export type EffectTarget = { kind: EffectKind; node: string; vmid: number | null; storages: readonly string[] }
@@ -42,6 +42,8 @@ export type CephNow = {
   /** Placement groups that are not active, or lack a copy. */
   degraded: number
   noout: boolean
+  /** Ceph's words for errors and for full pools or OSDs; null if it reports none. */
+  errors?: string | null
 }
 
 /** Readings for the safety checks of effects. Each returns null if it cannot be read. */
@@ -50,6 +52,8 @@ export type SafetyReader = {
   problems(target: EffectTarget, checked: ReadonlySet<string>): Promise<ProblemsNow>
   /** The present configuration; in a run of many, the one that was last read. */
   config(guest: GuestPlace): Promise<ConfigValues | null>
+  /** The guests that the user may see, with their configurations as they were last read. */
+  knownConfigs(): readonly (Pick<GuestNow, 'vmid' | 'kind'> & { values: ConfigValues })[]
   /** By storage, also of those that the user may not see. */
   storageTraits(): Promise<ReadonlyMap<string, StorageTraits>>
   /** A node's storages at this moment, which PVE opens one by one for it; null in a run of many. */

@@ -21,6 +21,13 @@ export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
       isOneOfMany
         ? (polled().guestConfigs.read.get(String(guest.vmid))?.value.values ?? null)
         : (await asked(() => readConfig(api(), guest))).values,
+    knownConfigs: () =>
+      [...look.picture().guests.values()].flatMap((row) => {
+        const values = polled().guestConfigs.read.get(row.id)?.value.values
+        return values && look.clusterView().view.access.row.guests(row)
+          ? [{ vmid: row.vmid, kind: row.kind, values }]
+          : []
+      }),
     async storageTraits() {
       const known = polled().storageConfig.read.get(whole)?.value
       const fresh = isOneOfMany && known ? [] : await storageConfig()

@@ -22,6 +22,7 @@ export const backupJob = {
     'PVE then keeps only these backups of these guests on this storage and deletes the others, also manual ones. Protected ones stay.',
   'job.storage-ok': 'Storage {{storage}} is enabled for backups',
   'job.not-everywhere': '{{nodes}} cannot reach storage {{storage}}: guests there are not backed up',
+  'job.more-partial': 'Total of guests whose backups will lack a disk or a directory: {{count}}',
   'job.same': 'Job {{id}} does the same already',
   'job.missing': 'The job is not in PVE’s list',
   'job.changed-since': 'The backup job was changed in the meantime. Undo removes it, with these changes.',

@@ -23,6 +23,7 @@ export const backupJob = translationOf<typeof english>()({
   'job.costs': '之后 PVE 只保留这些客户机在此存储上的上述备份，其余的会被删除，包括手动备份。受保护的备份会保留。',
   'job.storage-ok': '存储 {{storage}} 已启用备份',
   'job.not-everywhere': '{{nodes}} 无法访问存储 {{storage}}：那里的客户机不会被备份',
+  'job.more-partial': '备份中会缺少磁盘或目录的客户机总数：{{count}}',
   'job.same': '任务 {{id}} 已有相同设置',
   'job.missing': 'PVE 的列表中没有该任务',
   'job.changed-since': '该备份作业在此期间已被更改。撤销会将其连同这些更改一并删除。',
