@@ -97,6 +97,8 @@ export type Asks = {
   since: string
   /** Read while it waits: the reason to stop asking. `late`: the time has been over for a while. */
   over(pve: PveReader, late: boolean): Promise<{ says: Said; doubtful: boolean } | null>
+  /** Ends the wait if PVE still cannot be read minutes after the time for the answer. */
+  unreachable?: Said
 }
 
 export type Step = {
@@ -223,7 +225,8 @@ export type Runbook<Input = unknown, Facts extends Json = Json> = {
   subject(input: Input): RunSubject
   /** Other objects that must not change meanwhile: a template that is cloned, VMIDs that are in use. */
   holds?(input: Input, facts: Facts): readonly RunHold[]
-  read(input: Input, pve: PveReader): Promise<Facts>
+  /** `overrides`: keys of the blocks that the user overrides, for a runbook that leaves out blocked guests. */
+  read(input: Input, pve: PveReader, overrides?: readonly string[]): Promise<Facts>
   /** Of the facts, only the guest is certain to exist: a plan needs its title even if nothing else may be read. */
   title(input: Input, facts: Facts): Said
   /**

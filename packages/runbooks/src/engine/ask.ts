@@ -1,9 +1,12 @@
 import type { Asks } from '../define-runbook.ts'
 import { isCancelled, type RunRecord } from '../record.ts'
+import { PveAway } from './ports.ts'
 import { type Doing, fail, type StepResult } from './step-end.ts'
 
 /** Allows for what happens at the end of that time. */
 const lateSec = 60
+/** By then, a node that was only cut off by the change is back. */
+const unreachableSec = 150
 
 /** When the time for the answer ends (Unix seconds). */
 export const askedUntil = ({ since, withinSec }: Asks, { steps, startedAt }: RunRecord): number =>
@@ -17,7 +20,14 @@ export async function askFirst(doing: Doing): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (!step.asks || record.confirmed || isUnattended(run)) return null
   if (isCancelled(run)) return { kind: 'cancelled' }
-  if (await step.already?.(ports.proof)) return null
-  const over = await step.asks.over(ports.proof, ports.now() > askedUntil(step.asks, run) + lateSec)
-  return over ? fail(doing, { ...over, words: null }) : { kind: 'paused', pausedFor: 'confirmation' }
+  const { unreachable } = step.asks
+  const overdueSec = ports.now() - askedUntil(step.asks, run)
+  try {
+    if (await step.already?.(ports.proof)) return null
+    const over = await step.asks.over(ports.proof, overdueSec > lateSec)
+    return over ? await fail(doing, { ...over, words: null }) : { kind: 'paused', pausedFor: 'confirmation' }
+  } catch (error) {
+    if (!(error instanceof PveAway) || !unreachable || overdueSec <= unreachableSec) throw error
+    return fail(doing, { says: unreachable, doubtful: true, words: null })
+  }
 }

@@ -108,6 +108,7 @@ export function keepStep({ node, digest, isApplied }: Held): Step {
       says: say('network.keep-ask', { node }),
       withinSec: holdSec,
       since: 'hold',
+      unreachable: say('network.keep-unreachable', { node }),
       async over(pve, late) {
         const applied = await isApplied(pve)
         const held = await heldOn(node, pve)

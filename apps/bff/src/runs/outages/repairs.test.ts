@@ -304,3 +304,16 @@ test('a snapshot that a restart of its node cuts off leaves a lock, for which a 
   expect((await lab.carryOut(repair)).state).toBe('succeeded')
   expect((await truthOf(vmid))?.lock).toBeUndefined()
 })
+
+test('a network change whose node dies before it is confirmed asks what to do', async () => {
+  await open()
+  await event('network-stage', { node: 'beech', iface: 'vmbr9', set: { type: 'bridge', autostart: 1 } })
+  const id = await lab.begin(await lab.plan('network-apply', { node: 'beech' }))
+  await eventually(async () => (await lab.read(id)).pausedFor === 'confirmation', 'the question')
+  await event('node-power-off', { node: 'beech' })
+  const run = await lab.until('the run to ask', async () => {
+    const now = await lab.read(id)
+    return hasStopped(now) && now
+  })
+  expect(run).toMatchObject({ state: 'needs-attention', problem: { key: 'network.keep-unreachable' } })
+})

@@ -126,6 +126,8 @@ export const network = {
     'Not confirmed: {{node}} has restored the previous network settings. The new ones are in /etc/network/interfaces.unconfirmed there.',
   'network.returned-errors':
     'Not confirmed: {{node}} has restored the previous network settings, but ifreload reported an error. Check the network of {{node}}.',
+  'network.keep-unreachable':
+    'Not confirmed in time, and {{node}} does not respond. If it is off, it returns to its former network settings about 90 seconds after it has started.',
   'network.return-unknown':
     'Not confirmed in time, and {{node}} still uses the new settings. Its SSH server does not respond.',
 
