@@ -95,6 +95,8 @@ export type RunCheck = {
   problem?: { id: string | null; rule: string; params: Record<string, string | number> }
   /** A block that an administrator may override, by sending this key in `override`. */
   overrideKey?: string
+  /** The key of `problem`, which its override covers too: child runs meet the same fault as that problem. */
+  problemKey?: string
   /** It was a block, and is only a warning because of an override. */
   overridden?: true
 }

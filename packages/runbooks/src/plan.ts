@@ -2,7 +2,7 @@ import type { PlannedStep, RunHold, RunPlan, RunSubject } from '@steward/contrac
 import { isRisky, byHand, refsOf, toPlanned, type WayOf } from './acts.ts'
 import { commandText } from './channel/commands.ts'
 import type { Json, Need, Runbook, Step } from './define-runbook.ts'
-import { checkEffects, withOverrides, type Safety } from './effects/check.ts'
+import { checkEffects, type Safety } from './effects/check.ts'
 import { toPlannedEffect, type Effect } from './effects/effect.ts'
 import { worstImpact } from './effects/impact.ts'
 import { isSecretValue } from './fields.ts'
@@ -29,15 +29,14 @@ export async function makePlan(
   pve: PveReader,
   { readWays, overrides = [] }: { readWays?: () => Promise<WayOf>; overrides?: readonly string[] } = {},
 ): Promise<Planned> {
-  const facts = await book.read(input, pve)
+  const facts = await book.read(input, pve, overrides)
   // Only now: a reading over SSH may have found that the node shows another host key.
   const wayOf = (await readWays?.()) ?? byHand
   const own = planOf(book, input, facts, { wayOf })
   if (own.blocked) return own
   const declared = effectsOf(book, { input, facts }, book.steps(input, facts, knownTo({ steps: [] })))
   const repairs = (problem: ProblemNow) => offersFor(problem).some(({ runbook }) => runbook === book.id)
-  const found = await checkEffects(declared, pve, { repairs })
-  const safety = { ...found, checks: withOverrides(found.checks, overrides) }
+  const safety = await checkEffects(declared, pve, { repairs, overrides })
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
   return withSafety(isBlocked ? planOf(book, input, facts, { wayOf, isBlocked }) : own, safety)
 }

@@ -20,7 +20,11 @@ export async function refuseOverride(person: Person): Promise<void> {
 
 /** The keys of all blocks that were overridden. */
 export const overridesIn = (checks: readonly RunCheck[]): string[] => [
-  ...new Set(checks.flatMap(({ overridden, overrideKey }) => (overridden ? (overrideKey ?? []) : []))),
+  ...new Set(
+    checks
+      .filter(({ overridden }) => overridden)
+      .flatMap(({ overrideKey = [], problemKey = [] }) => [overrideKey, problemKey].flat()),
+  ),
 ]
 
 /** Sets `mayOverride` if an override would lift everything that blocks the plan, or its blocked `parts`. */

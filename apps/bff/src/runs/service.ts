@@ -185,8 +185,8 @@ export function createRunService({ clock, store, executor, roots, sessions, make
     async startPart(person, { key, parent, shared, forecast, planned, ...wanted }) {
       // The calls depend on whether the guest is running, and PVE's list may still show the state before its last task.
       const made = await makePlan(person, wanted, { ...shared, guest: null })
-      if (forecast !== undefined) refuseOtherForm(made, forecast)
       if (made.plan.blocked) throw new AppError('run-blocked', whyBlocked(made.plan))
+      if (forecast !== undefined) refuseOtherForm(made, forecast)
       await planned?.()
       // If the run was cancelled while this plan was made, this part has not been cancelled yet.
       if (executor.live(parent)?.cancelling)

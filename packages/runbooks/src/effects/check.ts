@@ -45,6 +45,8 @@ type Options = {
   repairs?: (problem: ProblemNow) => boolean
   /** For sharing readings between several calls. */
   context?: Context
+  /** Keys of the blocks that the user overrides. */
+  overrides?: readonly string[]
 }
 type Checked = EffectResult & { effect: Effect }
 
@@ -55,7 +57,7 @@ export async function checkEffects(
   options: Options = {},
 ): Promise<Safety> {
   if (declared.length === 0) return { checks: [], impacts: [], effects: [] }
-  const { repairs = () => false, context = createContext(pve) } = options
+  const { repairs = () => false, context = createContext(pve), overrides = [] } = options
   const results: Checked[] = []
   const check = async (effect: Effect) => void results.push({ ...(await checkEffect(effect, context)), effect })
   // One at a time: a node's update has effects for each of its guests.
@@ -66,7 +68,7 @@ export async function checkEffects(
   const guests = new Set(results.flatMap(({ effect }) => vmidOf(effect) ?? []))
   const own = results.flatMap(({ effect, checks }) => (guests.size > 1 ? perGuest(effect, checks) : checks))
   return {
-    checks: await withProblems(own, results, { pve, repairs }),
+    checks: withOverrides(await withProblems(own, results, { pve, repairs }), overrides),
     impacts: results.flatMap(({ impact }) => impact ?? []),
     effects: results.map(({ effect }) => effect),
   }
@@ -109,7 +111,9 @@ async function withProblems(
   }
   const linked = checks.map(({ rules = [], ...check }) => {
     const [problem] = rules.flatMap((rule) => linkable.filter((one) => one.rule === rule && one.isVisible))
-    return problem ? { ...check, problem: linkTo(problem) } : check
+    return problem
+      ? { ...check, problem: linkTo(problem), ...(check.overrideKey && { problemKey: problem.id }) }
+      : check
   })
   return [...linked, ...listed.values()]
 }

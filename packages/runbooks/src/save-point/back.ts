@@ -6,7 +6,16 @@ import { createContext, type Context } from '../effects/result.ts'
 import { rollsBackToNewestOnly } from '../effects/rollback.ts'
 import { checksToRollBack, readToRollBack, rollbackSteps, type RollbackFacts } from '../guest/rollback.ts'
 import { momentOf, say } from '../say.ts'
-import { judgeEach, leftOutOf, remarks, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
+import {
+  judgeEach,
+  leftOutOf,
+  remarks,
+  sayLeftOut,
+  sayNoneAble,
+  warnOf,
+  type LeftOut,
+  type Remark,
+} from './each-guest.ts'
 import { savePointOf } from './mark.ts'
 import { changedNetworks, networkCheck, putBackOf, type ChangedNetwork } from './networks.ts'
 import { SavePointInput } from './remove.ts'
@@ -40,10 +49,12 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   input: SavePointInput,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
-  async read({ name, vmids }, pve) {
+  async read({ name, vmids }, pve, overrides = []) {
     const { networks, running } = await pve.cluster.savedWith(name)
     const context = createContext(pve)
-    const judged = await judgeEach(vmids, pve, (vmid) => judge({ vmid, name, ran: running.includes(vmid) }, context))
+    const judged = await judgeEach(vmids, pve, (vmid) =>
+      judge({ vmid, name, ran: running.includes(vmid), overrides }, context),
+    )
     const points = judged.flatMap(({ found }) => found?.point ?? [])
     const takenAt = judged.flatMap(
       ({ found }) => found?.facts.snapshots.find((one) => one.name === name)?.takenAt ?? [],
@@ -76,7 +87,9 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   otherwise: (_, { networks = [] }) => networks.map(putBackOf),
 })
 
-async function judge({ vmid, name, ran }: { vmid: number; name: string; ran: boolean }, context: Context) {
+type Judging = { vmid: number; name: string; ran: boolean; overrides: readonly string[] }
+
+async function judge({ vmid, name, ran, overrides }: Judging, context: Context) {
   const { pve } = context
   const facts = await readToRollBack(vmid, pve)
   const own = facts.snapshots.find((one) => one.name === name)
@@ -98,7 +111,7 @@ async function judge({ vmid, name, ran }: { vmid: number; name: string; ran: boo
   const effects = steps
     .flatMap((step) => step.effects ?? [])
     .map((effect) => (effect.kind === 'rolls-back-snapshot' ? { ...effect, deletedFirst: newer } : effect))
-  const safety = await checkEffects(effects, pve, { context })
+  const safety = await checkEffects(effects, pve, { context, overrides })
   return {
     found: { facts: without, newer, point, notes: remarks(safety.checks, 'warning') },
     checks: [...checks, ...safety.checks],
@@ -107,10 +120,9 @@ async function judge({ vmid, name, ran }: { vmid: number; name: string; ran: boo
 
 function checksOf(_: Input, { able, leftOut, networks = [] }: Facts): RunCheck[] {
   return [
-    able.length === 0
-      ? block('able', say('savepoint.none-there'))
-      : ok('able', say('savepoint.returns', { count: able.length })),
-    ...sayLeftOut(leftOut),
+    ...(able.length === 0
+      ? sayNoneAble(leftOut, say('savepoint.none-there'))
+      : [ok('able', say('savepoint.returns', { count: able.length })), ...sayLeftOut(leftOut)]),
     ...networks.map(networkCheck),
     ...able.flatMap((one) => warnOf(one.vmid, [...lossesOf(one), ...(one.notes ?? [])])),
   ]

@@ -1,5 +1,5 @@
 import type { RunCheck, Said } from '@steward/contracts'
-import { warn } from '../define-runbook.ts'
+import { block, warn } from '../define-runbook.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -8,7 +8,7 @@ import { say } from '../say.ts'
 const atOnce = 5
 
 /** A check, as it is stored with a run. */
-export type Remark = { id: string; says: Said; problem?: NonNullable<RunCheck['problem']> }
+export type Remark = Omit<RunCheck, 'level'>
 /** A guest that the change leaves out, with the checks that are the reason. */
 export type LeftOut = { vmid: number; reasons: readonly Remark[] }
 export type Judged<Found> = LeftOut & { found: Found | null }
@@ -48,18 +48,36 @@ async function guestsOffline(pve: PveReader): Promise<Map<number, string>> {
   return new Map(guests.flat().map(({ vmid, node }) => [vmid, node]))
 }
 
-/** One reason for each guest: the first explains most of the others, such as for a template. */
+const isOverridable = ({ reasons }: LeftOut): boolean => reasons.every(({ overrideKey }) => overrideKey !== undefined)
+
+/**
+ * One reason for each guest: the first explains most of the others, such as for a template. An override needs all of
+ * them.
+ */
 export const leftOutOf = (judged: readonly Judged<unknown>[]): LeftOut[] =>
-  judged.flatMap(({ vmid, reasons }) => (reasons.length > 0 ? [{ vmid, reasons: reasons.slice(0, 1) }] : []))
+  judged
+    .filter(({ reasons }) => reasons.length > 0)
+    .map(({ vmid, reasons }) => {
+      const fixed = reasons.find(({ overrideKey }) => overrideKey === undefined)
+      return { vmid, reasons: fixed ? [fixed] : reasons }
+    })
 
 export const remarks = (checks: readonly RunCheck[], wanted: RunCheck['level']): Remark[] =>
-  checks.flatMap(({ id, level, says, problem }) =>
-    level === wanted ? [{ id, says, ...(problem && { problem }) }] : [],
-  )
+  checks.flatMap(({ level, command: _command, instead: _instead, ...remark }) => (level === wanted ? [remark] : []))
 
 /** Warnings under the guest's own number, by which the plan names it. */
 export const warnOf = (vmid: number, all: readonly Remark[]): RunCheck[] =>
-  all.map(({ id, says, problem }) => ({ ...warn(`${vmid}/${id}`, says), ...(problem && { problem }) }))
+  all.map((remark) => ({ ...remark, ...warn(`${vmid}/${remark.id}`, remark.says) }))
 
 export const sayLeftOut = (leftOut: readonly LeftOut[]): RunCheck[] =>
   leftOut.flatMap(({ vmid, reasons }) => warnOf(vmid, reasons))
+
+/** The checks of a change that leaves out every guest. If an override would let some take part, their reasons block. */
+export function sayNoneAble(leftOut: readonly LeftOut[], says: Said): RunCheck[] {
+  const overridable = leftOut.filter(isOverridable)
+  if (overridable.length === 0) return [block('able', says), ...sayLeftOut(leftOut)]
+  return [
+    ...sayLeftOut(overridable).map((check): RunCheck => ({ ...check, level: 'block' })),
+    ...sayLeftOut(leftOut.filter((one) => !isOverridable(one))),
+  ]
+}

@@ -1,12 +1,21 @@
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { defineRunbook, ok, warn } from '../define-runbook.ts'
 import { checkEffects, type Safety } from '../effects/check.ts'
 import { createContext } from '../effects/result.ts'
 import { guests, number, text } from '../fields.ts'
 import { checksToTake, readToTake, type SnapshotFacts } from '../guest/snapshot.ts'
 import type { PveReader, SavedWith } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
-import { judgeEach, leftOutOf, remarks, sayLeftOut, warnOf, type LeftOut, type Remark } from './each-guest.ts'
+import {
+  judgeEach,
+  leftOutOf,
+  remarks,
+  sayLeftOut,
+  sayNoneAble,
+  warnOf,
+  type LeftOut,
+  type Remark,
+} from './each-guest.ts'
 import { daySec, descriptionOf, momentIn, nameAt, type SavePoint } from './mark.ts'
 import { markNetworks, type Networks } from './networks.ts'
 import { claimsOf, spaceOf, type Claim } from './room.ts'
@@ -24,6 +33,7 @@ const Input = z.object({
   }),
   vmids: guests({ label: 'savepoint.guests', max: mostGuests, fits: ({ template }) => !template }),
   keepDays: number({ label: 'savepoint.days', help: 'savepoint.days-why', min: 1, max: 7 }).default(3),
+  keepHours: number({ label: 'savepoint.hours', help: 'savepoint.hours-why', min: 0, max: 23, rare: true }).optional(),
   /** Chosen by Steward with the plan. */
   name: z
     .string()
@@ -54,7 +64,7 @@ export const savePoint = defineRunbook<Input, Facts>({
   form: { title: 'savepoint.form' },
   subject: ({ name }) => ({ kind: 'bulk', id: name ?? 'save-point' }),
   holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
-  async read({ vmids, name }, pve) {
+  async read({ vmids, name }, pve, overrides = []) {
     const context = createContext(pve)
     const judged = await judgeEach(vmids, pve, async (vmid) => {
       const facts = await readToTake({ vmid, ...plain }, pve)
@@ -62,7 +72,7 @@ export const savePoint = defineRunbook<Input, Facts>({
       const { guest } = facts
       const isPossible = guest !== null && own.every(({ level }) => level !== 'block')
       const effects = isPossible ? [{ kind: 'takes-snapshot', guest, unattended: true } as const] : []
-      const safety = await checkEffects(effects, pve, { context })
+      const safety = await checkEffects(effects, pve, { context, overrides })
       return { found: { facts, safety }, checks: [...own, ...safety.checks] }
     })
     const taken = new Set(judged.flatMap(({ found }) => found?.facts.snapshots.map((one) => one.name) ?? []))
@@ -89,10 +99,9 @@ export const savePoint = defineRunbook<Input, Facts>({
   settled: (input, { name }) => ({ ...input, label: input.label.trim(), name }),
   title: ({ label }) => say('savepoint.title', { label: label.trim() }),
   checks: (input, { name, able, leftOut, networks = {} }) => [
-    able.length === 0
-      ? block('able', say('savepoint.none-able'))
-      : ok('able', say('savepoint.able', { count: able.length })),
-    ...sayLeftOut(leftOut),
+    ...(able.length === 0
+      ? sayNoneAble(leftOut, say('savepoint.none-able'))
+      : [ok('able', say('savepoint.able', { count: able.length })), ...sayLeftOut(leftOut)]),
     ...able.flatMap(({ vmid, notes }) => warnOf(vmid, notes)),
     ...(pauses(able) ? [warn('removal', say('savepoint.removal-pauses'))] : []),
     ...(Object.keys(networks).length > 0
@@ -135,7 +144,9 @@ export const savePoint = defineRunbook<Input, Facts>({
 
 /** Warnings about storages are given once, for all guests together. */
 const notesOf = ({ checks }: Safety): Remark[] =>
-  remarks(checks, 'warning').filter(({ id }) => !/^(?:room|reserved|metadata|unchecked)-/.test(id))
+  remarks(checks, 'warning').filter(
+    ({ id, overridden }) => overridden || !/^(?:room|reserved|metadata|unchecked)-/.test(id),
+  )
 
 const pauses = (able: Facts['able']): boolean => able.some(({ notes }) => notes.some(({ id }) => id === 'pause'))
 
@@ -166,9 +177,12 @@ export function readSavePoint(record: {
   }
 }
 
-function pointOf({ label, keepDays }: Pick<Input, 'label' | 'keepDays'>, name: string): SavePoint {
+function pointOf(
+  { label, keepDays, keepHours = 0 }: Pick<Input, 'label' | 'keepDays' | 'keepHours'>,
+  name: string,
+): SavePoint {
   const at = momentIn(name) ?? 0
-  return { name, label: label.trim(), at, until: at + keepDays * daySec }
+  return { name, label: label.trim(), at, until: at + keepDays * daySec + keepHours * 3600 }
 }
 
 /** Without memory, so that all guests are saved within seconds. The name is checked once it is chosen. */

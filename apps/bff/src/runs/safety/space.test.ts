@@ -84,6 +84,27 @@ describe('a thin pool whose metadata is full', () => {
     )
     expect((await world.plan(snapshot.runbook, { vmid: 101, name: 'again' })).blocked).toBe(true)
   })
+
+  test('can be overridden for a save point that would leave out every guest', async () => {
+    await full()
+    const point = { runbook: 'save-point', input: { label: 'before', vmids: [101], keepDays: 1, keepHours: 5 } }
+    const { blocked, mayOverride: override = [] } = await world.plan(point.runbook, point.input)
+    expect([blocked, override.length]).toEqual([true, 1])
+    const plan = await world.root.call('planRun', { params, body: { ...point, override } })
+    expect(checkOf(plan, 'savepoint.metadata-full')).toMatchObject({ level: 'warning', overridden: true })
+    const body = {
+      ...point,
+      input: plan.input,
+      override,
+      hash: plan.hash,
+      key: pressKey(),
+      confirm: plan.confirm ?? '',
+    }
+    const { id } = await world.root.call('startRun', { params, body })
+    expect((await world.settled(id)).state).toBe('succeeded')
+    const [made] = await world.root.call('listSavePoints', { params })
+    expect((made?.until ?? 0) - (made?.at ?? 0)).toBe(29 * 3600)
+  })
 })
 
 test('an older machine gets no disk on LVM with volume chains, from which it would not start', async () => {

@@ -5,6 +5,8 @@ export const savePointTexts = {
   'savepoint.label-why': 'What comes next, such as “before the new router”',
   'savepoint.label-rule': 'Enter a name on one line, at most {{max}} long',
   'savepoint.guests': 'Guests',
+  'savepoint.hours': 'Additional hours',
+  'savepoint.hours-why': 'Moves the removal to another time of day, such as the night. The plan shows when.',
   'savepoint.days': 'Keep for days',
   'savepoint.days-why': 'Then Steward removes its snapshots',
   'savepoint.title': 'Save point: {{label}}',
@@ -46,6 +48,6 @@ export const savePointTexts = {
   'savepoint.return-costs':
     'Everything that these guests have written since {{moment}} is lost. Their notes stay as they are.',
   'savepoint.removal-pauses':
-    'The automatic removal pauses these VMs too. For a better time, schedule “Remove save point” yourself.',
+    'The automatic removal pauses these VMs too. “Additional hours” moves it to a better time of day.',
   'savepoint.lost': 'The save point “{{label}}” is lost for this guest',
 } as const

@@ -7,6 +7,8 @@ export const savePointTexts = translationOf<typeof english>()({
   'savepoint.label-why': '接下来要做的事，例如“换路由器之前”',
   'savepoint.label-rule': '请输入 1 到 {{max}} 个字符，不能换行',
   'savepoint.guests': '客户机',
+  'savepoint.hours': '额外小时数',
+  'savepoint.hours-why': '将删除推迟到一天中的其他时间，例如夜间。计划中会显示具体时间。',
   'savepoint.days': '保留天数',
   'savepoint.days-why': '到期后 Steward 会删除其快照',
   'savepoint.title': '还原点：{{label}}',
@@ -39,6 +41,6 @@ export const savePointTexts = translationOf<typeof english>()({
   'savepoint.newer-removed': '存储只能回滚到最新的快照，因此将删除较新的还原点：{{snapshots}}',
   'savepoint.settings-return': '此后更改过、将恢复原值的设置：{{settings}}',
   'savepoint.return-costs': '这些客户机自 {{moment}} 以来写入的所有数据都会丢失。备注保持不变。',
-  'savepoint.removal-pauses': '自动删除时这些虚拟机同样会暂停。如需另选时间，请自行计划“删除还原点”。',
+  'savepoint.removal-pauses': '自动删除也会暂停这些虚拟机。可用“额外小时数”将其调整到更合适的时间。',
   'savepoint.lost': '该客户机将失去还原点“{{label}}”',
 })
