@@ -11,6 +11,7 @@ const byCall: readonly (readonly [string, EffectKind])[] = [
   [`DELETE ${guest}/snapshot/[^/]+`, 'deletes-snapshot'],
   [`POST ${guest}/snapshot/[^/]+/rollback`, 'rolls-back-snapshot'],
   [`DELETE ${guest}`, 'deletes-disks'],
+  [String.raw`DELETE /nodes/[^/]+/storage/[^/]+/content/[^/]+%3A(?:\d+%2F)?(?:vm|subvol|base)-\d+-.+`, 'deletes-disks'],
   [`(?:POST|PUT) ${guest}/(?:clone|resize|move_disk|move_volume)`, 'takes-space'],
   ['POST /nodes/[^/]+/(?:qemu|lxc|vzdump|storage/[^/]+/download-url)', 'takes-space'],
 ]

@@ -84,6 +84,7 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Facts>({
         id: 'remove',
         title: say('storage.remove', { file: place.file }),
         act: removeVolume(place),
+        effects: diskOf(input.volid) ? [{ kind: 'deletes-disks', guest: null, by: 'unused' }] : [],
         already: async (pve) => (await find(pve, input)) === null,
         guard: async (pve) => {
           const owner = await ownerOf(pve, input.volid)
