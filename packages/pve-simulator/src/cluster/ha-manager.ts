@@ -117,6 +117,7 @@ function loseNode(world: World, leader: Node, service: HaService, guest: Guest):
   )
     delete guest.config.lock
   guest.node = next.name
+  world.touch()
   service.node = next.name
   service.failures = 0
   become(world, service, 'started')

@@ -15,7 +15,7 @@ import type { Call, Handlers } from '../protocol/context.ts'
 import { badParams, denied, failure, noQuorum } from '../protocol/errors.ts'
 import { hash, uuid } from '../sim/random.ts'
 import type { Worker } from '../tasks/task.ts'
-import { drivesOf, isRunning, makeGuest, type Config, type Guest } from '../world/guest.ts'
+import { isCloudInitVolume, drivesOf, isRunning, makeGuest, type Config, type Guest } from '../world/guest.ts'
 import { addUsed, isOnNode, pathOf, volumesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 import { checkCards } from './lxc.ts'
@@ -185,7 +185,7 @@ function needMedia(call: Call, config: Config): void {
       .map((drive) => drive.volid),
   ]
   for (const volid of asked) {
-    if (volid === undefined || volid === 'none' || volid.includes('cloudinit') || !volid.includes(':')) continue
+    if (volid === undefined || volid === 'none' || isCloudInitVolume(volid) || !volid.includes(':')) continue
     const storage = call.world.storages.get(volid.split(':')[0] ?? '')
     if (!storage || volumesOn(storage, call.node.name).every((one) => `${storage.id}:${one.name}` !== volid))
       throw new Error(`volume '${volid}' does not exist`)
@@ -195,6 +195,7 @@ function needMedia(call: Call, config: Config): void {
 function backupOf(call: Call) {
   const archive = call.text('archive') ?? (call.flag('restore') ? call.text('ostemplate') : undefined)
   const [storage = '', name] = archive?.split(':') ?? []
+  if (call.world.storages.get(storage)?.disabled) throw failure(`storage '${storage}' is disabled`)
   return call.world.storages.get(storage)?.volumes.find((one) => one.name === name)
 }
 

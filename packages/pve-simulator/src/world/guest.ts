@@ -253,6 +253,10 @@ export function parseDrive(key: string, value: ConfigValue): Drive {
   }
 }
 
+/** An ISO image may also have the word in its name. */
+export const isCloudInitVolume = (volid: string): boolean =>
+  /(?::|vm-\d+-)cloudinit(?:\.(?:raw|qcow2|vmdk))?$/.test(volid)
+
 export const drivesOf = (config: Config): Drive[] =>
   Object.entries(config)
     .filter(([key]) => driveKey.test(key))

@@ -37,9 +37,14 @@ const nodeChanges: readonly NodeChange[] = [
     await lab.simulator.event('network-stage', { node, iface: 'vmbr9', set: { type: 'bridge', autostart: 1 } })
     return { runbook: 'network-apply', input: { node } }
   },
+  async (node, lab) => {
+    const { nodes } = await lab.truth()
+    const members = nodes.map(({ name, ip }) => ({ name, votes: name === node ? 2 : 1, links: { 0: ip } }))
+    return { runbook: 'corosync-edit', input: { members } }
+  },
 ]
 
-/** A reboot, an update, a network change or a join, after what it needs has been prepared. */
+/** A reboot, an update, a change of the network or of corosync.conf, or a join, after what it needs has been prepared. */
 export async function drawNodeChange(lab: Lab, draw: Draw): Promise<RunPlan> {
   const { nodes } = await lab.truth()
   // If the only other member dies, no cluster is left to repair.

@@ -8,9 +8,9 @@ import { tryOutage } from './trial.ts'
  * `STEWARD_OUTAGE=1234` repeats one trial.
  */
 const only = process.env['STEWARD_OUTAGE']
-const first = Number(only ?? process.env['STEWARD_FIRST_OUTAGE'] ?? 2000)
+const first = Number(only ?? process.env['STEWARD_FIRST_OUTAGE'] ?? 2002)
 const minutes = Number(process.env['STEWARD_OUTAGE_MINUTES'] ?? 0)
-/** One for each kind of outage. */
+/** One for each kind of outage; two interrupt a change to guests, and two a change to a node. */
 const least = only === undefined ? 4 : 1
 /** Most of a trial is waiting. */
 const lanes = 2

@@ -131,9 +131,13 @@ async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
     return 'still running'
   }
   if (run.problem?.key === 'engine.broken') throw new Error(`internal error: ${JSON.stringify(run.problem.params)}`)
-  const isAboutGuests =
-    run.subject.kind === 'guest' && (await lab.truth()).guests.some(({ vmid }) => String(vmid) === run.subject.id)
-  if (run.problem?.key === 'engine.node-offline' && isAboutGuests) await checkWhereabouts(lab, id)
+  const { guests } = await lab.truth()
+  const all = [run, ...(await Promise.all(run.runs.map((part) => lab.read(part.id))))]
+  const interrupted = all
+    .filter(({ problem, subject }) => problem?.key === 'engine.node-offline' && subject.kind === 'guest')
+    .map(({ subject }) => Number(subject.id))
+    .filter((vmid) => guests.some((one) => one.vmid === vmid))
+  if (hasStopped(run) && interrupted.length > 0) await checkWhereabouts(lab, id, interrupted)
   return `${run.state} ${run.problem?.key ?? ''}`
 }
 
@@ -150,12 +154,12 @@ function needsNode(act: PlannedAct, node: string): boolean {
   return JSON.stringify(act.path).includes(`/nodes/${node}/`) || act.parameters['target'] === node
 }
 
-async function checkWhereabouts(lab: Lab, id: number): Promise<void> {
+async function checkWhereabouts(lab: Lab, id: number, interrupted: readonly number[]): Promise<void> {
   const isTrue = await lab.within(30, async () => {
-    const [{ guests = [], subject }, truth] = await Promise.all([lab.read(id), lab.truth()])
+    const [{ guests = [] }, truth] = await Promise.all([lab.read(id), lab.truth()])
     const isThere = ({ vmid, node }: { vmid: number; node: string }) =>
       truth.guests.some((one) => one.vmid === vmid && one.node === node)
-    return guests.some(({ vmid }) => String(vmid) === subject.id) && guests.every(isThere)
+    return interrupted.every((vmid) => guests.some((one) => one.vmid === vmid)) && guests.every(isThere)
   })
   if (!isTrue) throw new Error('the run does not say where its guests are')
 }

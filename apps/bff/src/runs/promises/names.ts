@@ -11,7 +11,7 @@ const words = [...onObjects, ...inAddresses]
 const kinds: readonly { plain: readonly string[]; odd: readonly string[] }[] = [
   { plain: ['ash', 'beech', 'chestnut'], odd: ['pve', 'pve', 'pve2', 'local', ...words] },
   {
-    plain: ['cephone', 'nasone', 'thickone', 'thinone', 'zfsone'],
+    plain: ['cephone', 'nasone', 'serverone', 'thickone', 'thinone', 'zfsone'],
     odd: ['local-lvm', 'local-zfs', 'content', ...words],
   },
   { plain: ['clusterone'], odd: words },

@@ -62,8 +62,8 @@ const buttons: Readonly<Record<string, (draw: Draw, world: World) => Json>> = {
   'guest-disk-delete': (draw, world) => unusedDisk(draw, world),
   'guest-disk-attach': (draw, world) => unusedDisk(draw, world),
   'guest-restore': (draw, world) => {
-    const archive = draw.one(world.files.filter((file) => /:backup\/vzdump-/.test(file)))
-    const vmid = Number(/vzdump-\w+-(\d+)-/.exec(archive)?.[1])
+    const archive = draw.one(world.files.filter((file) => /:backup\//.test(file)))
+    const vmid = Number(/(?:vzdump-\w+-|backup\/vm\/)(\d+)/.exec(archive)?.[1])
     const row = world.guests.find(({ id }) => id === String(vmid))
     return { vmid, archive, from: row?.node ?? draw.one(world.nodes).name, over: draw.chance(0.5) }
   },
@@ -220,7 +220,7 @@ function choose(field: FormField, draw: Draw, { world, about }: Choosing): Typed
     case 'image':
       return 'debian-13'
     case 'backup':
-      return draw.one(world.files.filter((file) => /:backup\/vzdump-/.test(file)))
+      return draw.one(world.files.filter((file) => /:backup\//.test(file)))
     case 'file':
       return chooseFile(field, draw, { world, about })
     case 'text':

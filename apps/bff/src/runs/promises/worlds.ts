@@ -3,7 +3,7 @@ import { oddNames, renamed } from './names.ts'
 
 /**
  * Random clusters like those of real people: storages of several types and contents, guests with snapshots, devices,
- * HA, ZFS, Ceph, VNets, several network cards and addresses, templates with linked clones, and a person with some rights.
+ * HA, replication, ZFS, Ceph, a backup server, VNets, bonds, several network cards and addresses, templates with linked clones, and a person with some rights.
  */
 export type RandomWorld = {
   pve: string
@@ -208,8 +208,22 @@ function container(draw: Draw, place: { vmid: number; node: string; storages: re
 const hex = (vmid: number) => (vmid % 256).toString(16).padStart(2, '0').toUpperCase()
 
 /** One bridge with a port, one without, and on some nodes one that is VLAN-aware. */
-const network = (draw: Draw, at: number) => [
+const network = (draw: Draw, at: number, isBonded = draw.chance(0.3)) => [
   { iface: 'nic0', type: 'eth', active: 1, exists: 1, priority: 3 },
+  ...(isBonded
+    ? [
+        { iface: 'nic1', type: 'eth', active: 1, exists: 1, priority: 3 },
+        {
+          iface: 'bond0',
+          type: 'bond',
+          active: 1,
+          autostart: 1,
+          priority: 3,
+          slaves: 'nic0 nic1',
+          bond_mode: '802.3ad',
+        },
+      ]
+    : []),
   {
     iface: 'vmbr0',
     type: 'bridge',
@@ -219,7 +233,8 @@ const network = (draw: Draw, at: number) => [
     method: 'static',
     cidr: `192.168.1.${11 + at}/24`,
     gateway: '192.168.1.1',
-    bridge_ports: 'nic0',
+    bridge_ports: isBonded ? 'bond0' : 'nic0',
+    ...(isBonded && { bridge_vlan_aware: 1, bridge_vids: '2-4094' }),
   },
   {
     iface: 'vmbr1',
@@ -266,6 +281,47 @@ function withSnapshots(draw: Draw, guest: RandomGuest, storages: readonly Random
   }
 }
 
+/** With a backup of each VM. It may be disabled, as by people whose server sleeps by day. */
+const backupServer = (draw: Draw, guests: readonly RandomGuest[]): RandomStorage => ({
+  id: 'serverone',
+  type: 'pbs',
+  content: 'backup',
+  shared: true,
+  total: 7000 * gib,
+  disabled: draw.chance(0.3),
+  config: { server: '192.168.1.6', datastore: 'home' },
+  volumes: guests
+    .filter(({ type }) => type === 'qemu')
+    .map(({ vmid }) => ({
+      name: `backup/vm/${vmid}/2026-01-01T02:00:00Z`,
+      content: 'backup',
+      format: 'pbs-vm',
+      size: 6 * gib,
+      vmid,
+      age: 9 * 3600,
+      verification: {
+        state: draw.one(['ok', 'ok', 'failed']),
+        upid: 'UPID:attic:000002A1:0004C0DE:00000012:6A1B2C3D:verificationjob:home:root@pam:',
+      },
+    })),
+})
+
+/** PVE replicates only guests whose volumes are all on ZFS. */
+function replications(draw: Draw, guests: readonly RandomGuest[], nodes: readonly string[]): object[] {
+  const isOnZfs = ({ config }: RandomGuest) =>
+    Object.values(config).every((line) => !/^(?!zfsone:)\w+:.*(?:-disk-|cloudinit)|^\/(?!dev\/dri)/.test(String(line)))
+  return guests.filter(isOnZfs).flatMap(({ vmid, node }) => {
+    const target = nodes.find((name) => name !== node)
+    return target && draw.chance(0.7) ? [{ id: `${vmid}-0`, guest: vmid, source: node, target, lastSyncAge: 240 }] : []
+  })
+}
+
+/** On all nodes; at times with an OSD that is down. */
+const ceph = (draw: Draw, nodes: readonly string[]) => ({
+  health: 'HEALTH_OK',
+  hosts: nodes.map((node, at) => ({ node, osds: 2, monitor: true, osdsDown: at === 0 && draw.chance(0.25) ? 1 : 0 })),
+})
+
 const grants: readonly { path: string; roleid: string }[] = [
   { path: '/vms', roleid: 'PVEVMAdmin' },
   { path: '/storage', roleid: 'PVEDatastoreUser' },
@@ -292,14 +348,20 @@ export function plainWorld(draw: Draw): RandomWorld {
     return withSnapshots(draw, draw.chance(0.65) ? machine(draw, place) : container(draw, place), storages)
   })
   const has = (kind: string) => storages.some(({ type }) => type === kind)
-  const hosts = names.map((node) => ({ node, osds: 2, monitor: true }))
+  if (draw.chance(0.4)) storages.push(backupServer(draw, guests))
   const isRoot = draw.chance(0.6)
   const managed = isCluster && draw.chance(0.3) ? guests.filter(({ config }) => config.template !== 1).slice(0, 1) : []
   return {
     pve,
     user: isRoot ? 'root@pam' : user,
     world: {
-      ...(isCluster && { cluster: { name: 'clusterone' } }),
+      ...(isCluster && {
+        cluster: {
+          name: 'clusterone',
+          ringnumbers: draw.chance(0.2),
+          ...(names.length === 2 && draw.chance(0.5) && { qdevice: { host: '192.168.1.5:5403' } }),
+        },
+      }),
       nodes: names.map((name, at) => ({
         name,
         network: network(draw, at),
@@ -313,7 +375,8 @@ export function plainWorld(draw: Draw): RandomWorld {
       storages,
       guests,
       vnets: [{ vnet: 'vnetone', zone: 'zoneone', tag: 20 }],
-      ...(has('rbd') && names.length === 3 && { ceph: { health: 'HEALTH_OK', hosts } }),
+      ...(has('rbd') && names.length === 3 && { ceph: ceph(draw, names) }),
+      replications: replications(draw, guests, names),
       ha: {
         resources: managed.map(({ vmid, type, run }) => ({
           sid: `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}`,
