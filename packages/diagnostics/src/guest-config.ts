@@ -1,13 +1,14 @@
 import {
   agentIsOn,
+  type Disk,
   isDataDisk,
   memoryIn,
+  type Network,
   parseBootOrder,
+  parseCpuType,
   parseDisks,
   parseNetworks,
   parseProperty,
-  type Disk,
-  type Network,
 } from '@steward/pve-format'
 import type { GuestConfig } from './rule-input.ts'
 import { remember } from './remember.ts'
@@ -33,10 +34,7 @@ export const vcpusOf = remember((config: GuestConfig): number | null => {
 /** MiB. */
 export const memoryOf = remember(({ values }: GuestConfig): number | null => countOf(memoryIn(values), 0))
 /** "host", "x86-64-v2-AES" …; null for PVE's default. */
-export const cpuTypeOf = remember((config: GuestConfig): string | null => {
-  const { first, options } = parseProperty(config.values['cpu'] ?? '')
-  return (first === null ? options['cputype'] : first) ?? null
-})
+export const cpuTypeOf = remember((config: GuestConfig): string | null => parseCpuType(config.values['cpu']))
 
 /** All devices of a node that are passed through, including mapped ones. */
 export const passedDevicesOf = remember((config: GuestConfig): readonly string[] =>

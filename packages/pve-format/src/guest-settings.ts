@@ -43,6 +43,10 @@ export const isEnabled = (config: ConfigValues, key: Exclude<Defaulted, 'agent'>
 export const isOffByDefault = (key: string): boolean =>
   Object.entries(defaults).some(([name, value]) => name === key && isOff(value))
 
+/** `host`, `cputype=host` or `host,flags=+aes`: the CPU type; null for PVE's default. */
+export const parseCpuType = (line: string | null | undefined): string | null =>
+  withDefaultKey(line ?? '', 'cputype').value || null
+
 /** `1`, `enabled=1` or `type=isa,enabled=yes`: whether the guest agent is enabled, and the other options. */
 export function parseAgent(line: string | null | undefined): { enabled: boolean; options: ConfigValues } {
   const { value, options } = withDefaultKey(line ?? '', 'enabled')

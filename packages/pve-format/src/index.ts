@@ -59,6 +59,7 @@ export {
   isOffByDefault,
   memoryIn,
   parseAgent,
+  parseCpuType,
   parseStartup,
   settingOf,
 } from './guest-settings.ts'

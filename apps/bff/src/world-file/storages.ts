@@ -8,7 +8,7 @@ import type { Renaming } from './renaming.ts'
 type Context = { source: Source; names: Renaming; now: number }
 
 /** The simulator knows these types; any other becomes the most similar one. */
-const types = ['dir', 'nfs', 'lvmthin', 'zfspool', 'btrfs', 'pbs', 'cifs', 'lvm', 'rbd', 'cephfs', 'iscsi']
+const types = ['dir', 'nfs', 'lvmthin', 'zfspool', 'btrfs', 'pbs', 'cifs', 'lvm', 'rbd', 'cephfs', 'iscsi', 'zfs']
 const contents = ['images', 'rootdir', 'iso', 'vztmpl', 'backup', 'snippets', 'import', 'none']
 
 /** Uses `GET /storage`, or without the right to it, each node's row of the storage. */

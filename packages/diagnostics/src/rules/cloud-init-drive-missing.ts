@@ -1,3 +1,4 @@
+import { isCloudInitVolume, parseDisk } from '@steward/pve-format'
 import { driveOf } from '../cloud-init.ts'
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
@@ -11,7 +12,7 @@ const setting = /^(ciuser|cipassword|sshkeys|cicustom|ipconfig\d+)$/
 const settingsWithoutDrive = scanVms((config) => {
   const { values, pending } = config
   const keys = Object.keys(values).filter((key) => setting.test(key) && values[key] !== '')
-  if (pending.some((row) => row.pending?.includes('cloudinit'))) return null
+  if (pending.some((row) => isCloudInitVolume(parseDisk(row.key, row.pending ?? '').volume))) return null
   return driveOf(config) === null ? some(keys) : null
 })
 

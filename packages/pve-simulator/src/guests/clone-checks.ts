@@ -1,7 +1,7 @@
 import { needBridge, needDevice } from '../access/guest-rights.ts'
 import type { Call } from '../protocol/context.ts'
 import { badParams, failure } from '../protocol/errors.ts'
-import { drivesOf, isRunning, type Drive, type Guest } from '../world/guest.ts'
+import { isCloudInitVolume, drivesOf, isRunning, type Drive, type Guest } from '../world/guest.ts'
 import { isOnNode, type Storage } from '../world/storage.ts'
 import { volumeHas } from './volume-features.ts'
 
@@ -11,7 +11,7 @@ export interface CloneWish {
   readonly storage: Storage | undefined
 }
 
-const isCloudInit = ({ volid }: Drive): boolean => volid.includes('cloudinit')
+const isCloudInit = ({ volid }: Drive): boolean => isCloudInitVolume(volid)
 /** CDs are kept, and cloud-init's drive is created again. */
 export const copiedDrives = (guest: Guest): Drive[] =>
   drivesOf(guest.config).filter((drive) => (!drive.cdrom || isCloudInit(drive)) && !drive.key.startsWith('unused'))

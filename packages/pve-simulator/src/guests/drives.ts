@@ -1,7 +1,7 @@
 import { badParams, failure } from '../protocol/errors.ts'
 import { needVolume } from '../access/guest-rights.ts'
 import type { Call } from '../protocol/context.ts'
-import { drivesOf, parseDrive, sizeText, type Config, type Guest } from '../world/guest.ts'
+import { isCloudInitVolume, drivesOf, parseDrive, sizeText, type Config, type Guest } from '../world/guest.ts'
 import { addUsed, isFileBased, type Storage } from '../world/storage.ts'
 import { checkSource, openSource } from './import-source.ts'
 import { formatOfFile, formatted, isFull, newVolume, volumePath } from './files.ts'
@@ -136,7 +136,7 @@ function announce(
 }
 
 function cloudInitDrive(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'>, wish: Wanted): string {
-  const there = drivesOf(guest.config).find((drive) => drive.volid.includes('cloudinit'))
+  const there = drivesOf(guest.config).find((drive) => isCloudInitVolume(drive.volid))
   if (there && there.key !== wish.key)
     throw failure(`${wish.key} - cloud-init drive is already attached at '${there.key}'`)
   const name = isFileBased(storage) ? `${guest.vmid}/vm-${guest.vmid}-cloudinit.qcow2` : `vm-${guest.vmid}-cloudinit`

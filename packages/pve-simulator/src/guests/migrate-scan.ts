@@ -1,4 +1,4 @@
-import { drivesOf, isRunning, isTemplate, type Drive, type Guest } from '../world/guest.ts'
+import { isCloudInitVolume, drivesOf, isRunning, isTemplate, type Drive, type Guest } from '../world/guest.ts'
 import { isOnNode, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
@@ -67,7 +67,7 @@ function whyNot(
   const running = isRunning(guest) && guest.type === 'qemu'
   const into = world.storages.get(wish.storage ?? storage.id) ?? storage
   if (!isOnNode(into, wish.target)) return `storage '${into.id}' is not available on node '${wish.target}'`
-  if (volume.cdrom) return volume.volid.includes('cloudinit') ? undefined : 'local cdrom image'
+  if (volume.cdrom) return isCloudInitVolume(volume.volid) ? undefined : 'local cdrom image'
   if (volume.snapshots.length > 0) {
     if (running && !isReplicatedTo(world, guest, wish.target))
       return 'online storage migration not possible if non-replicated snapshot exists'

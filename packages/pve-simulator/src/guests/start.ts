@@ -1,5 +1,14 @@
 import type { Worker } from '../tasks/task.ts'
-import { drivesOf, isRunning, isTemplate, lockOf, maxCpu, maxMemory, type Guest } from '../world/guest.ts'
+import {
+  isCloudInitVolume,
+  drivesOf,
+  isRunning,
+  isTemplate,
+  lockOf,
+  maxCpu,
+  maxMemory,
+  type Guest,
+} from '../world/guest.ts'
 import { hasKvm, type Node } from '../world/node.ts'
 import { volumesOn } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
@@ -51,7 +60,7 @@ export async function startMachine(world: World, guest: Guest, worker: Worker, b
   if (lock !== undefined && !resuming) throw new Error(lockedText(guest))
   if (isRunning(guest)) throw new Error(`VM ${guest.vmid} already running`)
   await needAll(world, guest, worker)
-  if (drivesOf(guest.config).some((drive) => drive.volid.includes('cloudinit'))) {
+  if (drivesOf(guest.config).some((drive) => isCloudInitVolume(drive.volid))) {
     refuseSnippets(world, guest)
     worker.log('generating cloud-init ISO')
   }

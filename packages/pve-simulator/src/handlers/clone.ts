@@ -17,6 +17,7 @@ import { failure, noQuorum } from '../protocol/errors.ts'
 import { hash, uuid } from '../sim/random.ts'
 import type { Worker } from '../tasks/task.ts'
 import {
+  isCloudInitVolume,
   isRunning,
   isTemplate,
   lockOf,
@@ -147,7 +148,7 @@ async function cloneDisk(call: Call, made: Guest, drive: Drive, how: { worker: W
   const from = call.world.storages.get(drive.storage ?? '')
   const storage = wish.storage ?? from
   if (!storage || !from) return String(drive.volid)
-  const cloudInit = drive.volid.includes('cloudinit')
+  const cloudInit = isCloudInitVolume(drive.volid)
   if (!wish.full && !cloudInit) {
     worker.log(`create linked clone of drive ${drive.key} (${drive.volid})`)
     const text = linked(storage, made, drive)

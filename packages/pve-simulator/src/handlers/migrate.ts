@@ -4,7 +4,7 @@ import { localDevices, localVolumes } from '../guests/migrate-scan.ts'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { badParams, failure } from '../protocol/errors.ts'
 import { shuffled } from '../sim/random.ts'
-import { drivesOf, isRunning, lockOf, type Guest } from '../world/guest.ts'
+import { isCloudInitVolume, drivesOf, isRunning, lockOf, type Guest } from '../world/guest.ts'
 import { isOnNode } from '../world/storage.ts'
 import { haMigrate } from './ha-requests.ts'
 import { guestTask, refuseRootOnly } from './power-qemu.ts'
@@ -50,7 +50,7 @@ function preconditions(call: Call): Row {
         referenced_in_snapshot: Object.fromEntries(drive.snapshots.map((name) => [name, 1])),
       }),
       is_unused: drive.key.startsWith('unused') ? 1 : 0,
-      is_cloudinit: drive.volid.includes('cloudinit') ? 1 : 0,
+      is_cloudinit: isCloudInitVolume(drive.volid) ? 1 : 0,
       is_vmstate: 0,
       is_tpmstate: drive.key.startsWith('tpmstate') ? 1 : 0,
     })),

@@ -1,4 +1,4 @@
-import { agentIsOn, parseAgent, printProperty } from '@steward/pve-format'
+import { agentIsOn, parseAgent, parseDisks, printProperty } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
@@ -57,7 +57,6 @@ async function readAgent(vmid: number, pve: PveReader): Promise<Facts> {
   if (guest?.kind !== 'qemu') return { ...facts, ...nothing, agent: null, device: false, ostype: '', vendorData: false }
   const config = await pve.guest.config(guest)
   const { values } = config
-  const lines = Object.values(values)
   // `values` has the old value of a setting that waits for the next start.
   const device = guest.status === 'running' && agentIsOn(values['agent'])
   return {
@@ -69,7 +68,7 @@ async function readAgent(vmid: number, pve: PveReader): Promise<Facts> {
     agent: await pve.guest.agent(guest),
     device,
     ostype: values['ostype'] ?? 'other',
-    vendorData: lines.some((line) => /:(vm-\d+-)?cloudinit/.test(line)) && values['cicustom'] === undefined,
+    vendorData: parseDisks(values).some(({ role }) => role === 'cloudinit') && values['cicustom'] === undefined,
   }
 }
 

@@ -6,6 +6,7 @@ import {
   isOffByDefault,
   isOn,
   parseAgent,
+  parseCpuType,
   parseDisk,
   parseNetwork,
   printProperty,
@@ -118,7 +119,7 @@ export const isSame = (facts: ChangeFacts): boolean => Object.keys(onlyNew(facts
 
 /** Possible costs of changing these lines. */
 export const lineWarnings = ({ wanted }: ChangeFacts): RunCheck[] => [
-  ...(/^host(,|$)/.test(wanted['cpu'] ?? '') ? [warn('cpu', say('config.cpu-host'))] : []),
+  ...(parseCpuType(wanted['cpu']) === 'host' ? [warn('cpu', say('config.cpu-host'))] : []),
   ...(isOff(wanted['protection'] ?? undefined) || wanted['protection'] === null
     ? [warn('protection', say('config.unprotected'))]
     : []),

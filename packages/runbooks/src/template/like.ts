@@ -1,13 +1,14 @@
 import { findImage, readOrigin } from '@steward/images'
 import {
+  type ConfigValues,
   isEnabled,
   isOn,
   keysOf,
   memoryIn,
+  parseCpuType,
   parseDisk,
   parseProperty,
   systemDisk,
-  type ConfigValues,
 } from '@steward/pve-format'
 import type { SourceGuest, Typed } from '../fields.ts'
 import { sizeOf } from '../guest/disk.ts'
@@ -31,7 +32,7 @@ export function likeTemplate({ guest, config, guests }: SourceGuest): Record<str
     bridge,
     vlan: tag,
     firmware: firmwareOf(config, image.image),
-    cpu: config['cpu'] === 'host' ? 'host' : undefined,
+    cpu: parseCpuType(config['cpu']) === 'host' ? 'host' : undefined,
     user: config['ciuser'],
     keys: keysOf(config['sshkeys'] ?? ''),
     dns: config['nameserver'],

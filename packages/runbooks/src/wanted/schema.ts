@@ -129,7 +129,7 @@ const Wanted = z
     cdroms: z.record(
       z.string().regex(/^(scsi|sata|ide)\d{1,2}$/),
       matching(
-        /^(none|cdrom|\/dev\/(?:sr\d{1,2}|cdrom|dvd)|(\/(?!dev\/)|[A-Za-z][\w.-]*:)[^,\p{Cc}]{1,250})$/u,
+        /^(none|cdrom|\/dev\/(?:sr\d{1,2}|cdrom|dvd|disk\/by-(?:id|path)\/[\w.:+-]{1,200})|(\/(?!dev\/)|[A-Za-z][\w.-]*:)[^,\p{Cc}]{1,250})$/u,
         say('wanted.iso'),
       ),
     ),
