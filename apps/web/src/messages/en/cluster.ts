@@ -12,6 +12,7 @@ export const cluster = {
   'lead-split': 'The nodes report different members. Likely cause: the network between them.',
   'head-unknown': 'Quorum unknown',
   'lead-unknown': 'No node is reachable',
+  'lead-reading': 'Reading the cluster status',
   toQuorum: 'Quorum details',
   members: 'Members',
   createWhy: 'With a cluster, several nodes are managed together and guests can be migrated between them.',

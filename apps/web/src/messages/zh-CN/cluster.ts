@@ -13,6 +13,7 @@ export const cluster = translationOf<typeof english>()({
   'lead-split': '各节点报告的成员不一致。可能原因：节点之间的网络故障。',
   'head-unknown': '仲裁状态未知',
   'lead-unknown': '所有节点均无法连接',
+  'lead-reading': '正在读取集群状态',
   toQuorum: '仲裁详情',
   members: '成员',
   createWhy: '集群可统一管理多个节点，并可在节点之间迁移客户机。',

@@ -7,6 +7,7 @@ import { ButtonLink, Clauses, KeyValues, Level, Loading, PageHead, Quote, Sectio
 import { MembersSection } from '../../runs/index.ts'
 import { BackupsSection } from './BackupsSection.tsx'
 import { HaSection } from './HaSection.tsx'
+import { leadOf } from './lead.ts'
 import { VersionsSection } from './VersionsSection.tsx'
 import { pve } from '../../api/index.ts'
 
@@ -38,14 +39,13 @@ function Known({ facts }: { facts: ClusterFacts }) {
   const { quorum } = facts
   const weakened = quorum.expectedLowered || (quorum.qdevice !== null && quorum.qdevice.state !== 'Connected')
   const level = quorum.state === 'quorate' && weakened ? 'warn' : worst[quorum.state]
-  const params = { present: quorum.present ?? '?', total: quorum.expected ?? '?', needed: quorum.needed ?? '?' }
   const title = t(`cluster:head-${quorum.state}`)
   return (
     <>
       <PageHead
         title={title}
         size="headline"
-        lead={quorum.unknown === 'no-right' ? undefined : t(`cluster:lead-${quorum.state}`, params)}
+        lead={leadOf(t, quorum)}
         aside={quorum.votes.length > 0 && <VotesFigure quorum={quorum} large={quorum.votes.length <= 5} />}
       >
         <Clauses text={title} />
