@@ -27,6 +27,7 @@ import { createRequestAuth } from './routes/auth.ts'
 import { version } from './version.ts'
 import { createRuns, type Runs } from './runs/area.ts'
 import { refreshAfter } from './runs/refresh-after.ts'
+import { readRenumbered } from './runs/renumbered.ts'
 import { createScriptTokens } from './sessions/script-tokens.ts'
 import { createSessions } from './sessions/sessions.ts'
 import { createSetupDoor, createTerminalCode } from './sessions/setup-door.ts'
@@ -132,6 +133,7 @@ export async function createParts(deps: AppDeps) {
     freezes,
     connections: connectionStore(database, seal),
     own: ownInput({ notifications, releases, devices, runs }),
+    renumbered: (cluster) => readRenumbered(runs.store, cluster),
     onJudged: () => notifications.notifier.round(),
     ticketOf: (cluster, user) => sessions.ticketOf(cluster, user),
   })

@@ -11,6 +11,8 @@ export type GuestBackup = {
   isEncrypted: boolean
   /** Result of Proxmox Backup Server: "ok", "failed"; null: not verified. */
   verified: string | null
+  /** Only if the guest got another VMID when its node joined: the one under which PVE lists this backup. */
+  formerVmid?: number
 }
 
 /** Newest first; `unread`: storages that could not be read, `?` for those that the person may not see. */

@@ -21,7 +21,13 @@ export type LostGuest = {
   }[]
   /** Disks that only the lost node has. null: the guest's disks are not known. */
   local: string[] | null
-  backup: { node: string; storage: string; takenAt: number } | null
+  backup: {
+    node: string
+    storage: string
+    takenAt: number
+    /** Only for a backup from before a join changed the VMID: its volume, which the present VMID does not find. */
+    archive?: string
+  } | null
 }
 
 export type NodeLoss = {

@@ -19,6 +19,7 @@ import type { Log } from '../log.ts'
 import { createBudget } from '../readers/budget.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { createHangGuard, type HangGuard } from '../readers/hang-guard.ts'
+import type { Renumbered } from '../runs/renumbered.ts'
 import type { ClusterStore } from '../store/clusters.ts'
 import type { StoredConnection } from '../store/connections.ts'
 import type { FindingStore } from '../store/findings.ts'
@@ -46,6 +47,7 @@ export type ClusterDeps = {
   joined(record: StoredConnection): { cluster: string; name: string } | null
   /** Rule input from Steward itself, in addition to the token's readings. */
   own(cluster: string): OwnInput
+  renumbered(cluster: string): Promise<readonly Renumbered[]>
   /** Called when the rules have judged new readings: a problem may be due at once. */
   onJudged(): void
   /** The newest ticket of a user who is signed in to this cluster. */
@@ -147,6 +149,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     userAccess,
     record: () => record,
     own: () => deps.own(id),
+    renumbered: () => deps.renumbered(id),
     ticketOf: (user) => deps.ticketOf(id, user),
     askedAt: (poller) => views.askedAt(poller),
     onPicture: publish,

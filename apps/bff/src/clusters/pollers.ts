@@ -7,6 +7,7 @@ import type { Hub } from '../live/hub.ts'
 import type { Log } from '../log.ts'
 import type { Budget } from '../readers/budget.ts'
 import { createClusterPoller, type ClusterPoller } from '../readers/cluster-poller.ts'
+import type { Renumbered } from '../runs/renumbered.ts'
 import type { ClusterStore } from '../store/clusters.ts'
 import type { StoredConnection } from '../store/connections.ts'
 import type { FindingStore } from '../store/findings.ts'
@@ -31,6 +32,7 @@ type Deps = {
   userAccess: ReadonlyMap<string, UserAccess>
   record: () => StoredConnection
   own(): OwnInput
+  renumbered(): Promise<readonly Renumbered[]>
   ticketOf(user: string): PveAuth | null
   /** When a user or a program last asked for the data of this poller (milliseconds). */
   askedAt(poller: ClusterPoller): number
@@ -68,6 +70,7 @@ export function createPollers(deps: Deps) {
       wantedAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
       backupViewerOf: (storage) => (prefix === sharedPrefix ? backupViewerOf(storage) : null),
       isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,
+      renumbered: () => deps.renumbered(),
       onHistory: () => deps.onHistory(prefix),
       restored,
     })

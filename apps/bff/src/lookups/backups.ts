@@ -1,6 +1,7 @@
 import type { GuestBackup, StorageRow } from '@steward/contracts'
 import { PveError, type PveApi } from '@steward/pve-client'
 import type { AccessFilter } from '../access/visibility.ts'
+import { presentVmid, type Renumbered } from '../runs/renumbered.ts'
 
 type Asked = {
   api: PveApi
@@ -8,6 +9,7 @@ type Asked = {
   access: AccessFilter
   /** Nodes that answer. */
   alive: readonly string[]
+  renumbered: readonly Renumbered[]
   /** Limits the list to one guest. */
   vmid?: number
   /** Whether PVE silently leaves out the backups on this storage for lack of rights. */
@@ -16,7 +18,11 @@ type Asked = {
 export type Backups = { rows: (GuestBackup & { vmid: number })[]; unread: string[] }
 
 /** The backups on each storage, read from a node that can use it, as far as the person may see them. */
-export async function readBackups({ api, storages, access, alive, vmid: of, isHidden }: Asked): Promise<Backups> {
+export async function readBackups(asked: Asked): Promise<Backups> {
+  const { api, storages, access, alive, renumbered, vmid: of, isHidden } = asked
+  // PVE files a backup under the VMID that its guest had then.
+  const former = renumbered.flatMap(({ from, to }) => (to === of ? [from] : []))
+  const filters = of === undefined ? [{}] : [...new Set([of, ...former])].map((vmid) => ({ vmid }))
   const places = new Map<string, StorageRow>()
   for (const row of storages)
     if (row.state === 'available' && row.content.includes('backup') && alive.includes(row.node))
@@ -28,25 +34,28 @@ export async function readBackups({ api, storages, access, alive, vmid: of, isHi
       const place = { node, storage, content: 'backup' }
       try {
         if (isHidden?.(storage)) unread.add('?')
-        const { data } = await api.call('storageContent', of === undefined ? place : { ...place, vmid: of })
-        return data.flatMap(({ volid, vmid, ctime, size, notes, encrypted, verification, ...more }) =>
-          vmid === undefined || ctime === undefined
-            ? []
-            : [
-                {
-                  vmid,
-                  volid,
-                  node,
-                  storage,
-                  takenAt: ctime,
-                  bytes: size ?? null,
-                  notes: notes ?? '',
-                  isProtected: more.protected === 1,
-                  isEncrypted: encrypted !== undefined,
-                  verified: verification?.state ?? null,
-                },
-              ],
-        )
+        const replies = await Promise.all(filters.map((filter) => api.call('storageContent', { ...place, ...filter })))
+        const files = replies.flatMap(({ data }) => data)
+        return files.flatMap(({ volid, vmid: filed, ctime, size, notes, encrypted, verification, ...more }) => {
+          if (filed === undefined || ctime === undefined) return []
+          const vmid = presentVmid({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
+          if (of !== undefined && vmid !== of) return []
+          return [
+            {
+              vmid,
+              ...(vmid !== filed && { formerVmid: filed }),
+              volid,
+              node,
+              storage,
+              takenAt: ctime,
+              bytes: size ?? null,
+              notes: notes ?? '',
+              isProtected: more.protected === 1,
+              isEncrypted: encrypted !== undefined,
+              verified: verification?.state ?? null,
+            },
+          ]
+        })
       } catch (error) {
         if (!(error instanceof PveError) || error.kind === 'unauthorized') throw error
         // Everybody learns that a storage could not be read, but its name only with the right to see it.

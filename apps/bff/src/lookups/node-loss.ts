@@ -5,15 +5,22 @@ import type { ClusterView } from '../clusters/views.ts'
 import type { StoredConnection } from '../store/connections.ts'
 import { type Backups, readBackups } from './backups.ts'
 import { disksOfConfig, ranReads, readFiledGuests, readLife, readReplicas } from '../runs/reader/away.ts'
+import type { Renumbered } from '../runs/renumbered.ts'
 
-type Asked = { clusterView: ClusterView; api: PveApi; node: string; endpoints: StoredConnection['endpoints'] }
+type Asked = {
+  clusterView: ClusterView
+  api: PveApi
+  node: string
+  endpoints: StoredConnection['endpoints']
+  renumbered: readonly Renumbered[]
+}
 type Backup = NonNullable<LostGuest['backup']>
 
 /**
  * The data that is still available from a node that does not answer. Its guests' configurations are in the cluster file
  * system, and their disks may be visible to other nodes. This is a forecast: each run checks again.
  */
-export async function readNodeLoss({ clusterView, api, node, endpoints }: Asked): Promise<NodeLoss> {
+export async function readNodeLoss({ clusterView, api, node, endpoints, renumbered }: Asked): Promise<NodeLoss> {
   const { poller, view, diagnosis } = clusterView
   const picture = poller.picture()
   const ran = ranReads(poller)
@@ -29,7 +36,7 @@ export async function readNodeLoss({ clusterView, api, node, endpoints }: Asked)
     readLife(api, node, picture.quorum.views, endpoints),
     readFiledGuests(api),
     readReplicas(api, clusterView),
-    readBackups({ api, storages, access: clusterView.view.access, alive }),
+    readBackups({ api, storages, access: clusterView.view.access, alive, renumbered }),
   ])
   const last = poller.gathered().facts.guestConfigs.read
   const { state } = picture.quorum
@@ -66,7 +73,9 @@ export async function readNodeLoss({ clusterView, api, node, endpoints }: Asked)
 /** The list starts with the newest backup. */
 function newestOf({ rows }: Backups, vmid: number): Backup | null {
   const found = rows.find((one) => one.vmid === vmid)
-  return found ? { node: found.node, storage: found.storage, takenAt: found.takenAt } : null
+  if (!found) return null
+  const { node, storage, takenAt, volid, formerVmid } = found
+  return { node, storage, takenAt, ...(formerVmid !== undefined && { archive: volid }) }
 }
 
 const free = ({ memory, memoryMax }: { memory: number | null; memoryMax: number | null }): number =>

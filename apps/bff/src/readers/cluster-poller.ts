@@ -28,6 +28,7 @@ export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
   onHistory(): void
   backupViewerOf: RoundContext['backupViewerOf']
   isRuleOff?: RoundContext['isRuleOff']
+  renumbered?: RoundContext['renumbered']
   restored: { picture: Picture; readAt: number; gathered: Pick<Gathered, 'guestConfigs'> } | null
 }
 
@@ -102,6 +103,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       api: deps.api,
       backupViewerOf: deps.backupViewerOf,
       isRuleOff: deps.isRuleOff,
+      renumbered: deps.renumbered,
       signal: stop.signal,
       nowSec,
       picture: picture.latest(),

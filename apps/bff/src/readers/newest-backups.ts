@@ -1,6 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import { storageId, type NewestBackups } from '@steward/diagnostics'
 import type { Picture } from '@steward/snapshot'
+import { presentVmid } from '../runs/renumbered.ts'
 import { listAllBackups } from './broken-backups.ts'
 import type { RoundContext, Target } from './round.ts'
 
@@ -25,9 +26,13 @@ export function storagesToRead({ picture, backupViewerOf }: RoundContext): Targe
 
 export async function readNewestBackups(id: string, context: RoundContext): Promise<NewestBackups> {
   const row = backupStorages(context.picture).get(id)
+  if (!row) return []
+  const renumbered = (await context.renumbered?.()) ?? []
   const newest = new Map<number, number>()
-  for (const { vmid, ctime, verification } of row ? await listAllBackups(row, context) : [])
-    if (vmid !== undefined && ctime !== undefined && verification?.state !== 'failed')
-      newest.set(vmid, Math.max(ctime, newest.get(vmid) ?? 0))
+  for (const { vmid: filed, volid, ctime, verification } of await listAllBackups(row, context)) {
+    if (filed === undefined || ctime === undefined || verification?.state === 'failed') continue
+    const vmid = presentVmid({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
+    newest.set(vmid, Math.max(ctime, newest.get(vmid) ?? 0))
+  }
   return [...newest].map(([vmid, takenAt]) => ({ vmid, takenAt }))
 }

@@ -1,6 +1,7 @@
 import type { PartName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { Picture } from '@steward/snapshot'
+import type { Renumbered } from '../runs/renumbered.ts'
 import type { Gathered } from './gathered.ts'
 import type { Reach } from './own-views.ts'
 import type { Intervals } from './pace.ts'
@@ -14,6 +15,8 @@ export type RoundContext = {
   backupViewerOf: (storage: string) => PveApi | null
   /** Whether a user has switched this rule off. */
   isRuleOff?: ((rule: string) => boolean) | undefined
+  /** The guests that got another VMID when their node joined. */
+  renumbered?: (() => Promise<readonly Renumbered[]>) | undefined
   signal: AbortSignal
   nowSec: () => number
   picture: Picture

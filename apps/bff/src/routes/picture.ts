@@ -10,6 +10,8 @@ import { grantFor } from '../access/grants.ts'
 import { readNodeLoss } from '../lookups/node-loss.ts'
 import { mayCompress } from '../plugins/compression.ts'
 import { readThrough } from '../pass-through/pass-through.ts'
+import type { Runs } from '../runs/area.ts'
+import { readRenumbered } from '../runs/renumbered.ts'
 import type { Sessions } from '../sessions/sessions.ts'
 import { may } from '../access/visibility.ts'
 import type { Handlers } from './implement.ts'
@@ -22,6 +24,7 @@ type Deps = {
   hub: Hub
   sessions: Sessions
   service: ConnectionService
+  runs: Pick<Runs, 'store'>
   build: string
 }
 type Names =
@@ -38,7 +41,7 @@ type Names =
   | 'readBridgeGuests'
   | 'listBackups'
 
-export function pictureHandlers({ requestAuth, service }: Deps): Pick<Handlers, Names> {
+export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Handlers, Names> {
   const list =
     (name: CollectionName) =>
     async ({ params }: { params: { cluster: string } }, { request }: { request: FastifyRequest }) =>
@@ -73,7 +76,7 @@ export function pictureHandlers({ requestAuth, service }: Deps): Pick<Handlers, 
     async readBridgeGuests({ params }, { request }) {
       return guestsByBridge(await requestAuth.readingView(request, params.cluster), params.node)
     },
-    readNodeLoss({ params }, { request }) {
+    async readNodeLoss({ params }, { request }) {
       const { cluster, auth } = requestAuth.ticket(request, params.cluster)
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
       return readNodeLoss({
@@ -81,9 +84,10 @@ export function pictureHandlers({ requestAuth, service }: Deps): Pick<Handlers, 
         api: cluster.api(auth),
         node: params.node,
         endpoints: cluster.record.endpoints,
+        renumbered: await readRenumbered(runs.store, cluster.record.id),
       })
     },
-    listBackups({ params }, { request }) {
+    async listBackups({ params }, { request }) {
       const { cluster, auth, user } = requestAuth.ticket(request, params.cluster)
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
       const { nodes, storages } = clusterView.poller.picture()
@@ -102,6 +106,7 @@ export function pictureHandlers({ requestAuth, service }: Deps): Pick<Handlers, 
         storages: storages.values(),
         access,
         alive,
+        renumbered: await readRenumbered(runs.store, cluster.record.id),
         vmid: Number(params.vmid),
       })
     },

@@ -7,7 +7,7 @@ import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toSearch } from '../../runs/index.ts'
 import { Button, ButtonLink, inSentence, Point, Points, Quote, Section, State } from '../../ui/index.ts'
-import { canStart, isGone, isManaged } from './lost-guest.ts'
+import { canStart, isGone, isManaged, restoreForm } from './lost-guest.ts'
 
 type Props = { node: string; loss: NodeLoss; ghost: boolean }
 
@@ -129,7 +129,7 @@ function Acts({ guest, loss: { life, quorate, alive }, ghost }: ActsProps) {
         </ButtonLink>
       )}
       {backup && !template && !isManaged(guest.ha) && (
-        <ButtonLink wrap {...paths.askRun(cluster, { runbook: 'guest-restore-elsewhere', vmid: guest.id })}>
+        <ButtonLink wrap {...paths.askRun(cluster, restoreForm(guest.id, backup))}>
           {t('node:lostRestore')}
         </ButtonLink>
       )}

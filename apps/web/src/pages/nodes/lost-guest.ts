@@ -20,3 +20,9 @@ export function spread(guests: readonly LostGuest[]): { vmid: number; target: st
 
 /** Nothing shows that the installation which the cluster knows is running. */
 export const isGone = (life: NodeLoss['life']): boolean => life === 'silent' || life === 'reinstalled'
+
+/** The usual form looks for backups by the guest's VMID, and would not find one from before a join has changed it. */
+export const restoreForm = (vmid: string, { archive, node }: NonNullable<LostGuest['backup']>) =>
+  archive === undefined
+    ? { runbook: 'guest-restore-elsewhere', vmid }
+    : { runbook: 'backup-restore', given: { archive, from: node } }

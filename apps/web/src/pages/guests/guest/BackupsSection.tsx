@@ -98,7 +98,7 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
 }
 
 /** Beside it, which costs nothing, or in its place. */
-function Ways({ backup: { volid, node, storage }, guest }: { backup: GuestBackup; guest: GuestRow }) {
+function Ways({ backup: { volid, node, storage, formerVmid }, guest }: { backup: GuestBackup; guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
   // A shared backup is listed by any node; the copy belongs beside its original.
@@ -116,7 +116,8 @@ function Ways({ backup: { volid, node, storage }, guest }: { backup: GuestBackup
       >
         {t('run:act-restore-beside')}
       </Link>
-      {!guest.template && (
+      {/* A guest is only replaced by a backup with its own VMID. */}
+      {!guest.template && formerVmid === undefined && (
         <Link {...paths.planRun(cluster, over)} className="link tap">
           {t('run:act-restore-over')}
         </Link>
