@@ -243,9 +243,11 @@ export const nic = (asking: Ask = {}) =>
 /** A name that PVE accepts for a guest (pve-common: src/PVE/JSONSchema.pm, dns-name). */
 const dnsName =
   /^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$/
+export const dotInName = (name: string): Said | null =>
+  name.includes('.') ? say('rule.name-dot', { name: name.split('.')[0] ?? '' }) : null
 export const guestName = (asking: Ask = {}) =>
   ask(z.string().regex(dnsName), { kind: 'name' }, say('rule.name'), {
-    remark: (name) => (name.includes('.') ? say('rule.name-dot', { name: name.split('.')[0] ?? '' }) : null),
+    remark: dotInName,
     ...asking,
   })
 

@@ -1,3 +1,4 @@
+import type { Said } from '@steward/contracts'
 import { readNotes } from '@steward/images'
 import { parseProperty, systemDisk, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
@@ -52,6 +53,16 @@ function isShared({ guest, config, storages }: About): boolean {
   return guest !== null && config !== null && storagesIn(config).every((storage) => shared.has(storage))
 }
 
+/** Below this size the rule `cloud-init-disk-tiny` reports a problem for each clone. */
+const enoughGib = 4
+
+/** `gib`: the size that the boot disk of each clone is enlarged to. */
+export function tinyDisk(config: ConfigValues, gib: number | undefined): Said | null {
+  const size = gib ?? sizeOf(config[systemDisk(config) ?? '']) ?? 0
+  if (!cloudInitIn(config) || size === 0 || size >= enoughGib) return null
+  return say('clone.disk-tiny', { gib: Math.ceil(size * 10) / 10 })
+}
+
 const namePattern = /^(?=.{1,60}$)[A-Za-z0-9#]([A-Za-z0-9.#-]*[A-Za-z0-9#])?$/
 /** The form for clones, with the checks that do not need the cluster. */
 export const ClonesInput = z
@@ -62,8 +73,11 @@ export const ClonesInput = z
       help: 'clone.name-why',
       form: namePattern,
       rule: say('rule.name'),
-      remark: (name, { guests }) =>
-        guests.some((row) => row.name === name) ? say('clone.name-taken', { name }) : null,
+      remark(name, about) {
+        if (about.guests.some((row) => row.name === name)) return say('clone.name-taken', { name })
+        // Without cloud-init, the name of a VM does not become its hostname.
+        return takesAddress(about) ? field.dotInName(name) : null
+      },
     }),
     count: field.number({ min: 1, max: 50, label: 'clone.count' }).default(1),
     first: field.freeVmid({ label: 'clone.first', help: 'clone.first-why' }).optional(),
@@ -113,6 +127,11 @@ export const ClonesInput = z
         refused(gib, { config }) {
           const now = sizeOf(config?.[systemDisk(config) ?? '']) ?? 0
           return Number(gib) < now ? say('disk.larger', { gib: Math.ceil(now) - 1 }) : null
+        },
+        remark(gib, { config }) {
+          const now = sizeOf(config?.[systemDisk(config) ?? '']) ?? 0
+          // The field shows the size rounded up, and a value that was left as it is does not enlarge the disk.
+          return tinyDisk(config ?? {}, Number(gib) > Math.ceil(now) ? Number(gib) : undefined)
         },
       })
       .optional(),

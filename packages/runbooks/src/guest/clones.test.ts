@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import type { About } from '../fields.ts'
+import { fieldsOf, formOf } from '../form.ts'
+import { findRunbook } from '../registry.ts'
 import { noAddress } from './addresses.ts'
 import { guestClones } from './clones.ts'
 import { guest } from './testing.ts'
@@ -100,4 +103,53 @@ test('only an unused cloud image needs a key or a password: an installed system 
   expect(judged(true, notes)).toBe('block')
   expect(judged(false, notes)).toBe('warning')
   expect(judged(true, '')).toBe('warning')
+})
+
+const imageOf = (size: string) => ({
+  scsi0: `nas:vm-101-disk-0,size=${size}`,
+  ide2: 'nas:vm-101-cloudinit,media=cdrom',
+})
+const installed = { scsi0: 'nas:vm-101-disk-0,size=2G' }
+
+function remarkOf(runbook: string, name: string, value: string, config: About['config']) {
+  const book = findRunbook(runbook)
+  const form = book && formOf(book)
+  const field = form && fieldsOf(form).find((one) => one.name === name)
+  if (!field) throw new Error(`${runbook} has no field ${name}`)
+  return (
+    field.remark?.(value, { typed: {}, inside: null, nodes: [], guests: [], storages: [], guest: null, config }) ?? null
+  )
+}
+
+test('a dot is remarked on in a name that becomes the hostname, and not in a domain', () => {
+  const dot = { key: 'rule.name-dot', params: { name: 'K8s' } }
+  expect(remarkOf('guest-clones', 'name', 'K8s.Node-#', imageOf('8G'))).toEqual(dot)
+  expect(remarkOf('guest-clones', 'name', 'K8s-Node-#', imageOf('8G'))).toBeNull()
+  expect(remarkOf('guest-clones', 'name', 'K8s.Node-#', installed)).toBeNull()
+  expect(remarkOf('container-create', 'name', 'K8s.Node', null)).toEqual(dot)
+  expect(remarkOf('guest-cloudinit-settings', 'searchdomain', 'example.com', imageOf('8G'))).toBeNull()
+})
+
+test('field and plan warn of a cloud image whose disk stays below 4 GiB', () => {
+  const tiny = (gib: number) => ({ key: 'clone.disk-tiny', params: { gib } })
+  expect(remarkOf('guest-clones', 'gib', '3', imageOf('2G'))).toEqual(tiny(3))
+  expect(remarkOf('guest-clones', 'gib', '4', imageOf('3584M'))).toEqual(tiny(3.5))
+  expect(remarkOf('guest-clones', 'gib', '4', imageOf('2G'))).toBeNull()
+  const facts = {
+    guest,
+    quorate: true,
+    self: false,
+    stuck: null,
+    disk: 'scsi0',
+    vmids: [200],
+    storages: {},
+    addresses: noAddress,
+  }
+  const warningOf = (config: Record<string, string>, more: object = {}) =>
+    guestClones
+      .checks(guestClones.input.parse({ vmid: 101, name: 'web', ...more }), { ...facts, config })
+      .find(({ id }) => id === 'disk-tiny')
+  expect(warningOf(imageOf('2G'))).toMatchObject({ level: 'warning', says: tiny(2) })
+  expect(warningOf(imageOf('2G'), { gib: 4 })).toBeUndefined()
+  expect(warningOf(installed)).toBeUndefined()
 })

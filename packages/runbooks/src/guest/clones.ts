@@ -8,7 +8,7 @@ import { exists, quorum, responsive, unlocked } from './checks.ts'
 import { allAddresses, waysOf } from './clone-addresses.ts'
 import { snippetStorages, sourceChecks, spaceForCopies } from './clone-sources.ts'
 import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
-import { ClonesInput, cloudInitIn, isUntouchedImage, type ClonesWanted as Wanted } from './clones-form.ts'
+import { ClonesInput, cloudInitIn, isUntouchedImage, tinyDisk, type ClonesWanted as Wanted } from './clones-form.ts'
 import { present, readGuest } from './facts.ts'
 import { dhcpInstead, withAddresses, withAutomatic6, withSecondAddress } from './fresh-network.ts'
 import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
@@ -166,11 +166,13 @@ function networkLine(wanted: Wanted, config: ConfigValues, at: number): Record<s
 }
 
 function checksFor(wanted: Wanted, facts: Facts): RunCheck[] {
+  const tiny = tinyDisk(facts.config, wanted.gib)
   return [
     quorum(facts),
     ...unlocked(facts),
     ...responsive(facts),
     ...copyChecks(wanted, facts),
+    ...(tiny ? [warn('disk-tiny', tiny)] : []),
     ...accessChecks(wanted, facts),
     ...networkChecks(wanted, facts),
   ]

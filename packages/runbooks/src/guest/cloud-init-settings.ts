@@ -60,7 +60,7 @@ const Input = z
       .nullable()
       .optional(),
     searchdomain: field
-      .guestName({ label: 'cloudinit.domain', now: ({ searchdomain }) => searchdomain ?? '' })
+      .guestName({ label: 'cloudinit.domain', remark: () => null, now: ({ searchdomain }) => searchdomain ?? '' })
       .nullable()
       .optional(),
     upgrade: field

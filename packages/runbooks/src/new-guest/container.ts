@@ -69,7 +69,8 @@ const Input = z
       })
       .optional(),
     name: field.guestName({
-      remark: (name, { guests }) => (guests.some((row) => row.name === name) ? say('template.name-taken') : null),
+      remark: (name, { guests }) =>
+        guests.some((row) => row.name === name) ? say('template.name-taken') : field.dotInName(name),
     }),
     newid: vmidField(),
     password: field

@@ -22,6 +22,7 @@ export const clone = {
   'clone.target-same': 'Same node as the source',
   'clone.pool-none': 'None',
   'clone.disk': 'Boot disk',
+  'clone.disk-tiny': 'The boot disk is only {{gib}} GiB, which the first boot and updates can fill. Enlarge it.',
   'clone.keys-why': 'Empty: as in the source',
   'clone.ip': 'IPv4/CIDR',
   'clone.ip-why': 'Empty: DHCP. Several clones get this address and the following ones.',

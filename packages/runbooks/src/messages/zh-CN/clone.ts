@@ -23,6 +23,7 @@ export const clone = translationOf<typeof english>()({
   'clone.target-same': '与来源相同的节点',
   'clone.pool-none': '无',
   'clone.disk': '启动磁盘',
+  'clone.disk-tiny': '启动磁盘只有 {{gib}} GiB，首次启动和更新可能将其写满。请扩大磁盘。',
   'clone.keys-why': '留空：与来源相同',
   'clone.ip': 'IPv4/CIDR',
   'clone.ip-why': '留空：DHCP。多个克隆依次使用此地址及其后的地址。',
