@@ -113,5 +113,5 @@ export const guidesSettings = {
     'Check the tasks and the journal of {{node}}:\n$ journalctl -p warning --since yesterday\nPVE does not report when the problem is resolved. It is listed for a day, or until you snooze it.',
   'end-frozen-guest.title': 'Stop the guest',
   'end-frozen-guest.steps':
-    'Stop kills the QEMU process after up to 75 seconds:\n$ qm stop {{guest}}\nIf the problem recurs, check the memory and the journal of {{node}}.',
+    'Stop kills the QEMU process after a wait, which can take about 90 seconds:\n$ qm stop {{guest}}\nIf the problem recurs, check the memory and the journal of {{node}}.',
 } as const

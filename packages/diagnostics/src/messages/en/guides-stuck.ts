@@ -28,7 +28,7 @@ export const guidesStuck = {
     'Remove old backups, snapshots and images from the storage.\nThen resume the guest:\n$ qm resume VMID\nDo not reset it: no data is lost so far.',
   'stop-frozen-guest.title': 'Stop the guest',
   'stop-frozen-guest.steps':
-    'Stop kills the QEMU process after up to 75 seconds:\n$ qm stop VMID\nIf the problem recurs, check the memory and the journal of the node.',
+    'Stop kills the QEMU process after a wait, which can take about 90 seconds:\n$ qm stop VMID\nIf the problem recurs, check the memory and the journal of the node.',
   'reset-ha-error.title': 'Clear HA error',
   'reset-ha-error.steps':
     'Set the request state to disabled, fix the cause, then set it to started:\n$ ha-manager set HAID --state disabled\n$ ha-manager set HAID --state started',

@@ -43,7 +43,7 @@ export const stuck = {
   'verdict-held-by-process': '{{command}} (PID {{pid}}) holds the lock file',
   'more-held-by-process': 'The process runs on {{node}}. PVE refuses all actions until it ends.',
   'verdict-qemu-frozen': 'QEMU process not responding',
-  'more-qemu-frozen': 'Stop works, but takes up to 75 seconds',
+  'more-qemu-frozen': 'Stop works, but can take about 90 seconds',
   'verdict-ha-waits': 'HA is changing the guest',
   'more-ha-waits':
     'HA state {{state}}, request state {{request}}. This takes 10 to 40 seconds, or longer if the HA manager on {{node}} is not running.',

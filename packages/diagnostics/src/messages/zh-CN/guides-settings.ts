@@ -115,5 +115,5 @@ export const guidesSettings = translationOf<typeof english>()({
     '检查 {{node}} 的任务和日志：\n$ journalctl -p warning --since yesterday\nPVE 不会报告问题已解决，该问题会显示一天，也可以暂时忽略。',
   'end-frozen-guest.title': '停止客户机',
   'end-frozen-guest.steps':
-    '停止操作最多 75 秒后强制终止 QEMU 进程：\n$ qm stop {{guest}}\n如果问题再次出现，请检查 {{node}} 的内存和日志。',
+    '停止操作会先等待再强制终止 QEMU 进程，可能需要约 90 秒：\n$ qm stop {{guest}}\n如果问题再次出现，请检查 {{node}} 的内存和日志。',
 })

@@ -28,7 +28,7 @@ export const guidesStuck = translationOf<typeof english>()({
     '从存储中删除旧备份、快照和镜像。\n然后恢复运行客户机：\n$ qm resume VMID\n不要重置：目前没有数据丢失。',
   'stop-frozen-guest.title': '停止客户机',
   'stop-frozen-guest.steps':
-    '停止操作最多 75 秒后强制终止 QEMU 进程：\n$ qm stop VMID\n如果问题再次出现，请检查节点的内存和日志。',
+    '停止操作会先等待再强制终止 QEMU 进程，可能需要约 90 秒：\n$ qm stop VMID\n如果问题再次出现，请检查节点的内存和日志。',
   'reset-ha-error.title': '清除 HA 错误',
   'reset-ha-error.steps':
     '将请求状态设为 disabled，排除原因，然后设为 started：\n$ ha-manager set HAID --state disabled\n$ ha-manager set HAID --state started',

@@ -39,7 +39,7 @@ export const stuck = translationOf<typeof english>()({
   'verdict-held-by-process': '{{command}}（PID {{pid}}）占用锁文件',
   'more-held-by-process': '该进程在 {{node}} 上运行。在它结束之前，PVE 会拒绝所有操作。',
   'verdict-qemu-frozen': 'QEMU 进程无响应',
-  'more-qemu-frozen': '可以停止，但最多需要 75 秒',
+  'more-qemu-frozen': '可以停止，但可能需要约 90 秒',
   'verdict-ha-waits': 'HA 正在处理客户机',
   'more-ha-waits':
     'HA 状态 {{state}}，请求状态 {{request}}。需要 10 到 40 秒；如果 {{node}} 的 HA 管理器未运行，则更久。',
