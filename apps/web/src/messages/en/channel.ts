@@ -22,7 +22,7 @@ export const channel = {
   'can-ghost': 'list and remove the configuration of a removed node',
   'can-packages': 'show and replace APT sources, show and install updates',
   'can-snippets': 'read, write and remove cloud-init snippets named steward-*.yaml',
-  'can-look': 'show host keys, time, temperatures and the ZFS snapshots of guests',
+  'can-look': 'show host keys, time, temperatures, the ZFS snapshots of guests, and whether a path exists and its type',
   cannot: 'Restrictions',
   'cannot-shell': 'No shell, no other commands, no file transfer, no tunnels',
   'cannot-kill': 'Processes are never killed',

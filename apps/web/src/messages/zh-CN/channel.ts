@@ -21,7 +21,7 @@ export const channel = translationOf<typeof english>()({
   'can-ghost': '列出和删除已移除节点的残留配置',
   'can-packages': '查看和替换 APT 源，查看和安装更新',
   'can-snippets': '读取、写入和删除名为 steward-*.yaml 的 cloud-init 片段',
-  'can-look': '查看主机密钥、时间、温度，以及客户机的 ZFS 快照',
+  'can-look': '查看主机密钥、时间、温度、客户机的 ZFS 快照，以及路径是否存在及其类型',
   cannot: '限制',
   'cannot-shell': '不提供 Shell、其他命令、文件传输和隧道',
   'cannot-kill': '不会终止任何进程',
