@@ -1,12 +1,12 @@
-import { newStep, type Act } from '@steward/runbooks'
+import { newStep, type Act, type PveAct } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { outdatedBy } from './outdated-readings.ts'
 
-const call = (path: string): Act => ({
+const call = (path: string, method: PveAct['method'] = 'PUT', parameters: PveAct['parameters'] = {}): Act => ({
   kind: 'pve',
-  method: 'PUT',
+  method,
   path,
-  parameters: {},
+  parameters,
   node: 'ash',
   shell: null,
   asRoot: false,
@@ -27,4 +27,35 @@ test('a change outdates the readings of its own node or guest', () => {
 
 test('a refused call outdates nothing', () => {
   expect(after(call('/nodes/ash/network'), true)).toEqual([])
+})
+
+test('deleting or moving volumes outdates the pools of the node', () => {
+  for (const act of [
+    call('/nodes/ash/qemu/101/snapshot/before', 'DELETE'),
+    call('/nodes/ash/lxc/102', 'DELETE'),
+    call('/nodes/ash/storage/thin/content/thin%3Avm-101-disk-1', 'DELETE'),
+    call('/nodes/ash/qemu/101/config', 'POST', { delete: 'tags,unused0' }),
+    call('/nodes/ash/qemu/101/move_disk', 'POST'),
+    call('/nodes/ash/lxc/102/move_volume', 'POST'),
+  ])
+    expect(after(act)).toEqual(expect.arrayContaining(['nodeThinPools ash', 'nodeZfs ash']))
+  expect(after(call('/nodes/ash/qemu/101/config', 'POST', { delete: 'tags' }))).not.toContain('nodeZfs ash')
+  expect(after(call('/nodes/ash/tasks/UPID', 'DELETE'))).toEqual([])
+})
+
+test('a restore over a guest outdates its snapshots and configuration', () => {
+  expect(after(call('/nodes/ash/qemu', 'POST', { vmid: 101, archive: 'nas:backup/a', force: true }))).toEqual(
+    expect.arrayContaining(['snapshots 101', 'guestConfigs 101', 'nodeThinPools ash']),
+  )
+})
+
+test('a migration outdates the replication of both nodes', () => {
+  expect(after(call('/nodes/ash/qemu/101/migrate', 'POST', { target: 'birch' }))).toEqual(
+    expect.arrayContaining(['nodeReplication ash', 'nodeReplication birch']),
+  )
+})
+
+test('replacing APT sources outdates the repositories', () => {
+  const command = { name: 'apt-sources-replace', file: '/etc/apt/sources.list', digest: 'none', content: '' } as const
+  expect(after({ kind: 'shell', node: 'ash', command })).toContain('nodeRepositories ash')
 })
