@@ -1,7 +1,8 @@
 import type { QuorumView } from '@steward/contracts'
 import { expect, test } from 'vitest'
+import type { PveHaRow } from '../rule-input.ts'
 import { findingsOf, now, outcomeOf, quorum, read, subjectsOf } from '../testing/facts.ts'
-import { manager, service } from '../testing/ha.ts'
+import { manager, master, service } from '../testing/ha.ts'
 import { quorumLost } from './quorum-lost.ts'
 
 test('ignores a cluster with quorum, a single node and a split', () => {
@@ -57,4 +58,21 @@ test('names the nodes that HA is about to reset, until the watchdog has had its 
     })[0]?.params
   expect(paramsAfter(10)).toMatchObject({ context: 'ha', nodes: 'alder' })
   expect(paramsAfter(300)).not.toHaveProperty('context')
+})
+
+test('a surviving node without resources is reset too if it is the master or its agent is still active', () => {
+  const votes = ['alder', 'birch'].map((node) => ({ node, votes: 1, present: node === 'alder' }))
+  const resetWith = (...rows: PveHaRow[]) =>
+    findingsOf(quorumLost, {
+      quorum: read(quorum({ state: 'lost', present: 1, votes })),
+      ha: read([service(100, { node: 'birch' }), { ...manager('birch'), timestamp: now - 40 }, ...rows]),
+    })[0]?.params?.['nodes']
+  const idle = manager('alder', 'idle, watchdog standby')
+  const silentFor = (seconds: number) => ({ ...master('alder', 'old timestamp - dead?'), timestamp: now - seconds })
+  expect(resetWith(idle, master('alder'))).toBe('alder')
+  expect(resetWith(idle, silentFor(40))).toBe('alder')
+  expect(resetWith(manager('alder'), master('birch'))).toBe('alder')
+  expect(resetWith(idle, master('birch'))).toBeUndefined()
+  expect(resetWith(idle, master('alder', 'idle'))).toBeUndefined()
+  expect(resetWith(idle, silentFor(3600))).toBeUndefined()
 })

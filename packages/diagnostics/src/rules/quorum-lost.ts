@@ -1,7 +1,7 @@
 import type { QuorumVote } from '@steward/contracts'
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
-import { activeOf, isDisarmed } from '../ha.ts'
+import { activeOf, isDead, isDisarmed } from '../ha.ts'
 import { nodeSubject } from '../node-facts.ts'
 import { isMissing, type PveHaRow } from '../rule-input.ts'
 
@@ -57,7 +57,11 @@ export const quorumLost = defineRule({
 /** The watchdog's 60 s, and the time until the node is gone. */
 const resetAfterSec = 80
 
-/** Nodes with HA resources. The last status of a missing node's HA agent shows when quorum was lost. */
+/**
+ * Nodes whose watchdog is armed: those with HA resources, the master, and those whose agent is still active after its
+ * last resource has left (docs/pve-behaviour.md §14.3). The last status of a missing node's HA agent shows when quorum
+ * was lost.
+ */
 function aboutToReset(
   rows: readonly PveHaRow[],
   votes: readonly QuorumVote[],
@@ -69,9 +73,13 @@ function aboutToReset(
     ...rows.flatMap((row) => (row.type === 'lrm' && !isPresent(row.node) ? (row.timestamp ?? []) : [])),
   )
   if (isDisarmed(rows) || passed(lostAt, resetAfterSec)) return []
-  return [
-    ...new Set(
-      activeOf(rows).flatMap(({ node, state }) => (state === 'started' && isPresent(node) ? (node ?? []) : [])),
-    ),
-  ]
+  const services = activeOf(rows)
+  const isArmed = (row: PveHaRow) => {
+    if (row.type !== 'lrm' && row.type !== 'master') return false
+    if (/\((?:active|maintenance mode)\b/.test(row.status ?? '')) return true
+    // Without quorum the master cannot write its status, so PVE calls it dead half a minute before it is reset.
+    return row.type === 'master' && isDead(row) && services.length > 0 && !passed(row.timestamp ?? 0, resetAfterSec)
+  }
+  const armed = [...services.filter(({ state }) => state === 'started'), ...rows.filter(isArmed)]
+  return [...new Set(armed.flatMap(({ node }) => (isPresent(node) ? (node ?? []) : [])))]
 }
