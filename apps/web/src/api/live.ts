@@ -2,7 +2,7 @@ import { ownPath } from './own-path.ts'
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { applyLive } from './apply-live.ts'
 import { followPage } from './page-cache.ts'
-import { queryClient } from './query.ts'
+import { invalidate, queryClient } from './query.ts'
 import { joinStream, type StreamNews } from './shared-stream.ts'
 
 /** `lost` since when; `paused` while the tab is hidden. */
@@ -40,6 +40,8 @@ function hear(of: string, news: StreamNews): void {
     if (told === null) return
     // After an update of the server this page may be too old for its contract.
     if (build !== null && build !== told) location.reload()
+    // The stream has opened again. Steward may have restarted meanwhile, which leaves the session without its sign-in.
+    if (build !== null) void invalidate('readSession')
     build = told
     return
   }
@@ -48,7 +50,7 @@ function hear(of: string, news: StreamNews): void {
     void queryClient.refetchQueries({ predicate: (one) => one.state.status === 'error' })
   // The stream also ends with its session, which another tab may have signed out or replaced.
   if (news.state === 'lost' && (news.refused || state.state !== 'lost'))
-    setTimeout(() => void queryClient.invalidateQueries({ queryKey: ['readSession'] }), cookieAfterMs)
+    setTimeout(() => void invalidate('readSession'), cookieAfterMs)
   set(news)
 }
 

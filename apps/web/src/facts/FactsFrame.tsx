@@ -2,17 +2,23 @@ import type { ReactNode } from 'react'
 import { type ApiError, useNow, useSession } from '../api/index.ts'
 import { formatAge, formatClock } from '../format/index.ts'
 import { useSpeech, useT } from '../messages/index.ts'
-import { Failed, Forbidden, Icon, Loading, SignedOut } from '../ui/index.ts'
+import { Failed, Forbidden, Icon, Loading } from '../ui/index.ts'
 import { errorWords } from './error-words.ts'
 import { Resting } from './Resting.tsx'
+import { SignInLink } from './SignInLink.tsx'
 
 /** An error of the API in the reader's words, with PVE's own message and the call. */
 export function ErrorNotice({ error, onAgain }: { error: ApiError; onAgain?: () => void }) {
   const t = useT()
   const mode = useSession()?.session?.mode
   const said = errorWords(error, t)
-  // The banner says it once for all parts of the page.
-  if (error.code === 'signed-out' && (mode === 'known' || mode === 'terminal')) return <SignedOut />
+  // The banner gives the reason. A section that has nothing but this line is hidden.
+  if (error.code === 'signed-out' && (mode === 'known' || mode === 'terminal'))
+    return (
+      <p className="text-sm" data-signed-out>
+        <SignInLink>{t('shell:signInToSee')}</SignInLink>
+      </p>
+    )
   const resting = error.body?.node
   if (resting !== undefined && onAgain) return <Resting node={resting} onAgain={onAgain} />
   if (error.code === 'forbidden' || error.code === 'pve-refused') return <Forbidden>{said}</Forbidden>

@@ -2,6 +2,7 @@ import { type ApiError, useIsBack } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { Mark, Quote } from '../ui/index.ts'
 import { errorWords } from './error-words.ts'
+import { SignInLink } from './SignInLink.tsx'
 
 /** Why a form was not taken, inline, with PVE's own words where it has some. */
 export function FormError({ error }: { error: ApiError | null }) {
@@ -15,7 +16,7 @@ export function FormError({ error }: { error: ApiError | null }) {
     <div className="flex gap-1.75 text-sm leading-[1.45] text-critical *:[svg]:mt-[0.25em]" role="alert">
       <Mark name="critical" />
       <span>
-        {errorWords(error, t)}
+        {errorWords(error, t)} {(error.code === 'signed-out' || error.code === 'read-only') && <SignInLink />}
         {fields.map(([field, problem]) => (
           <span key={field}>
             {' '}

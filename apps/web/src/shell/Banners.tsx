@@ -1,7 +1,7 @@
-import { Link, useLocation } from '@tanstack/react-router'
+import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useAdministers, useAsTimeGoes, useIsTerminal, useNow, useSession, useStreamState } from '../api/index.ts'
-import { useCluster, useLastRead } from '../facts/index.ts'
+import { SignInLink, useCluster, useLastRead } from '../facts/index.ts'
 import { formatAge, formatClock, formatMoment } from '../format/index.ts'
 import { useSpeech, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -23,10 +23,9 @@ export function Banners({ cluster }: { cluster: string | null }) {
 function SessionBanner() {
   const t = useT()
   const session = useSession()?.session
-  const from = useLocation({ select: ({ href }) => href })
   if (!session || session.mode === 'signed-in') return null
   return (
-    <Banner kind="stale" mark="frozen" end={<Link {...paths.signIn({ from })}>{t('shell:signIn')}</Link>}>
+    <Banner kind="stale" mark="frozen" end={<SignInLink className="" />}>
       {session.mode === 'known' ? t('shell:bannerKnown') : t('shell:bannerTerminal')}
     </Banner>
   )

@@ -35,15 +35,6 @@ export function Section({ label, small, heavy = false, stacked = false, children
   )
 }
 
-/** Replaces content that needs a sign-in. A section with nothing else is hidden. */
-export function SignedOut() {
-  return (
-    <p className="text-ink-3" data-signed-out>
-      ?
-    </p>
-  )
-}
-
 const cards = {
   /** Something that is locked or forbidden. */
   plain: 'border border-line px-6 py-5',

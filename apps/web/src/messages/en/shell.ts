@@ -35,6 +35,7 @@ export const shell = {
   permissions: 'Permission check',
   about: 'About and help',
   signIn: 'Sign in',
+  signInToSee: 'Sign in to see this',
   signOut: 'Sign out',
   signOutEverywhere: 'Sign out everywhere',
   otherSessions_one: '{{count}} other session',

@@ -37,6 +37,7 @@ export const shell = translationOf<typeof english>()({
   permissions: '权限检查',
   about: '关于与帮助',
   signIn: '登录',
+  signInToSee: '登录后查看',
   signOut: '退出登录',
   signOutEverywhere: '在所有设备上退出',
   otherSessions_other: '另有 {{count}} 个登录会话',

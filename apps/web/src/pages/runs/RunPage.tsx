@@ -35,6 +35,8 @@ import { paths } from '../../routes/index.ts'
 /** The stream says what changed; this is for a stream that is lost. */
 const askAgainMs = 10_000
 
+const isSignedOut = (error: Error | null) => error !== null && toApiError(error).code === 'signed-out'
+
 export function RunPage() {
   const { run: id = '' } = useParams({ strict: false })
   return (
@@ -49,9 +51,11 @@ function OneRun({ id }: { id: string }) {
   const cluster = useClusterId()
   const query = useQuery({
     ...q('readRun', { params: { cluster, run: id } }),
-    refetchInterval: ({ state }) => (state.data && isOver(state.data) && !state.data.guests ? false : askAgainMs),
+    refetchInterval: ({ state: { data, error } }) =>
+      isSignedOut(error) || (data && isOver(data) && !data.guests) ? false : askAgainMs,
   })
-  if (query.data) return <Shown run={query.data} />
+  // Without a sign-in the last state would be shown as the present one for ever.
+  if (query.data && !isSignedOut(query.error)) return <Shown run={query.data} />
   return (
     <>
       <RunCrumbs />

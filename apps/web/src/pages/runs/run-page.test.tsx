@@ -1,0 +1,44 @@
+// @vitest-environment happy-dom
+import { QueryClientProvider } from '@tanstack/react-query'
+import { createMemoryHistory, createRootRoute, createRoute, createRouter, RouterProvider } from '@tanstack/react-router'
+import { act, cleanup, render, screen } from '@testing-library/react'
+import { afterEach, expect, test, vi } from 'vitest'
+import { q, queryClient } from '../../api/index.ts'
+import { ClusterContext } from '../../facts/index.ts'
+import { loadRunTexts, loadTexts, LocaleProvider } from '../../messages/index.ts'
+import { RunPage } from './RunPage.tsx'
+
+afterEach(() => {
+  cleanup()
+  // All tests of the web app share it.
+  queryClient.clear()
+  vi.unstubAllGlobals()
+  vi.useRealTimers()
+})
+
+test('the page of a run stops asking when it needs a sign-in', async () => {
+  await loadRunTexts('en')
+  const t = await loadTexts('en')
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const asked: string[] = []
+  vi.stubGlobal('fetch', async (path: string) => {
+    asked.push(path)
+    return Response.json({ code: 'signed-out', requestId: '1', message: '' }, { status: 401 })
+  })
+  queryClient.setQueryData(q('readSession').queryKey, { session: { mode: 'known' } } as never)
+  const root = createRootRoute()
+  const routeTree = root.addChildren([createRoute({ getParentRoute: () => root, path: '$run', component: RunPage })])
+  const router = createRouter({ routeTree, history: createMemoryHistory({ initialEntries: ['/7'] }) })
+  render(
+    <LocaleProvider first={{ locale: 'en', t }}>
+      <QueryClientProvider client={queryClient}>
+        <ClusterContext value="home">
+          <RouterProvider router={router} />
+        </ClusterContext>
+      </QueryClientProvider>
+    </LocaleProvider>,
+  )
+  await screen.findByRole('link', { name: 'Sign in to see this' })
+  await act(() => vi.advanceTimersByTimeAsync(60_000))
+  expect(asked.filter((path) => path.endsWith('/runs/7'))).toHaveLength(1)
+})
