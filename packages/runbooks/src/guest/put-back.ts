@@ -83,6 +83,17 @@ export const guestPutBack = defineRunbook<Wanted, Facts>({
       ...(facts.guest ? furtherNeeds(facts.guest, facts) : []),
       ...(facts.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
     ]),
+  // Putting settings back is the repair for a failed start, which only the next start proves.
+  next: (input, facts, told) =>
+    facts.guest?.status === 'stopped' && !facts.guest.template
+      ? [
+          {
+            runbook: 'guest-power',
+            input: { vmid: input.vmid, action: 'start' },
+            title: say('power.title-start', titleParams(input.vmid, facts.guest)),
+          },
+        ]
+      : (book.next?.(input, facts, told) ?? []),
   // The lines come from the plan's address, which anybody can write.
   confirm: ({ vmid }, facts) => (opensNode(facts) ? displayName(vmid, facts.guest) : null),
 })
