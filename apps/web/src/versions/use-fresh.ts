@@ -2,7 +2,7 @@ import { type QueryKey, useQuery, type UseQueryOptions } from '@tanstack/react-q
 
 /**
  * Versions as PVE has them now. That takes seconds while a node does not answer, so the stored ones are shown until
- * then. `ask`: the query with or without `fresh`.
+ * then, with `isReading`. `ask`: the query with or without `fresh`.
  */
 export function useFresh<Data, Key extends QueryKey>(
   ask: (fresh: { fresh?: '1' }) => UseQueryOptions<Data, Error, Data, Key>,
@@ -10,5 +10,7 @@ export function useFresh<Data, Key extends QueryKey>(
 ) {
   const stored = useQuery({ ...ask({}), staleTime: 0, refetchOnWindowFocus: false })
   const fresh = useQuery({ ...ask({ fresh: '1' }), staleTime: 0, refetchInterval: refetchInterval ?? false })
-  return { ...fresh, data: fresh.data === undefined ? stored.data : fresh.data }
+  // Later readings are not announced: the sign would blink at each interval.
+  const isReading = fresh.isFetching && !fresh.isFetchedAfterMount
+  return { ...fresh, isReading, data: fresh.data === undefined ? stored.data : fresh.data }
 }

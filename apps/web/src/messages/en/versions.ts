@@ -4,6 +4,7 @@ export const versions = {
   refresh: 'Refresh',
   of: 'Versions of {{name}}',
   since: 'Settings kept since {{time}}',
+  reading: 'Checking for newer changes',
   small: 'kept for a year',
   changes: 'Changes',
   none: 'No changes yet',

@@ -7,6 +7,7 @@ export const versions = translationOf<typeof english>()({
   refresh: '刷新',
   of: '{{name}} 的设置版本',
   since: '自 {{time}} 起记录设置',
+  reading: '正在检查最新更改',
   small: '保留一年',
   changes: '更改',
   none: '暂无更改',

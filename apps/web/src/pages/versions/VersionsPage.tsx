@@ -6,7 +6,7 @@ import { formatMoment } from '../../format/index.ts'
 import { loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { Missing } from '../../shell/index.ts'
-import { Empty, inSentence, LateTexts, Loading, PageHead, Section, Segmented } from '../../ui/index.ts'
+import { Empty, inSentence, LateTexts, Loading, PageHead, Section, Segmented, State } from '../../ui/index.ts'
 import { useFresh, useObjects } from '../../versions/index.ts'
 import { ChangeEntries } from './ChangeEntries.tsx'
 import { Compare } from './Compare.tsx'
@@ -44,7 +44,14 @@ function Loaded({ of, id }: { of: Subject; id: string }) {
       <VersionsCrumbs of={of} id={id} name={name} />
       <PageHead
         title={hasPage(of) ? t('versions:of', { name }) : name}
-        lead={found.data && t('versions:since', { time: formatMoment(found.data.since, locale, now) })}
+        lead={
+          found.data &&
+          (found.isReading ? (
+            <State mark="busy">{t('versions:reading')}</State>
+          ) : (
+            t('versions:since', { time: formatMoment(found.data.since, locale, now) })
+          ))
+        }
         aside={
           of === 'node' && (
             <Segmented
@@ -58,7 +65,7 @@ function Loaded({ of, id }: { of: Subject; id: string }) {
       />
       {found.error ? (
         <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />
-      ) : found.data === undefined ? (
+      ) : found.data === undefined || (found.data === null && found.isReading) ? (
         <Loading rows={6} />
       ) : found.data === null ? (
         <Empty title={t('versions:notRead')}>{t('versions:notReadWhy')}</Empty>
