@@ -242,6 +242,7 @@ export const run = {
   'log-running': 'running',
   'log-succeeded': 'done',
   'log-failed': 'failed, nothing was changed',
+  'log-all-failed': 'failed',
   'log-partly': 'partly failed',
   'log-cancelled': 'cancelled',
   'log-undone': 'undone',

@@ -222,6 +222,7 @@ export const run = translationOf<typeof english>()({
   'log-running': '执行中',
   'log-succeeded': '已完成',
   'log-failed': '失败，未做任何更改',
+  'log-all-failed': '失败',
   'log-partly': '部分失败',
   'log-cancelled': '已取消',
   'log-undone': '已撤销',

@@ -1,7 +1,7 @@
 import type { RunLogEntry, RunReply } from '@steward/contracts'
 import { formatClock, formatMoment } from '../../format/index.ts'
 import { type T, useSpeech } from '../../messages/index.ts'
-import { sayRun } from '../../runs/index.ts'
+import { sayRun, shownState } from '../../runs/index.ts'
 import { Quote } from '../../ui/index.ts'
 
 /** The run's own log: user, time and event. Lines are only ever added. */
@@ -21,7 +21,7 @@ export function RunLog({ run }: { run: RunReply }) {
           </time>
           <span>
             {entry.step !== null && <span className="text-ink-2">{titles.get(entry.step) ?? entry.step}: </span>}
-            <What entry={entry} t={t} />
+            <What entry={entry} t={t} hasFailed={shownState(run) === 'failed'} />
           </span>
           <span className="text-ink-3 max-sm:col-start-2">
             <Quote text={entry.user} max={80} />
@@ -67,10 +67,12 @@ const said = [
 ] as const
 const wordOf = (text: string) => said.find((known) => known === text)
 
-function What({ entry: { kind, text }, t }: { entry: RunLogEntry; t: T }) {
+function What({ entry: { kind, text }, t, hasFailed }: { entry: RunLogEntry; t: T; hasFailed: boolean }) {
   const seconds = kind === 'state' && /^again-in-(\d+)$/.exec(text)?.[1]
   if (seconds) return t('run:log-again', { count: Number(seconds) })
   const word = kind === 'state' || kind === 'person' ? wordOf(text) : undefined
+  // The log has the stored state, which is `partly` even if all parts have failed.
+  if (word === 'partly' && hasFailed) return t('run:log-all-failed')
   if (word) return t(`run:log-${word}`)
   if (kind === 'state' || kind === 'person') return <Quote text={text} max={300} />
   return (

@@ -11,6 +11,7 @@ import { loadRunTexts, loadTexts, LocaleProvider } from '../../messages/index.ts
 import { ChildRuns } from './ChildRuns.tsx'
 import { HeadDecisions } from './Decisions.tsx'
 import { headOf, leadsOf } from './run-head.ts'
+import { RunLog } from './RunLog.tsx'
 
 const clone = (id: number, name: string): RunRow => ({
   id,
@@ -122,4 +123,13 @@ test('what has not begun is not counted as done in a run of which parts have fai
   } as RunReply
   await show(() => <ChildRuns run={run} />)
   expect(await screen.findByText(/^1 of 5 /)).not.toBeNull()
+})
+
+test.each([
+  ['many.all-failed', 'failed'],
+  ['many.some-failed', 'partly failed'],
+])('the log of a run that ends with %s says %s, as its state does', async (key, word) => {
+  const log = [{ at: 1, user: 'lena@pve', step: null, kind: 'state', text: 'partly' }]
+  await show(() => <RunLog run={{ ...cancelled, state: 'partly', told: { key }, log } as RunReply} />)
+  expect(await screen.findByText(word)).not.toBeNull()
 })
