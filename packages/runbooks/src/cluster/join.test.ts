@@ -188,3 +188,14 @@ test('the impact names the node by its address if its name is not known', () => 
   const { says } = clusterJoin.impact(input, facts({ joining: null, away: 'wrong password' }))
   expect(says?.params).toEqual({ node: '10.0.0.2' })
 })
+
+test('two other members are called both', () => {
+  const titleWith = (count: number) => {
+    const members = Array.from({ length: count }, (_, at) => member(`old${at}`, { 0: `10.0.0.${10 + at}` }))
+    const steps = clusterJoin.steps(input, facts({ members, peer: 'old0' }), () => {
+      throw new Error('not known yet')
+    })
+    return steps.find(({ id }) => id === 'seen-pve2')?.title.key
+  }
+  expect([1, 2, 3].map(titleWith)).toEqual(['join.seen-step', 'join.seen-step-both', 'join.seen-step'])
+})

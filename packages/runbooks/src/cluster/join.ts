@@ -171,7 +171,7 @@ function joinSteps(input: Wanted, facts: Facts, known: Known): Step[] {
     },
     {
       id: `seen-${node}`,
-      title: say('join.seen-step', { count: seers.length }),
+      title: seers.length === 2 ? say('join.seen-step-both') : say('join.seen-step', { count: seers.length }),
       act: null,
       verify: async (pve) => checkAllMembers(pve, { node, members: seers }),
       waitSec: 120,

@@ -92,6 +92,7 @@ export const cluster = {
   'join.step': 'Join {{node}} and wait until {{cluster}} counts its vote',
   'join.seen-step_one': 'Check that the other member sees the node and has quorum',
   'join.seen-step_other': 'Check that the {{count}} other members see the node and have quorum',
+  'join.seen-step-both': 'Check that both other members see the node and have quorum',
   'join.refused': 'PVE did not accept {{node}}. Its reasons are in the task log.',
   'join.undo': 'To take {{node}} out again, remove it from the cluster and install it again',
   'join.not-member': '{{node}} is not a member yet',
@@ -108,8 +109,10 @@ export const cluster = {
   'join.others': 'Other nodes to join',
   'join.others-why': 'They join one after the other, with the same password of root@pam.',
   'join.bring': 'Bring its guests along: back up, remove, restore after joining',
-  'join.brings_one': '{{count}} guest is removed and restored after joining: {{names}}',
-  'join.brings_other': '{{count}} guests are removed and restored after joining: {{names}}',
+  'join.brings_one':
+    '{{count}} guest is removed and restored after joining: {{names}}. If Steward restarts meanwhile, it stays down until root@pam signs in again.',
+  'join.brings_other':
+    '{{count}} guests are removed and restored after joining: {{names}}. If Steward restarts meanwhile, they stay down until root@pam signs in again.',
   'bring.storage': 'Backups go to {{storage}}, which {{node}} keeps in the cluster',
   'bring.no-storage':
     'No storage for backups has the same settings on {{node}} and in the cluster. Add one, such as an NFS share, to both.',

@@ -81,6 +81,7 @@ export const cluster = translationOf<typeof english>()({
   'join.link-taken': '链路 {{number}}：{{address}} 已被 {{member}} 使用',
   'join.step': '加入 {{node}} 并等待 {{cluster}} 计入其票数',
   'join.seen-step_other': '确认其他 {{count}} 个成员均能看到该节点并有仲裁',
+  'join.seen-step-both': '确认另外两个成员均能看到该节点并有仲裁',
   'join.refused': 'PVE 未接受 {{node}}，原因见任务日志。',
   'join.undo': '要让 {{node}} 退出，需将其从集群中移除并重新安装',
   'join.not-member': '{{node}} 尚未成为成员',
@@ -96,7 +97,8 @@ export const cluster = translationOf<typeof english>()({
   'join.others': '要加入的其他节点',
   'join.others-why': '依次加入，使用相同的 root@pam 密码。',
   'join.bring': '一并迁入其客户机：备份、删除，加入后还原',
-  'join.brings_other': '{{count}} 台客户机会被删除，并在加入集群后还原：{{names}}',
+  'join.brings_other':
+    '{{count}} 台客户机会被删除，并在加入集群后还原：{{names}}。如果 Steward 在此期间重启，客户机会一直停机，直到 root@pam 重新登录。',
   'bring.storage': '备份存放在 {{storage}}，{{node}} 加入集群后仍可使用',
   'bring.no-storage': '{{node}} 与集群之间没有设置相同的备份存储。请在两边添加同一存储，例如 NFS 共享。',
   'bring.unsaved': '{{name}}：备份不包含 {{disks}}。请先将这些磁盘纳入备份或移除。',
