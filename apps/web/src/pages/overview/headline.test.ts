@@ -99,3 +99,14 @@ test('while the cluster cannot be reached old findings are not the news', () => 
   expect(headline(facts({ connection: { state: 'token-refused', since: 9, message: '' } }), [], 10).key).toBe('token')
   expect(headline(facts({ connection: { state: 'waiting-for-sign-in' } }), [], 10).key).toBe('waiting')
 })
+
+test('an offline node is the headline among warnings, but not among critical problems', () => {
+  expect(headline(facts(), [row('a'), row('b'), row('node-offline'), row('z')], 10)).toMatchObject({
+    key: 'one',
+    worst: 'warn',
+    params: { count: 3 },
+    problem: { rule: 'node-offline' },
+  })
+  const critical = ['a', 'b'].map((rule) => row(rule, { severity: 'critical' }))
+  expect(headline(facts(), [...critical, row('node-offline')], 10)).toMatchObject({ key: 'mixed', worst: 'critical' })
+})

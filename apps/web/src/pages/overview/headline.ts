@@ -77,8 +77,10 @@ export function headlineOf(cluster: ClusterFacts, { findings, now, isStale }: Kn
     const worst = first.severity === 'critical' ? 'critical' : 'warn'
     // One that is graver than all others is the news; the others are counted below it.
     const leads = second === undefined || (worst === 'critical' && second.severity !== 'critical')
-    return leads
-      ? { ...say('one', worst, { count: grave.length - 1 }), problem: first }
+    // An offline node without guests is only a warning, but must not be lost among warnings that have stood for weeks.
+    const problem = leads ? first : worst === 'warn' && grave.find(({ rule }) => rule === 'node-offline')
+    return problem
+      ? { ...say('one', worst, { count: grave.length - 1 }), problem }
       : say('mixed', worst, { count: grave.length })
   }
   if (connection.state === 'connecting') return say('connecting', 'unknown')
