@@ -27,8 +27,9 @@ export async function readNodeLoss({ clusterView, api, node, endpoints, renumber
   const seen = [...picture.guests.values()].flatMap((row) =>
     row.node === node ? (view.access.row.guests(row) ?? []) : [],
   )
-  const alive = [...picture.nodes.values()]
-    .filter((one) => one.state === 'online' && !one.maintenance && one.name !== node)
+  const others = [...picture.nodes.values()].filter((one) => one.state === 'online' && one.name !== node)
+  // A node in HA's maintenance mode is better than none: it may be the only one left to repair the cluster from.
+  const alive = (others.every(({ maintenance }) => maintenance) ? others : others.filter((one) => !one.maintenance))
     .toSorted((a, b) => free(b) - free(a))
     .map(({ name }) => name)
   const storages = [...picture.storages.values()].filter(({ state }) => state === 'available')

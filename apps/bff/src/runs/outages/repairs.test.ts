@@ -317,3 +317,14 @@ test('a network change whose node dies before it is confirmed asks what to do', 
   })
   expect(run).toMatchObject({ state: 'needs-attention', problem: { key: 'network.keep-unreachable' } })
 })
+
+test('the page of a lost node offers the last other node, even if that is in maintenance mode', async () => {
+  await open()
+  await addToHa('ct:102', 102)
+  await lab.carryOut({ runbook: 'node-maintenance', input: { node: 'ash', on: true } })
+  const alive = async () => (await lab.root.call('readNodeLoss', { params: { cluster, node: 'beech' } })).alive
+  await lab.until('the mode to show', async () => !(await alive()).includes('ash'))
+  for (const node of ['beech', 'chestnut']) await event('node-power-off', { node })
+  await becomes('chestnut', 'offline')
+  expect(await alive()).toEqual(['ash'])
+})
