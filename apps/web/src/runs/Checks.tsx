@@ -57,11 +57,12 @@ function Check({ line }: { line: CheckLine }) {
   )
 }
 
-const acts = new Map<string, 'rescue' | 'stop' | 'put-back' | 'restore-beside'>([
+const acts = new Map<string, 'rescue' | 'stop' | 'put-back' | 'restore-beside' | 'remove-qdevice'>([
   ['guest-restore', 'restore-beside'],
   ['guest-rescue', 'rescue'],
   ['guest-power', 'stop'],
   ['network-put-back', 'put-back'],
+  ['qdevice-remove', 'remove-qdevice'],
 ])
 
 /** The run that does it where this one cannot; of many guests for all that this is said of. */

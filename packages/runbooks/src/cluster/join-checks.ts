@@ -18,7 +18,14 @@ export function clusterChecks({ cluster, quorate, peer, qdevice, password, membe
         ? ok('password', say('join.password-fits', { node: peer }))
         : block('password', say('join.password-refused', { node: peer, words: password.words })),
     ...(silent.length > 0 ? [warn('silent', say('join.silent', { names: silent.join(', ') }))] : []),
-    ...(qdevice === null ? [] : [block('qdevice', say('join.qdevice', { host: qdevice }))]),
+    ...(qdevice === null
+      ? []
+      : [
+          {
+            ...block('qdevice', say('join.qdevice', { host: qdevice })),
+            instead: { runbook: 'qdevice-remove', input: {} },
+          },
+        ]),
   ]
 }
 

@@ -49,6 +49,8 @@ export function planJoin(lab: Lab, node: string): Promise<Wish> {
   return lab.until(`${node} to answer`, async () => {
     const wish = await lab.joinOf(node)
     const plan = await lab.plan(wish.runbook, wish.input).catch(() => null)
+    const first = plan?.checks.find(({ id }) => id === 'qdevice')?.instead
+    if (first) await succeed(lab, { runbook: first.runbook, input: Object(first.input) })
     return plan?.checks.every(({ says }) => says.key !== 'join.away') && wish
   })
 }
