@@ -194,7 +194,7 @@ function needMedia(call: Call, config: Config): void {
 
 function backupOf(call: Call) {
   const archive = call.text('archive') ?? (call.flag('restore') ? call.text('ostemplate') : undefined)
-  const [storage = '', name] = archive?.split(':') ?? []
+  const [storage = '', name] = archive?.split(/:(.*)/) ?? []
   if (call.world.storages.get(storage)?.disabled) throw failure(`storage '${storage}' is disabled`)
   return call.world.storages.get(storage)?.volumes.find((one) => one.name === name)
 }

@@ -44,6 +44,7 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   if (draw.chance(0.5)) await lab.simulator.event('dns-remove-nodes', {})
   const plan = await drawChange(lab, draw)
   const before = await lab.truth()
+  const cannotStart = await findUnstartable(lab, before)
   const involved = before.nodes.filter(({ name }) => JSON.stringify(plan.steps).includes(`/nodes/${name}/`))
   const target: unknown = Object(plan.input).target
   const node = draw.one(
@@ -85,8 +86,18 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   const isLocal = (volid: string) => storages.some((one) => !one.shared && volid.startsWith(`${one.id}:`))
   // HA also moves a guest whose only disks are gone with its node.
   const lost = guests.filter(({ disksOn, disks }) => !isBack && disksOn === node && disks.some(isLocal))
-  const saved = ran.filter(({ vmid }) => !lost.some((one) => one.vmid === vmid))
+  const saved = ran.filter(({ vmid }) => !lost.some((one) => one.vmid === vmid) && !cannotStart.has(vmid))
   await repairGuests(lab, id, new Set(saved.map(({ vmid }) => vmid)))
+}
+
+/** A random guest may run with a deleted ISO image or another guest's device. No outage is to blame if it stays off. */
+async function findUnstartable(lab: Lab, { guests }: ClusterTruth): Promise<Set<number>> {
+  const found = new Set<number>()
+  for (const { vmid } of guests.filter(({ state }) => state === 'running')) {
+    const { checks } = await lab.plan('guest-power', { vmid, action: 'reboot' })
+    if (checks.some(({ says }) => /^power\.(?:no-media|device-in-use)$/.test(says.key))) found.add(vmid)
+  }
+  return found
 }
 
 const isJoining = ({ nodes }: ClusterTruth, node: string): boolean =>

@@ -38,7 +38,12 @@ export const worldOf = (rows: Rows, { guests, storages }: Truth): World => ({
   snapshots: new Map(
     guests.flatMap(({ vmid, snapshots }) => (snapshots.length > 0 ? [[String(vmid), snapshots]] : [])),
   ),
-  files: storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`)),
+  // PVE lets a guest's owner restore from a storage that they cannot list, but no page can offer such a backup.
+  files: storages.flatMap(({ id, volumes }) =>
+    volumes
+      .filter(({ name }) => !name.startsWith('backup/') || rows.storages.some(({ storage }) => storage === id))
+      .map(({ name }) => `${id}:${name}`),
+  ),
   pools: [...new Set(rows.guests.flatMap(({ pool }) => pool ?? []))],
 })
 

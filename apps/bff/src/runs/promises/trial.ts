@@ -153,6 +153,8 @@ const ours = new Set([
   'storage.in-use',
   // PVE deletes a container's disks that are not in the backup.
   'restore.deletes',
+  // PVE deletes the guest's disks before it reads the damaged backup.
+  'safety.damaged-replaces',
   // The guest would have no network.
   'clone.gateway-outside',
 ])

@@ -56,7 +56,7 @@ export const repair = {
   'restore.as': 'The guest gets VMID {{vmid}}',
   'restore.title-over': 'Restore {{name}} from a backup',
   'restore.title-beside': 'Restore a backup of {{name}} as guest {{newid}}',
-  'restore.not-in-reach': 'The storage of the backup is not available on {{node}}',
+  'restore.not-in-reach': 'The storage of the backup is not available on {{node}}, or you have no permission for it',
   'restore.gone': 'Backup not found. It was deleted, or you have no permission for it.',
   'restore.step-over': 'Replace {{name}} with the backup',
   'restore.runs': 'The guest is running',

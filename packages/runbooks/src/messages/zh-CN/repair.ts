@@ -52,7 +52,7 @@ export const repair = translationOf<typeof english>()({
   'restore.as': '客户机的 VMID 为 {{vmid}}',
   'restore.title-over': '从备份还原 {{name}}',
   'restore.title-beside': '将 {{name}} 的备份还原为客户机 {{newid}}',
-  'restore.not-in-reach': '备份所在的存储在 {{node}} 上不可用',
+  'restore.not-in-reach': '备份所在的存储在 {{node}} 上不可用，或您没有权限',
   'restore.gone': '找不到该备份。可能已被删除，或您没有权限。',
   'restore.step-over': '用备份替换 {{name}}',
   'restore.runs': '客户机正在运行',
