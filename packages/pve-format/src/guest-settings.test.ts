@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { bootDevices, systemDisk } from './boot-order.ts'
 import { parseDisk } from './disks.ts'
-import { agentIsOn, isEnabled, memoryIn, parseAgent, parseStartup } from './guest-settings.ts'
+import { agentIsOn, isEnabled, memoryIn, parseAgent, parseCpuType, parseStartup } from './guest-settings.ts'
 
 test('the guest agent is read in all its spellings', () => {
   const on = ['1', 'yes', 'TRUE', 'enabled=1', 'enabled=on,type=isa', 'type=isa,enabled=1', 'type=isa,1']
@@ -40,4 +40,9 @@ test.each([
 test('an image called cloudinit.iso is an ordinary CD', () => {
   expect(parseDisk('ide2', 'local:iso/cloudinit.iso,media=cdrom').role).toBe('cdrom')
   expect(parseDisk('ide2', 'local-lvm:vm-9-cloudinit,media=cdrom').role).toBe('cloudinit')
+})
+
+test('the CPU type is read in all its spellings', () => {
+  const lines = ['host', 'cputype=host', 'host,flags=+aes', 'flags=+aes,cputype=host', 'flags=+aes', undefined]
+  expect(lines.map(parseCpuType)).toEqual(['host', 'host', 'host', 'host', null, null])
 })

@@ -35,3 +35,10 @@ test('handles empty settings, and those that containers also have', () => {
   expect(subjectsOf(rule, vm({ ciuser: '', ipconfig0: '' }))).toEqual([])
   for (const nameserver of odd) expect(subjectsOf(rule, vm({ nameserver, searchdomain: nameserver }))).toEqual([])
 })
+
+test('does not take a pending ISO image for a drive because of its name', () => {
+  const waiting = byKey({
+    100: config({ ciuser: 'home' }, [{ key: 'ide2', pending: 'local:iso/cloudinit.iso,media=cdrom' }]),
+  })
+  expect(subjectsOf(rule, { ...vm({}), guestConfigs: waiting })).toHaveLength(1)
+})

@@ -8,7 +8,7 @@ import { say } from '../say.ts'
 const atOnce = 5
 
 /** A check, as it is stored with a run. */
-export type Remark = Omit<RunCheck, 'level'>
+export type Remark = Omit<RunCheck, 'level' | 'command' | 'instead'>
 /** A guest that the change leaves out, with the checks that are the reason. */
 export type LeftOut = { vmid: number; reasons: readonly Remark[] }
 export type Judged<Found> = LeftOut & { found: Found | null }

@@ -189,6 +189,7 @@ test('a different spelling by PVE or a person is no difference', () => {
 
 test.each([
   ['qemu', { net0: 'ne2k_pci=BC:24:11:00:00:01,bridge=10gbr' }],
+  ['qemu', { ide2: '/dev/disk/by-id/ata-HL-DT-ST_DVD_K1,media=cdrom' }],
   ['qemu', { sockets: '16', name: 'a'.repeat(70) }],
   ['qemu', { ide2: '/var/lib/images/tools.iso,media=cdrom' }],
   ['qemu', { boot: 'order=scsi0;net7' }],
