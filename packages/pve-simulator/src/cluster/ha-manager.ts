@@ -201,18 +201,20 @@ function failed(world: World, service: HaService): void {
   if (service.failures > (service.maxRestart ?? 1) + (service.maxRelocate ?? 1)) become(world, service, 'error')
 }
 
-/** A node with HA services resets itself a minute after it has lost quorum. */
 /** Whether its agent holds a watchdog although it no longer has a service. */
 export const keepsWatchdog = (world: World, node: Node): boolean =>
   node.haServedAt !== null && world.age(node.haServedAt) < idleAfter
 
+/** A node with HA services resets itself a minute after it has lost quorum. */
 function watchdogs(world: World): void {
   for (const node of world.members()) {
     const serves = [...world.services.values()].some(
       (service) => service.node === node.name && service.crm === 'started',
     )
     if (serves && node.quorate) node.haServedAt = world.now()
-    if (!(serves || keepsWatchdog(world, node)) || node.power !== 'on' || node.quorate || world.haArmed !== 'armed') {
+    if (node.power !== 'on') withoutLock.add(node)
+    else if (node.quorate) withoutLock.delete(node)
+    if (!(serves || keepsWatchdog(world, node)) || withoutLock.has(node) || node.quorate || world.haArmed !== 'armed') {
       if (node.power === 'on') lostSince.delete(node)
       continue
     }
@@ -221,8 +223,11 @@ function watchdogs(world: World): void {
     if (world.age(since) < fenceAfter) continue
     lostSince.delete(node)
     powerOff(world, node)
-    world.scheduler.after(5, () => powerOn(world, node))
+    const { powerCuts } = node
+    world.scheduler.after(5, () => node.powerCuts === powerCuts && powerOn(world, node))
   }
 }
 
+/** After a boot, the agent needs quorum to get its lock, and only then opens the watchdog. */
+const withoutLock = new WeakSet<Node>()
 const lostSince = new WeakMap<Node, number>()
