@@ -70,7 +70,8 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
       if (second % 4 !== 1) return false
       const now = await lab.read(run)
       // It asks for a command by hand because its node was away.
-      if (now.pausedFor === 'person' && now.may.cancel) await decide(run, 'cancel')
+      const asks = [now, ...now.runs].some(({ pausedFor }) => pausedFor === 'person')
+      if (asks && now.may.cancel) await decide(run, 'cancel')
       // A rolling update asks through the part that holds up the others.
       for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
       return hasStopped(now)

@@ -86,7 +86,12 @@ async function play(lab: Lab, { draw, drawChange, outage, story }: Play): Promis
   const isLocal = (volid: string) => storages.some((one) => !one.shared && volid.startsWith(`${one.id}:`))
   // HA also moves a guest whose only disks are gone with its node.
   const lost = guests.filter(({ disksOn, disks }) => !isBack && disksOn === node && disks.some(isLocal))
-  const saved = ran.filter(({ vmid }) => !lost.some((one) => one.vmid === vmid) && !cannotStart.has(vmid))
+  // The plan has warned that the target lacks its bridge, and the way back is gone with the node that had it.
+  const lacksBridge = (vmid: number) =>
+    !isBack && plan.checks.some((check) => check.says.key === 'card.no-bridge' && check.id.startsWith(`${vmid}/`))
+  const saved = ran.filter(
+    ({ vmid }) => !lost.some((one) => one.vmid === vmid) && !cannotStart.has(vmid) && !lacksBridge(vmid),
+  )
   await repairGuests(lab, id, new Set(saved.map(({ vmid }) => vmid)))
 }
 
