@@ -22,3 +22,10 @@ export const activeOf = (rows: readonly PveHaRow[]) =>
 export const isDead = (row: PveHaRow) => /old timestamp/.test(row.status ?? '')
 export const isDisarmed = (rows: readonly PveHaRow[]) =>
   rows.some((row) => row.type === 'fencing' && (row['armed-state'] ?? '').startsWith('disarm'))
+
+/**
+ * The agent's text is such as "pve1 (active, watchdog active, …)". The master closes its own watchdog when it loses
+ * quorum, and so does an agent in maintenance mode once its resources have left (docs/pve-behaviour.md §14.3).
+ */
+export const holdsWatchdog = ({ type, status = '' }: Pick<PveHaRow, 'type' | 'status'>): boolean =>
+  type === 'lrm' && /\(active\b|watchdog active/.test(status)

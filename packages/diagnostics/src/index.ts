@@ -21,3 +21,4 @@ export type { ActiveTask, Current, LockHolder, StuckAnswer, StuckFacts, StuckVer
 export { haStanceOf } from './stuck/ha-stance.ts'
 export { whyStuck } from './stuck/why-stuck.ts'
 export { fold, isOn, runRule, runRules, type Judged, type Outcome, type RunSettings, type Unseen } from './run-rules.ts'
+export { holdsWatchdog } from './ha.ts'

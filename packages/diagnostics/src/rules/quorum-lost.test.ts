@@ -60,7 +60,7 @@ test('names the nodes that HA is about to reset, until the watchdog has had its 
   expect(paramsAfter(300)).not.toHaveProperty('context')
 })
 
-test('a surviving node without resources is reset too if it is the master or its agent is still active', () => {
+test('a surviving node without resources is reset too if its agent is still active, but not for being the master', () => {
   const votes = ['alder', 'birch'].map((node) => ({ node, votes: 1, present: node === 'alder' }))
   const resetWith = (...rows: PveHaRow[]) =>
     findingsOf(quorumLost, {
@@ -68,11 +68,9 @@ test('a surviving node without resources is reset too if it is the master or its
       ha: read([service(100, { node: 'birch' }), { ...manager('birch'), timestamp: now - 40 }, ...rows]),
     })[0]?.params?.['nodes']
   const idle = manager('alder', 'idle, watchdog standby')
-  const silentFor = (seconds: number) => ({ ...master('alder', 'old timestamp - dead?'), timestamp: now - seconds })
-  expect(resetWith(idle, master('alder'))).toBe('alder')
-  expect(resetWith(idle, silentFor(40))).toBe('alder')
   expect(resetWith(manager('alder'), master('birch'))).toBe('alder')
+  expect(resetWith(manager('alder', 'maintenance mode, watchdog active'), master('birch'))).toBe('alder')
+  expect(resetWith(manager('alder', 'maintenance mode, watchdog standby'), master('alder'))).toBeUndefined()
+  expect(resetWith(idle, master('alder'))).toBeUndefined()
   expect(resetWith(idle, master('birch'))).toBeUndefined()
-  expect(resetWith(idle, master('alder', 'idle'))).toBeUndefined()
-  expect(resetWith(idle, silentFor(3600))).toBeUndefined()
 })

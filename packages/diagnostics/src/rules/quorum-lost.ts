@@ -1,7 +1,7 @@
 import type { QuorumVote } from '@steward/contracts'
 import { defineRule } from '../define-rule.ts'
 import { seen } from '../evidence.ts'
-import { activeOf, isDead, isDisarmed } from '../ha.ts'
+import { activeOf, holdsWatchdog, isDisarmed } from '../ha.ts'
 import { nodeSubject } from '../node-facts.ts'
 import { isMissing, type PveHaRow } from '../rule-input.ts'
 
@@ -58,7 +58,7 @@ export const quorumLost = defineRule({
 const resetAfterSec = 80
 
 /**
- * Nodes whose watchdog is armed: those with HA resources, the master, and those whose agent is still active after its
+ * Nodes whose watchdog is armed: those with HA resources, and those whose agent is still active after its
  * last resource has left (docs/pve-behaviour.md §14.3). The last status of a missing node's HA agent shows when quorum
  * was lost.
  */
@@ -74,12 +74,6 @@ function aboutToReset(
   )
   if (isDisarmed(rows) || passed(lostAt, resetAfterSec)) return []
   const services = activeOf(rows)
-  const isArmed = (row: PveHaRow) => {
-    if (row.type !== 'lrm' && row.type !== 'master') return false
-    if (/\((?:active|maintenance mode)\b/.test(row.status ?? '')) return true
-    // Without quorum the master cannot write its status, so PVE calls it dead half a minute before it is reset.
-    return row.type === 'master' && isDead(row) && services.length > 0 && !passed(row.timestamp ?? 0, resetAfterSec)
-  }
-  const armed = [...services.filter(({ state }) => state === 'started'), ...rows.filter(isArmed)]
+  const armed = [...services.filter(({ state }) => state === 'started'), ...rows.filter(holdsWatchdog)]
   return [...new Set(armed.flatMap(({ node }) => (isPresent(node) ? (node ?? []) : [])))]
 }

@@ -61,7 +61,7 @@ async function checkQuorum(node: string, pve: PveReader): Promise<EffectResult> 
 const votesOf = (node: string, { ofNode }: VotesNow): number => ownValue(ofNode, node) ?? 1
 
 /**
- * A node is watched while it has HA resources or is the master (pve-ha-manager: src/PVE/HA/LRM.pm, CRM.pm). Those of
+ * A node is watched while it has HA resources, and for a while after that (docs/pve-behaviour.md §14.3). Those of
  * the stopping node may go to any other one first.
  */
 async function resetNodes(node: string, { resources, watched }: HaNow, pve: PveReader): Promise<string[]> {

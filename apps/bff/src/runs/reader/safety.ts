@@ -1,3 +1,4 @@
+import { holdsWatchdog } from '@steward/diagnostics'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterReader, HaNow, SafetyReader, StorageTraits } from '@steward/runbooks'
 import { whole } from '../../readers/fact-store.ts'
@@ -94,13 +95,10 @@ async function countVotes(
 async function readHa(api: PveApi): Promise<HaNow> {
   const { data } = await api.call('clusterHaStatus', {})
   if (data.some((row) => row['armed-state'] === 'disarmed')) return { resources: [], watched: [] }
-  // The texts are such as "pve1 (active, watchdog active, …)" and "pve1 (idle, …)".
-  const isWatched = ({ type, status = '' }: (typeof data)[number]) =>
-    (type === 'lrm' || type === 'master') && /\((?:active|maintenance mode)\b/.test(status)
   return {
     resources: data.flatMap(({ type, sid, node, state }) =>
       type === 'service' && sid !== undefined && node !== undefined && state !== 'ignored' ? [{ sid, node }] : [],
     ),
-    watched: data.flatMap((row) => (isWatched(row) ? (row.node ?? []) : [])),
+    watched: data.flatMap((row) => (holdsWatchdog(row) ? (row.node ?? []) : [])),
   }
 }
