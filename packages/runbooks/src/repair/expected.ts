@@ -18,6 +18,8 @@ type Facts = {
   /** The votes on this side, which become the expected number. */
   votes: number
   shared: readonly string[]
+  /** All remaining nodes are in HA's maintenance mode. Absent in older records. */
+  inMaintenance?: boolean
 }
 
 /**
@@ -34,16 +36,18 @@ export const clusterExpected = defineRunbook<Wanted, Facts>({
     const side = await pve.node.side(node)
     if (!side) return { side, missing: [], votes: 0, shared: [] }
     const gone = missingFrom(side)
-    const [lives, device, storages] = await Promise.all([
+    const [lives, device, storages, nodes] = await Promise.all([
       Promise.all(gone.map((name) => pve.node.life(name))),
       votesOfDevice(pve, node, side),
       pve.storage.on(node),
+      pve.cluster.nodes(),
     ])
     return {
       side: { ...side },
       missing: gone.map((name, at) => ({ node: name, life: lives[at] ?? 'silent' })),
       votes: votesOf(side) + device,
       shared: storages.filter(({ shared }) => shared).map(({ storage }) => storage),
+      inMaintenance: side.online.every((name) => nodes.some((one) => one.name === name && one.maintenance)),
     }
   },
   title: (_, { side, votes }) => (side ? say('expected.title', { count: votes }) : say('expected.title-silent')),
@@ -54,6 +58,10 @@ export const clusterExpected = defineRunbook<Wanted, Facts>({
   confirm: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).text,
   declares: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).says,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  next: ({ node }, { inMaintenance }) =>
+    inMaintenance
+      ? [{ runbook: 'node-maintenance', input: { node, on: false }, title: say('maintenance.title-end', { node }) }]
+      : [],
 })
 
 const missingFrom = ({ members, online }: ClusterSide): string[] =>
@@ -71,7 +79,7 @@ async function votesOfDevice(pve: PveReader, node: string, { members }: ClusterS
   return members.length % 2 === 0 ? 1 : members.length - 1
 }
 
-function checksFor({ missing, votes, shared }: Facts, side: ClusterSide): RunCheck[] {
+function checksFor({ missing, votes, shared, inMaintenance }: Facts, side: ClusterSide): RunCheck[] {
   if (side.quorate) return [block('quorum', say('expected.quorate'))]
   if (missing.length === 0) return [block('members', say('expected.complete'))]
   const total = side.members.reduce((sum, one) => sum + one.votes, 0)
@@ -83,7 +91,15 @@ function checksFor({ missing, votes, shared }: Facts, side: ClusterSide): RunChe
     ...missing.map(({ node, life }) => ({ ...offCheck(node, life), id: `off-${node}` })),
     ...(shared.length > 0 ? [warn('shared', say('expected.shared', { storages: shared.join(', ') }))] : []),
     ...(recovered.length > 0
-      ? [warn('ha', say('expected.ha', { names: recovered.join(', '), count: recovered.length }))]
+      ? [
+          warn(
+            'ha',
+            say(inMaintenance ? 'expected.ha-waits' : 'expected.ha', {
+              names: recovered.join(', '),
+              count: recovered.length,
+            }),
+          ),
+        ]
       : []),
     ...(guarded.length > 0 ? [warn('watchdog', say('expected.watchdog', { names: guarded.join(', ') }))] : []),
   ]

@@ -327,4 +327,7 @@ test('the page of a lost node offers the last other node, even if that is in mai
   for (const node of ['beech', 'chestnut']) await event('node-power-off', { node })
   await becomes('chestnut', 'offline')
   expect(await alive()).toEqual(['ash'])
+  const run = await lab.carryOut({ runbook: 'cluster-expected', input: { node: 'ash' } })
+  expect(run.checks.map(({ says }) => says.key)).toContain('expected.ha-waits')
+  expect(run.next).toMatchObject([{ runbook: 'node-maintenance', input: { node: 'ash', on: false } }])
 })

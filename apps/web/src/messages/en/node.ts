@@ -67,6 +67,8 @@ export const node = {
   lostHa_other: 'HA restarts {{count}} guests on other nodes',
   lostHaError: 'HA does not move it while it is in the error state',
   lostHaClear: 'Clear HA error',
+  lostHaWaits: 'Not yet: HA starts nothing on a node in maintenance mode, and no other node is left.',
+  lostEndMaintenance: 'End maintenance mode of {{node}}',
   lostHaWhy: 'About 2 minutes after the failure, when the node is fenced',
   lostRemove: 'If {{node}} is gone for good',
   lostRemoveWhy:

@@ -67,6 +67,8 @@ export const node = translationOf<typeof english>()({
   lostHa_other: 'HA 会在其他节点上重启 {{count}} 台客户机',
   lostHaError: '处于错误状态时，HA 不会移动它',
   lostHaClear: '清除 HA 错误',
+  lostHaWaits: '暂时不会：HA 不会在处于维护模式的节点上启动任何资源，且没有其他可用节点。',
+  lostEndMaintenance: '结束 {{node}} 的维护模式',
   lostHaWhy: '在故障发生约 2 分钟后，节点被隔离（fencing）时',
   lostRemove: '如果 {{node}} 不再恢复',
   lostRemoveWhy: '请先启动或还原其客户机。包含 {{node}} 的作业、存储和 HA 规则会先调整，然后将其删除。',

@@ -10,6 +10,7 @@ import { toSearch } from '../../runs/index.ts'
 import { ButtonLink, inSentence, Loading, Notice, Section, Step, Steps } from '../../ui/index.ts'
 import { useNetworkChange } from '../findings/index.ts'
 import { ChangedMeanwhile } from './ChangedMeanwhile.tsx'
+import { HaRecovery } from './HaRecovery.tsx'
 import { LostGuests } from './LostGuests.tsx'
 import { canStart, isGone, isManaged, spread } from './lost-guest.ts'
 
@@ -109,7 +110,7 @@ function WhatToDo({ node, loss }: Props) {
         </Step>
         {managed.length > 0 && (
           <Step number={2} title={t('node:lostHa', { count: managed.length })}>
-            <p className="text-ink-2">{t('node:lostHaWhy')}</p>
+            <HaRecovery alive={loss.alive} />
           </Step>
         )}
         <Step number={managed.length > 0 ? 3 : 2} title={t('node:lostElsewhere')}>
