@@ -9,6 +9,8 @@ import { say } from '../say.ts'
 export type CephBefore = {
   osds: readonly number[]
   degraded: number
+  /** The other nodes with Ceph. Absent in older records. */
+  others?: readonly string[]
   /** Another node with Ceph, if there is one: it answers while this node is down. */
   via: string
   /** Calls below /cluster fail on a node without Ceph, so they are sent to `via` if Steward may use such a node. */
@@ -34,6 +36,7 @@ export async function readCephBefore(node: string, pve: PveReader): Promise<Ceph
   return {
     osds,
     degraded,
+    others,
     via: direct ?? others[0] ?? node,
     isPinned,
     noout,
@@ -101,7 +104,7 @@ export function cephSteps(
 }
 
 /** HEALTH_OK is not required: warnings about slow operations can stay for a day. */
-const recoveryStep = (node: string, { osds, degraded }: CephBefore): Step => ({
+const recoveryStep = (node: string, { osds, degraded, others = [] }: CephBefore): Step => ({
   id: 'ceph',
   title: say('ceph.recovery'),
   act: null,
@@ -111,7 +114,9 @@ const recoveryStep = (node: string, { osds, degraded }: CephBefore): Step => ({
     if (osds.some((id) => !now.osds.includes(id))) return say('ceph.osds-down', { node })
     return now.degraded > degraded ? say('ceph.degraded') : null
   },
-  abortReason: (pve) => whenNodeFails(pve, node),
+  // Ceph cannot recover either while another of its nodes is down.
+  abortReason: async (pve) =>
+    (await Promise.all([node, ...others].map((one) => whenNodeFails(pve, one)))).find((says) => says !== null) ?? null,
   waitSec: recoverySec,
   undo: 'nothing-to-undo',
 })

@@ -70,8 +70,8 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
       if (second % 4 !== 1) return false
       const now = await lab.read(run)
       // It asks for a command by hand because its node was away.
-      const asks = [now, ...now.runs].some(({ pausedFor }) => pausedFor === 'person')
-      if (asks && now.may.cancel) await decide(run, 'cancel')
+      for (const one of [now, ...now.runs].filter(({ pausedFor }) => pausedFor === 'person'))
+        if ((await lab.read(one.id)).may.cancel) await decide(one.id, 'cancel')
       // A rolling update asks through the part that holds up the others.
       for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
       return hasStopped(now)
