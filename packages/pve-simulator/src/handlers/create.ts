@@ -231,7 +231,11 @@ function archivedConfig(call: Call, type: Guest['type'], { config, held }: Resto
     // Directories and devices of the node are not in a backup, and their lines are restored as they were.
     volid.startsWith('/') ? kept[key] : `${to}:${Math.max(1, Math.round(size / 1024 ** 3))}`,
   ])
-  return { ...others, ...Object.fromEntries(anew) }
+  // A cloud-init drive is not in the backup either, and is created for the new VMID.
+  const cloudInit = drivesOf(kept)
+    .filter(({ volid }) => isCloudInitVolume(volid))
+    .map(({ key, storage }) => [key, `${call.text('storage') ?? storage}:cloudinit`])
+  return { ...others, ...Object.fromEntries([...anew, ...cloudInit]) }
 }
 
 const placeOf = (type: Guest['type'], storage: string | undefined): string =>

@@ -25,6 +25,8 @@ export type Contents = {
   name: string | null
   /** Whether it is a backup of the guest that is restored; null if that could not be compared. */
   isOwn: boolean | null
+  /** It is restored as a template. Absent in older records. */
+  isTemplate?: boolean
   /** PVE's parameters that assign each disk to its storage. */
   places: Readonly<Record<string, string>>
   storages: readonly string[]
@@ -75,6 +77,7 @@ export async function readContents(pve: PveReader, { kind, node, volid, own, to 
   return {
     name: held && nameIn(held),
     isOwn,
+    isTemplate: isEnabled(config, 'template'),
     unsaved: own ? unsavedIn(kind, own, held) : [],
     isMoved: to === undefined && storages.some((id) => !storagesOf(config).includes(id)),
     places: to === undefined ? placesFor(kind, config, storages) : { storage: to },

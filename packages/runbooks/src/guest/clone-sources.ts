@@ -40,3 +40,11 @@ export const spaceForCopies = (disks: Disks, { node, to, count = 1, isFull }: Co
   disks.map(({ storage, bytes }) =>
     takesSpace({ node, storage: to ?? storage }, isFull ? 'copy' : 'linked-copy', isFull ? bytes * count : null),
   )
+
+/** Each clone gets a new cloud-init drive, whose storage may be another than that of the disks. */
+export const spaceForCloudInit = (values: ConfigValues, { node, to }: Pick<Copies, 'node' | 'to'>): TakesSpace[] => {
+  const disks = parseDisks(values)
+  const [drive] = disks.flatMap(({ role, storage }) => (role === 'cloudinit' ? (storage ?? []) : []))
+  const isCounted = to !== undefined || disks.some(({ role, storage }) => role === 'disk' && storage === drive)
+  return drive === undefined || isCounted ? [] : [takesSpace({ node, storage: drive }, 'linked-copy', null)]
+}

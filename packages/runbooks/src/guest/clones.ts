@@ -6,7 +6,7 @@ import { say } from '../say.ts'
 import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from './addresses.ts'
 import { exists, quorum, responsive, unlocked } from './checks.ts'
 import { allAddresses, waysOf } from './clone-addresses.ts'
-import { snippetStorages, sourceChecks, spaceForCopies } from './clone-sources.ts'
+import { snippetStorages, sourceChecks, spaceForCloudInit, spaceForCopies } from './clone-sources.ts'
 import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
 import { ClonesInput, cloudInitIn, isUntouchedImage, tinyDisk, type ClonesWanted as Wanted } from './clones-form.ts'
 import { present, readGuest } from './facts.ts'
@@ -186,6 +186,7 @@ function effectsOf(wanted: Wanted, facts: Facts): Effect[] {
   const values = { ...facts.config, ...(cores !== undefined && { cores: String(cores) }) }
   return [
     ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, facts) }),
+    ...spaceForCloudInit(facts.config, { node, to }),
     {
       kind: 'starts-guest',
       node: wanted.target ?? node,

@@ -118,7 +118,7 @@ export const backupRestore = defineRunbook<Wanted, Facts>({
   },
   title: ({ archive, target }, { vmid }) =>
     say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
-  checks: ({ archive, target: name }, facts) => [
+  checks: ({ archive, target: name, start }, facts) => [
     ...(facts.target?.online ? [] : [block('target', say('migrate.away', { target: name }))]),
     quorum(facts),
     ...backupChecks(name, facts),
@@ -132,6 +132,7 @@ export const backupRestore = defineRunbook<Wanted, Facts>({
       : ok('vmid', say('restore.as', { vmid: facts.vmid })),
     ...contentChecks({ archive, target: name }, facts),
     ...identityChecks(facts),
+    ...(start && facts.contents?.isTemplate ? [block('start', say('restore.template-start'))] : []),
   ],
   steps({ archive, target, storage: to, name, start }, facts) {
     const { vmid, owner = null, contents, unique } = facts
@@ -162,8 +163,8 @@ export const backupRestore = defineRunbook<Wanted, Facts>({
         ]),
     ...contentNeeds(contents, { archive, owner: ownerOf(archive)?.vmid ?? null, vmid }),
   ],
-  next: ({ start }, { vmid }) =>
-    start
+  next: ({ start }, { vmid, contents }) =>
+    start || contents?.isTemplate
       ? []
       : [
           {

@@ -3,7 +3,7 @@ import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn, type Need } from '../define-runbook.ts'
 import type { Effect } from '../effects/effect.ts'
 import { exists, notATemplate, quorum, responsive, unlocked } from '../guest/checks.ts'
-import { sourceChecks, spaceForCopies } from '../guest/clone-sources.ts'
+import { sourceChecks, spaceForCloudInit, spaceForCopies } from '../guest/clone-sources.ts'
 import { disksIn, sourceNeeds } from '../guest/clone.ts'
 import { displayName, present, readGuest, titleParams } from '../guest/facts.ts'
 import { vmidChecks, vmidHolds, readVmid } from '../guest/vmid.ts'
@@ -82,6 +82,7 @@ function effectsOf({ way }: Input, facts: Facts): Effect[] {
     ]
   return [
     ...spaceForCopies(disksIn(facts.config), { node, isFull: true }),
+    ...spaceForCloudInit(facts.config, { node }),
     { kind: 'starts-guest', node, guest: null, config },
     { kind: 'stops-guest', node, guest: null },
   ]

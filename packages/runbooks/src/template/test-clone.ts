@@ -5,7 +5,7 @@ import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
 import { address, guest } from '../fields.ts'
 import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from '../guest/addresses.ts'
 import { exists, quorum, unlocked } from '../guest/checks.ts'
-import { spaceForCopies } from '../guest/clone-sources.ts'
+import { spaceForCloudInit, spaceForCopies } from '../guest/clone-sources.ts'
 import { disksIn, losesFirstAddress, sourceNeeds } from '../guest/clone.ts'
 import { isRootsCopy } from '../guest/vm-rights.ts'
 import { dhcpInstead } from '../guest/fresh-network.ts'
@@ -99,6 +99,7 @@ export const templateTest = defineRunbook<Input, Facts>({
     const { config: values = {}, full } = facts
     return [
       ...spaceForCopies(disksIn(values), { node, isFull: full }),
+      ...spaceForCloudInit(values, { node }),
       { kind: 'starts-guest', node, guest: null, config: { values } },
       { kind: 'stops-guest', node, guest: null },
       { kind: 'deletes-disks', guest: null, by: 'undo' },

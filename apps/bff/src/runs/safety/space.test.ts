@@ -115,3 +115,26 @@ test('an older machine gets no disk on LVM with volume chains, from which it wou
   const move = await world.plan('guest-disk-move', { vmid: 101, storage: 'chain', disk: 'scsi0' })
   expect([add, move].map(concerns)).toEqual([['block safety.machine-too-old'], ['block safety.machine-too-old']])
 })
+
+test('a clone needs space for its cloud-init drive, which may be on another storage', async () => {
+  const config = {
+    template: 1,
+    scsi0: 'local-lvm:base-101-disk-0,size=8G',
+    ide2: 'nas:101/vm-101-cloudinit.qcow2,media=cdrom',
+  }
+  const guests = [{ vmid: 101, node: 'pve', run: 'stopped', config }]
+  await open({ nodes: [{ name: 'pve' }], storages: [thin, { ...nas, used: nas.total }], guests })
+  expect(concerns(await world.plan('template-test', { vmid: 101 }))).toContain('block clone.storage-full')
+})
+
+test('the backup of a template is not restored with a start', async () => {
+  const name = 'backup/vzdump-qemu-101-2026_01_01-02_00_00.vma.zst'
+  const volumes = [{ name, content: 'backup', format: 'vma.zst', size: 1e9, vmid: 101 }]
+  const config = { template: 1, scsi0: 'local-lvm:base-101-disk-0,size=8G' }
+  const guests = [{ vmid: 101, node: 'pve', run: 'stopped', config }]
+  await open({ nodes: [{ name: 'pve' }], storages: [thin, { ...nas, volumes }], guests })
+  const restore = (start: boolean) =>
+    world.plan('backup-restore', { from: 'pve', target: 'pve', archive: `nas:${name}`, start })
+  expect(concerns(await restore(true))).toContain('block restore.template-start')
+  expect((await restore(false)).blocked).toBe(false)
+})

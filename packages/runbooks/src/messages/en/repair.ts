@@ -57,6 +57,8 @@ export const repair = {
   'restore.title-over': 'Restore {{name}} from a backup',
   'restore.title-beside': 'Restore a backup of {{name}} as guest {{newid}}',
   'restore.not-in-reach': 'The storage of the backup is not available on {{node}}, or you have no permission for it',
+  'restore.template-start':
+    'This is the backup of a template, which cannot be started. Restore it without starting it.',
   'restore.gone': 'Backup not found. It was deleted, or you have no permission for it.',
   'restore.step-over': 'Replace {{name}} with the backup',
   'restore.runs': 'The guest is running',

@@ -53,6 +53,7 @@ export const repair = translationOf<typeof english>()({
   'restore.title-over': '从备份还原 {{name}}',
   'restore.title-beside': '将 {{name}} 的备份还原为客户机 {{newid}}',
   'restore.not-in-reach': '备份所在的存储在 {{node}} 上不可用，或您没有权限',
+  'restore.template-start': '这是模板的备份，模板无法启动。请在恢复时不要选择启动。',
   'restore.gone': '找不到该备份。可能已被删除，或您没有权限。',
   'restore.step-over': '用备份替换 {{name}}',
   'restore.runs': '客户机正在运行',
