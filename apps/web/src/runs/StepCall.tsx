@@ -37,7 +37,10 @@ export function StepCall({ act }: { act: PlannedAct }) {
       <CallLine
         method={act.method}
         path={sayText(t, act.path)}
-        parameters={Object.entries(act.parameters).map(([name, value]) => `${name}=${sayText(t, value)}`)}
+        parameters={Object.entries(act.parameters).flatMap(([name, value]) => {
+          const text = sayText(t, value)
+          return (act.lists?.includes(name) ? text.split('\n') : [text]).map((item) => `${name}=${item}`)
+        })}
       />
       {act.shell !== null && (
         <>

@@ -39,6 +39,8 @@ type Facts = {
   alone: Alone | null
   /** With quorum, if a link gets another address. */
   restart?: Restart
+  /** The file has lines that SSH access may not write. Absent in older records. */
+  hasOtherLines?: boolean
 }
 
 /** Changes links and votes in corosync.conf for all members at once, with the next version. */
@@ -64,7 +66,8 @@ export const corosyncEdit = defineRunbook<Wanted, Facts>({
     const restart = isMoved ? await readRestart(input.members, members, pve) : null
     const there = members?.filter(({ name, online }) => (alone ?? restart)?.reached.includes(name) ?? online) ?? []
     const foreign = await findForeign(input, there, pve)
-    return { members, quorate, version, file, foreign, alone, ...(restart && { restart }) }
+    const hasOtherLines = printed?.status === 0 && !isWritable
+    return { members, quorate, version, file, foreign, alone, hasOtherLines, ...(restart && { restart }) }
   },
   title: () => say('corosync.title'),
   checks: checksFor,
@@ -105,7 +108,7 @@ const totalOf = (members: readonly { votes: number }[]) => members.reduce((sum, 
 
 function checksFor(
   { members: wanted }: Wanted,
-  { members, quorate, file, foreign, alone, restart }: Facts,
+  { members, quorate, file, foreign, alone, restart, hasOtherLines }: Facts,
 ): RunCheck[] {
   if (!members) return [block('member', say('corosync.single'))]
   const names = (list: readonly { name: string }[]) => list.map(({ name }) => name).toSorted()
@@ -134,6 +137,7 @@ function checksFor(
     ...foreign.map(({ node, address }) => block(`address-${address}`, say('corosync.foreign', { node, address }))),
     ...(links.size > 1 ? [warn('uneven', say('corosync.uneven'))] : []),
     ...away.map(({ name }) => warn(`away-${name}`, say('corosync.away', { node: name }))),
+    ...(hasOtherLines ? [warn('lines', say('corosync.other-lines'))] : []),
     ...(file && editCorosync(file.text, wanted) === null ? [block('file', say('corosync.unread'))] : []),
   ]
 }

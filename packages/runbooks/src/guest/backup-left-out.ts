@@ -21,5 +21,8 @@ export function leftOutIn({ kind }: Pick<GuestNow, 'kind'>, values: ConfigValues
   const isBound = ({ role, storage }: Disk) => role === 'mount' && storage === null
   // A disk of the node is saved like any other, unless it is excluded.
   const isLeftOut = (disk: Disk) => (kind === 'qemu' ? !isOn(disk.options['backup'] ?? '1') : isUnsaved(kind)(disk))
-  return { leftOut: disks.filter(isLeftOut).map(diskName), bound: disks.filter(isBound).map(diskName) }
+  return {
+    leftOut: disks.filter(isLeftOut).map(diskName),
+    bound: disks.filter(isBound).map(({ key, volume }) => `${key} (${volume})`),
+  }
 }

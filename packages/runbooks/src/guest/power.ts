@@ -348,6 +348,8 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
       if (volid !== undefined) return say('power.no-volume', { volid, node })
       const storage = /storage '([^']+)' does not exist/.exec(words)?.[1]
       if (storage !== undefined) return say('power.no-storage', { storage })
+      if (/startup for container '\d+' failed/.test(words))
+        return say('power.container-failed', { name: guest.name, node })
       return ignored.test(words) ? say('power.ignored', { name: guest.name }) : null
     },
     verify: async (pve, before) => {

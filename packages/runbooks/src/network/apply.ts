@@ -75,10 +75,13 @@ const autostartChecks = (facts: NetworkFacts): RunCheck[] =>
 /** The parts of the connection to the node that change: its interfaces, and its address if that is removed. */
 function cutAt(facts: NetworkFacts): string[] {
   const way = connectionInterfaces(facts)
-  return changesOf(facts).flatMap(({ name, before }) => {
+  const names = changesOf(facts).flatMap(({ name, before }) => {
     const losesAddress = facts.address !== null && before.some((line) => line.includes(`address ${facts.address}`))
-    return name === null || way.includes(name) || losesAddress ? [name ?? '/etc/network/interfaces'] : []
+    // PVE's diff may begin below the line that names the interface, so it can be any of them.
+    if (name === null) return way.length > 0 ? way : ['/etc/network/interfaces']
+    return way.includes(name) || losesAddress ? [name] : []
   })
+  return [...new Set(names)]
 }
 
 /** Of the file to which the node returns by itself, unless a person confirms the change; null if it cannot. */

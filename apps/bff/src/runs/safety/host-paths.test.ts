@@ -53,6 +53,7 @@ test('a reboot is blocked before it shuts down a guest that could not start agai
 test.each([
   ['engine.no-path', { config: { scsi1: '/dev/gone,size=4T' } }],
   ['engine.no-path', { type: 'lxc', config: { dev0: '/dev/gone' } }],
+  ['power.container-failed', { type: 'lxc', config: { mp0: '/dev/gone,mp=/media' } }],
   ['engine.no-port', { config: { serial0: '/dev/gone' } }],
 ])('without SSH access, the failed start is explained as %s for %j', async (key, guest) => {
   await open(guest)

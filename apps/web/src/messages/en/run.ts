@@ -219,7 +219,8 @@ export const run = {
   signIn: 'Sign in',
   awayReturns_one: 'The node restores its previous network in {{count}} s',
   awayReturns_other: 'The node restores its previous network in {{count}} s',
-  awayReturned: 'The node is restoring its previous network. Steward waits for it to answer.',
+  awayReturned:
+    'The time is up. If the node is running, it restores its previous network. Steward waits for it to answer.',
   awayWhy: 'Steward retries automatically. Nothing is changed until the cluster is reachable.',
   freezeWhy: 'The change continues when changes are resumed',
 

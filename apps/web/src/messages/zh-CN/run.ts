@@ -203,7 +203,7 @@ export const run = translationOf<typeof english>()({
   signInWhy: 'Steward 已没有 {{user}} 的有效 PVE 登录（例如 Steward 重启后）。{{user}} 重新登录后会继续。',
   signIn: '登录',
   awayReturns_other: '节点将在 {{count}} 秒后恢复之前的网络',
-  awayReturned: '节点正在恢复之前的网络，Steward 正在等待其响应。',
+  awayReturned: '时间已到。如果节点仍在运行，它会恢复原来的网络。Steward 正在等待它响应。',
   awayWhy: 'Steward 会自动重试。集群恢复连接前不会做任何更改。',
   freezeWhy: '恢复操作后会自动继续',
 

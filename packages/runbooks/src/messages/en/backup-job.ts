@@ -19,7 +19,7 @@ export const backupJob = {
   'job.keep-weekly': 'Weekly backups to keep',
   'job.keep-monthly': 'Monthly backups to keep',
   'job.costs':
-    'PVE then keeps only these backups of these guests on this storage and deletes the others, also manual ones. Protected ones stay.',
+    'On this storage, the job deletes backups of these guests beyond the numbers that you chose to keep, also manual ones. Protected ones stay.',
   'job.storage-ok': 'Storage {{storage}} is enabled for backups',
   'job.not-everywhere': '{{nodes}} cannot reach storage {{storage}}: guests there are not backed up',
   'job.more-partial': 'Total of guests whose backups will lack a disk or a directory: {{count}}',

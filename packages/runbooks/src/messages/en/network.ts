@@ -127,7 +127,7 @@ export const network = {
   'network.returned-errors':
     'Not confirmed: {{node}} has restored the previous network settings, but ifreload reported an error. Check the network of {{node}}.',
   'network.keep-unreachable':
-    'Not confirmed in time, and {{node}} does not respond. If it is off, it returns to its former network settings about 90 seconds after it has started.',
+    'Not confirmed in time, because {{node}} stopped responding. If it was off, it returns to its former network settings about 90 seconds after it has started. Retry checks that.',
   'network.return-unknown':
     'Not confirmed in time, and {{node}} still uses the new settings. Its SSH server does not respond.',
 

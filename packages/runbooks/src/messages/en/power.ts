@@ -54,6 +54,8 @@ export const power = {
   'power.path-hangs': '{{path}} does not respond on {{node}}, so the start may hang. Check its mount.',
   'power.paths-unchecked':
     'Not checked: the start fails if {{node}} lacks {{paths}}. Steward can check this for root@pam with SSH access.',
+  'power.container-failed':
+    '{{name}} did not start, and is off. If it has bind mounts, check that their directories exist on {{node}}. The task log may name another cause.',
   'power.no-device': '{{node}} has no PCI device {{device}} ({{key}})',
   'power.no-mapping': 'The device or directory of resource mapping {{mapping}} ({{key}}) is missing on {{node}}',
   'power.device-in-use': 'PCI device {{device}} is in use by {{name}}. Shut that VM down first.',

@@ -227,6 +227,8 @@ export const repair = {
   'corosync.votes-lost': 'Quorum would be lost: {{present}} votes online, {{needed}} needed',
   'corosync.uneven': 'Not every node has the same links. A link only helps nodes that have it.',
   'corosync.away': '{{node}} is not connected and keeps the old file. Repair corosync.conf on it when it is back.',
+  'corosync.other-lines':
+    'You have to edit the file yourself: it has a setting, or a comment with special characters, that Steward may not write over SSH.',
   'corosync.unread': 'corosync.conf on the node could not be read',
   'corosync.costs':
     'A wrong address disconnects a node from the cluster. The former file is kept as corosync.conf.bak.',

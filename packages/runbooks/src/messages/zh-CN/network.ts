@@ -115,7 +115,8 @@ export const network = translationOf<typeof english>()({
   'network.returned':
     '未确认：{{node}} 已恢复之前的网络设置，新设置保存在该节点的 /etc/network/interfaces.unconfirmed 中',
   'network.returned-errors': '未确认：{{node}} 已恢复之前的网络设置，但 ifreload 报告了错误。请检查 {{node}} 的网络。',
-  'network.keep-unreachable': '未及时确认，且 {{node}} 没有响应。如果它已关机，启动约 90 秒后会恢复原来的网络设置。',
+  'network.keep-unreachable':
+    '未及时确认，因为 {{node}} 停止了响应。如果它曾关机，启动约 90 秒后会恢复原来的网络设置。点击“重试”可进行检查。',
   'network.return-unknown': '未及时确认，{{node}} 仍在使用新设置，其 SSH 服务没有响应。',
 
   'network.discard-title': '取消 {{node}} 的网络更改',

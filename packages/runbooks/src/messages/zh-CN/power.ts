@@ -53,6 +53,8 @@ export const power = translationOf<typeof english>()({
   'power.path-hangs': '{{node}} 上的 {{path}} 没有响应，启动可能会卡住。请检查其挂载。',
   'power.paths-unchecked':
     '未检查：如果 {{node}} 上缺少 {{paths}}，启动会失败。配置 SSH 访问后，Steward 可以为 root@pam 检查此项。',
+  'power.container-failed':
+    '{{name}} 未能启动，当前已关闭。如果它有绑定挂载，请检查 {{node}} 上是否存在相应目录。任务日志可能给出其他原因。',
   'power.no-device': '{{node}} 没有 PCI 设备 {{device}}（{{key}}）',
   'power.no-mapping': '{{node}} 上缺少资源映射 {{mapping}}（{{key}}）的设备或目录',
   'power.device-in-use': 'PCI 设备 {{device}} 正由 {{name}} 使用，请先关闭该虚拟机。',

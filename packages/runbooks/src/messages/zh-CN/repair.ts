@@ -193,6 +193,7 @@ export const repair = translationOf<typeof english>()({
   'corosync.votes-lost': '会失去仲裁：在线 {{present}} 票，需要 {{needed}} 票',
   'corosync.uneven': '并非所有节点的链路都相同。链路只对拥有它的节点有用。',
   'corosync.away': '{{node}} 未连接，仍保留旧文件。恢复后请修复其 corosync.conf。',
+  'corosync.other-lines': '您需要手动编辑该文件：其中有 Steward 不能通过 SSH 写入的设置或含特殊字符的注释。',
   'corosync.unread': '无法读取节点上的 corosync.conf',
   'corosync.costs': '错误的地址会使节点与集群断开。原文件保留为 corosync.conf.bak。',
   'corosync.step': '写入 /etc/pve/corosync.conf',
