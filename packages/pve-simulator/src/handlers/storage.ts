@@ -161,7 +161,8 @@ function images(call: Call, storage: Storage): Row[] {
   return [...call.world.guests.values()]
     .filter((guest) => storage.shared || call.world.hasDisks(call.node.name, guest))
     .flatMap((guest) =>
-      drivesOf(guest.config)
+      // The volume of a pending disk is allocated at once.
+      [...new Map([guest.pending, guest.config].flatMap(drivesOf).map((drive) => [drive.volid, drive])).values()]
         .filter((drive) => drive.storage === storage.id && !drive.volid.includes('iso/'))
         .map((drive) => ({
           volid: drive.volid,

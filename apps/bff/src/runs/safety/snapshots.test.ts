@@ -63,7 +63,7 @@ describe('snapshots', () => {
     await withDisk({ type: 'dir' }, config, { type: 'lxc' })
     expect(checkOf(await take(), 'snapshot.not-able-bind')?.says.params).toEqual({ disks: 'mp0' })
     const backup = await world.plan('guest-backup', { vmid: 101, storage: 'store' })
-    expect(checkOf(backup, 'backup.left-out-bind')?.says.params).toEqual({ disks: 'mp0 (/media)' })
+    expect(checkOf(backup, 'backup.left-out-bind')?.says.params).toEqual({ disks: 'mp0 (/mnt/media)' })
     expect(checkOf(backup, 'backup.left-out')?.says.params).toEqual({ disks: 'mp1 (/data)' })
     expect([checkOf(backup, 'backup.suspends')?.level, backup.impact.downtime]).toEqual(['warning', 'maybe'])
   })
