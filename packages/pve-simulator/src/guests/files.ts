@@ -1,7 +1,7 @@
 import type { FlockMode } from '../tasks/flock.ts'
 import type { Worker } from '../tasks/task.ts'
 import { nextPid } from '../tasks/process.ts'
-import { drivesOf, lockOf, type Drive, type Guest } from '../world/guest.ts'
+import { allocatedDrives, drivesOf, lockOf, type Drive, type Guest } from '../world/guest.ts'
 import { isFileBased, pathOf, sizeOn, type Storage } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
@@ -77,7 +77,7 @@ function exists(world: World, guest: Guest, drive: Drive): boolean {
 /** The disk with this volume in any guest's configuration, if that node can reach it. */
 export const diskNamed = (world: World, node: string, volid: string): Drive | undefined =>
   [...world.guests.values()]
-    .flatMap((guest) => drivesOf(guest.config).map((drive) => ({ guest, drive })))
+    .flatMap((guest) => allocatedDrives(guest).map((drive) => ({ guest, drive })))
     .find(
       ({ guest, drive }) =>
         drive.volid === volid &&

@@ -3,7 +3,7 @@ import type { Call, Handlers } from '../protocol/context.ts'
 import { badParams, failure } from '../protocol/errors.ts'
 import { shuffled } from '../sim/random.ts'
 import { storageKinds } from '../world/description.ts'
-import { drivesOf } from '../world/guest.ts'
+import { allocatedDrives } from '../world/guest.ts'
 import {
   availOn,
   isFileBased,
@@ -161,8 +161,7 @@ function images(call: Call, storage: Storage): Row[] {
   return [...call.world.guests.values()]
     .filter((guest) => storage.shared || call.world.hasDisks(call.node.name, guest))
     .flatMap((guest) =>
-      // The volume of a pending disk is allocated at once.
-      [...new Map([guest.pending, guest.config].flatMap(drivesOf).map((drive) => [drive.volid, drive])).values()]
+      allocatedDrives(guest)
         .filter((drive) => drive.storage === storage.id && !drive.volid.includes('iso/'))
         .map((drive) => ({
           volid: drive.volid,

@@ -262,6 +262,12 @@ export const drivesOf = (config: Config): Drive[] =>
     .filter(([key]) => driveKey.test(key))
     .map(([key, value]) => parseDrive(key, value))
 
+/** The volume of a pending disk is allocated at once. */
+export const allocatedDrives = ({ config, pending }: Guest): Drive[] => {
+  const present = drivesOf(config)
+  return [...present, ...drivesOf(pending).filter(({ volid }) => !present.some((one) => one.volid === volid))]
+}
+
 export function maxDisk(guest: Guest): number {
   const drives = drivesOf(guest.config).filter(
     (drive) => !drive.cdrom && !/^(?:unused|efidisk|tpmstate)/.test(drive.key),

@@ -78,7 +78,8 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
     })
     const now = await lab.read(run)
     if (hasStopped(now)) return now
-    const log = now.log.slice(-4).map(({ text }) => text)
+    const children = now.runs.map(({ runbook, state, pausedFor }) => `${runbook} is ${pausedFor ?? state}`)
+    const log = [...now.log.slice(-4).map(({ text }) => text), ...children]
     throw new Error(`${now.runbook} neither ends nor asks (${now.pausedFor ?? now.state}): ${log.join(' · ')}`)
   }
   async function answer(run: number): Promise<void> {
