@@ -12,6 +12,7 @@ import { exists, haHealthy, notSelf, quorum, responsive, unlocked } from './chec
 import { endAct } from './end-task.ts'
 import { present, readGuest, titleParams, type GuestFacts } from './facts.ts'
 import { afterCleanUp } from './lock-file.ts'
+import { readHostPaths } from './host-paths.ts'
 import { readGoneDisks } from './next-start.ts'
 import { noVolumes, readVolumes, spaceFor, volumeChecks, type VolumeFacts } from './migrate-volumes.ts'
 import { stillThere } from './power.ts'
@@ -41,6 +42,8 @@ type Facts = GuestFacts & {
   gone?: PartProblem[]
   /** Network cards that the target cannot connect. Absent in older records. */
   cards?: PartProblem[]
+  /** Directories and devices that the target lacks, as seen over SSH. Absent in older records. */
+  paths?: PartProblem[]
 }
 
 /** Moves a guest to another node; HA moves the guests that it manages (docs/pve-behaviour.md §4.6). */
@@ -60,6 +63,7 @@ export const guestMigrate = defineRunbook<Wanted, Facts>({
     const disks = goes
       ? await readVolumes(guest, target, { pve, disks: guest.kind === 'qemu' ? (allowed?.localDisks ?? null) : null })
       : noVolumes
+    const lines = (goes ? await pve.guest.atNextStart(guest) : null) ?? {}
     return {
       ...facts,
       target: named(target),
@@ -67,9 +71,9 @@ export const guestMigrate = defineRunbook<Wanted, Facts>({
       allowed,
       disks,
       gone: goes ? await readGoneDisks(guest, pve) : [],
-      cards: goes
-        ? await readCards((await pve.guest.atNextStart(guest)) ?? {}, { kind: guest.kind, node: target }, pve)
-        : [],
+      cards: goes ? await readCards(lines, { kind: guest.kind, node: target }, pve) : [],
+      // Without SSH access, the warning about shared directories says what was not checked.
+      paths: (await readHostPaths(target, lines, pve)).filter(({ unchecked }) => !unchecked),
     }
   },
   title: ({ vmid, target }, { guest }) => say('migrate.title', { ...titleParams(vmid, guest), target }),
@@ -104,7 +108,7 @@ function checksFor(input: Wanted, facts: Facts, guest: GuestNow): RunCheck[] {
     ...copyCheck(facts, input),
     // A running guest is started on the target, and a container that cannot start stays off.
     ...partProblemChecks(facts.gone),
-    ...partProblemChecks(facts.cards, guest.status === 'running'),
+    ...partProblemChecks([...(facts.cards ?? []), ...(facts.paths ?? [])], guest.status === 'running'),
     // A container is stopped, which has its own check.
     ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notSelf(facts)),
   ]

@@ -27,6 +27,7 @@ function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: Rea
     self: { vmid: null, node: null },
     guest: {
       find: async () => ({ ...guest, ...more }),
+      lockFile: async () => null,
       config: async () => ({ digest: 'one', values, pending: {} }),
       atNextStart: async () => values,
       vcpus: async () => 1,

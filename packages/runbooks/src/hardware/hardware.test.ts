@@ -26,6 +26,7 @@ function holding(
     self: { vmid: null },
     guest: {
       find: async () => ({ ...guest, ...more }),
+      lockFile: async () => null,
       snapshots: async () => [],
       config: async () => ({ digest: 'one', values, pending }),
     },

@@ -14,6 +14,7 @@ async function planFor({ online, members = 3, device }: World) {
     node: { side: async () => side, life: async () => 'silent' },
     storage: { on: async () => [] },
     cluster: {
+      nodes: async () => [],
       // An earlier reading still counts a node that has just failed.
       votes: async () => ({ present: 2, needed: 2, ofNode: {} }),
     },

@@ -235,6 +235,9 @@ test('a container that does not start after its migration is offered the way bac
   await open()
   await event('guest-set', { vmid: 104, config: { mp0: '/srv/media,mp=/media,shared=1' } })
   await event('directory-remove', { node: 'ash', path: '/srv/media' })
+  expect(await keysOf('guest-migrate', { vmid: 104, target: 'ash' })).toContain('power.no-path')
+  // Only SSH access shows the missing directory beforehand.
+  await lab.root.call('removeChannel', { params: { cluster, node: 'ash' } })
   const { id, state } = await lab.carryOut({ runbook: 'guest-migrate', input: { vmid: 104, target: 'ash' } })
   expect(state).not.toBe('succeeded')
   if ((await lab.read(id)).may.giveUp)
