@@ -1,3 +1,4 @@
+import type { Said } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
 import { quorum } from '../guest/checks.ts'
@@ -122,11 +123,22 @@ function arrivalOf(
 const namesOf = (guests: readonly GuestNow[]): string => guests.map(({ name }) => name).join(', ')
 
 /** `guests`: those that HA moves. */
-export const emptiedStep = ({ node }: Wanted, guests: readonly GuestNow[]): Step => ({
-  id: 'emptied',
-  title: say('maintenance.wait', { node }),
-  ...arrivalOf(guests, (there) => there !== node),
-})
+export function emptiedStep({ node }: Wanted, guests: readonly GuestNow[]): Step {
+  const arrival = arrivalOf(guests, (there) => there !== node)
+  return {
+    id: 'emptied',
+    title: say('maintenance.wait', { node }),
+    ...arrival,
+    abortReason: async (pve) => (await whenNoTargetIsLeft(pve, node)) ?? (await arrival.abortReason?.(pve)) ?? null,
+  }
+}
+
+/** HA would keep the guests where they are until another node is back. */
+async function whenNoTargetIsLeft(pve: PveReader, node: string): Promise<Said | null> {
+  const others = (await pve.cluster.nodes()).filter(({ name }) => name !== node)
+  const [first] = others
+  return first && others.every(({ online }) => !online) ? whenNodeFails(pve, first.name) : null
+}
 
 /** Follows the end of maintenance mode. `guests`: those that HA has moved away. */
 export function returnedStep(node: string, guests: readonly GuestNow[]): Step {

@@ -6,7 +6,16 @@ import { cluster, params, pressKey, type RunWorld } from '../testing.ts'
 export type Wish = { runbook: string; input: unknown }
 export type ClusterTruth = Truth & {
   tasks: { type: string; id: string; status?: string }[]
-  nodes: { name: string; ip: string; member: boolean; power: string; quorate: boolean; members: string[] }[]
+  nodes: {
+    name: string
+    ip: string
+    member: boolean
+    power: string
+    apiOpen: boolean
+    maintenance: boolean
+    quorate: boolean
+    members: string[]
+  }[]
 }
 
 /** Steward and a simulated cluster, with an address and SSH access for every node, in time that the test advances. */

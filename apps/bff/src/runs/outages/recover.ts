@@ -22,6 +22,9 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
     return loss?.alive.length && loss.quorate !== null && ['silent', 'reinstalled'].includes(loss.life) ? loss : null
   })
   if (!first.quorate) await succeed(lab, { runbook: 'cluster-expected', input: { node: first.alive[0] } })
+  const { nodes } = await lab.truth()
+  const waitsForMode = first.alive.every((name) => nodes.some((one) => one.name === name && one.maintenance))
+  if (waitsForMode) await succeed(lab, { runbook: 'node-maintenance', input: { node: first.alive[0], on: false } })
   const { guests } = await lab.until('HA to recover its guests', async () => {
     const loss = await readLoss(lab, node)
     for (const { vmid } of loss?.guests.filter(({ ha }) => ha === 'error') ?? []) {
@@ -73,7 +76,9 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
       for (const one of [now, ...now.runs].filter(({ pausedFor }) => pausedFor === 'person'))
         if ((await lab.read(one.id)).may.cancel) await decide(one.id, 'cancel')
       // A rolling update asks through the part that holds up the others.
-      for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
+      // A part cannot be taken up while its siblings are at work.
+      if (now.runs.every(({ state }) => state !== 'running'))
+        for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
       return hasStopped(now)
     })
     const now = await lab.read(run)
