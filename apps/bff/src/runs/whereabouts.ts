@@ -29,7 +29,9 @@ export function whereaboutsOf(
   const records = [record, ...parts.map((part) => part.record)]
   const named = records.flatMap(({ input, facts }) => [...guestsIn(input), ...guestsIn(facts)])
   const { guests, nodes, tasks, memory } = clusterView.poller.picture()
-  const rows = [...new Set(named.map(({ vmid }) => vmid))].flatMap((vmid) => {
+  // A guest that a part creates is only named as its subject.
+  const subjects = parts.flatMap(({ plan: { subject } }) => (subject.kind === 'guest' ? Number(subject.id) : []))
+  const rows = [...new Set([...named.map(({ vmid }) => vmid), ...subjects])].flatMap((vmid) => {
     const row = guests.get(String(vmid))
     return (row && clusterView.view.access.row.guests(row)) ?? []
   })

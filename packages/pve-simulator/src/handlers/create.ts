@@ -328,8 +328,10 @@ function removeVolume(call: Call, guest: Guest, volid: string, worker: Worker): 
       volid.includes(`base-${guest.vmid}-`) &&
       drivesOf(one.config).some((drive) => drive.volid.includes(`${volid.split(':')[1] ?? ''}/`)),
   )
-  if (user) throw new Error(`base volume '${volid}' is still in use by linked cloned`)
   const storage = call.world.storages.get(volid.split(':')[0] ?? '')
+  // PVE looks for clones among the volumes that this node sees.
+  if (user && (storage?.shared || call.world.hasDisks(guest.node, user)))
+    throw new Error(`base volume '${volid}' is still in use by linked cloned`)
   if (!storage) return
   if (guest.disksOn !== guest.node && !storage.shared) {
     if (guest.type === 'lxc' && storage.type === 'btrfs')

@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
-import { baseOf, isDataDisk, isEnabled, ownerOfVolume, parseDisks, type ConfigValues } from '@steward/pve-format'
+import { baseOf, isDataDisk, isEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { path } from '../text.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
-import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
+import type { GuestNow, GuestPlace, LiveTask, PveReader } from '../pve-reader.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import { say } from '../say.ts'
 import { exists, lockFileChecks, unlocked } from './checks.ts'
@@ -39,13 +39,14 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Facts>({
     if (!guest) return { ...facts, protectedNow: false, tasks: [], neededBy: [] }
     const config = await pve.guest.config(guest)
     const { values } = config
+    const storages = parseDisks(values).flatMap((disk) => (isDataDisk(disk) ? (disk.storage ?? []) : []))
     const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(vmid))
     return {
       ...facts,
       doomed: beforeRemoval(config),
       protectedNow: isEnabled(values, 'protection'),
       tasks: [...tasks],
-      neededBy: guest.template ? await clonesOn(guest, values, pve) : [],
+      neededBy: guest.template ? await clonesOn(guest, storages, pve) : [],
     }
   },
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest), vmid }),
@@ -82,11 +83,14 @@ function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
 }
 
 /** PVE would destroy all other disks before it fails at one that clones need, so this is checked first. */
-async function clonesOn({ node, kind, vmid }: GuestNow, values: ConfigValues, pve: PveReader): Promise<string[]> {
-  const storages = new Set(parseDisks(values).flatMap((disk) => (isDataDisk(disk) ? (disk.storage ?? []) : [])))
+export async function clonesOn(
+  { node, kind, vmid }: GuestPlace,
+  storages: readonly string[],
+  pve: PveReader,
+): Promise<string[]> {
   const content = kind === 'qemu' ? 'images' : 'rootdir'
   const volumes = await Promise.all(
-    [...storages].map((storage) => pve.storage.files({ node, storage, content }).catch(whenUnseen)),
+    [...new Set(storages)].map((storage) => pve.storage.files({ node, storage, content }).catch(whenUnseen)),
   )
   const clones = volumes
     .flat()

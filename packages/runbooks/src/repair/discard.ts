@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
 import { quorum } from '../guest/checks.ts'
-import { destroyStep } from '../guest/delete.ts'
+import { clonesOn, destroyStep } from '../guest/delete.ts'
 import { displayName, nameWithVmid, Vmid } from '../guest/facts.ts'
 import { unprotectStep } from '../guest/unprotect.ts'
 import type { FiledGuest, GuestPlace, NodeLife } from '../pve-reader.ts'
@@ -21,6 +21,8 @@ type Facts = {
   leavesFolder: boolean
   /** Storages on which PVE fails to free a container's volume that only the old node has. */
   unfreeable?: readonly string[]
+  /** Linked clones that depend on this template's disks. Absent in older records. */
+  neededBy?: readonly string[]
 }
 
 /**
@@ -47,11 +49,16 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
       pve.cluster.quorate(by),
       guest ? leavesFolder(pve, guest) : false,
     ])
-    const storages = guest?.kind === 'lxc' ? await pve.storage.on(by) : []
+    const storages = guest?.kind === 'lxc' || guest?.template ? await pve.storage.on(by) : []
     const unfreeable = storages
-      .filter(({ shared, kind }) => !shared && (kind === 'btrfs' || kind === 'lvm'))
+      .filter(({ shared, kind }) => guest?.kind === 'lxc' && !shared && (kind === 'btrfs' || kind === 'lvm'))
       .flatMap(({ storage }) => (guest?.disks?.some(({ volid }) => volid.startsWith(`${storage}:`)) ? [storage] : []))
-    return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves, unfreeable }
+    // All of them, because the template's disks may not be known.
+    const shared = storages
+      .filter((one) => one.shared && one.active && one.content.includes(guest?.kind === 'lxc' ? 'rootdir' : 'images'))
+      .map(({ storage }) => storage)
+    const neededBy = guest?.template ? await clonesOn({ ...guest, node: by }, shared, pve) : []
+    return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves, unfreeable, neededBy }
   },
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest) }),
   checks: (input, facts) =>
@@ -94,7 +101,8 @@ const unprotect = ({ kind, node, vmid }: GuestPlace): Step =>
     say('discard.unprotect'),
   )
 
-function checksFor({ by }: Wanted, { life, quorate, unfreeable = [] }: Facts, guest: FiledGuest): RunCheck[] {
+function checksFor({ by }: Wanted, facts: Facts, guest: FiledGuest): RunCheck[] {
+  const { life, quorate, unfreeable = [], neededBy = [] } = facts
   if (guest.node === by) return [block('node', say('migrate.same', { target: by }))]
   return [
     offCheck(guest.node, life),
@@ -109,7 +117,10 @@ function checksFor({ by }: Wanted, { life, quorate, unfreeable = [] }: Facts, gu
               ? ok(`disk-${volid}`, say('discard.path', { volid, node: guest.node }))
               : warn(`disk-${volid}`, say('discard.disk', { volid, node: guest.node })),
           )),
-    ...(guest.template ? [warn('template', say('delete.template'))] : []),
+    ...(neededBy.length > 0
+      ? [block('clones', say('delete.needed', { count: neededBy.length, names: neededBy.join(', ') }))]
+      : []),
+    ...(guest.template && neededBy.length === 0 ? [warn('template', say('delete.template'))] : []),
     warn('protection', say(guest.isProtected ? 'discard.protected' : 'discard.maybe-protected')),
     ...(unfreeable.length > 0
       ? [

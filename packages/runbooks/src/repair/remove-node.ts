@@ -83,11 +83,16 @@ export const nodeRemove = defineRunbook<Wanted, Facts>({
 function leftoverNext({ vmid, name, template }: FiledGuest, members: MembershipNow['members']): NextRun[] {
   const by = members.find(({ online }) => online)?.name
   const moved = { runbook: 'guest-start-elsewhere', input: { vmid }, title: say('elsewhere.form', { name }), ask: true }
+  if (by === undefined) return template ? [] : [moved]
   return [
-    ...(template ? [] : [moved]),
-    ...(by === undefined
-      ? []
-      : [{ runbook: 'guest-discard', input: { vmid, by }, title: say('delete.title', { name }) }]),
+    template
+      ? {
+          runbook: 'guest-start-elsewhere',
+          input: { vmid, target: by, start: false },
+          title: say('elsewhere.title-move', { name, target: by }),
+        }
+      : moved,
+    { runbook: 'guest-discard', input: { vmid, by }, title: say('delete.title', { name }) },
   ]
 }
 

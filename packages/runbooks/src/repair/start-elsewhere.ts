@@ -167,7 +167,7 @@ const storageOf = ({ volid }: FiledDisk): string => volid.split(':')[0] ?? ''
 const contentOf = (kind: FiledGuest['kind'], { cdrom }: FiledDisk): string =>
   cdrom ? 'iso' : kind === 'lxc' ? 'rootdir' : 'images'
 
-function checksFor({ target: name }: Wanted, facts: Facts, guest: FiledGuest): RunCheck[] {
+function checksFor({ target: name, start }: Wanted, facts: Facts, guest: FiledGuest): RunCheck[] {
   const { target, quorate, life } = facts
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
@@ -179,7 +179,7 @@ function checksFor({ target: name }: Wanted, facts: Facts, guest: FiledGuest): R
       : quorate
         ? ok('quorum', say('check.quorum-ok'))
         : block('quorum', say('check.quorum-lost')),
-    ...(guest.template ? [block('template', say('check.template', { name: guest.name }))] : []),
+    ...(guest.template && start ? [block('template', say('check.template', { name: guest.name }))] : []),
     ...haCheck(guest),
     ...diskChecks(facts, guest, name),
     ...(target.memoryFree !== null && target.memoryFree < guest.memory

@@ -1,7 +1,7 @@
 import type { NodeLoss, RunReply } from '@steward/contracts'
 import { offersFor } from '@steward/runbooks'
 import { cluster, params } from '../testing.ts'
-import { hasStopped, type Lab, type Wish } from './lab.ts'
+import { hasStopped, obstaclesOf, type Lab, type Wish } from './lab.ts'
 
 async function succeed(lab: Lab, wish: Wish): Promise<RunReply> {
   const run = await lab.carryOut(wish)
@@ -40,7 +40,21 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
       await succeed(lab, { runbook: 'guest-start-elsewhere', input: { vmid, target, start: false } })
   }
   const { next } = await succeed(lab, { runbook: 'node-remove', input: { node } })
-  for (const offer of next.filter(({ runbook }) => runbook === 'guest-discard')) await succeed(lab, offer)
+  for (const discard of next.filter(({ runbook }) => runbook === 'guest-discard')) {
+    // A template whose disk other guests need is moved instead.
+    const isNeeded = obstaclesOf(await lab.plan(discard.runbook, discard.input)).includes('delete.needed')
+    const move = next.find(({ input }) => Object(input).vmid === Object(discard.input).vmid)
+    if (!isNeeded || !move) await succeed(lab, discard)
+    else await moveTemplate(lab, move)
+  }
+}
+
+/** The plan warns if its disks are not known. One of them may then turn out to be gone with the node. */
+async function moveTemplate(lab: Lab, move: Wish): Promise<void> {
+  const { state, problem, checks } = await lab.carryOut(move)
+  const isForetold =
+    problem?.key === 'elsewhere.disk-missing' && checks.some(({ says }) => says.key === 'elsewhere.disks-unknown')
+  if (state !== 'succeeded' && !isForetold) throw new Error(`the template's move is ${state}: ${problem?.key}`)
 }
 
 export async function rejoin(lab: Lab, node: string): Promise<void> {
