@@ -21,7 +21,11 @@ export async function removeNode(lab: Lab, node: string): Promise<void> {
     const loss = await readLoss(lab, node)
     return loss?.alive.length && loss.quorate !== null && ['silent', 'reinstalled'].includes(loss.life) ? loss : null
   })
-  if (!first.quorate) await succeed(lab, { runbook: 'cluster-expected', input: { node: first.alive[0] } })
+  const expected = { runbook: 'cluster-expected', input: { node: first.alive[0] } }
+  // A node that was rebooting may have brought quorum back meanwhile.
+  const isNeedless = async () =>
+    obstaclesOf(await lab.plan(expected.runbook, expected.input)).includes('expected.quorate')
+  if (!first.quorate && !(await isNeedless())) await succeed(lab, expected)
   const { nodes } = await lab.truth()
   const waitsForMode = first.alive.every((name) => nodes.some((one) => one.name === name && one.maintenance))
   if (waitsForMode) await succeed(lab, { runbook: 'node-maintenance', input: { node: first.alive[0], on: false } })
