@@ -189,7 +189,11 @@ const rollback =
       await worker.sleep(0.4)
       processEnds(call.world, guest)
       await worker.sleep(1)
-      const kept = Object.entries(guest.config).filter(([key]) => isKeptAtRollback(key))
+      // A detached disk that the snapshot has is attached again, and no longer listed as unused.
+      const attached = new Set(drivesOf(snapshot.config).map(({ volid }) => volid))
+      const kept = Object.entries(guest.config).filter(
+        ([key, value]) => isKeptAtRollback(key) && !attached.has(String(value)),
+      )
       guest.config = { ...Object.fromEntries(kept), ...snapshot.config }
       for (const key of Object.keys(runningState)) delete guest.config[key]
       guest.pending = {}

@@ -79,8 +79,9 @@ function differenceOf(before: string, after: string): string {
 
 async function tryWish(place: Place, wish: Wish, { before, draw }: { before: Truth; draw: Draw }): Promise<Outcome> {
   const { rig } = place
-  const one = await singleOf(place, wish)
-  if (!one) return { kind: 'red', broken: [] }
+  const single = await singleOf(place, wish)
+  if (!single) return { kind: 'red', broken: [] }
+  const { one, parentChecks } = single
   const { book, input, pve, secrets } = await openCase(rig, { ...one, scenario: '' })
   let plan: Planned
   try {
@@ -108,7 +109,9 @@ async function tryWish(place: Place, wish: Wish, { before, draw }: { before: Tru
     // The plan said that a person must act, and a test may fail.
     if (record.pausedFor === 'person' || record.problem?.key === 'template.test-failed')
       return { kind: 'green', broken: [] }
-    const warned = plan.checks.flatMap(({ level, says }) => (level === 'warning' ? [says.key] : []))
+    const warned = [...parentChecks, ...plan.checks].flatMap(({ level, says }) =>
+      level === 'warning' ? [says.key] : [],
+    )
     const words = failed?.words ?? failed?.end?.words ?? ''
     const isTold = foretold.some(
       ({ warning, end }) =>
@@ -135,7 +138,7 @@ const foretold = [
   },
   // Not everybody may see a storage's features.
   { warning: /migrate\.storage-unseen/, end: /can't migrate local disk/ },
-  { warning: /power\.media-unseen/, end: /power\.(?:no-media|is-still)|\.iso' does not exist/ },
+  { warning: /power\.(?:media-unseen|no-media)/, end: /power\.(?:no-media|is-still)|\.iso' does not exist/ },
   { warning: /safety\.zfs-unlisted/, end: /snapshot\.newer-on-storage/ },
   { warning: /convert\.agent-unseen/, end: /convert\.agent-silent/ },
 ]
@@ -161,10 +164,10 @@ const ours = new Set([
 
 const worded = ({ key, params = {} }: Said): string => `${key} ${JSON.stringify(params)}`
 
-/** A run with many parts is tested by its first part. */
-async function singleOf(place: Place, wish: Wish): Promise<Wish | null> {
+/** A run with many parts is tested by its first part. The user has seen the checks of the whole run. */
+async function singleOf(place: Place, wish: Wish): Promise<{ one: Wish; parentChecks: Planned['checks'] } | null> {
   const book = findRunbook(wish.runbook)
-  if (!book?.parts) return wish
+  if (!book?.parts) return { one: wish, parentChecks: [] }
   const { pve } = await openCase(place.rig, {
     runbook: 'guest-power',
     input: { vmid: 101, action: 'start' },
@@ -177,7 +180,7 @@ async function singleOf(place: Place, wish: Wish): Promise<Wish | null> {
   // The password is entered again, because it is sealed for one run.
   const typed = (key: string, value: unknown) => (key === 'password' ? 'correct horse' : value)
   const sent: Json = JSON.parse(JSON.stringify(part?.input ?? null, typed))
-  return part ? { runbook: part.runbook, input: sent } : null
+  return part ? { one: { runbook: part.runbook, input: sent }, parentChecks: checks } : null
 }
 
 /** The calls that would be sent without the obstacles; null if that is not known without the missing data. */
