@@ -94,7 +94,7 @@ export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boo
       for (const one of [now, ...now.runs].filter(({ pausedFor }) => pausedFor === 'person'))
         if ((await lab.read(one.id)).may.cancel) await decide(one.id, 'cancel')
       // A rolling update asks through the part that holds up the others.
-      // A part cannot be taken up while its siblings are at work.
+      // A part cannot be taken up while its siblings are running.
       if (now.runs.every(({ state }) => state !== 'running'))
         for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
       return hasStopped(now)
