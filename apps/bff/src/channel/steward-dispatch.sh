@@ -228,7 +228,8 @@ read_input() {
 }
 
 # May the second corosync.conf follow from the first? Members may leave, one at a time, and get other addresses and votes;
-# links may get another priority, or go with their settings; votequorum's own switches may be turned. All else stays: the cluster's name, its
+# links may get another priority, or be removed with their settings; votequorum's own options may change.
+# Everything else stays: the cluster's name, its
 # encryption, its QDevice. Who joins does that with "pvecm add" on the new node. Prints what is wrong, or nothing.
 may_follow='
 function wrong(what) { if (!said) { said = 1; print what } }

@@ -63,7 +63,7 @@ type Facts = {
   /** Nodes without access to the storage. */
   without: readonly string[]
   same: string | null
-  /** Guests whose backups will lack disks. Absent in older records. */
+  /** Guests whose backups will lack disks. Not stored by earlier releases. */
   partial?: readonly (LeftOutDisks & { vmid: number })[]
 }
 

@@ -39,7 +39,7 @@ type Facts = {
   alone: Alone | null
   /** With quorum, if a link gets another address. */
   restart?: Restart
-  /** The file has lines that SSH access may not write. Absent in older records. */
+  /** The file has lines that SSH access may not write. Not stored by earlier releases. */
   hasOtherLines?: boolean
 }
 

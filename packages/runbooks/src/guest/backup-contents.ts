@@ -25,7 +25,7 @@ export type Contents = {
   name: string | null
   /** Whether it is a backup of the guest that is restored; null if that could not be compared. */
   isOwn: boolean | null
-  /** It is restored as a template. Absent in older records. */
+  /** It is restored as a template. Not stored by earlier releases. */
   isTemplate?: boolean
   /** PVE's parameters that assign each disk to its storage. */
   places: Readonly<Record<string, string>>

@@ -42,7 +42,7 @@ type Facts = GuestFacts & {
   gone?: PartProblem[]
   /** Network cards that the target cannot connect. Absent in older records. */
   cards?: PartProblem[]
-  /** Directories and devices that the target lacks, as seen over SSH. Absent in older records. */
+  /** Directories and devices that the target lacks, as seen over SSH. Not stored by earlier releases. */
   paths?: PartProblem[]
 }
 

@@ -21,7 +21,7 @@ type Facts = {
   leavesFolder: boolean
   /** Storages on which PVE fails to free a container's volume that only the old node has. */
   unfreeable?: readonly string[]
-  /** Linked clones that depend on this template's disks. Absent in older records. */
+  /** Linked clones that depend on this template's disks. Not stored by earlier releases. */
   neededBy?: readonly string[]
 }
 

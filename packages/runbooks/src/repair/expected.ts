@@ -18,7 +18,7 @@ type Facts = {
   /** The votes on this side, which become the expected number. */
   votes: number
   shared: readonly string[]
-  /** All remaining nodes are in HA's maintenance mode. Absent in older records. */
+  /** All remaining nodes are in HA's maintenance mode. Not stored by earlier releases. */
   inMaintenance?: boolean
 }
 

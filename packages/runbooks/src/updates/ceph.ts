@@ -9,7 +9,7 @@ import { say } from '../say.ts'
 export type CephBefore = {
   osds: readonly number[]
   degraded: number
-  /** The other nodes with Ceph. Absent in older records. */
+  /** The other nodes with Ceph. Not stored by earlier releases. */
   others?: readonly string[]
   /** Another node with Ceph, if there is one: it answers while this node is down. */
   via: string

@@ -142,7 +142,7 @@ async function checkRun(lab: Lab, id: number, node: string): Promise<string> {
     // An upgrade goes on in the shell of a node that only the cluster has lost.
     const isWorking =
       state === 'cut-off' && waits?.steps.some((step) => step.id === 'upgrade' && step.state === 'doing')
-    // HA may have reset the last other node. While none answers, nothing tells a run that its node is lost.
+    // HA may have reset the last other node. Without a reachable node, a run cannot know that its own is down.
     const isSilent = (await lab.truth()).nodes.every(({ name, apiOpen }) => name === node || !apiOpen)
     if (waits && state !== 'online' && !isWorking && !isSilent)
       throw new Error(`${waits.runbook} still waits for its node after a minute (${waits.state})`)
