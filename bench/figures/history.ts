@@ -41,7 +41,7 @@ export const history: Benchmark = {
 }
 
 async function timeOf(database: Database, now: number): Promise<number> {
-  const clock = { now: () => now * 1000, sleep: () => Promise.resolve() }
+  const clock = { now: () => now * 1000, monotonic: () => now * 1000, sleep: () => Promise.resolve() }
   const clusterView = { view: { access: fullAccess, rows: () => [] }, poller: { picture: () => emptyPicture } }
   const times: number[] = []
   for (let guest = 1; guest <= 25; guest += 1) {

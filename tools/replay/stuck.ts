@@ -42,6 +42,7 @@ export function clockAt(look: Look, asking: Asking) {
   let nowMs = (asking.now ?? look.now) * 1000
   return {
     now: () => nowMs,
+    monotonic: () => nowMs,
     sleep: (ms: number) => Promise.resolve(void (nowMs += ms)),
   }
 }

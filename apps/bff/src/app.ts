@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { startChores, type Chore } from './chores.ts'
-import { quietMs, seconds } from './clock.ts'
+import { createClockWatch, nodeClockOffsets } from './clock-watch.ts'
+import { quietMs } from './clock.ts'
 import { learnWhenDue } from './connections/learn-when-due.ts'
 import { installPlugins } from './plugins/install.ts'
 import { installStaticWeb } from './plugins/static-web.ts'
@@ -60,7 +61,16 @@ function choresOf(parts: Parts): Chore[] {
   const { access, certificate, clock, drafts, log, notifications, recorder, registry, runs, service, versionKeeper } =
     parts
   const learn = learnWhenDue({ clock, log, service })
+  const clockWatch = createClockWatch(clock, () => registry.all().flatMap(nodeClockOffsets))
+  async function followClock() {
+    const jumpSec = clockWatch.takeJump()
+    if (jumpSec === null) return
+    log.warn({ seconds: jumpSec }, 'the clock was set, so reading starts anew')
+    await Promise.all(registry.all().map((cluster) => cluster.restartReading()))
+  }
   return [
+    { everyMs: second, quietMs, work: followClock },
+    { everyMs: 4 * second, quietMs, work: () => registry.all().forEach((cluster) => cluster.reportStall()) },
     { everyMs: second, quietMs, work: () => notifications.notifier.round() },
     { everyMs: second, quietMs, work: () => notifications.pveMessages.settle() },
     { everyMs: second, quietMs, work: () => access.round() },
@@ -82,9 +92,9 @@ function choresOf(parts: Parts): Chore[] {
     { everyMs: 10 * minute, work: () => runs.secrets.sweep() },
     { everyMs: 10 * minute, work: () => runs.directConnections.prune() },
     { everyMs: 10 * minute, work: () => parts.releases.look() },
-    { everyMs: 10 * minute, work: () => drafts.removeOlderThan(seconds(clock) - draftsKeptSec) },
+    { everyMs: 10 * minute, work: () => drafts.removeOlderThan(clockWatch.retentionNow() - draftsKeptSec) },
     { everyMs: 10 * minute, work: () => parts.uploads.sweep() },
-    { everyMs: 10 * minute, work: () => recorder.sweep() },
-    { everyMs: 10 * minute, work: () => versionKeeper.sweep() },
+    { everyMs: 10 * minute, work: () => recorder.sweep(clockWatch.retentionNow()) },
+    { everyMs: 10 * minute, work: () => versionKeeper.sweep(clockWatch.retentionNow()) },
   ]
 }

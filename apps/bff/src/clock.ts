@@ -1,7 +1,9 @@
 /** The server's only source of time, so that tests can move it. */
 export type Clock = {
-  /** Milliseconds since 1970. */
+  /** The wall clock in milliseconds since 1970, for times that are shown, stored or scheduled. It can jump either way. */
   now(): number
+  /** Milliseconds that never jump, for intervals, budgets and time-outs. Valid in this process only; 0 is long ago. */
+  monotonic(): number
   /** Resolves after `ms`, or at once when the signal aborts. Never rejects. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>
 }
@@ -23,8 +25,12 @@ export function alignedMs(ms: number, atMs: number): number {
   return Math.ceil((atMs + ms - earlyMs) / togetherMs) * togetherMs - atMs
 }
 
+/** Far from 0 and from the wall clock, so that a comparison of the two clocks fails at once and not only after a jump. */
+const monotonicOriginMs = 1e11
+
 export const systemClock: Clock = {
   now: () => Date.now(),
+  monotonic: () => monotonicOriginMs + performance.now(),
   sleep: (ms, signal) =>
     new Promise((done) => {
       if (signal?.aborted) return done()
@@ -41,3 +47,9 @@ export const systemClock: Clock = {
 
 /** Unix seconds, the unit on the wire. */
 export const seconds = (clock: Pick<Clock, 'now'>) => Math.floor(clock.now() / 1000)
+
+/** The age of a wall-clock time. One in the future was taken before the clock was set back, and may be of any age. */
+export function ageMs(clock: Pick<Clock, 'now'>, atMs: number): number {
+  const age = clock.now() - atMs
+  return age < 0 ? Infinity : age
+}

@@ -85,7 +85,7 @@ test('one address is locked out, and that is reported once', async () => {
 
 test('an account is protected against many addresses, and its owner is not locked out at known ones', () => {
   let now = 0
-  const guessing = createGuessing({ now: () => now })
+  const guessing = createGuessing({ monotonic: () => now })
   guessing.accepted('lena', 'home')
   for (let tries = 0; tries < 20; tries += 1) {
     guessing.check('lena', `address-${tries}`)

@@ -274,6 +274,8 @@ export type ClusterFacts = {
   parts: PartFacts[]
   /** Whether the connection as a whole works. */
   connection: ConnectionState
+  /** Set while Steward has stopped asking PVE through a fault of its own: everything shown is old. */
+  isStalled?: true
   requestsPerMinute: number
   requestBudget: number
   judgement: JudgementFacts

@@ -42,7 +42,8 @@ const defaultSleep = (ms: number, signal?: AbortSignal): Promise<unknown> => del
  * @throws PveError: of kind aborted, of any permanent kind, or the last temporary one after `patienceMs`.
  */
 export async function waitForTask(api: PveApi, upid: string, options: WaitOptions = {}): Promise<TaskEnd> {
-  const { signal, intervalMs = 1_000, patienceMs = 60_000, now = Date.now, sleep = defaultSleep, onLog } = options
+  const { signal, intervalMs = 1_000, patienceMs = 60_000, sleep = defaultSleep, onLog } = options
+  const now = options.now ?? (() => performance.now())
   const node = parseUpid(upid)?.node
   if (node === undefined) throw waitError('bad-request', 'this is not the id of a task')
   let lastSeen = now()

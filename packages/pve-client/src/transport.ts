@@ -69,8 +69,10 @@ export type PveTransport = {
 
 export type TransportOptions = {
   endpoints: readonly PveEndpoint[]
-  /** Clock in milliseconds, for breakers, records and durations. */
+  /** The wall clock in milliseconds, for times that are reported. */
   now?: () => number
+  /** A clock in milliseconds that never jumps, for the pauses of endpoints. Default: `now`, or else the process's own. */
+  monotonic?: () => number
   onRequest?: (record: RequestRecord) => void
   timeouts?: Partial<Timeouts>
   /** Checks each address after name resolution, before a connection is made. Default: all are allowed. */
@@ -110,6 +112,8 @@ const keyOf = (endpoint: PveEndpoint): string =>
  */
 export function createTransport(options: TransportOptions): PveTransport {
   const now = options.now ?? Date.now
+  const monotonic = options.monotonic ?? options.now ?? (() => performance.now())
+  const toWallClock = (atMs: number | null) => (atMs === null ? null : Math.round(now() + atMs - monotonic()))
   const timeouts: Timeouts = { ...defaultTimeouts, ...options.timeouts }
   const gate = createNodeGate(now)
   let members: Member[] = []
@@ -177,7 +181,7 @@ export function createTransport(options: TransportOptions): PveTransport {
       // A slow call, or one that another node has to answer, says nothing about this endpoint.
       const own = !request.slow && (request.node === null || request.node === endpoint.name)
       const silent = failure.kind === 'timeout' && own && ms >= timeouts.silenceMs
-      if (failure.kind !== 'aborted' && (!failure.sent || silent)) breaker.failed(now())
+      if (failure.kind !== 'aborted' && (!failure.sent || silent)) breaker.failed(monotonic())
       else breaker.undecided()
       if (failure.kind !== 'aborted') {
         const { kind, message: reason, seenFingerprint } = failure
@@ -267,7 +271,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     const isLate = ({ endpoint: { name } }: Member) => gate.isLate(name) || gate.silentSince(name, 'direct') !== null
     const inOrder = [...usual.filter((member) => !isLate(member)), ...usual.filter(isLate)]
     const direct = request.reading && inOrder.find(({ endpoint }) => endpoint.name === request.node)
-    return direct && direct.breaker.state(now()) === 'ok'
+    return direct && direct.breaker.state(monotonic()) === 'ok'
       ? [direct, ...inOrder.filter((member) => member !== direct)]
       : inOrder
   }
@@ -297,8 +301,8 @@ export function createTransport(options: TransportOptions): PveTransport {
     const asked = candidates(request)
     for (const member of asked) {
       if (outcome && performance.now() >= deadline) break
-      if (!member.breaker.admit(now()) && !request.evenIfPaused) {
-        outcome ??= pausedError(request, member, now())
+      if (!member.breaker.admit(monotonic()) && !request.evenIfPaused) {
+        outcome ??= pausedError(request, member, monotonic())
         continue
       }
       try {
@@ -347,8 +351,8 @@ export function createTransport(options: TransportOptions): PveTransport {
           name: endpoint.name,
           host: endpoint.host,
           port: endpoint.port,
-          state: gate.silentSince(endpoint.name, 'direct') === null ? breaker.state(now()) : 'paused',
-          pausedUntil: breaker.pausedUntil(),
+          state: gate.silentSince(endpoint.name, 'direct') === null ? breaker.state(monotonic()) : 'paused',
+          pausedUntil: toWallClock(breaker.pausedUntil()),
           lastError,
           lastAnswerAt,
           roundTripMs,

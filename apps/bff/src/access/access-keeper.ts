@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { PveError, type PveApi, type PveAuth } from '@steward/pve-client'
-import type { Clock } from '../clock.ts'
+import { ageMs, type Clock } from '../clock.ts'
 import { createUserAccess, type UserAccess } from '../clusters/user-access.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { Registry } from '../clusters/registry.ts'
@@ -122,13 +122,13 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
    */
   function pathsOf(cluster: Cluster): Promise<string | null> {
     const held = shared.get(cluster)
-    if (held && Math.abs(clock.now() - held.atMs) < sharedLifeMs) return held.paths
+    if (held && clock.monotonic() - held.atMs < sharedLifeMs) return held.paths
     const asked = cluster.reader()?.call('accessPermissions', {}, { answerMs })
     const paths = asked?.then(
       ({ data }) => Object.keys(data).toSorted().join('\n'),
       () => null,
     )
-    const next = { atMs: clock.now(), paths: paths ?? Promise.resolve(null) }
+    const next = { atMs: clock.monotonic(), paths: paths ?? Promise.resolve(null) }
     shared.set(cluster, next)
     return next.paths
   }
@@ -138,12 +138,10 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
     const viewer = cluster.userAccess.get(user)
     // Without PVE nothing new can appear, so the last known rights stay with the last known state.
     if (cluster.sharedPoller()?.facts().connection.state !== 'connected') return false
-    if (clock.now() - judged.failedAtMs < retryMs) return false
+    if (clock.monotonic() - judged.failedAtMs < retryMs) return false
     // Root may do everything, whatever the access list contains.
     if (viewer && user === 'root@pam') return false
-    const ageMs = clock.now() - (viewer?.readAtMs ?? 0)
-    // Rights with a future time were read before the clock was set back, so their age is unknown.
-    return !viewer || judged.count !== cluster.newObjects.count || ageMs < 0 || ageMs > lifeMs
+    return !viewer || judged.count !== cluster.newObjects.count || ageMs(clock, viewer.readAtMs) > lifeMs
   }
 
   /** The person's own list is long, and cannot change while neither their rights nor the paths have changed. */
@@ -170,7 +168,7 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
       if (auth) await lookAsPerson(cluster, user, judged, auth)
       else await lookFromOutside(cluster, user, judged)
     } catch (error) {
-      judged.failedAtMs = clock.now()
+      judged.failedAtMs = clock.monotonic()
       const kind = error instanceof PveError ? error.kind : null
       log.info({ cluster: cluster.record.id, kind }, 'the rights of a person could not be read')
       if (auth && kind === 'unauthorized') {

@@ -9,6 +9,7 @@ import {
   type TicketAuth,
 } from '@steward/pve-client'
 import type { RunRecord } from '@steward/runbooks'
+import PQueue from 'p-queue'
 import { accessFilterOf, fullAccess, type AccessFilter } from '../access/visibility.ts'
 import type { Clock } from '../clock.ts'
 import { isAllowedAddress } from '../connections/allowed-addresses.ts'
@@ -32,8 +33,6 @@ import { toStored, type UserAccess } from './user-access.ts'
 import { createClusterViews, type ClusterView } from './views.ts'
 
 const pictureSaveMs = 5 * 60_000
-/** Far longer than any reading takes or waits. */
-const stuckMs = 5 * 60_000
 const newsLifeMs = 30 * 24 * 3600_000
 
 export type ClusterDeps = {
@@ -79,6 +78,12 @@ export type Cluster = {
   tellNow(): Promise<void>
   /** Whether readings, checks and saving work. A cluster that does not answer is not Steward's fault. */
   isWell(): boolean
+  /** Steward has stopped asking PVE, whatever the reason. */
+  isStalled(): boolean
+  /** Tells open pages when reading has stalled or resumed; a stalled poller sends nothing by itself. */
+  reportStall(): void
+  /** Starts reading anew, as after a restart. What the readers remember has times of a wall clock that was since set. */
+  restartReading(): Promise<void>
   /** The nodes that the cluster lists, as far as it has been read. */
   members(): string[]
   /** PVE's API with the account that reads now: the token or a signed-in person. */
@@ -121,7 +126,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   const transport = createTransport({
     endpoints: endpointsOf(initial),
     now: () => clock.now(),
-    onRequest: (request) => budget.note(request.at, request.purpose === ownPurpose),
+    monotonic: () => clock.monotonic(),
+    onRequest: (request) => budget.note(clock.monotonic(), request.purpose === ownPurpose),
     isAllowedAddress,
   })
   const guard = createHangGuard({
@@ -192,7 +198,10 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
 
   let freeze = await deps.freezes.read(id)
   let news = await deps.facts.news(id)
-  let savedAtMs = clock.now()
+  let savedAtMs = clock.monotonic()
+  let wasStalled = false
+  /** Restarts of the pollers run one after the other. */
+  const restarts = new PQueue({ concurrency: 1 })
   const cluster: Cluster = {
     get record() {
       return record
@@ -217,11 +226,24 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     isWell() {
       const shared = pollers.shared()
-      if (!shared) return true
-      const isStuck =
-        shared.facts().connection.state === 'connected' && clock.now() - (shared.readAt() ?? 0) * 1000 > stuckMs
-      return !isStuck && !pollers.diagnosisOf(shared).judgement().saveFailed
+      return !cluster.isStalled() && !(shared && pollers.diagnosisOf(shared).judgement().saveFailed)
     },
+    isStalled: () => pollers.all().some((poller) => poller.isStalled()),
+    reportStall() {
+      if (wasStalled === cluster.isStalled()) return
+      wasStalled = !wasStalled
+      if (wasStalled) log.error({ cluster: id }, 'reading has stalled')
+      for (const poller of pollers.all()) views.update(poller)
+    },
+    restartReading: () =>
+      restarts.add(async () => {
+        const users = pollers.users()
+        await cluster.savePicture().catch((error: unknown) => log.warn({ err: error }, 'the picture was not saved'))
+        await pollers.stop()
+        views.close()
+        await pollers.startShared()
+        for (const user of users) pollers.attend(user)
+      }),
     clusterView(user) {
       const shared = pollers.shared()
       if (shared)
@@ -260,7 +282,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
         realms: cluster.realms,
         joined: joined(),
         budget,
-        nowMs: clock.now(),
+        nowMs: clock.monotonic(),
       }),
     news: () => (news && clock.now() - news.at * 1000 < newsLifeMs ? news : null),
     async noteNews(next) {
@@ -273,9 +295,11 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       transport.update(endpointsOf(next))
       budget.perMinute = budgetFor(next, pollers.any()?.picture().nodes.size)
       if (!readingChanged) return cluster.wake()
-      await pollers.stop()
-      views.close()
-      await pollers.startShared()
+      await restarts.add(async () => {
+        await pollers.stop()
+        views.close()
+        await pollers.startShared()
+      })
     },
     wake() {
       for (const poller of pollers.all()) poller.wake()
@@ -294,7 +318,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       freeze = next
       for (const poller of pollers.all()) publish(poller)
     },
-    room: () => budget.room(clock.now()),
+    room: () => budget.room(clock.monotonic()),
     noteGuest(guest) {
       for (const poller of pollers.all()) poller.noteGuest(guest)
     },
@@ -304,14 +328,15 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     publishRun: createRunNews((message) => views.publish('', message)),
     prune() {
       views.prune()
-      if (clock.now() - savedAtMs <= pictureSaveMs) return
-      savedAtMs = clock.now()
+      if (clock.monotonic() - savedAtMs <= pictureSaveMs) return
+      savedAtMs = clock.monotonic()
       cluster
         .savePicture()
         .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the picture could not be saved'))
     },
     savePicture: () => pollers.savePicture(),
     async stop() {
+      await restarts.onIdle()
       await cluster.savePicture()
       await pollers.stop()
       views.close()

@@ -29,8 +29,8 @@ export function packPicture(picture: Picture, configs: ReadonlyMap<string, Guest
   })
 }
 
-/** null if it has another format; then Steward starts without a picture. */
-export function unpackPicture(stored: { at: number; text: string }) {
+/** null if it has another format; then Steward starts without a picture. No reading is later than `now` (Unix seconds). */
+export function unpackPicture(stored: { at: number; text: string }, now = Infinity) {
   const parsed = Packed.safeParse(JSON.parse(stored.text))
   if (!parsed.success) return null
   const byId = <T extends { id: string }>(rows: readonly T[]) => new Map(rows.map((item) => [item.id, item]))
@@ -50,10 +50,13 @@ export function unpackPicture(stored: { at: number; text: string }) {
   }
   return {
     picture,
-    readAt: stored.at,
+    readAt: Math.min(stored.at, now),
     gathered: {
       guestConfigs: new Map(
-        configs.map(([id, startsAtBoot, address, readAt]) => [id, { startsAtBoot, address, readAt }]),
+        configs.map(([id, startsAtBoot, address, readAt]) => [
+          id,
+          { startsAtBoot, address, readAt: readAt > now ? 0 : readAt },
+        ]),
       ),
     },
   }

@@ -1,7 +1,7 @@
 import type { OwnInput } from '@steward/diagnostics'
 import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
 import { may } from '../access/visibility.ts'
-import type { Clock } from '../clock.ts'
+import { seconds, type Clock } from '../clock.ts'
 import { createDiagnosis, loadFindings, type Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { Hub } from '../live/hub.ts'
 import type { Log } from '../log.ts'
@@ -34,7 +34,7 @@ type Deps = {
   own(): OwnInput
   renumbered(): Promise<readonly Renumbered[]>
   ticketOf(user: string): PveAuth | null
-  /** When a user or a program last asked for the data of this poller (milliseconds). */
+  /** When a user or a program last asked for the data of this poller (monotonic clock). */
   askedAt(poller: ClusterPoller): number
   onPicture(poller: ClusterPoller): void
   onHistory(prefix: string): void
@@ -65,7 +65,7 @@ export function createPollers(deps: Deps) {
       budget: deps.budget,
       watched: () => hub.watching(prefix) > 0,
       awaited: () => hub.watching(prefix) > 0 || diagnoses.get(poller)?.judgement().complete === false,
-      figuresWanted: () => Math.abs(clock.now() - deps.askedAt(poller)) < askedMs,
+      figuresWanted: () => clock.monotonic() - deps.askedAt(poller) < askedMs,
       onPicture: (from) => deps.onPicture(from),
       wantedAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
       backupViewerOf: (storage) => (prefix === sharedPrefix ? backupViewerOf(storage) : null),
@@ -91,6 +91,7 @@ export function createPollers(deps: Deps) {
     personalPrefix,
     shared: () => shared,
     of: (user: string) => personal.get(user),
+    users: () => [...personal.keys()],
     any: () => all()[0] ?? null,
     all,
     diagnosisOf(poller: ClusterPoller): Diagnosis {
@@ -102,10 +103,10 @@ export function createPollers(deps: Deps) {
       const { reading, token } = record()
       if (reading !== 'token' || token === null) return
       const stored = await store.picture(id)
-      const restored = stored ? unpackPicture(stored) : null
+      const remembered = await loadFindings(deps.findings, id)
+      const restored = stored ? unpackPicture(stored, seconds(clock)) : null
       if (restored) deps.newObjects.begin(restored.picture)
       shared = makePoller({ kind: 'token', token }, sharedPrefix, restored)
-      const remembered = await loadFindings(deps.findings, id)
       diagnoses.set(shared, createDiagnosis({ cluster: id, clock, log, remembered, own: () => deps.own() }))
       shared.start()
     },
@@ -136,7 +137,8 @@ export function createPollers(deps: Deps) {
     },
     async stop() {
       await Promise.all(all().map((poller) => poller.stop()))
-      for (const diagnosis of diagnoses.values()) await diagnosis.save()
+      for (const diagnosis of diagnoses.values())
+        await diagnosis.save().catch((error: unknown) => log.error({ err: error }, 'findings could not be saved'))
       diagnoses.clear()
       shared = null
       personal.clear()

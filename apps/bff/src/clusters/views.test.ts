@@ -18,7 +18,7 @@ test('a view without an open page takes a new picture at the next request, and t
   const poller = { readAt: () => 1000 } as Partial<ClusterPoller> as ClusterPoller
   const nothing = new Map<string, never>()
   const views = createClusterViews({
-    clock: { now: () => 5, sleep: () => Promise.resolve() },
+    clock: { now: () => 5, monotonic: () => 5, sleep: () => Promise.resolve() },
     hub,
     shownOf: () => ({
       guests: new Map([['101', guestRow(101, { cpu })]]),

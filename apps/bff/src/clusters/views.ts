@@ -38,8 +38,10 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
       const group = `${prefix}${access.key}`
       const held = views.get(group)
       const view =
-        held && held.poller === poller ? held.view : createView(access, shownOf(poller), poller.readAt(), clock.now())
-      view.usedAt = clock.now()
+        held && held.poller === poller
+          ? held.view
+          : createView(access, shownOf(poller), poller.readAt(), clock.monotonic())
+      view.usedAt = clock.monotonic()
       if (held?.view !== view) views.set(group, { view, poller, lastFacts: '', isBehind: false })
       else if (held.isBehind) {
         held.isBehind = false
@@ -79,7 +81,7 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
     },
     prune() {
       for (const [group, { view }] of views)
-        if (clock.now() - view.usedAt > viewLifeMs && hub.watching(group) === 0) views.delete(group)
+        if (clock.monotonic() - view.usedAt > viewLifeMs && hub.watching(group) === 0) views.delete(group)
     },
     close() {
       for (const group of views.keys()) hub.closeGroup(group)

@@ -11,7 +11,7 @@ test('the other nodes are learnt again every ten minutes, and within seconds whe
   const learnNodes = vi.fn(async () => {})
   const cluster = { connection: () => ({ state }), members: () => ['alder', 'birch'] } as unknown as Cluster
   const due = learnWhenDue({
-    clock: { now: () => now } as never,
+    clock: { now: () => now, monotonic: () => now } as never,
     log: {} as Log,
     service: { learnNodes, acceptRenewed: async () => {} } as unknown as ConnectionService,
   })
@@ -37,7 +37,7 @@ test('a new certificate of the only node is checked at once, and again every ten
   const acceptRenewed = vi.fn(async () => {})
   const cluster = { connection: () => ({ state }) } as unknown as Cluster
   const service = { acceptRenewed } as unknown as ConnectionService
-  const due = learnWhenDue({ clock: { now: () => now } as never, log: {} as Log, service })
+  const due = learnWhenDue({ clock: { now: () => now, monotonic: () => now } as never, log: {} as Log, service })
   for (const [seconds, times] of [
     [0, 1],
     [300, 1],

@@ -20,16 +20,16 @@ export function learnWhenDue({ clock, log, service }: { clock: Clock; log: Log; 
   /** Also without a connection: on a single node, no other address can vouch for the new certificate. */
   async function checkCertificate(cluster: Cluster, seen: string | undefined) {
     const last = checked.get(cluster)
-    if (seen === undefined || (last?.seen === seen && clock.now() - last.atMs < everyMs)) return
-    checked.set(cluster, { seen, atMs: clock.now() })
+    if (seen === undefined || (last?.seen === seen && clock.monotonic() - last.atMs < everyMs)) return
+    checked.set(cluster, { seen, atMs: clock.monotonic() })
     await service.acceptRenewed(cluster).catch((error: unknown) => {
       log.info({ err: error, cluster: cluster.record.id }, 'a new certificate could not be checked')
     })
   }
 
   return async (cluster: Cluster) => {
-    if (learned.has(cluster) && Math.abs(clock.now() - (lookedMs.get(cluster) ?? 0)) < lookAgainMs) return
-    lookedMs.set(cluster, clock.now())
+    if (learned.has(cluster) && clock.monotonic() - (lookedMs.get(cluster) ?? 0) < lookAgainMs) return
+    lookedMs.set(cluster, clock.monotonic())
     const connection = cluster.connection().state
     if (connection.state === 'certificate-changed') await checkCertificate(cluster, connection.seen)
     if (connection.state !== 'connected') return
@@ -39,8 +39,8 @@ export function learnWhenDue({ clock, log, service }: { clock: Clock; log: Log; 
     const seen = connection.changed?.seen
     const isSame =
       last?.since === connection.since && last.members === members && (seen === undefined || last.seen === seen)
-    if (isSame && clock.now() - last.atMs < everyMs) return
-    learned.set(cluster, { since: connection.since, members, seen, atMs: clock.now() })
+    if (isSame && clock.monotonic() - last.atMs < everyMs) return
+    learned.set(cluster, { since: connection.since, members, seen, atMs: clock.monotonic() })
     await service.learnNodes(cluster).catch((error: unknown) => {
       log.info({ err: error, cluster: cluster.record.id }, 'the other addresses could not be learnt')
     })

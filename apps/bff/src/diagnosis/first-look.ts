@@ -16,7 +16,7 @@ const Kept = z.object({ firstLook: z.object({ from: z.number(), open: z.array(z.
 export const finishedFirstLook: FirstLook = { from: 0, open: [] }
 
 /** Pages show existing problems at once, but the message about them is sent a day later. */
-const settlingSec = 24 * 3600
+export const settlingSec = 24 * 3600
 
 export const beginLook = (now: number, rules: readonly { id: string }[]): FirstLook => ({
   from: now,

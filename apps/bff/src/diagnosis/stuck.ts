@@ -38,7 +38,7 @@ type Ask = {
   api: Pick<PveApi, 'call'>
   rights: Rights
   vmid: string
-  clock: Pick<Clock, 'now'>
+  clock: Pick<Clock, 'now' | 'monotonic'>
   /** Asks the guest's node which processes hold the lock file; null if the node cannot be asked. */
   lockHolders?: (guest: GuestRow) => Promise<readonly LockHolder[] | null>
 }
@@ -161,9 +161,9 @@ async function readCurrent(api: Ask['api'], guest: GuestRow, { options, clock }:
     const { data } = await api.call('lxcStatus', place, options)
     return { status: data.status, qmpstatus: null, qemuAnswers: true, lock: data.lock ?? null }
   }
-  const askedAt = clock.now()
+  const askedAt = clock.monotonic()
   const { data } = await api.call('qemuStatus', place, options)
-  return { ...currentOf(data, clock.now() - askedAt), lock: data.lock ?? null }
+  return { ...currentOf(data, clock.monotonic() - askedAt), lock: data.lock ?? null }
 }
 
 async function ping(api: Ask['api'], place: { node: string; vmid: number }, options: { answerMs: number }) {

@@ -14,7 +14,7 @@ export type Recorder = {
   /** Records changes in the background. */
   round(): void
   /** Removes expired records, once a day. */
-  sweep(): Promise<void>
+  sweep(now: number): Promise<void>
   settled(): Promise<void>
 }
 
@@ -91,14 +91,14 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
       before.watch && now - before.watch.until <= gapSec && now >= before.watch.at
         ? { ...before.watch, until: now }
         : { at: now, until: now }
-    const isDue = clock.now() - before.savedMs >= saveMs
+    const isDue = clock.monotonic() - before.savedMs >= saveMs
     if (hasNews || isDue) await store.write({ cluster: id, watch, notes, now: next, begun, ended })
     const after = {
       ...before,
       subjects: next,
       settledOn: isSame || isSettled(next, now) ? lists : null,
       problems: open,
-      ...((hasNews || isDue) && { watch, savedMs: clock.now() }),
+      ...((hasNews || isDue) && { watch, savedMs: clock.monotonic() }),
     }
     known.set(id, after)
     if (isDue) await measure(cluster, poller, after)
@@ -147,10 +147,10 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
       }
       for (const id of known.keys()) if (!clusters().some(({ record: { id: own } }) => own === id)) known.delete(id)
     },
-    async sweep() {
-      if (clock.now() - sweptMs < sweepEveryMs) return
-      sweptMs = clock.now()
-      await store.removeOlderThan(seconds(clock) - keptSec)
+    async sweep(now) {
+      if (clock.monotonic() - sweptMs < sweepEveryMs) return
+      sweptMs = clock.monotonic()
+      await store.removeOlderThan(now - keptSec)
     },
     async settled() {
       await Promise.all(atWork.values())

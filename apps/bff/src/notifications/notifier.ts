@@ -164,10 +164,10 @@ export async function createNotifier({
   }
 
   function mayTell({ warnedMs: [last, before], sentMs }: Recipient, { problems: [gravest] }: Due): boolean {
-    if (!gravest) return clock.now() - sentMs >= apartMs.other
+    if (!gravest) return clock.monotonic() - sentMs >= apartMs.other
     // The message that a problem is resolved must not delay a new problem.
     const apart = gravest.severity === 'critical' ? apartMs.critical : apartMs.other
-    return clock.now() - before >= troubleMs || clock.now() - last >= apart
+    return clock.monotonic() - before >= troubleMs || clock.monotonic() - last >= apart
   }
 
   async function tell(recipient: Recipient, cluster: Watched, due: Due) {
@@ -176,7 +176,7 @@ export async function createNotifier({
     const known = await knownProblems(recipient, cluster.id)
     const shape = shapes[recipient.failing?.forms ?? 0] ?? 'full'
     await send(recipient, await compose(due, choices.locale, { ...cluster, origin }, shape), (at) => {
-      if (due.problems.length > 0) recipient.warnedMs = [clock.now(), recipient.warnedMs[0]]
+      if (due.problems.length > 0) recipient.warnedMs = [clock.monotonic(), recipient.warnedMs[0]]
       const told = due.problems.map(({ id, rule, severity, params }) => ({ id, rule, severity, params, at }))
       const over = due.resolved.map(({ id }) => id)
       for (const id of over) known.delete(id)
@@ -187,13 +187,13 @@ export async function createNotifier({
 
   /** Called only while at least one target would get a problem: otherwise the missing heartbeat raises the alarm. */
   async function beat(recipient: Recipient) {
-    const isDue = recipient.failing !== null || clock.now() - recipient.sentMs >= everyMs(recipient)
+    const isDue = recipient.failing !== null || clock.monotonic() - recipient.sentMs >= everyMs(recipient)
     if (!isDue || !isWell() || reachesNobody()) return
     await send(recipient, await composeHeartbeat(recipient.choices.locale))
   }
 
   async function show(recipient: Recipient) {
-    if (recipient.failing === null && clock.now() - recipient.sentMs < sensorsMs) return
+    if (recipient.failing === null && clock.monotonic() - recipient.sentMs < sensorsMs) return
     const found = await publications(recipient.choices)
     if (found.length > 0) await send(recipient, await composeSensors(recipient.choices.locale, found))
   }
@@ -212,7 +212,7 @@ export async function createNotifier({
     } catch (error) {
       if (!(error instanceof NotDelivered)) throw error
       if (error.isPartly) return error.message
-      recipient.restsMs = clock.now() + error.waitSec * 1000
+      recipient.restsMs = clock.monotonic() + error.waitSec * 1000
       // The subscription has expired for good, and only the person can create a new one.
       if (error.trouble === 'gone') await expire(recipient)
       return error
@@ -236,16 +236,16 @@ export async function createNotifier({
     if (answer instanceof NotDelivered) {
       const { tries } = attempt
       const wait = againIn(tries)
-      const againMs = clock.now() + (isHeartbeat(recipient) ? Math.min(wait, everyMs(recipient)) : wait)
+      const againMs = clock.monotonic() + (isHeartbeat(recipient) ? Math.min(wait, everyMs(recipient)) : wait)
       const notification = await store.note({ ...attempt, at, state: 'failed', answer: answer.message }, null)
       const forms = answer.trouble === 'form' ? (before?.forms ?? 0) + 1 : 0
       recipient.failing = { notification, tries, againMs, answer: answer.message, forms }
       if (tries === 1) log.warn({ target: choices.name, answer: answer.message }, 'a notification could not be sent')
       return
     }
-    Object.assign(recipient, { failing: null, sentMs: clock.now() })
-    if (message.publications && before === null && clock.now() - recipient.notedMs < notedMs) return
-    recipient.notedMs = clock.now()
+    Object.assign(recipient, { failing: null, sentMs: clock.monotonic() })
+    if (message.publications && before === null && clock.monotonic() - recipient.notedMs < notedMs) return
+    recipient.notedMs = clock.monotonic()
     recipient.entry = await store.note({ ...attempt, at, state: 'sent', answer }, learn(at))
   }
 
@@ -288,7 +288,7 @@ export async function createNotifier({
     round() {
       for (const recipient of recipients) {
         const { choices, failing: failure, restsMs, isBusy } = recipient
-        const rests = clock.now() < Math.max(restsMs, failure?.againMs ?? 0)
+        const rests = clock.monotonic() < Math.max(restsMs, failure?.againMs ?? 0)
         if (isBusy || rests || !choices.enabled || choices.isExpired) continue
         recipient.isBusy = true
         const work: Promise<void> = serve(recipient)

@@ -16,19 +16,23 @@ type Deps = {
 /** A service that refuses a report will not accept it later; one that does not answer is tried for some hours. */
 const mostRefusals = 3
 const mostTries = 20
+const setBackMs = 62 * 86_400_000
 
 /** Sends the monthly reports, one attempt at a time, because alerts must not wait for them. */
 export function createReporter({ clock, store, reports, hand, linkOf }: Deps) {
   return async function report(recipient: Recipient): Promise<void> {
     const { id: target, choices, reporting } = recipient
     const month = reportMonth(clock.now())
-    if (reporting.month === month || clock.now() < reporting.againMs) return
+    if (reporting.month === month || clock.monotonic() < reporting.againMs) return
     const last = await store.reported(target)
     // A new target gets its first report at the end of the month.
-    const found = last === null || last === month ? [] : await reports(choices)
+    const found = last === null || last >= month ? [] : await reports(choices)
     const next = found.find(({ id }) => !reporting.done.has(id))
     if (next) return send(recipient, next)
-    await store.noteReported(target, month)
+    // A clock that was set back across the end of a month must not repeat its report. One that was far ahead must not
+    // silence all reports until then.
+    const wasJustSent = last !== null && last > month && last <= reportMonth(clock.now() + setBackMs)
+    if (!wasJustSent) await store.noteReported(target, month)
     recipient.reporting = newReporting(month)
   }
 
@@ -42,7 +46,7 @@ export function createReporter({ clock, store, reports, hand, linkOf }: Deps) {
       reporting.entry = await store.note({ ...attempt, state: 'failed', answer: answer.message }, null)
       await store.noteFailedReport(target, reporting.entry)
       const refusals = reporting.refusals + (answer.trouble === 'form' || answer.trouble === 'refused' ? 1 : 0)
-      Object.assign(reporting, { tries, refusals, againMs: clock.now() + againIn(tries) })
+      Object.assign(reporting, { tries, refusals, againMs: clock.monotonic() + againIn(tries) })
       if (refusals < mostRefusals && tries < mostTries) return
     } else await store.note({ ...attempt, state: 'sent', answer }, null)
     reporting.done.add(found.id)

@@ -2,7 +2,7 @@ import type { ImageNews, Said } from '@steward/contracts'
 import { findImage, findNewest, isOutdated, readChecksum, type Build } from '@steward/images'
 import { OutsideError, say, sayOutside, type Outside } from '@steward/runbooks'
 import { AppError } from '../app-error.ts'
-import { seconds, type Clock } from '../clock.ts'
+import { ageMs, seconds, type Clock } from '../clock.ts'
 
 /** Distributions publish every few weeks, and a server that did not answer is soon asked again. */
 const rememberedSec = 6 * 3600
@@ -32,7 +32,7 @@ export function createImageNews({ outside, clock }: { outside: Outside; clock: C
     const known = asked.get(id)
     if (known) {
       const answer = await known.answer
-      if (seconds(clock) - known.since < ('trouble' in answer ? troubleSec : rememberedSec)) return answer
+      if (ageMs(clock, known.since * 1000) < ('trouble' in answer ? troubleSec : rememberedSec) * 1000) return answer
     }
     const answer = ask(id)
     if (findImage(id)) asked.set(id, { since: seconds(clock), answer })

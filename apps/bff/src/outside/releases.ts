@@ -1,7 +1,7 @@
 import type { Release, ReleaseFeed, ReleaseNews } from '@steward/contracts'
 import { OutsideError } from '@steward/runbooks'
 import { z } from 'zod'
-import { seconds, type Clock } from '../clock.ts'
+import { ageMs, seconds, type Clock } from '../clock.ts'
 import type { OwnInput } from '@steward/diagnostics'
 import { safeText } from '../diagnosis/safe-text.ts'
 import type { ReleaseStore } from '../store/releases.ts'
@@ -84,7 +84,7 @@ export async function createReleases({ clock, store, note, proxy, version }: Dep
       return read()
     },
     async look() {
-      if (kept.isOn && seconds(clock) - (kept.askedAt ?? 0) >= everySec) await ask()
+      if (kept.isOn && ageMs(clock, (kept.askedAt ?? 0) * 1000) >= everySec * 1000) await ask()
     },
     newer: () => shown,
   }

@@ -45,7 +45,7 @@ export function createConsoles(clock: Clock): Consoles {
 
   return {
     async open({ api, session, subject }) {
-      for (const [id, { untilMs }] of offered) if (untilMs < clock.now()) offered.delete(id)
+      for (const [id, { untilMs }] of offered) if (untilMs < clock.monotonic()) offered.delete(id)
       const waiting = [...offered.values()].filter((one) => one.session === session)
       if ((shown.get(session)?.size ?? 0) + waiting.length >= perSession)
         throw new AppError('too-many-requests', `At most ${perSession} consoles can be open at a time. Close one.`)
@@ -55,7 +55,7 @@ export function createConsoles(clock: Clock): Consoles {
       const path = subject.kind === 'node' ? `/nodes/${node}` : `/nodes/${node}/${subject.kind}/${subject.vmid}`
       const id = randomBytes(18).toString('hex')
       // The port is open on the node that answered, not on the guest's node.
-      offered.set(id, { api, session, via: reply.via, path, port, ticket, untilMs: clock.now() + offeredMs })
+      offered.set(id, { api, session, via: reply.via, path, port, ticket, untilMs: clock.monotonic() + offeredMs })
       return { console: id, password }
     },
     connect(id, session, browser) {

@@ -16,7 +16,7 @@ export function installPersonLimit(
     const session = requestAuth.session(request)
     const [holder] = session?.holders.values() ?? []
     if (!holder) return
-    const now = Math.floor(clock.now() / 60_000)
+    const now = Math.floor(clock.monotonic() / 60_000)
     if (now !== minute) {
       minute = now
       counts.clear()

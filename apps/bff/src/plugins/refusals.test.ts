@@ -6,7 +6,11 @@ import { createRefusalNotes } from './refusals.ts'
 test('fail2ban is told who asks too often, not whose page waits for a slow node', () => {
   const log = { info: vi.fn(), warn: vi.fn(), error: vi.fn(), debug: vi.fn() }
   const append = vi.fn(async () => {})
-  const note = createRefusalNotes({ clock: { now: () => 0 } as never, log, audit: { append } as never })
+  const note = createRefusalNotes({
+    clock: { now: () => 0, monotonic: () => 0 } as never,
+    log,
+    audit: { append } as never,
+  })
   const request = { ip: '192.0.2.7', method: 'GET', routeOptions: { url: '/api' }, body: undefined } as FastifyRequest
   note(new AppError('too-many-requests', 'Several slow calls to alder are already waiting.'), request)
   expect(log.warn).not.toHaveBeenCalled()

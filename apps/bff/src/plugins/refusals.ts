@@ -37,7 +37,7 @@ export function createRefusalNotes({ clock, log, audit }: { clock: Clock; log: L
   return (error: AppError, request: FastifyRequest) => {
     const isLockedOut = error instanceof TooManyAttempts
     if (!isLockedOut && !watched.has(error.code)) return
-    const now = Math.floor(clock.now() / 60_000)
+    const now = Math.floor(clock.monotonic() / 60_000)
     if (now !== minute) {
       minute = now
       audited = 0

@@ -11,7 +11,7 @@ function setUp(items: readonly Item[], hanging: readonly string[] = []) {
   let most = 0
   const stop = new AbortController()
   const running = readAtOnce<Item>({
-    clock: { now: () => 0, sleep: () => new Promise((wake) => setTimeout(wake, 20)) },
+    clock: { now: () => 0, monotonic: () => 0, sleep: () => new Promise((wake) => setTimeout(wake, 20)) },
     signal: stop.signal,
     due: () =>
       Map.groupBy(

@@ -154,9 +154,9 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       .join()
     if (online === membership.online) return
     // An edit of corosync.conf may be the reason.
-    if (membership.online !== '') parts.readBy('configNodes', clock.now())
+    if (membership.online !== '') parts.readBy('configNodes', clock.monotonic())
     membership = { online, since: nowSec() }
-    parts.readBy('ha', clock.now())
+    parts.readBy('ha', clock.monotonic())
   }
 
   /** While PVE does not answer, only the resources are tried: one request instead of six. */
@@ -164,7 +164,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     const isDueIn = (ms: number) => (reader: Reader) => {
       const { nextAtMs, doneAtMs } = parts.of(reader.part)
       // Since the last reading, a person may have come or a node may have left.
-      return Math.min(nextAtMs, (doneAtMs ?? Infinity) + everyMs(reader.everySec)) <= clock.now() + ms
+      return Math.min(nextAtMs, (doneAtMs ?? Infinity) + everyMs(reader.everySec)) <= clock.monotonic() + ms
     }
     // While no page is open, the next look may be seconds away.
     const isDue = isDueIn(deps.awaited() ? 0 : earlyMs)
@@ -203,7 +203,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
           restingGuests.takeAll(brought.resources)
         }
       }
-      const doneAtMs = clock.now()
+      const doneAtMs = clock.monotonic()
       const nextAtMs = doneAtMs + everyMs(reader.everySec)
       Object.assign(state, { readAt: nowSec(), error: null, failures: 0, nextAtMs, doneAtMs })
       if (reader.part === 'resources') connected()
@@ -234,7 +234,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     connection.up()
     // All other parts may be long overdue, so they are read now.
     for (const { part, error, failures } of parts.all())
-      if (error === null || failures > 0) parts.readBy(part, clock.now())
+      if (error === null || failures > 0) parts.readBy(part, clock.monotonic())
   }
 
   function failed(state: PartState, error: unknown, leastMs: number) {
@@ -247,7 +247,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
         : kind === 'unauthorized'
           ? refusedRetryMs(state.failures)
           : backoffMs(state.failures)
-    state.nextAtMs = clock.now() + Math.max(waitMs, leastMs)
+    state.nextAtMs = clock.monotonic() + Math.max(waitMs, leastMs)
     noteError(state, error, nowSec())
     if (state.failures === 1)
       deps.log.warn(
@@ -255,7 +255,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
         'a part could not be read',
       )
     if (state.part === 'status') brokenService = brokenServiceOf(error)
-    if (state.part === 'resources') connection.down(error, state.nextAtMs)
+    if (state.part === 'resources') connection.down(error, clock.now() + state.nextAtMs - clock.monotonic())
   }
 
   return {

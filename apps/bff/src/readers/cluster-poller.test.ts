@@ -48,6 +48,7 @@ async function setUp({ watched = true } = {}) {
     transport: { endpoints: () => [], health: () => [], aside: () => [] } as unknown as PveTransport,
     clock: {
       now: () => now,
+      monotonic: () => now,
       sleep: (_, signal) =>
         new Promise((done) => {
           sleepers.push(done)

@@ -22,6 +22,9 @@ const hurriedPauseMs = 50
 const lookSec = { watched: 1, idle: 1, calm: quietMs / 1000 }
 /** People wait for the result of the first look. */
 const hurriedLookMs = 200
+/** Far longer than one turn of the reading loop takes, with all its time-outs and pauses. */
+const stalledMs = 2 * 60_000
+
 export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
   /** Called for a new picture, and when only the time of reading has changed. */
   onPicture(poller: ClusterPoller): void
@@ -42,6 +45,8 @@ export type ClusterPoller = {
   figuresMovedAt(node: string): number | null
   gathered(): Gathered
   readings(): Readings
+  /** The loop that reads the cluster's lists has not come round for minutes. A PVE that does not answer is no stall. */
+  isStalled(): boolean
   start(): void
   /** A call has just confirmed this state, which PVE's list shows only seconds later. */
   noteGuest(guest: { vmid: number; status: string }): void
@@ -73,7 +78,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   const gathered = nothingGathered()
   const parts = createPartStates([...readers.map(({ part }) => part), ...rounds.map(({ part }) => part)])
   const connection = createConnection(transport, nowSec)
-  const confirmedGuests = createConfirmedGuests(() => clock.now())
+  const confirmedGuests = createConfirmedGuests(() => clock.monotonic())
   if (deps.restored) {
     parts.of('resources').readAt = deps.restored.readAt
     for (const [id, config] of deps.restored.gathered.guestConfigs) gathered.guestConfigs.set(id, config)
@@ -124,6 +129,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     onMostFailed: (part, error) => noteError(parts.of(part), error, nowSec()),
   })
   const work: Promise<void>[] = []
+  let loopedAtMs = clock.monotonic()
 
   /** Repeats a step until the end. An unexpected reply must not stop polling or crash the process. */
   async function repeat(step: () => Promise<void>, onDefect: () => void = () => {}) {
@@ -153,6 +159,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     const wasConnected = connection.isUp()
     const lookedMs = everyMs(lookSec)
     await lists.readDue()
+    loopedAtMs = clock.monotonic()
     if (stop.signal.aborted) return
     // Something has happened in the cluster: the other loops must not wait for the end of a long pause.
     if (everyMs(lookSec) < lookedMs) endPauses()
@@ -173,13 +180,15 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       ...clusterOf(lists.readings(), picture.shown(), gathered),
       parts: parts.all().map(({ part, readAt, error }) => ({ part, readAt, error })),
       connection: connection.now(),
-      requestsPerMinute: deps.budget.lastMinute(clock.now()),
+      ...(poller.isStalled() && { isStalled: true }),
+      requestsPerMinute: deps.budget.lastMinute(clock.monotonic()),
       requestBudget: deps.budget.perMinute,
     }),
     history: () => [...gathered.history].map(([node, history]) => ({ node, ...history })),
     figuresMovedAt: (node) => picture.shown().memory.nodes.get(node)?.movedAt ?? null,
     gathered: () => gathered,
     readings: lists.readings,
+    isStalled: () => clock.monotonic() - loopedAtMs > stalledMs,
     start: () =>
       void work.push(
         repeat(readDue, () => lists.notUnderstood()),
@@ -192,7 +201,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       if (picture.latest().guests.get(String(vmid))?.rawState === status) return
       lists.noteNews({ of: 'picture', canWait: false })
       // The task shows who stopped the guest. A guest that is off without a task looks like a failure.
-      parts.readBy('tasks', clock.now())
+      parts.readBy('tasks', clock.monotonic())
     },
     configsNow: () => configs.read(),
     readNow: schedule.readNow,

@@ -13,7 +13,7 @@ test('a slow answer from before a change does not replace a newer one', async ()
   const configs = createConfigsNow({
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only what is asked here
     api: { call } as unknown as PveApi,
-    clock: { now: () => 1_000_000 },
+    clock: { now: () => 1_000_000, monotonic: () => 1_000_000 },
     budget: { room: () => 100 },
     signal: new AbortController().signal,
     picture: () => ({ nodes: new Map([['alder', { state: 'online' }]]), guests: new Map() }),

@@ -67,7 +67,7 @@ export function createConfigsNow({ api, clock, budget, signal, picture, gathered
     const byAge = readable.toSorted((a, b) => (lastOf(a.id)?.readAt ?? 0) - (lastOf(b.id)?.readAt ?? 0))
     const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
     // The other half is left for readings that become due meanwhile.
-    const left = inTurn.slice(0, Math.max(alwaysAsked, Math.floor(budget.room(clock.now()) / 2)))
+    const left = inTurn.slice(0, Math.max(alwaysAsked, Math.floor(budget.room(clock.monotonic()) / 2)))
     const ask = async () => {
       for (let next = left.shift(); next; next = left.shift()) await readOne(next)
     }
@@ -123,7 +123,7 @@ export function createConfigsNow({ api, clock, budget, signal, picture, gathered
 
   return {
     read() {
-      if (!held || clock.now() - held.atMs > lifeMs) held = { atMs: clock.now(), value: readAll() }
+      if (!held || clock.monotonic() - held.atMs > lifeMs) held = { atMs: clock.monotonic(), value: readAll() }
       return held.value
     },
     noteWritten(vmid) {

@@ -4,7 +4,7 @@ import { createDueQueue } from './due-queue.ts'
 function setUp(due: number[], watched = false) {
   const world = { now: 1_000_000, looks: 0, picture: {}, due: new Set(due) }
   const next = createDueQueue<number>({
-    clock: { now: () => world.now, sleep: () => Promise.resolve() },
+    clock: { now: () => world.now, monotonic: () => world.now, sleep: () => Promise.resolve() },
     watched: () => watched,
     picture: () => world.picture,
     look() {

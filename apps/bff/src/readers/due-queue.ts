@@ -28,7 +28,7 @@ export function createDueQueue<Turn>({ clock, watched, picture, look, isDue, nod
 
   function lookUp() {
     lookedAt = picture()
-    lookedAtMs = clock.now()
+    lookedAtMs = clock.monotonic()
     const due = look()
     isComplete = due.length <= mostKept
     waiting = inOrder(due.slice(0, mostKept)).toReversed()
@@ -38,8 +38,8 @@ export function createDueQueue<Turn>({ clock, watched, picture, look, isDue, nod
   const inOrder = (due: Turn[]) => (watched() ? due : [...Map.groupBy(due, nodeOf).values()].flat())
 
   return () => {
-    const ageMs = clock.now() - lookedAtMs
-    const isOld = ageMs < 0 || ageMs >= lookAgainMs[watched() ? 'watched' : 'idle']
+    const ageMs = clock.monotonic() - lookedAtMs
+    const isOld = ageMs >= lookAgainMs[watched() ? 'watched' : 'idle']
     const isEmpty = waiting.length === 0
     // While no page is open, a new picture matters only when there is nothing left to do.
     const isOutdated = lookedAt !== picture() && (isEmpty || watched())

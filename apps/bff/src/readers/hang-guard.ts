@@ -105,7 +105,12 @@ export function createHangGuard(deps: Deps): HangGuard {
   const late = new Map<string, number>()
 
   const keep = () => deps.save([...hangs.values(), ...unanswered])
-  const rests = (hang: Hang | undefined) => hang !== undefined && deps.now() < hang.at + restMs(hang)
+  /** Hangs are stored, so they use the wall clock. If that was set back, the pause starts again instead of growing. */
+  function ageOf(hang: Hang): number {
+    hang.at = Math.min(hang.at, deps.now())
+    return deps.now() - hang.at
+  }
+  const rests = (hang: Hang | undefined) => hang !== undefined && ageOf(hang) < restMs(hang)
   const ofNode = (node: string) => [...hangs.values()].filter((hang) => hang.node === node && !hang.isOver)
 
   /** The hang because of which this call may not be sent. */
@@ -115,7 +120,7 @@ export function createHangGuard(deps: Deps): HangGuard {
         (hang.about === 'api' && rests(hang)) ||
         (slow && isOfNode(hang.about) && rests(hang)) ||
         (slow && hang.about === about && rests(hang)) ||
-        (slow && hang.about !== 'api' && deps.now() < hang.at + guestHoldsWorkerMs),
+        (slow && hang.about !== 'api' && ageOf(hang) < guestHoldsWorkerMs),
     )
     return held[0] ?? null
   }
@@ -123,7 +128,7 @@ export function createHangGuard(deps: Deps): HangGuard {
   function newHang({ node, about, storage }: Pick<Hang, 'node' | 'about' | 'storage'>): Hang {
     const before = hangs.get(keyOf({ node, about }))
     const at = deps.now()
-    const wasBusy = at - (late.get(node) ?? -Infinity) < busyMs
+    const wasBusy = Math.abs(at - (late.get(node) ?? -Infinity)) < busyMs
     const tries = (before?.tries ?? 0) + 1
     return {
       node,

@@ -48,7 +48,7 @@ export function createLivePicture({ clock, transport, parts, gathered, main, bef
     if (picture.guests !== guestsBefore) followGuests(guestsBefore)
     resourcesReadAt = parts.of('resources').readAt
     const isTurning = chooseSide(readings)
-    undecidedSince = isTurning || asksOthers() || asksLost() ? (undecidedSince ?? clock.now()) : null
+    undecidedSince = isTurning || asksOthers() || asksLost() ? (undecidedSince ?? clock.monotonic()) : null
     show()
   }
 
@@ -77,7 +77,7 @@ export function createLivePicture({ clock, transport, parts, gathered, main, bef
     const kept = picture.quorum.state === 'lost' && endpoints().has(own.node) ? own.node : null
     preferred = side ?? (isWhole ? null : (preferred ?? kept))
     // All sided parts are read again from there: half a picture from each side would be wrong for both.
-    if (isTurning) for (const part of sidedParts) parts.of(part).nextAtMs = clock.now()
+    if (isTurning) for (const part of sidedParts) parts.of(part).nextAtMs = clock.monotonic()
     return isTurning
   }
 
@@ -107,7 +107,7 @@ export function createLivePicture({ clock, transport, parts, gathered, main, bef
     )
 
   function show() {
-    if (undecidedSince !== null && clock.now() - undecidedSince <= undecidedMs) return
+    if (undecidedSince !== null && clock.monotonic() - undecidedSince <= undecidedMs) return
     shown = picture
     onPicture()
   }

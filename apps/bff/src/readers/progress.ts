@@ -2,8 +2,8 @@ import type { ClusterFacts } from '@steward/contracts'
 import type { Clock } from '../clock.ts'
 
 /** How far many readings are, and how long the rest takes at the same speed. */
-export function createProgress(clock: Pick<Clock, 'now'>) {
-  const fromMs = clock.now()
+export function createProgress(clock: Pick<Clock, 'monotonic'>) {
+  const fromMs = clock.monotonic()
   let left: readonly string[] = []
   let done = 0
   let doneBefore = 0
@@ -18,7 +18,7 @@ export function createProgress(clock: Pick<Clock, 'now'>) {
       const count = left.length - (done - doneBefore)
       const [most] = [...Map.groupBy(left, (part) => part)].toSorted(([, a], [, b]) => b.length - a.length)
       if (!most || count <= 0 || done === 0) return {}
-      return { firstLook: { part: most[0], seconds: roundUp(((clock.now() - fromMs) / 1000 / done) * count) } }
+      return { firstLook: { part: most[0], seconds: roundUp(((clock.monotonic() - fromMs) / 1000 / done) * count) } }
     },
   }
 }

@@ -24,7 +24,7 @@ test('a node that has long been silent is still checked every ten seconds, so th
     answeredBefore: new Set(['alder']),
   })
   const schedule = createRoundSchedule({
-    clock: { now: () => world.now, sleep: async () => {} },
+    clock: { now: () => world.now, monotonic: () => world.now, sleep: async () => {} },
     budget: createBudget(600),
     watched: () => true,
     isConnected: () => true,
@@ -70,7 +70,11 @@ test('the first look reads everything at once, apart from what nobody waits for,
     { picture: assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyPicture) },
   )
   const schedule = createRoundSchedule({
-    clock: { now: () => 1_000_000_000, sleep: () => new Promise((done) => setTimeout(done, 50)) },
+    clock: {
+      now: () => 1_000_000_000,
+      monotonic: () => 1_000_000_000,
+      sleep: () => new Promise((done) => setTimeout(done, 50)),
+    },
     budget,
     watched: () => false,
     isConnected: () => true,

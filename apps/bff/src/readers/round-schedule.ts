@@ -99,7 +99,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     if (!deps.isConnected()) return
     if (hurried.has(kind)) return maySendAll(kind) ? readAllDue(kind) : undefined
     const watched = deps.watched()
-    for (let left = watched ? 1 : quietTurns; left > 0 && deps.budget.hasRoom(clock.now(), watched); left -= 1) {
+    for (let left = watched ? 1 : quietTurns; left > 0 && deps.budget.hasRoom(clock.monotonic(), watched); left -= 1) {
       const next = nextDue[kind]()
       if (!next) return
       await read(next)
@@ -139,7 +139,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     }
   }
 
-  const dueOf = (turns: readonly Turn[]) => turns.filter((turn) => dueAt(turn) <= clock.now())
+  const dueOf = (turns: readonly Turn[]) => turns.filter((turn) => dueAt(turn) <= clock.monotonic())
 
   /** Rounds are listed by importance: an earlier one that is due goes before a later one. */
   const queueOf = (kind: RoundKind) =>
@@ -153,7 +153,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
           .filter(({ last }) => !last || hurried.size === 0)
           .flatMap((round) => dueOf(turnsOf(round, now)).toSorted((a, b) => dueAt(a) - dueAt(b)))
       },
-      isDue: (turn) => dueAt(turn) <= clock.now(),
+      isDue: (turn) => dueAt(turn) <= clock.monotonic(),
       nodeOf: ({ target }) => nodeOf(target.id, context()),
     })
   const nextDue = { quick: queueOf('quick'), slow: queueOf('slow') }
@@ -172,19 +172,19 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     const every = everyMs(intervalsOf(round))
     const now = context()
     // While it is read, only something new makes the target due again.
-    const nextAtMs = clock.now() + every
+    const nextAtMs = clock.monotonic() + every
     const entry: Entry = { failures: entryOf(turn)?.failures ?? 0, nextAtMs, readAtMs: null, due: target.due }
     entries.set(keyOf(turn), entry)
     /** The last answer counts, also if it belongs to an earlier question than another one that is already there. */
     const settle = (next: Partial<Entry>) => void entries.set(keyOf(turn), Object.assign(entry, next))
     try {
       await round.read(target, now)
-      settle({ nextAtMs: clock.now() + every, readAtMs: clock.now(), failures: 0 })
+      settle({ nextAtMs: clock.monotonic() + every, readAtMs: clock.monotonic(), failures: 0 })
       deps.onRead(round)
     } catch (error) {
       if (now.signal.aborted) return
       if (error instanceof TooEarly) {
-        settle({ nextAtMs: clock.now() + backoffMs(1), failures: 0 })
+        settle({ nextAtMs: clock.monotonic() + backoffMs(1), failures: 0 })
         return
       }
       entry.failures += 1
@@ -193,7 +193,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       // Nor is a quick one that was held back because of another call, and so has not failed itself.
       const isSoon = round.urgent || (!round.slow && error instanceof CallPaused)
       const again = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
-      settle({ nextAtMs: clock.now() + (refused ? round.refusedRetryMs : again) })
+      settle({ nextAtMs: clock.monotonic() + (refused ? round.refusedRetryMs : again) })
       // A single guest or node that cannot be read is not a failure of the whole part.
       if (mostFail(round.part)) deps.onMostFailed(round.part, error)
     }
@@ -216,7 +216,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
         await atWork.get(key)
         const { failures = 0, readAtMs = 0 } = entryOf(turn) ?? {}
         // A target that fails keeps its back-off.
-        const isWanted = failures === 0 && readAtMs !== null && clock.now() - readAtMs >= withinMs
+        const isWanted = failures === 0 && readAtMs !== null && clock.monotonic() - readAtMs >= withinMs
         await (atWork.get(key) ?? (isWanted && !now.signal.aborted ? read(turn) : undefined))
       }
     })
@@ -250,7 +250,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
           const { signal } = context()
           for (const turn of turnsOf(round, context())) {
             const question = `${turn.target.id} ${turn.target.due}`
-            if (asked.has(question) || dueAt(turn) > clock.now()) continue
+            if (asked.has(question) || dueAt(turn) > clock.monotonic()) continue
             asked.set(
               question,
               read(turn).finally(() => asked.delete(question)),

@@ -130,6 +130,8 @@ function installHealth(app: FastifyInstance, registry: Registry) {
     const ready = registry
       .all()
       .some((cluster) => cluster.sharedPoller()?.readAt() || cluster.record.reading === 'sign-in')
+    if (registry.all().some((cluster) => cluster.isStalled()))
+      return reply.code(503).send({ ready: false, reason: 'Reading has stalled. Restart Steward.' })
     return reply.code(ready ? 200 : 503).send({ ready })
   })
 }

@@ -66,7 +66,7 @@ export function createCleanUps({ clock, log, store, service, executor, makePlan,
   }
 
   async function work() {
-    if (isStopped || clock.now() < dueAtMs) return
+    if (isStopped || clock.monotonic() < dueAtMs) return
     dueAtMs = Infinity
     const own = (await store.ofRunbooks(cleaning)).filter(({ planned }) => planned?.follows !== undefined)
     const followed = new Set(own.map(({ planned }) => planned?.follows))
@@ -82,7 +82,7 @@ export function createCleanUps({ clock, log, store, service, executor, makePlan,
   function tryAgain(error: unknown) {
     if (error instanceof TicketGone) return
     log.warn({ err: error }, 'a clean-up could not be scheduled yet')
-    dueAtMs = Math.min(dueAtMs, clock.now() + againMs)
+    dueAtMs = Math.min(dueAtMs, clock.monotonic() + againMs)
   }
 
   const look = () => (atWork = atWork.then(work).catch(tryAgain))

@@ -19,7 +19,7 @@ function clusterWith(rights: Rights, token: string | null = 'one') {
 }
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const runAt = (state: 'doing' | 'waiting') => ({ cluster: 'home', steps: [{ state }] }) as unknown as RunRecord
-const clock = { now: () => 0, sleep: async () => {} }
+const clock = { now: () => 0, monotonic: () => 0, sleep: async () => {} }
 
 test('the reading account follows only sent calls, and only where nothing is hidden from it', async () => {
   const follows = async (rights: Rights, state: 'doing' | 'waiting' = 'doing') =>

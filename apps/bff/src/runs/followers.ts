@@ -17,10 +17,10 @@ export function createFollowers(clock: Clock) {
 
   async function seesAll({ id, token }: { id: string; token: string }, api: PveApi): Promise<boolean> {
     const last = known.get(id)
-    if (last?.token === token && last.until > clock.now()) return last.sees
+    if (last?.token === token && last.until > clock.monotonic()) return last.sees
     const rights = (await api.call('accessPermissions', {})).data
     const sees = accessFilterOf('', rights, new Set()) === fullAccess
-    known.set(id, { token, sees, until: clock.now() + lifeMs })
+    known.set(id, { token, sees, until: clock.monotonic() + lifeMs })
     return sees
   }
 

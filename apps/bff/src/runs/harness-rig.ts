@@ -151,6 +151,7 @@ export function hurriedClock(): Clock {
   let ahead = 0
   return {
     now: () => systemClock.now() + ahead,
+    monotonic: () => systemClock.monotonic() + ahead,
     async sleep(ms, signal) {
       const real = Math.min(ms, 40)
       await systemClock.sleep(real, signal)

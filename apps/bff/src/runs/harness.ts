@@ -162,6 +162,7 @@ function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsF
     pve,
     proof: pve,
     now: () => seconds(clock),
+    monotonic: () => clock.monotonic() / 1000,
     sleep: (ms) => clock.sleep(ms),
     async save(run) {
       disk.text = JSON.stringify(run)

@@ -11,7 +11,7 @@ test('a part that is cancelled while it is being planned is left out and does no
   const notes: string[] = []
   const cluster = { freeze: null, clusterView: () => null, room: () => 100, publishRun() {} }
   const deps = {
-    clock: { now: () => 0, sleep: async () => {} },
+    clock: { now: () => 0, monotonic: () => 0, sleep: async () => {} },
     store: {
       childrenOf: async () => [],
       save: async () => {},

@@ -91,9 +91,9 @@ export function createPlannedStarts(deps: Deps): PlannedStarts {
     const cluster = deps.findCluster(record.cluster)
     if (!cluster) return { kind: 'wait', why: 'pve' }
     if (cluster.freeze) return { kind: 'wait', why: 'freeze' }
-    if (record.pausedFor !== 'time' && clock.now() - (lookedAtMs.get(record.id) ?? 0) < lookAgainMs)
+    if (record.pausedFor !== 'time' && clock.monotonic() - (lookedAtMs.get(record.id) ?? 0) < lookAgainMs)
       return { kind: 'wait', why: record.pausedFor ?? 'time' }
-    lookedAtMs.set(record.id, clock.now())
+    lookedAtMs.set(record.id, clock.monotonic())
     try {
       const made = await deps.makePlan(await deps.personOf(record), { runbook: record.runbook, input: record.input })
       if (planned.follows !== undefined) {

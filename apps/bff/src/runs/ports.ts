@@ -77,6 +77,7 @@ export function createPorts(deps: PortDeps, taken: Taken): Ports {
   const tell = () => deps.findCluster(record.cluster)?.publishRun(record)
   return {
     now: () => seconds(clock),
+    monotonic: () => clock.monotonic() / 1000,
     async sleep(ms) {
       if (deps.isStopping()) throw new PveAway('Steward is stopping; the run is taken up at its next start')
       await unlessOvertaken(overtaken, clock.sleep(ms, overtaken))

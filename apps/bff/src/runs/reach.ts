@@ -103,6 +103,7 @@ export function createDirectConnections(clock: Clock): DirectConnections {
     const transport = createTransport({
       endpoints: [{ name, host, port, fingerprint }],
       now: () => clock.now(),
+      monotonic: () => clock.monotonic(),
       isAllowedAddress,
     })
     try {
@@ -145,7 +146,7 @@ export function createDirectConnections(clock: Clock): DirectConnections {
   return {
     async reach(stranger, secrets, from) {
       const key = JSON.stringify(stranger)
-      const now = clock.now()
+      const now = clock.monotonic()
       let one = held.get(key)
       if (!one || now - one.signedInAtMs > ticketMs) {
         const opened = await open(stranger, secrets, from)
@@ -168,7 +169,7 @@ export function createDirectConnections(clock: Clock): DirectConnections {
     },
     async prune() {
       for (const [key, one] of held)
-        if (clock.now() - one.usedAtMs > idleMs) {
+        if (clock.monotonic() - one.usedAtMs > idleMs) {
           held.delete(key)
           await one.transport.close()
         }

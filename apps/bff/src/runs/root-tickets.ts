@@ -50,7 +50,7 @@ export function createRootTickets(clock: Clock): RootTickets {
     },
     put(run, user, auth, from = 0) {
       const now = clock.now()
-      held.set(run, { user, auth, untilMs: Math.max(now, from * 1000) + lifeMs, renewedAtMs: now })
+      held.set(run, { user, auth, untilMs: Math.max(now, from * 1000) + lifeMs, renewedAtMs: clock.monotonic() })
     },
     of(run, user) {
       const ticket = held.get(run)
@@ -62,11 +62,11 @@ export function createRootTickets(clock: Clock): RootTickets {
       for (const [run, ticket] of held) {
         const cluster = clusterOf(run)
         if (!cluster || isOver(ticket)) held.delete(run)
-        else if (clock.now() - ticket.renewedAtMs > renewAfterMs) {
+        else if (clock.monotonic() - ticket.renewedAtMs > renewAfterMs) {
           const renewed = await renewTicket(cluster.transport, ticket.auth, 'root@pam').catch(() => null)
           // The run may have ended in the meantime.
           if (renewed && held.get(run) === ticket)
-            held.set(run, { ...ticket, auth: renewed.auth, renewedAtMs: clock.now() })
+            held.set(run, { ...ticket, auth: renewed.auth, renewedAtMs: clock.monotonic() })
         }
       }
     },

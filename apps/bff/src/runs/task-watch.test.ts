@@ -25,6 +25,7 @@ test.each([
     const api = () => ({ call }) as unknown as PveApi
     const watch = createTaskWatch({
       now: () => now,
+      monotonic: () => now,
       async sleep(ms) {
         now += ms
       },

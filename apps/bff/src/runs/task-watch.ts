@@ -1,13 +1,13 @@
 import { toTaskEnd, type PveApi } from '@steward/pve-client'
 import { PveAway, type TaskEndNow } from '@steward/runbooks'
-import { seconds, type Clock } from '../clock.ts'
+import type { Clock } from '../clock.ts'
 import { asTrouble } from './errors.ts'
 import { taskEnd } from './wait-task.ts'
 
 type Waiter = {
   upid: string
   sinceMs: number
-  /** When its own node was last asked about it, or when it began to wait (Unix seconds). */
+  /** When its own node was last asked about it, or when it began to wait (monotonic clock). */
   askedAloneAt: number
   api: () => PveApi
   cancelled: () => boolean
@@ -25,7 +25,7 @@ const handful = 8
 const soonestMs = 500
 const shareOfAge = 0.4
 /** The cluster's list shows tasks of a node that does not answer as running for as long as that lasts. */
-const askAloneEverySec = 60
+const askAloneEveryMs = 60_000
 
 export type WaitOptions = {
   api: () => PveApi
@@ -52,14 +52,14 @@ export function createTaskWatch(clock: Clock): TaskWatch {
     while (group.size > 0) {
       const alone = group.size <= fewWaiters
       if (stopping) for (const waiter of group) waiter.fail(new PveAway('Steward is stopping'))
-      else await (alone ? askEach(group) : askList(group, seconds(clock)))
+      else await (alone ? askEach(group) : askList(group, clock.monotonic()))
       for (const waiter of group) if (waiter.cancelled()) waiter.done('cancelled')
       for (const waiter of group) {
         const node = waiter.offline()
         if (node !== null) waiter.fail(new PveAway(`${node} is offline`, { node }))
       }
       const most = alone ? fewMs : manyMs
-      const age = clock.now() - Math.max(...[...group].map(({ sinceMs }) => sinceMs))
+      const age = clock.monotonic() - Math.max(...[...group].map(({ sinceMs }) => sinceMs))
       const soon = Math.max(soonestMs, age * shareOfAge)
       if (group.size > 0) await clock.sleep(group.size > handful ? most : Math.min(soon, most))
     }
@@ -73,8 +73,8 @@ export function createTaskWatch(clock: Clock): TaskWatch {
         const leave = () => void group.delete(waiter)
         const waiter: Waiter = {
           upid,
-          sinceMs: clock.now(),
-          askedAloneAt: seconds(clock),
+          sinceMs: clock.monotonic(),
+          askedAloneAt: clock.monotonic(),
           api,
           cancelled,
           offline,
@@ -114,7 +114,7 @@ async function askList(group: ReadonlySet<Waiter>, now: number) {
     const { data } = await first.api().call('clusterTasks', {})
     const rows = new Map(data.map((row) => [row.upid, row.status ?? 'RUNNING']))
     // The list is limited, and shows tasks as running while their node does not answer, so the node itself is asked.
-    const alone = waiters.filter((waiter) => !rows.has(waiter.upid) || now - waiter.askedAloneAt >= askAloneEverySec)
+    const alone = waiters.filter((waiter) => !rows.has(waiter.upid) || now - waiter.askedAloneAt >= askAloneEveryMs)
     for (const waiter of alone) waiter.askedAloneAt = now
     await askEach(alone)
     for (const waiter of waiters) {

@@ -16,17 +16,17 @@ export type Guessing = {
   accepted(account: string, address: string): void
 }
 
-export function createGuessing(clock: Pick<Clock, 'now'>): Guessing {
+export function createGuessing(clock: Pick<Clock, 'monotonic'>): Guessing {
   const failures = new Map<string, number[]>()
   const known = new Set<string>()
-  const recent = (account: string) => (failures.get(account) ?? []).filter((at) => clock.now() - at < windowMs)
+  const recent = (account: string) => (failures.get(account) ?? []).filter((at) => clock.monotonic() - at < windowMs)
   return {
     check(account, address) {
       if (recent(account).length >= maxFailures && !known.has(`${account} ${address}`))
         throw new TooManyAttempts('Too many refused sign-ins with this account. Try again in ten minutes.')
     },
     refused(account) {
-      const times = [...recent(account), clock.now()].slice(-maxFailures)
+      const times = [...recent(account), clock.monotonic()].slice(-maxFailures)
       failures.delete(account)
       failures.set(account, times)
       const [oldest] = failures.keys()

@@ -32,7 +32,7 @@ test.each(['during the call', 'later'])(
     const cluster = { record: { id: 'home' }, transport: transport as unknown as PveTransport } as Cluster
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     const openId = createOpenId({
-      clock: { now: () => 0, sleep: async () => {} },
+      clock: { now: () => 0, monotonic: () => 0, sleep: async () => {} },
       registry: { get: () => cluster } as unknown as Registry,
     })
     const { id } = await openId.begin(cluster, {

@@ -49,7 +49,7 @@ export function createOpenId({ clock, registry }: { clock: Clock; registry: Regi
       if (!parsed || !['https:', 'http:'].includes(parsed.protocol))
         throw new AppError('pve-garbled', 'PVE has answered with something else than a web address.')
       for (const [id, { untilMs }] of pending)
-        if (untilMs < clock.now() || pending.size >= pendingAtMost) pending.delete(id)
+        if (untilMs < clock.monotonic() || pending.size >= pendingAtMost) pending.delete(id)
       const id = randomBytes(32).toString('base64url')
       pending.set(id, {
         cluster: cluster.record.id,
@@ -59,14 +59,14 @@ export function createOpenId({ clock, registry }: { clock: Clock; registry: Regi
         state: parsed.searchParams.get('state'),
         redirectUrl,
         from,
-        untilMs: clock.now() + openIdLifeMs,
+        untilMs: clock.monotonic() + openIdLifeMs,
       })
       return { id, url }
     },
     async finish(id = '', { code, state, error, description }) {
       const held = pending.get(id)
       pending.delete(id)
-      if (!held || held.untilMs < clock.now() || state === undefined || state !== held.state)
+      if (!held || held.untilMs < clock.monotonic() || state === undefined || state !== held.state)
         throw new AppError(
           'openid-expired',
           'This sign-in took longer than ten minutes, was used already, or was begun in another browser.',

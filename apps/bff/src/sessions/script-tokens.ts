@@ -34,16 +34,16 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     const key = createHash('sha256').update(`${cluster.record.id}\n${token}`).digest('hex')
     const held = remembered.get(key)
     const { count } = cluster.newObjects
-    if (held && held.untilMs > clock.now() && (held.access === null || held.count === count))
+    if (held && held.untilMs > clock.monotonic() && (held.access === null || held.count === count))
       return held.access ?? refuse()
     // Without PVE nothing new can appear, and monitoring must be able to learn that PVE does not answer.
     const isAway = () => cluster.sharedPoller()?.facts().connection.state === 'away'
     if (held?.access && isAway()) return held.access
     // A token that PVE has accepted before is not a guess.
     if (!held?.access) {
-      asked = asked.filter((at) => at > clock.now() - 60_000)
+      asked = asked.filter((at) => at > clock.monotonic() - 60_000)
       if (asked.length >= maxNewPerMinute) throw new TooManyAttempts('Too many different tokens in the last minute.')
-      asked.push(clock.now())
+      asked.push(clock.monotonic())
     }
     if (remembered.size >= maxRemembered) {
       for (const [known, { access }] of remembered) if (access === null) remembered.delete(known)
@@ -52,11 +52,11 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     try {
       const user = token.split('!')[0] ?? ''
       const { access } = await readAccess(cluster, user, cluster.api({ kind: 'token', token }), clock)
-      remembered.set(key, { untilMs: clock.now() + answerLifeMs, access, count })
+      remembered.set(key, { untilMs: clock.monotonic() + answerLifeMs, access, count })
       return access
     } catch (error) {
       if (!(error instanceof PveError) || error.kind !== 'unauthorized') throw error
-      remembered.set(key, { untilMs: clock.now() + answerLifeMs, access: null, count })
+      remembered.set(key, { untilMs: clock.monotonic() + answerLifeMs, access: null, count })
       return refuse()
     }
   }

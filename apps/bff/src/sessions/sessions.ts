@@ -124,6 +124,9 @@ export async function createSessions(deps: {
   const isOver = (session: LiveSession) => {
     const now = clock.now()
     if (session.run !== null) return now > session.absoluteEndMs
+    // A clock that was set back must not extend a session by the size of the jump.
+    session.lastSeenAtMs = Math.min(session.lastSeenAtMs, now)
+    session.absoluteEndMs = Math.min(session.absoluteEndMs, now + sessionLimits.absoluteMs)
     const known = ![...session.holders.values()].some((holder) => holder.auth !== null)
     return (
       now > session.absoluteEndMs ||
@@ -251,7 +254,8 @@ export async function createSessions(deps: {
     expire: () => drop([...sessions.values()].filter(isOver)),
     async saveSeen() {
       for (const session of sessions.values())
-        if (session.lastSeenAtMs - (savedSeen.get(session) ?? 0) > sessionLimits.seenLagMs) await api.save(session)
+        if (Math.abs(session.lastSeenAtMs - (savedSeen.get(session) ?? 0)) > sessionLimits.seenLagMs)
+          await api.save(session)
     },
     async save(session) {
       if (session.terminal) return

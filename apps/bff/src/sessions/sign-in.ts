@@ -68,13 +68,13 @@ export function createSignIn(deps: { clock: Clock; registry: Registry; sessions:
         'second-factor-unsupported',
         'This account only has a security key. PVE accepts those only on its own page; add a TOTP or recovery codes to use Steward.',
       )
-    for (const [id, held] of challenges) if (held.untilMs < clock.now()) challenges.delete(id)
+    for (const [id, held] of challenges) if (held.untilMs < clock.monotonic()) challenges.delete(id)
     const id = randomBytes(18).toString('base64url')
     challenges.set(id, {
       cluster: cluster.record.id,
       user: result.username,
       challenge: result.challenge,
-      untilMs: clock.now() + challengeLifeMs,
+      untilMs: clock.monotonic() + challengeLifeMs,
     })
     return { kind: 'second-factor', challenge: id, methods, unsupported }
   }
@@ -82,9 +82,9 @@ export function createSignIn(deps: { clock: Clock; registry: Registry; sessions:
   return {
     realms(cluster) {
       const held = asked.get(cluster)
-      if (held && clock.now() - held.atMs < realmsLifeMs) return held.answer
+      if (held && clock.monotonic() - held.atMs < realmsLifeMs) return held.answer
       const answer = readRealms(cluster)
-      asked.set(cluster, { atMs: clock.now(), answer })
+      asked.set(cluster, { atMs: clock.monotonic(), answer })
       return answer
     },
     async start(cluster, { username, realm, password }, address) {
@@ -104,7 +104,7 @@ export function createSignIn(deps: { clock: Clock; registry: Registry; sessions:
     async answer(id, method, response, address) {
       const held = challenges.get(id)
       challenges.delete(id)
-      if (!held || held.untilMs < clock.now())
+      if (!held || held.untilMs < clock.monotonic())
         throw new AppError('second-factor-expired', 'The second step took too long. Start again with the password.')
       const cluster = registry.get(held.cluster)
       try {
@@ -140,7 +140,8 @@ async function keepHolder(deps: { clock: Clock; registry: Registry; log: Log }, 
   if (!cluster || !holder.auth) return
   const age = clock.now() - holder.ticketAtMs
   try {
-    if (age > renewAfterMs) {
+    // After the clock was set back, the ticket may be of any age.
+    if (age > renewAfterMs || age < 0) {
       const renewed = await renewTicket(cluster.transport, holder.auth, holder.user)
       holder.auth = renewed.auth
       holder.ticketAtMs = clock.now()

@@ -9,13 +9,18 @@ import { createApi, createTransport, signIn, type RawCall } from '@steward/pve-c
 import type { Simulator } from '../../../../tools/start-simulator.ts'
 import { buildApp, type Steward } from '../app.ts'
 import { openCertificate } from '../certificate/service.ts'
-import type { Clock } from '../clock.ts'
+import { systemClock, type Clock } from '../clock.ts'
 import { readConfig, type Config } from '../config.ts'
 import { createLog } from '../log.ts'
 import { openDatabase } from '../store/database.ts'
 import { openSeal } from '../store/seal.ts'
 
-export type TestClock = Clock & { jump(seconds: number): void }
+export type TestClock = Clock & {
+  /** Lets this much time pass at once. */
+  jump(seconds: number): void
+  /** Sets the wall clock forward or back, as NTP does. No time passes. */
+  setWallClock(bySeconds: number): void
+}
 
 /** Real time with an offset that a test can move. Short waits are shortened, so that loops run often. */
 /** Waits up to this length end after at most a tenth of a second; longer ones wait for their time. */
@@ -24,17 +29,20 @@ const shortMs = 5000
 export function testClock(): TestClock {
   let offset = 0
   const sleepers = new Set<{ untilMs: number; wake: () => void }>()
-  const now = () => Date.now() + offset
+  let wallOffset = 0
+  const monotonic = () => systemClock.monotonic() + offset
   return {
-    now,
+    now: () => Date.now() + offset + wallOffset,
+    monotonic,
+    setWallClock: (bySeconds) => void (wallOffset += bySeconds * 1000),
     jump(seconds) {
       offset += seconds * 1000
-      for (const { untilMs, wake } of sleepers) if (untilMs <= now()) wake()
+      for (const { untilMs, wake } of sleepers) if (untilMs <= monotonic()) wake()
     },
     sleep: (ms, signal) =>
       new Promise((done) => {
         if (signal?.aborted) return done()
-        const sleeper = { untilMs: now() + ms, wake }
+        const sleeper = { untilMs: monotonic() + ms, wake }
         const timer = setTimeout(wake, ms <= shortMs ? Math.min(ms, 100) : ms)
         function wake() {
           clearTimeout(timer)

@@ -36,7 +36,11 @@ export async function watch({ scenario, args = [], addresses }: WatchOptions): P
   const transport = createTransport({ endpoints: simulator.nodes.slice(0, addresses) })
   const api = createApi(transport, { kind: 'token', token: simulator.readingToken })
   let aheadMs = 0
-  const clock: Clock = { ...systemClock, now: () => systemClock.now() + aheadMs }
+  const clock: Clock = {
+    ...systemClock,
+    now: () => systemClock.now() + aheadMs,
+    monotonic: () => systemClock.monotonic() + aheadMs,
+  }
   let picture: Picture = emptyPicture
   let observed: Observed = nothingObserved
   return {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { TaskRow, VersionKind, VersionSettings } from '@steward/contracts'
-import { seconds, type Clock } from '../clock.ts'
+import type { Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { Log } from '../log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
@@ -20,7 +20,7 @@ export type VersionKeeper = {
   refresh(cluster: Cluster, objects: readonly Objects[], withinSec: number): Promise<void>
   /** Saves when the present settings were last read: later changes were made after that. */
   close(): Promise<void>
-  sweep(): Promise<void>
+  sweep(now: number): Promise<void>
 }
 
 type Deps = { clock: Clock; log: Log; store: VersionStore; clusters: () => readonly Cluster[] }
@@ -46,7 +46,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
   const known = new Map<string, Known>()
   let atWork: Promise<void> | null = null
   let isClosed = false
-  let savedMs = clock.now()
+  let savedMs = clock.monotonic()
   let sweptMs = 0
 
   function knownOf({ record: { id } }: Cluster): Known {
@@ -132,7 +132,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
   }
 
   async function save() {
-    savedMs = clock.now()
+    savedMs = clock.monotonic()
     for (const [cluster, { compared }] of known)
       for (const source of sources) {
         const times = new Map<string, number>()
@@ -154,7 +154,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     }
     const present = new Set(clusters().map(({ record: { id } }) => id))
     for (const id of known.keys()) if (!present.has(id)) known.delete(id)
-    if (clock.now() - savedMs >= saveMs) await save()
+    if (clock.monotonic() - savedMs >= saveMs) await save()
   }
 
   const settled = () => atWork ?? Promise.resolve()
@@ -187,10 +187,10 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
       await settled()
       await save()
     },
-    async sweep() {
-      if (clock.now() - sweptMs < sweepMs) return
-      sweptMs = clock.now()
-      await store.removeOlderThan(seconds(clock) - keptSec)
+    async sweep(now) {
+      if (clock.monotonic() - sweptMs < sweepMs) return
+      sweptMs = clock.monotonic()
+      await store.removeOlderThan(now - keptSec)
     },
   }
   return keeper

@@ -13,6 +13,7 @@ export function Banners({ cluster }: { cluster: string | null }) {
     <>
       <SessionBanner />
       {cluster !== null && <StewardBanner />}
+      {cluster !== null && <StalledBanner />}
       {cluster !== null && <ConnectionBanner cluster={cluster} />}
       {cluster !== null && <SaveBanner />}
       {cluster !== null && <FreezeBanner cluster={cluster} />}
@@ -42,6 +43,11 @@ function StewardBanner() {
   // An app that was opened without a connection shows what may be days old.
   const time = formatMoment(readAt ?? stream.since, locale)
   return <Banner kind="stale">{t('shell:bannerSteward', { age, time })}</Banner>
+}
+
+function StalledBanner() {
+  const t = useT()
+  return useCluster().facts?.isStalled ? <Banner kind="critical">{t('shell:bannerStalled')}</Banner> : null
 }
 
 function SaveBanner() {

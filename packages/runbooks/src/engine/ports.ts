@@ -56,6 +56,8 @@ export type Ports = {
   proof: PveReader
   /** Unix seconds. */
   now(): number
+  /** Seconds on a clock that never jumps, for time-outs. */
+  monotonic(): number
   sleep(ms: number): Promise<void>
   /** Resolves after it was written: a crash right after loses nothing. */
   save(run: RunRecord): Promise<void>

@@ -291,13 +291,13 @@ const withoutProgressSec = 50
 
 /** Why the step's effect has not shown, once that reason has stayed the same for too long; null when it shows. */
 async function awaitEffect({ step, record, ports }: Doing): Promise<Said | null> {
-  const until = ports.now() + (step.waitSec ?? verifySec)
-  let last = { key: '', since: ports.now() }
+  const until = ports.monotonic() + (step.waitSec ?? verifySec)
+  let last = { key: '', since: ports.monotonic() }
   for (;;) {
     const problem = await step.verify(ports.proof, record.before)
     if (problem === null) return null
-    if (problem.key !== last.key) last = { key: problem.key, since: ports.now() }
-    if (ports.now() >= Math.min(until, last.since + withoutProgressSec)) return problem
+    if (problem.key !== last.key) last = { key: problem.key, since: ports.monotonic() }
+    if (ports.monotonic() >= Math.min(until, last.since + withoutProgressSec)) return problem
     await ports.sleep(betweenLooksMs)
   }
 }
@@ -349,7 +349,7 @@ async function isAsBefore({ step, record, ports }: Doing): Promise<boolean> {
 /** Reads the result until it is as requested, or the time is over. */
 async function settle(doing: Doing): Promise<StepResult> {
   const { run, step, record, ports } = doing
-  const until = ports.now() + (step.waitSec ?? verifySec)
+  const until = ports.monotonic() + (step.waitSec ?? verifySec)
   for (;;) {
     const problem = await step.verify(ports.proof, record.before)
     if (problem === null) return close(doing, 'done')
@@ -362,7 +362,7 @@ async function settle(doing: Doing): Promise<StepResult> {
     }
     const abortReason = (await step.abortReason?.(ports.proof)) ?? null
     if (abortReason) return fail(doing, { says: abortReason, words: null, doubtful: false })
-    if (ports.now() >= until) {
+    if (ports.monotonic() >= until) {
       if (!step.optional) {
         await noteFailed(doing)
         return fail(doing, { says: problem, words: null, doubtful: false })

@@ -105,6 +105,7 @@ export function openToy(steps: readonly Step[], make: (known: Known) => readonly
       pve: noReader,
       proof: noReader,
       now: () => toy.now,
+      monotonic: () => toy.now,
       async sleep(ms) {
         toy.now += ms / 1000
         toy.onSleep()

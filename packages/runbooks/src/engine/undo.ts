@@ -163,11 +163,11 @@ async function followBack({ record, ports }: TakeBack, upid: string): Promise<Sa
 
 /** Whatever the answer was, the present state decides. */
 async function problemOf({ record, undo, ports }: TakeBack, against: Said | null): Promise<Said | null> {
-  const until = ports.now() + (against === null ? seenSec : 0)
+  const until = ports.monotonic() + (against === null ? seenSec : 0)
   for (;;) {
     const problem = await undo.verify(ports.proof, record.before)
     if (problem === null) return null
-    if (ports.now() >= until) return undo.failure ?? against ?? problem
+    if (ports.monotonic() >= until) return undo.failure ?? against ?? problem
     await ports.sleep(betweenLooksMs)
   }
 }

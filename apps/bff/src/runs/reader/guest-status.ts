@@ -33,15 +33,19 @@ export function whenAway(error: unknown): null {
   throw error
 }
 
-async function readVm(api: PveApi, at: { node: string; vmid: number }, clock: Pick<Clock, 'now'>): Promise<GuestNow> {
-  const askedMs = clock.now()
+async function readVm(
+  api: PveApi,
+  at: { node: string; vmid: number },
+  clock: Pick<Clock, 'monotonic'>,
+): Promise<GuestNow> {
+  const askedMs = clock.monotonic()
   const { data } = await api.call('qemuStatus', at)
   return {
     ...at,
     ...shared(data, at.vmid),
     kind: 'qemu',
     qmp: data.qmpstatus ?? null,
-    qemuAnswers: currentOf(data, clock.now() - askedMs).qemuAnswers,
+    qemuAnswers: currentOf(data, clock.monotonic() - askedMs).qemuAnswers,
   }
 }
 

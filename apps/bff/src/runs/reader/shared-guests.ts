@@ -31,7 +31,7 @@ export function createSharedGuests(api: () => PveApi, clock: Clock): SharedGuest
 function shared<T>(clock: Clock, read: () => Promise<T>): () => Promise<T> {
   let held: { atMs: number; value: Promise<T> } | null = null
   return async () => {
-    if (!held || clock.now() - held.atMs > lifeMs) held = { atMs: clock.now(), value: read() }
+    if (!held || clock.monotonic() - held.atMs > lifeMs) held = { atMs: clock.monotonic(), value: read() }
     try {
       return await held.value
     } catch (error) {

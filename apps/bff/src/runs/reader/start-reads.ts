@@ -56,14 +56,15 @@ export function startReads(look: Look): StartReads {
       return isMapped && [...checks, ...errors].every(({ severity }) => severity !== 'error')
     },
     async findVolume({ node, storage, volid }) {
-      const askedMs = clock.now()
+      const askedMs = clock.monotonic()
       try {
         await api().call('storageVolume', { node, storage, volume: volid }, { timeoutMs: answersWithinMs })
         return 'there'
       } catch (error) {
         whenUntold(error)
         if (error instanceof PveError && error.kind === 'forbidden') return 'hidden'
-        const isSure = error instanceof PveError && error.kind === 'failed' && clock.now() - askedMs < surelyLookedMs
+        const isSure =
+          error instanceof PveError && error.kind === 'failed' && clock.monotonic() - askedMs < surelyLookedMs
         if (!isSure) return null
         if (error.reason.includes(`storage '${storage}' does not exist`)) return 'no-storage'
         if (/^storage '[^']+' is (?:disabled|not available on node)/.test(error.reason)) return 'disabled'

@@ -13,8 +13,8 @@ export function readUnread({ api, asked, clock, picture }: Pick<Look, 'api' | 'a
   let last: { atMs: number; picture: Promise<Picture> } | null = null
   return async (): Promise<Picture | null> => {
     if (picture().nodes.size > 0) return null
-    if (!last || clock.now() - last.atMs > keptMs)
-      last = { atMs: clock.now(), picture: asked(async () => (await lookQuickly(api(), clock)).picture()) }
+    if (!last || clock.monotonic() - last.atMs > keptMs)
+      last = { atMs: clock.monotonic(), picture: asked(async () => (await lookQuickly(api(), clock)).picture()) }
     return last.picture
   }
 }

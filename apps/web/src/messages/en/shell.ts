@@ -54,6 +54,7 @@ export const shell = {
   bannerAwayNow: 'Cluster unreachable for {{age}}. Retrying now.',
   bannerCertificate: 'Certificate of {{endpoint}} changed. Compare the fingerprint.',
   bannerCertificateLink: 'Compare',
+  bannerStalled: 'Steward has stopped reading this cluster, so what you see is out of date. Restart Steward.',
   bannerSave: 'Steward cannot write to its data directory. Check free space and permissions.',
   bannerJoined: 'This node has joined {{cluster}}, which is already in Steward. Remove this connection.',
   bannerJoinedLink: 'Clusters',

@@ -54,6 +54,7 @@ export const shell = translationOf<typeof english>()({
   bannerAwayNow: '集群已 {{age}}无法连接，正在重试。',
   bannerCertificate: '{{endpoint}} 的证书已变更，请核对指纹。',
   bannerCertificateLink: '核对',
+  bannerStalled: 'Steward 已停止读取此集群，显示的内容已过时。请重启 Steward。',
   bannerSave: 'Steward 无法写入数据目录，请检查可用空间和权限。',
   bannerJoined: '该节点已加入 {{cluster}}，该集群已在 Steward 中。请删除此连接。',
   bannerJoinedLink: '集群',
