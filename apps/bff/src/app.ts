@@ -88,6 +88,8 @@ function choresOf(parts: Parts): Chore[] {
       work: () => runs.roots.keepAlive((run) => registry.find(runs.executor.live(run)?.cluster ?? '')),
     },
     { everyMs: minute, work: () => parts.signIn.keepAlive() },
+    { everyMs: 4 * second, quietMs, work: () => parts.ownData.check() },
+    { everyMs: minute, work: () => parts.ownData.nightly.runIfDue() },
     { everyMs: minute, work: () => certificate?.look() },
     { everyMs: 10 * minute, work: () => runs.secrets.sweep() },
     { everyMs: 10 * minute, work: () => runs.directConnections.prune() },

@@ -38,5 +38,8 @@ export function createLog(level: string, sink?: DestinationStream): Logger {
 /** Type, message and stack, without the extra properties that libraries add to their errors. */
 const safeError = (error: Error) => {
   const { type, message, stack } = stdSerializers.err(error)
-  return { type, message, stack }
+  // A full disk is no bug, and the stack would only fill it further.
+  return 'code' in error && (error.code === 'SQLITE_FULL' || error.code === 'ENOSPC')
+    ? { type, message }
+    : { type, message, stack }
 }

@@ -1,13 +1,23 @@
 import process from 'node:process'
 import type { Steward } from './app.ts'
 import { ConfigError } from './config.ts'
-import { serve, type Served } from './serve.ts'
+import { serve, type KeyNotice, type Served } from './serve.ts'
+import { describeKeyProblem } from './store/seal.ts'
 
 /** Runs the server until it is stopped. Known problems end with a sentence and exit code 1. */
 async function main() {
-  const served = await serve(process.env)
-  stopOnSignal(served.steward)
+  let served: Served | null = null
+  stopOnSignal(() => served?.steward ?? null)
+  served = await serve(process.env, askForKey)
   greet(served)
+}
+
+function askForKey({ file, problem, url, code }: KeyNotice) {
+  console.log(
+    `\n  Steward is at ${url}\n\n  ${describeKeyProblem(file, problem)} Until it is fixed, nothing is monitored.`,
+  )
+  console.log('  Put the right key there, and Steward continues with all its data. Or restore a backup.')
+  console.log(`  If the key is lost, open ${url} and enter this code to create a new one:\n\n      ${code}\n`)
 }
 
 function greet({ steward, url }: Served) {
@@ -20,10 +30,11 @@ function greet({ steward, url }: Served) {
     )
 }
 
-function stopOnSignal(steward: Steward) {
+function stopOnSignal(running: () => Steward | null) {
   let stopping = false
   const stop = () => {
-    if (stopping) process.exit(0)
+    const steward = running()
+    if (stopping || !steward) process.exit(0)
     stopping = true
     void steward.close().finally(() => process.exit(0))
   }

@@ -19,6 +19,7 @@ import { createHub } from './live/hub.ts'
 import { createNotifications, type Notifications } from './notifications/area.ts'
 import { createOutside } from './outside/outside.ts'
 import { createReleases, type Releases } from './outside/releases.ts'
+import { createOwnData, type OwnDataArea } from './own-data/area.ts'
 import { createConsoles } from './pass-through/consoles.ts'
 import { createUploads } from './pass-through/uploads.ts'
 import { cookies } from './plugins/cookies.ts'
@@ -106,7 +107,18 @@ export async function createParts(deps: AppDeps) {
     proxy: config.playedOutside,
   })
   const storedBoards = boardStore(database, seal)
-  const devices = createDevices({ clock, store: storedBoards })
+  const devices: Devices = createDevices({
+    clock,
+    seal,
+    store: storedBoards,
+    onRollback: (unpaired) => ownData.rollbacks.noteNewerKey(unpaired),
+  })
+  const ownData: OwnDataArea = await createOwnData({
+    ...deps,
+    note,
+    unpairDevices: () => devices.unpairAll(),
+    clusters: () => registry.all(),
+  })
   const channel = createChannelService({
     clock,
     audit,
@@ -132,7 +144,7 @@ export async function createParts(deps: AppDeps) {
     findings: findingStore(database),
     freezes,
     connections: connectionStore(database, seal),
-    own: ownInput({ notifications, releases, devices, runs }),
+    own: ownInput({ ownData, notifications, releases, devices, runs }),
     renumbered: (cluster) => readRenumbered(runs.store, cluster),
     onJudged: () => notifications.notifier.round(),
     ticketOf: (cluster, user) => sessions.ticketOf(cluster, user),
@@ -187,7 +199,7 @@ export async function createParts(deps: AppDeps) {
     }),
     access: createAccessKeeper({ clock, log, registry, hub, sessions }),
     audit,
-    backups: createOwnBackups(config),
+    backups: createOwnBackups(config, database),
     channel,
     consoles,
     cookies: jar,
@@ -199,6 +211,7 @@ export async function createParts(deps: AppDeps) {
     note,
     notifications,
     outside,
+    ownData,
     recorder: createRecorder({
       clock,
       log,
@@ -223,15 +236,22 @@ export async function createParts(deps: AppDeps) {
 
 export type Parts = Awaited<ReturnType<typeof createParts>>
 
-type OwnSources = { notifications: Notifications; releases: Releases; devices: Devices; runs: Runs }
+type OwnSources = {
+  ownData: OwnDataArea
+  notifications: Notifications
+  releases: Releases
+  devices: Devices
+  runs: Runs
+}
 
 /** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
 const ownInput =
-  ({ notifications, releases, devices, runs }: OwnSources) =>
+  ({ ownData, notifications, releases, devices, runs }: OwnSources) =>
   (cluster: string, isHome: boolean): OwnInput => ({
     failingTargets: isHome ? notifications.notifier.failing() : nothingOwn.failingTargets,
     newerVersions: isHome ? releases.newer() : nothingOwn.newerVersions,
     lockedDevices: isHome ? devices.locked() : nothingOwn.lockedDevices,
+    ownData: isHome ? ownData.ruleInput() : nothingOwn.ownData,
     plannedChanges: runs.plannedTrouble.of(cluster),
     removedGuests: runs.removedGuests.of(cluster),
     stoppingNodes: runs.executor.stoppingNodes(cluster),

@@ -1,14 +1,20 @@
 import { join } from 'node:path'
+import type { MissingKey } from '@steward/contracts'
+import type { FastifyInstance } from 'fastify'
 import { buildApp, type Steward } from './app.ts'
 import { openCertificate } from './certificate/service.ts'
 import { systemClock } from './clock.ts'
 import { ConfigError, readConfig, type Config } from './config.ts'
 import { createLog } from './log.ts'
 import { openWebFiles } from './plugins/web-files.ts'
-import { openDatabase } from './store/database.ts'
+import { findKeyProblem } from './store/data-key.ts'
+import { connectionOf, openDatabase } from './store/database.ts'
+import { errorCode, explainFileError } from './store/file-errors.ts'
 import { holdData } from './store/hold-data.ts'
 import { migrations } from './store/migrations.ts'
+import { finishRestore } from './store/put-back.ts'
 import { openSeal } from './store/seal.ts'
+import { removeLeftovers } from './store/work-folder.ts'
 import { build } from './version.ts'
 
 /** In the bundle, it is in the folder of this code. */
@@ -16,36 +22,64 @@ const builtWeb = import.meta.filename.endsWith('.js') ? 'web.db' : '../../web/di
 
 export type Served = { steward: Steward; url: string }
 
-/** Reads the settings, builds the server and listens. Known problems are thrown as a `ConfigError` with a sentence. */
-export async function serve(env: Readonly<Record<string, string | undefined>>): Promise<Served> {
+/** Shown in the terminal while Steward waits for its key. */
+export type KeyNotice = MissingKey & { url: string; code: string }
+
+/**
+ * Reads the settings, builds the server and listens. Without its key, this resolves only after the key is back or has
+ * been replaced. Known problems are thrown as a `ConfigError` with a sentence.
+ */
+export async function serve(
+  env: Readonly<Record<string, string | undefined>>,
+  onMissingKey: (notice: KeyNotice) => void = () => {},
+): Promise<Served> {
   const config = readConfig(env)
-  const log = createLog(config.logLevel)
   holdData(config.dataDir)
-  const database = await openDatabase(config.dataDir, migrations, build?.hash)
-  const certificate = await openCertificate(config, systemClock)
-  const web = openWebFiles(join(import.meta.dirname, builtWeb))
-  const steward = await buildApp({
-    config,
-    clock: systemClock,
-    log,
-    database,
-    seal: openSeal(config.dataDir, config.keyFile),
-    certificate,
-    web,
-    build: web?.build ?? 'none',
-  })
   try {
-    await steward.app.listen({ host: config.host, port: config.port })
+    return await start(config, onMissingKey)
   } catch (error) {
-    await steward.close()
-    throw asConfigError(error, config)
+    const isOfData = /^(SQLITE_|ENOSPC|EDQUOT|EROFS|EACCES)/.test(errorCode(error))
+    throw isOfData ? explainFileError(error, config.dataDir) : error
   }
-  return { steward, url: urlOf(config, steward, certificate !== null) }
 }
 
-function urlOf(config: Config, steward: Steward, secure: boolean): string {
-  const address = steward.app.server.address()
-  const port = typeof address === 'object' && address !== null ? address.port : config.port
+async function start(config: Config, onMissingKey: (notice: KeyNotice) => void): Promise<Served> {
+  const log = createLog(config.logLevel)
+  await removeLeftovers(config.dataDir)
+  const database = await openDatabase(config.dataDir, migrations, build?.hash)
+  await finishRestore(config, connectionOf(database))
+  const certificate = await openCertificate(config, systemClock)
+  // A server closes the web files when it ends.
+  const parts = () => {
+    const web = openWebFiles(join(import.meta.dirname, builtWeb))
+    return { config, clock: systemClock, log, database, certificate, web, build: web?.build ?? 'none' }
+  }
+  let { port } = config
+  async function listen(app: FastifyInstance, close: () => Promise<void>): Promise<string> {
+    try {
+      await app.listen({ host: config.host, port })
+    } catch (error) {
+      await close()
+      throw asConfigError(error, config)
+    }
+    const address = app.server.address()
+    if (typeof address === 'object' && address !== null) port = address.port
+    return urlOf(config, port, certificate !== null)
+  }
+
+  const missingKey = findKeyProblem(config, connectionOf(database))
+  if (missingKey) {
+    const { buildKeyRecovery } = await import('./own-data/key-recovery.ts')
+    const recovery = await buildKeyRecovery(parts())
+    onMissingKey({ ...missingKey, code: recovery.code, url: await listen(recovery.app, () => database.destroy()) })
+    await recovery.resolved()
+    await recovery.app.close()
+  }
+  const steward = await buildApp({ ...parts(), seal: openSeal(config.dataDir, config.keyFile) })
+  return { steward, url: await listen(steward.app, () => steward.close()) }
+}
+
+function urlOf(config: Config, port: number, secure: boolean): string {
   const host = config.host === '0.0.0.0' || config.host === '::' ? 'localhost' : config.host
   return `${secure ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${port}`
 }

@@ -6,6 +6,11 @@ import type { Said } from './runs.ts'
  */
 export const errorCodes = {
   internal: { status: 500, retry: false },
+  /** The disk with Steward's own data. */
+  'disk-full': { status: 507, retry: true },
+  'data-unwritable': { status: 500, retry: false },
+  'data-damaged': { status: 500, retry: false },
+  'key-missing': { status: 503, retry: true },
   'bad-input': { status: 400, retry: false },
   'not-found': { status: 404, retry: false },
   'signed-out': { status: 401, retry: false },

@@ -139,6 +139,11 @@ export const routes = {
   readAbout: { method: 'GET', path: '/api/about' },
   saveReleaseFeed: { method: 'PUT', path: '/api/about/releases' },
   makeBackup: { method: 'POST', path: '/api/about/backups' },
+  readOwnData: { method: 'GET', path: '/api/about/data' },
+  saveNightlyBackup: { method: 'PUT', path: '/api/about/nightly-backup' },
+  runNightlyBackup: { method: 'POST', path: '/api/about/nightly-backup/run' },
+  dismissDataNotice: { method: 'DELETE', path: '/api/about/notices/:notice' },
+  replaceKey: { method: 'POST', path: '/api/about/key' },
   listAudit: { method: 'GET', path: '/api/audit' },
   checkAudit: { method: 'GET', path: '/api/audit/check' },
 

@@ -1,3 +1,5 @@
+import type { MissingKey, OwnDataNotices } from './own-data.ts'
+
 /** The user of the session, and their permissions. */
 export type Session = {
   /** Full PVE user id, e.g. "lena@pve". */
@@ -52,6 +54,10 @@ export type SessionState = {
   otherSessions: number
   /** This browser's session was ended because its user signed in too often on other devices. */
   replaced: boolean
+  /** Only with a session. */
+  ownData?: OwnDataNotices
+  /** Only while Steward cannot decrypt its secrets. No other route works then, except `replaceKey`. */
+  missingKey?: MissingKey
 }
 
 /** The data of a cluster that the sign-in page may show before a sign-in. */

@@ -180,6 +180,8 @@ export type RuleInput = {
   newerVersions: Read<readonly string[]>
   /** Shared tablets whose key was copied; like the targets, only in the first cluster. */
   lockedDevices: Read<readonly { id: string; name: string }[]>
+  /** The state of Steward's own data; null where nothing is wrong. Like the targets, only in the first cluster. */
+  ownData: Read<{ fullFolder: string | null; backupFailure: string | null; rolledBackAt: number | null }>
   /** Scheduled changes that wait for a person or have failed. */
   plannedChanges: Read<readonly { id: number; state: string }[]>
   /** Guests that a change has removed for a restore, and that are not restored yet. `run`: its number. */
@@ -197,6 +199,7 @@ export type OwnInput = Pick<
   | 'failingTargets'
   | 'newerVersions'
   | 'lockedDevices'
+  | 'ownData'
   | 'plannedChanges'
   | 'removedGuests'
   | 'stoppingNodes'

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { BoardStore, StoredDevice } from '../store/boards.ts'
+import { newKey, sealWith } from '../store/seal.ts'
 import { testClock } from '../testing/steward.ts'
 import { createDevices } from './devices.ts'
 
@@ -10,7 +11,12 @@ test('a stolen tablet that is removed during a PIN check stays removed', async (
     saveDevice: async (device) => void held.set(device.id, device),
     removeDevice: async (id) => void held.delete(id),
   }
-  const devices = createDevices({ store: store as BoardStore, clock: testClock() })
+  const devices = createDevices({
+    store: store as BoardStore,
+    clock: testClock(),
+    seal: sealWith(newKey()),
+    onRollback: async () => {},
+  })
   const { device } = await devices.open(undefined, '192.0.2.1')
   await devices.approve(device.code, 'Hall', 'board')
   const looks = Promise.withResolvers<void>()

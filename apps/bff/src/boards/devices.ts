@@ -4,6 +4,9 @@ import { AppError, TooManyAttempts } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { OwnInput } from '@steward/diagnostics'
 import type { BoardStore, StoredDevice } from '../store/boards.ts'
+import { isWriteFailure } from '../store/deferred-writes.ts'
+import type { Seal } from '../store/seal.ts'
+import { generationOf, newDeviceKey } from './device-keys.ts'
 
 /** Without characters that look alike from three metres away. */
 const signs = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789'
@@ -22,6 +25,8 @@ export type Devices = {
   /** Checks a PIN that was typed on a device, one at a time however many arrive at once. */
   tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinAnswer>
   remove(id: string): Promise<void>
+  /** After Steward's data has gone back in time. Returns the names of the devices that were paired. */
+  unpairAll(): Promise<string[]>
   /** Devices whose key was copied, as rule input: the same object while nothing has changed. */
   locked(): OwnInput['lockedDevices']
 }
@@ -39,11 +44,20 @@ const longestLockSec = 86_400
 const hash = (key: string) => createHash('sha256').update(key).digest('hex')
 const newCode = () => Array.from({ length: 6 }, () => signs[randomInt(signs.length)]).join('')
 
+type Deps = {
+  store: BoardStore
+  clock: Clock
+  seal: Seal
+  /** A device has shown a key that is newer than the stored one, and all devices were unpaired. */
+  onRollback: (unpaired: string[]) => Promise<void>
+}
+
 /**
  * Tablets on a wall. Each visit changes a tablet's key. If an older key is used again, it was copied, and both devices
- * are locked until an administrator has checked.
+ * are locked until an administrator has checked. A newer key than the stored one means that Steward's data has gone back
+ * in time instead.
  */
-export function createDevices({ store, clock }: { store: BoardStore; clock: Clock }): Devices {
+export function createDevices({ store, clock, seal, onRollback }: Deps): Devices {
   let locked: OwnInput['lockedDevices'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
   async function noteLocked() {
     const value = (await store.devices()).flatMap(({ id, name, isLocked }) => (isLocked ? [{ id, name }] : []))
@@ -60,6 +74,10 @@ export function createDevices({ store, clock }: { store: BoardStore; clock: Cloc
     const all = await store.devices()
     const device = all.find(({ id }) => key.startsWith(`${id}.`))
     if (!device || (device.board === null && now - device.createdAt > waitsSec)) return null
+    if (generationOf(seal, key) > device.keyGeneration) {
+      await onRollback(await unpairAll())
+      return null
+    }
     const isOld = device.keyHash !== hashed
     const isLate = device.oldKeyHash === hashed && (device.keyUsedAt === null || now - device.keyUsedAt <= graceSec)
     const isCopied = isOld && !isLate
@@ -78,12 +96,32 @@ export function createDevices({ store, clock }: { store: BoardStore; clock: Cloc
     find: (key) => turns.add(() => find(key)),
     approve: (code, name, board) => turns.add(() => approve(code, name, board)),
     tryPin: (id, isRight) => turns.add(() => tryPin(id, isRight)),
+    unpairAll: () => turns.add(unpairAll),
     // Also in turn: a read that is under way would bring the device back.
     remove: (id) =>
       turns.add(async () => {
         await store.removeDevice(id)
         await noteLocked()
       }),
+  }
+
+  /** All of them: a device that was lost and removed in the meantime would be paired again otherwise. */
+  async function unpairAll(): Promise<string[]> {
+    const all = await store.devices()
+    for (const { id } of all) await store.removeDevice(id)
+    await noteLocked()
+    return all.flatMap(({ board, name }) => (board === null ? [] : [name]))
+  }
+
+  /** On a full disk the board is still shown. Returns whether the device was saved. */
+  async function trySave(device: StoredDevice): Promise<boolean> {
+    try {
+      await store.saveDevice(device)
+      return true
+    } catch (error) {
+      if (isWriteFailure(error)) return false
+      throw error
+    }
   }
 
   async function tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinAnswer> {
@@ -110,15 +148,16 @@ export function createDevices({ store, clock }: { store: BoardStore; clock: Cloc
     const before = await known(key)
     const now = seconds(clock)
     const id = before?.id ?? randomBytes(12).toString('hex')
-    const next = `${id}.${randomBytes(24).toString('base64url')}`
+    const keyGeneration = (before?.keyGeneration ?? 0) + 1
+    const next = newDeviceKey(seal, id, keyGeneration)
     if (before) {
       // A locked device gets no new key.
       const device = before.isLocked
         ? before
-        : { ...before, keyHash: hash(next), oldKeyHash: hash(key ?? ''), keyUsedAt: null }
-      await store.saveDevice(device)
+        : { ...before, keyHash: hash(next), oldKeyHash: hash(key ?? ''), keyGeneration, keyUsedAt: null }
+      const isSaved = await trySave(device)
       if (device.isLocked) await noteLocked()
-      return { device, key: before.isLocked ? (key ?? next) : next }
+      return { device, key: before.isLocked || !isSaved ? (key ?? next) : next }
     }
     const waiting = (await store.devices()).filter(({ board }) => board === null)
     const old = waiting.filter(({ createdAt }) => now - createdAt > waitsSec)
@@ -134,6 +173,7 @@ export function createDevices({ store, clock }: { store: BoardStore; clock: Cloc
       code: newCode(),
       keyHash: hash(next),
       oldKeyHash: null,
+      keyGeneration,
       keyUsedAt: null,
       lastSeenAt: now,
       isLocked: false,
@@ -147,7 +187,7 @@ export function createDevices({ store, clock }: { store: BoardStore; clock: Cloc
 
   async function find(key: string | undefined) {
     const device = await known(key)
-    if (device) await store.saveDevice(device)
+    if (device) await trySave(device)
     if (device?.isLocked) await noteLocked()
     return device
   }

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Clock } from '../clock.ts'
 import { seconds } from '../clock.ts'
 import type { Registry } from '../clusters/registry.ts'
@@ -37,9 +38,10 @@ export async function environmentConnection(registry: Registry, pve: NonNullable
   }
   const held = known.record.endpoints.find((item) => item.host === host && item.port === port)
   const others = known.record.endpoints.filter((item) => item !== held)
-  await registry.change(id, {
-    reading,
-    token: pve.token,
-    endpoints: [{ ...endpoint, node: held?.node ?? null }, ...others],
-  })
+  const wanted = { reading, token: pve.token, endpoints: [{ ...endpoint, node: held?.node ?? null }, ...others] }
+  const { record } = known
+  const isStored =
+    record.reading === reading && record.token === pve.token && isDeepStrictEqual(held, wanted.endpoints[0])
+  // Without a write, Steward also starts on a full disk.
+  if (!isStored || record.endpoints[0] !== held) await registry.change(id, wanted)
 }

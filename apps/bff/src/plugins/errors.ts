@@ -1,15 +1,39 @@
-import type { ErrorBody } from '@steward/contracts'
+import type { ErrorBody, ErrorCode, FileProblem } from '@steward/contracts'
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod'
 import { AppError, TooManyAttempts, toAppError } from '../app-error.ts'
+import { DataError, errorCode, explainFileError } from '../store/file-errors.ts'
 
 /** Turns every error into a reply. Unknown errors become `internal`: their details stay in the log. */
-export function installErrors(app: FastifyInstance, onRefused: (error: AppError, request: FastifyRequest) => void) {
+export function installErrors(
+  app: FastifyInstance,
+  onRefused: (error: AppError, request: FastifyRequest) => void,
+  dataDir: string,
+) {
   app.setErrorHandler((error: FastifyError, request, reply) => {
-    const known = toKnown(error, request)
+    const known = toDataError(error, request, dataDir) ?? toKnown(error, request)
     onRefused(known, request)
     return answer(known, request, reply)
   })
+}
+
+const dataErrorCodes: Record<FileProblem, ErrorCode> = {
+  'disk-full': 'disk-full',
+  damaged: 'data-damaged',
+  key: 'key-missing',
+  'read-only': 'data-unwritable',
+  'no-folder': 'data-unwritable',
+  other: 'data-unwritable',
+}
+
+/** Errors of the system are not blamed on the data folder unless they say so: they also come from sockets. */
+function toDataError(error: unknown, request: FastifyRequest, dataDir: string): AppError | null {
+  const isOfData = error instanceof DataError || /^(SQLITE_|ENOSPC|EDQUOT|EROFS)/.test(errorCode(error))
+  const explained = isOfData ? explainFileError(error, dataDir) : null
+  if (!(explained instanceof DataError)) return null
+  // The disk monitor logs a full disk once.
+  if (explained.problem !== 'disk-full') request.log.error({ route: request.routeOptions.url }, explained.message)
+  return new AppError(dataErrorCodes[explained.problem], explained.message)
 }
 
 /** For addresses without a route or file. */

@@ -9,11 +9,13 @@ import type { Registry } from '../clusters/registry.ts'
 import type { Config } from '../config.ts'
 import type { Log } from '../log.ts'
 import type { OwnAddresses } from '../own-address.ts'
+import type { OwnDataArea } from '../own-data/area.ts'
 import type { RequestAuth } from '../routes/auth.ts'
 import type { AuditLog } from '../store/audit.ts'
 import { installCompression } from './compression.ts'
 import { installErrors } from './errors.ts'
 import { installFreshAccess } from './fresh-access.ts'
+import { installFullDisk } from './full-disk.ts'
 import { installGuard } from './guard.ts'
 import { installHeaders } from './headers.ts'
 import { addressBelow } from './own-path.ts'
@@ -32,12 +34,13 @@ type Deps = {
   registry: Registry
   access: AccessKeeper
   ownAddresses: OwnAddresses
+  ownData: Pick<OwnDataArea, 'disk'>
 }
 
 /** The checks that each request passes before its route. The order matters: errors, limits, guards, rights. */
 export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<void> {
   const { config, clock, certificate, requestAuth, registry, access, ownAddresses } = deps
-  installErrors(app, createRefusalNotes(deps))
+  installErrors(app, createRefusalNotes(deps), config.dataDir)
   await app.register(cookie)
   await app.register(rateLimit, {
     global: true,
@@ -50,6 +53,7 @@ export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<
   await installHeaders(app, config.tls.mode === 'files' && config.port === 443)
   installCompression(app)
   installGuard(app, config, (host) => certificate?.isFor(host) ?? false)
+  installFullDisk(app, deps.ownData.disk, config.dataDir)
   installSlowBodies(app)
   installPersonLimit(app, { requestAuth, clock })
   installUsedAddress(app, { requestAuth, ownAddresses, addressOf: addressBelow(config.path) })

@@ -5,7 +5,11 @@ import process from 'node:process'
 import { backupPath, type AboutFacts } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 import { AppError } from '../app-error.ts'
+import type { Clock } from '../clock.ts'
+import type { Database } from '../store/database.ts'
+import { writeOrDefer } from '../store/deferred-writes.ts'
 import type { OwnBackups } from '../store/own-backup.ts'
+import { backupName } from '../store/write-backup.ts'
 import type { Releases } from '../outside/releases.ts'
 import type { SettingsNotes } from '../store/settings-notes.ts'
 import type { RequestAuth } from './auth.ts'
@@ -20,6 +24,8 @@ type Deps = {
   config: Started
   isDemo: boolean
   note: SettingsNotes
+  clock: Clock
+  database: Database
 }
 
 export function aboutHandlers({
@@ -29,6 +35,7 @@ export function aboutHandlers({
   config,
   isDemo,
   note,
+  database,
 }: Deps): Pick<Handlers, 'readAbout' | 'saveReleaseFeed' | 'makeBackup'> {
   const { dataDir } = config
   const sizeOf = (file: string) => statSync(join(dataDir, file), { throwIfNoEntry: false })?.size ?? 0
@@ -70,7 +77,7 @@ export function aboutHandlers({
     async makeBackup({ body }, { request }) {
       const actor = requestAuth.requireAllSettings(request)
       const made = await backups.make(body.password)
-      await note('backup-made', actor, `${made.bytes} bytes`)
+      await writeOrDefer(database, `backup/${made.id}`, () => note('backup-made', actor, `${made.bytes} bytes`))
       return made
     },
   }
@@ -79,19 +86,18 @@ export function aboutHandlers({
 /** The browser downloads the backup as a file, once. */
 export function installBackupRoute(
   app: FastifyInstance,
-  { requestAuth, backups }: Pick<Deps, 'requestAuth' | 'backups'>,
+  { requestAuth, backups, clock }: Pick<Deps, 'requestAuth' | 'backups' | 'clock'>,
 ) {
   app.get<{ Params: { id: string } }>(backupPath(':id'), (request, reply) => {
     requestAuth.requireAllSettings(request)
     const file = backups.find(request.params.id)
     if (file === null) throw new AppError('not-found', 'This backup was fetched already. Make another one.')
-    const day = new Date().toISOString().slice(0, 10)
     const stream = createReadStream(file)
     stream.once('close', () => rmSync(file, { force: true }))
     return reply
       .type('application/octet-stream')
       .header('content-length', statSync(file).size)
-      .header('content-disposition', `attachment; filename="steward-${day}.backup"`)
+      .header('content-disposition', `attachment; filename="${backupName(clock.now())}"`)
       .send(stream)
   })
 }

@@ -14,6 +14,7 @@ import type { Notifications } from '../notifications/area.ts'
 import { createImageNews } from '../outside/image-news.ts'
 import type { Web } from '../outside/outside.ts'
 import type { Releases } from '../outside/releases.ts'
+import type { OwnDataArea } from '../own-data/area.ts'
 import type { Consoles } from '../pass-through/consoles.ts'
 import type { Uploads } from '../pass-through/uploads.ts'
 import type { Cookies } from '../plugins/cookies.ts'
@@ -24,6 +25,7 @@ import type { Sessions } from '../sessions/sessions.ts'
 import type { SetupDoor, TerminalCode } from '../sessions/setup-door.ts'
 import type { SignInService } from '../sessions/sign-in.ts'
 import type { AuditLog } from '../store/audit.ts'
+import type { Database } from '../store/database.ts'
 import type { DraftStore } from '../store/drafts.ts'
 import type { HistoryStore } from '../store/history.ts'
 import type { OwnBackups } from '../store/own-backup.ts'
@@ -43,6 +45,7 @@ import { implement } from './implement.ts'
 import { installMetricsRoute } from './metrics.ts'
 import { notificationHandlers } from './notifications.ts'
 import { installOpenIdReturn } from './openid.ts'
+import { ownDataHandlers } from './own-data.ts'
 import { installPictureRoutes, pictureHandlers } from './picture.ts'
 import { installPveNotificationsRoute } from './pve-notifications.ts'
 import { runHandlers } from './runs.ts'
@@ -79,6 +82,8 @@ type Parts = {
   outside: Web
   releases: Releases
   backups: OwnBackups
+  database: Database
+  ownData: OwnDataArea
   certificate: ServerCertificate | null
   notifications: Notifications
   boards: BoardService
@@ -93,6 +98,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...connectionHandlers({ ...parts, runs: runs.store, isDemo: demo !== null }),
     ...pictureHandlers(parts),
     ...aboutHandlers({ ...parts, isDemo: demo !== null }),
+    ...ownDataHandlers(parts),
     ...historyHandlers({ ...parts, store: history }),
     ...versionHandlers(parts),
     ...findingHandlers(parts),
@@ -121,12 +127,14 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
   installBackupRoute(app, parts)
   installMetricsRoute(app, parts)
   await installFileRoute(app, parts)
-  installHealth(app, parts.registry)
+  installHealth(app, parts)
 }
 
-function installHealth(app: FastifyInstance, registry: Registry) {
+function installHealth(app: FastifyInstance, { registry, ownData }: Parts) {
   app.get('/healthz', { config: { rateLimit: false } }, () => ({ ok: true }))
   app.get('/readyz', { config: { rateLimit: false } }, (_request, reply) => {
+    if (ownData.disk.isFull())
+      return reply.code(503).send({ ready: false, reason: 'The disk of the data folder is full. Free some space.' })
     const ready = registry
       .all()
       .some((cluster) => cluster.sharedPoller()?.readAt() || cluster.record.reading === 'sign-in')

@@ -4,6 +4,7 @@ import { version } from '../version.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Registry } from '../clusters/registry.ts'
 import type { Hub } from '../live/hub.ts'
+import type { OwnDataArea } from '../own-data/area.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import type { OwnAddress } from '../plugins/own-path.ts'
 import type { Demo } from '../demo.ts'
@@ -30,6 +31,7 @@ type Deps = {
   requestAuth: RequestAuth
   demo: Demo | null
   hub: Hub
+  ownData: Pick<OwnDataArea, 'notices'>
 }
 type Names =
   | 'readSession'
@@ -82,6 +84,7 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
         demo: deps.demo?.info() ?? null,
         otherSessions: session ? sessions.others(session).length : 0,
         replaced: session === null && sessions.wasReplaced(cookies.session(request)),
+        ...(session && { ownData: deps.ownData.notices() }),
       }
     },
     listRealms: ({ params }) => deps.signIn.realms(registry.get(params.cluster)),

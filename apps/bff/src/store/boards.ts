@@ -14,6 +14,8 @@ export type StoredDevice = {
   keyHash: string
   /** The previous key, which may be used once more if the answer with the new one was lost. */
   oldKeyHash: string | null
+  /** How many keys the device has been given. */
+  keyGeneration: number
   /** When the newest key was first used; null: not yet. */
   keyUsedAt: number | null
   lastSeenAt: number
@@ -131,6 +133,7 @@ export const boardStore = (database: Database, seal: Seal): BoardStore => ({
       code: row.code,
       keyHash: row.key_hash,
       oldKeyHash: row.old_key_hash,
+      keyGeneration: row.key_generation,
       keyUsedAt: row.key_used_at,
       lastSeenAt: row.last_seen_at,
       isLocked: row.locked === 1,
@@ -147,6 +150,7 @@ export const boardStore = (database: Database, seal: Seal): BoardStore => ({
       code: device.code,
       key_hash: device.keyHash,
       old_key_hash: device.oldKeyHash,
+      key_generation: device.keyGeneration,
       key_used_at: device.keyUsedAt,
       last_seen_at: device.lastSeenAt,
       locked: device.isLocked ? 1 : 0,

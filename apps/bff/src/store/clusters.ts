@@ -3,6 +3,7 @@ import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Hang } from '../readers/hang-guard.ts'
 import type { Database } from './database.ts'
+import { writeOrDefer } from './deferred-writes.ts'
 
 /**
  * A person's rights as PVE last reported them, so that a session without a ticket still sees only what the person may
@@ -68,11 +69,12 @@ export function clusterStore(database: Database): ClusterStore {
         denied: JSON.stringify(viewer.denied),
         read_at: viewer.readAt,
       }
-      await database
+      const query = database
         .insertInto('viewers')
         .values({ cluster: viewer.cluster, user: viewer.user, ...values })
         .onConflict((conflict) => conflict.columns(['cluster', 'user']).doUpdateSet(values))
-        .execute()
+
+      await writeOrDefer(database, `viewer/${viewer.cluster}/${viewer.user}`, () => query.execute())
     },
     async picture(cluster) {
       const row = await database.selectFrom('pictures').selectAll().where('cluster', '=', cluster).executeTakeFirst()

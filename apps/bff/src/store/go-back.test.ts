@@ -25,8 +25,8 @@ async function use(build: string, action: string, steps = migrations) {
   await database.destroy()
 }
 
-function restore(build?: string) {
-  const back = goBack(place(), build)
+async function restore(build?: string) {
+  const back = await goBack(place(), build)
   if (back === 'unused') throw new Error('nothing was restored')
   return back
 }
@@ -34,7 +34,7 @@ function restore(build?: string) {
 function settings(): string[] {
   const sqlite = new SQLite(join(dataDir, 'steward.db'), { readonly: true })
   const keys = sqlite
-    .prepare<[], string>("select key from settings where key <> 'last-build' order by key")
+    .prepare<[], string>("select key from settings where key not in ('last-build', 'data-rollback') order by key")
     .pluck()
     .all()
   sqlite.close()
@@ -45,7 +45,7 @@ test('after an update, the data from before comes back, and what came later is n
   await use('one', 'first')
   expect(copies()).toEqual([])
   await use('two', 'second')
-  const back = restore('two')
+  const back = await restore('two')
   expect(settings()).toEqual(['first'])
   expect(back?.lost).toEqual([{ at: 1_800_000_000, user: 'root@pam', action: 'second', detail: 'R-1 second' }])
   expect(existsSync(back?.beside ?? '')).toBe(true)
@@ -58,7 +58,7 @@ test('the release before goes back from data that it does not understand', async
   const up = async (db: Kysely<never>) => void (await sql`create table later (id integer) strict`.execute(db))
   await use('two', 'second', { ...migrations, '9999-later': { up } })
   await expect(openDatabase(dataDir, migrations, 'one')).rejects.toThrow('steward restore')
-  expect(restore()?.lost).toHaveLength(1)
+  expect((await restore())?.lost).toHaveLength(1)
   await use('one', 'third')
   expect(settings()).toEqual(['first', 'third'])
 })
@@ -79,31 +79,31 @@ test('a damaged copy does not hide an older one', async () => {
   await use('one', 'first')
   await use('two', 'second')
   writeFileSync(join(dataDir, 'steward.db.before-build-three'), 'half a copy, as a full disk leaves it '.repeat(40))
-  expect(restore()?.lost).toHaveLength(1)
+  expect((await restore())?.lost).toHaveLength(1)
   expect(settings()).toEqual(['first'])
 })
 
 test('without a copy nothing changes, and going back twice keeps both states', async () => {
   await use('one', 'first')
-  expect(restore()).toBeNull()
+  expect(await restore()).toBeNull()
   expect(settings()).toEqual(['first'])
   await use('two', 'second')
-  restore()
-  const again = restore()
+  await restore()
+  const again = await restore()
   expect(again?.lost).toEqual([])
   expect(copies()).toEqual(['steward.db.before-build-two', 'steward.db.before-restore', 'steward.db.before-restore-2'])
 })
 
 test('an update that never opened the data does not go back to the update before it', async () => {
   await use('one', 'first')
-  expect(goBack(place(), 'two')).toBe('unused')
+  expect(await goBack(place(), 'two')).toBe('unused')
   await use('two', 'second')
-  expect(goBack(place(), 'three')).toBe('unused')
+  expect(await goBack(place(), 'three')).toBe('unused')
   expect(settings()).toEqual(['first', 'second'])
   // With the release before installed again, the copy is the right one.
-  expect(restore('one')?.lost).toHaveLength(1)
+  expect((await restore('one'))?.lost).toHaveLength(1)
   await use('one', 'third')
-  expect(goBack(place(), 'three')).toBe('unused')
+  expect(await goBack(place(), 'three')).toBe('unused')
   expect(settings()).toEqual(['first', 'third'])
 })
 
@@ -113,7 +113,7 @@ test('an update that failed between two migrations has changed nothing, however 
   const failing = { ...migrations, '9999-later': { up: () => Promise.reject(new Error('disk full')) } }
   for (let starts = 0; starts < 2; starts += 1)
     await expect(openDatabase(dataDir, failing, 'two')).rejects.toThrow('disk full')
-  expect(goBack(place(), 'two')).toBe('unused')
+  expect(await goBack(place(), 'two')).toBe('unused')
   await use('one', 'second', earlier)
   expect(settings()).toEqual(['first', 'second'])
 })

@@ -1,5 +1,6 @@
 import type { TicketAuth } from '@steward/pve-client'
 import type { Database } from './database.ts'
+import { writeOrDefer } from './deferred-writes.ts'
 import type { Seal } from './seal.ts'
 
 /** A person's sign-in to one cluster, kept for one run. `ticket` is null once PVE no longer accepts it. */
@@ -40,13 +41,16 @@ export const keptSignInStore = (database: Database, seal: Seal): KeptSignInStore
       ticket_at: ticketAt,
       sealed: ticket && seal.seal(JSON.stringify([ticket.ticket, ticket.csrf]), purpose(run, cluster, user)),
     }))
-    await database.transaction().execute(async (change) => {
-      await change.deleteFrom('kept_sign_ins').where('run', '=', run).execute()
-      if (rows.length > 0) await change.insertInto('kept_sign_ins').values(rows).execute()
-    })
+    const write = () =>
+      database.transaction().execute(async (change) => {
+        await change.deleteFrom('kept_sign_ins').where('run', '=', run).execute()
+        if (rows.length > 0) await change.insertInto('kept_sign_ins').values(rows).execute()
+      })
+    await writeOrDefer(database, `kept-sign-in/${run}`, write)
   },
   async remove(run) {
-    await database.deleteFrom('kept_sign_ins').where('run', '=', run).execute()
+    const query = database.deleteFrom('kept_sign_ins').where('run', '=', run)
+    await writeOrDefer(database, `kept-sign-in/${run}`, () => query.execute())
   },
 })
 

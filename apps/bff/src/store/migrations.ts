@@ -202,4 +202,9 @@ export const migrations: Record<string, Migration> = {
       )
     },
   },
+  '0020-device-key-generations': {
+    async up(db) {
+      await sql`alter table board_devices add column key_generation integer not null default 0`.execute(db)
+    },
+  },
 }

@@ -1,8 +1,10 @@
+import { randomUUID } from 'node:crypto'
 import type { FindingRow, Notification, TargetChoices } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { KnownProblem } from '../notifications/due.ts'
 import type { Database } from './database.ts'
+import { writeOrDefer } from './deferred-writes.ts'
 import type { Seal } from './seal.ts'
 
 /** Secrets are sealed on disk and readable only in memory. */
@@ -68,6 +70,44 @@ export function notificationStore(database: Database, seal: Seal): NotificationS
       .onConflict((conflict) => conflict.column('key').doUpdateSet({ value }))
       .execute()
   }
+  const record: NotificationStore['note'] = ({ id, ...attempt }, learned) =>
+    database.transaction().execute(async (transaction) => {
+      if (learned) {
+        const { target, cluster, told, over } = learned
+        const gone = [...over, ...told.map((one) => one.id)]
+        for (const finding of gone)
+          await transaction
+            .deleteFrom('notification_told')
+            .where('target', '=', target)
+            .where('cluster', '=', cluster)
+            .where('finding', '=', finding)
+            .execute()
+        for (const { id: finding, at, ...row } of told)
+          await transaction
+            .insertInto('notification_told')
+            .values({ target, cluster, finding, at, row: JSON.stringify(row) })
+            .execute()
+      }
+      if (id !== null) {
+        const { numUpdatedRows } = await transaction
+          .updateTable('notifications')
+          .set(attempt)
+          .where('id', '=', id)
+          .executeTakeFirst()
+        // The entry may have been removed with the oldest ones.
+        if (numUpdatedRows > 0n) return id
+      }
+      const made = await transaction
+        .insertInto('notifications')
+        .values(attempt)
+        .returning('id')
+        .executeTakeFirstOrThrow()
+      await transaction
+        .deleteFrom('notifications')
+        .where('id', '<=', made.id - kept)
+        .execute()
+      return made.id
+    })
   return {
     async targets() {
       const rows = await database.selectFrom('notification_targets').selectAll().orderBy('created_at').execute()
@@ -108,51 +148,20 @@ export function notificationStore(database: Database, seal: Seal): NotificationS
         .execute()
       return rows.map(({ finding, at, row }) => ({ id: finding, at, ...ToldRow.parse(JSON.parse(row)) }))
     },
-    note: ({ id, ...attempt }, learned) =>
-      database.transaction().execute(async (transaction) => {
-        if (learned) {
-          const { target, cluster, told, over } = learned
-          const gone = [...over, ...told.map((one) => one.id)]
-          for (const finding of gone)
-            await transaction
-              .deleteFrom('notification_told')
-              .where('target', '=', target)
-              .where('cluster', '=', cluster)
-              .where('finding', '=', finding)
-              .execute()
-          for (const { id: finding, at, ...row } of told)
-            await transaction
-              .insertInto('notification_told')
-              .values({ target, cluster, finding, at, row: JSON.stringify(row) })
-              .execute()
-        }
-        if (id !== null) {
-          const { numUpdatedRows } = await transaction
-            .updateTable('notifications')
-            .set(attempt)
-            .where('id', '=', id)
-            .executeTakeFirst()
-          // The entry may have been removed with the oldest ones.
-          if (numUpdatedRows > 0n) return id
-        }
-        const made = await transaction
-          .insertInto('notifications')
-          .values(attempt)
-          .returning('id')
-          .executeTakeFirstOrThrow()
-        await transaction
-          .deleteFrom('notifications')
-          .where('id', '<=', made.id - kept)
-          .execute()
-        return made.id
-      }),
+    async note(attempt, learned) {
+      // The message that the disk is full must be sent, and only once. Of failed attempts, the last is enough.
+      const key = `notification/${attempt.target}/${learned ? randomUUID() : 'last'}`
+      // No entry has the id 0, so the next attempt gets a new one.
+      return (await writeOrDefer(database, key, () => record(attempt, learned))) ?? attempt.id ?? 0
+    },
     async drop(target, cluster, findings) {
-      await database
+      const query = database
         .deleteFrom('notification_told')
         .where('target', '=', target)
         .where('cluster', '=', cluster)
         .where('finding', 'in', findings)
-        .execute()
+
+      await writeOrDefer(database, `dropped/${randomUUID()}`, () => query.execute())
     },
     list: async () => (await select().limit(200).execute()).map(read),
     async lastOf(target) {

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import type { Database } from './database.ts'
+import { writeOrDefer } from './deferred-writes.ts'
 
 const Kept = z.object({ address: z.string(), at: z.number() })
 /** The address at which people reach Steward, and when it was last used (Unix seconds). */
@@ -15,10 +16,11 @@ export const ownAddressStore = (database: Database): OwnAddressStore => ({
   },
   async save(used) {
     const value = JSON.stringify(used)
-    await database
+    const query = database
       .insertInto('settings')
       .values({ key, value })
       .onConflict((conflict) => conflict.column('key').doUpdateSet({ value }))
-      .execute()
+
+    await writeOrDefer(database, key, () => query.execute())
   },
 })

@@ -17,7 +17,7 @@ beforeAll(async () => {
   database = await openDatabase(from)
   openSeal(from, null)
   await database.insertInto('settings').values({ key: 'mark', value: 'kept over all' }).execute()
-  const backups = createOwnBackups({ dataDir: from, keyFile: null })
+  const backups = createOwnBackups({ dataDir: from, keyFile: null }, database)
   const { id, bytes } = await backups.make('correct horse')
   const file = backups.find(id) ?? ''
   expect(bytes).toBeGreaterThan(1000)

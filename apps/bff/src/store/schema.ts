@@ -115,6 +115,7 @@ export type Tables = {
     code: string
     key_hash: string
     old_key_hash: string | null
+    key_generation: Generated<number>
     key_used_at: number | null
     last_seen_at: number
     locked: number

@@ -1,17 +1,16 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { ConfigError } from '../config.ts'
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { decodeTextFile, type KeyProblem } from '@steward/contracts'
+import { DataError, errorCode } from './file-errors.ts'
+import { keyPath } from './files.ts'
 
 /**
  * Encrypts secrets with AES-256-GCM. `purpose` is bound to the text, so that a sealed token cannot be moved to another
- * row.
+ * row. Each place that stores a sealed value is listed in `sealed-values.ts`.
  */
 export type Seal = { seal(secret: string, purpose: string): string; open(sealed: string, purpose: string): string }
 
-/** Reads the key from `keyFile`, or from the data folder, where it is created once and readable only by its owner. */
-export function openSeal(dataDir: string, keyFile: string | null): Seal {
-  const key = keyFile ? readKey(keyFile) : ownKey(join(dataDir, 'steward.key'))
+export function sealWith(key: Buffer): Seal {
   return {
     seal(secret, purpose) {
       const nonce = randomBytes(12)
@@ -22,7 +21,7 @@ export function openSeal(dataDir: string, keyFile: string | null): Seal {
     },
     open(sealed, purpose) {
       const bytes = Buffer.from(sealed, 'base64')
-      const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, 12))
+      const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, 12), { authTagLength: 16 })
       decipher.setAAD(Buffer.from(purpose))
       decipher.setAuthTag(bytes.subarray(12, 28))
       return Buffer.concat([decipher.update(bytes.subarray(28)), decipher.final()]).toString('utf8')
@@ -30,21 +29,49 @@ export function openSeal(dataDir: string, keyFile: string | null): Seal {
   }
 }
 
-function ownKey(file: string): Buffer {
-  if (!existsSync(file)) writeFileSync(file, `${randomBytes(32).toString('hex')}\n`, { mode: 0o600, flag: 'wx' })
-  return readKey(file)
+/** Null if another key has sealed the value, or if it was changed. */
+export function tryOpen(seal: Seal, sealed: string, purpose: string): string | null {
+  try {
+    return seal.open(sealed, purpose)
+  } catch {
+    return null
+  }
 }
 
-function readKey(file: string): Buffer {
-  let text: string
-  try {
-    text = readFileSync(file, 'utf8').trim()
-  } catch {
-    throw new ConfigError(
-      `The key file ${file} cannot be read. Restore it from your backup: without it the stored secrets cannot be opened.`,
-    )
+/** Reads the key from `keyFile`, or from the data folder, where it is created once and readable only by its owner. */
+export function openSeal(dataDir: string, keyFile: string | null): Seal {
+  const file = keyPath({ dataDir, keyFile })
+  if (keyFile === null && readKey(file) === 'missing') {
+    // A full disk must not leave an empty key file.
+    writeFileSync(`${file}.steward-new`, keyText(newKey()), { mode: 0o600, flush: true })
+    renameSync(`${file}.steward-new`, file)
   }
-  if (!/^[0-9a-f]{64}$/i.test(text))
-    throw new ConfigError(`The key file ${file} must hold 64 hexadecimal digits (32 bytes).`)
-  return Buffer.from(text, 'hex')
+  const key = readKey(file)
+  if (typeof key !== 'string') return sealWith(key)
+  throw new DataError(
+    'key',
+    `${describeKeyProblem(file, key)} Check the path and its permissions, or create a key: openssl rand -hex 32`,
+  )
 }
+
+export const newKey = (): Buffer => randomBytes(32)
+export const keyText = (key: Buffer): string => `${key.toString('hex')}\n`
+
+export function readKey(file: string): Buffer | Exclude<KeyProblem, 'wrong'> {
+  try {
+    const text = decodeTextFile(readFileSync(file))?.trim() ?? ''
+    return /^[0-9a-f]{64}$/i.test(text) ? Buffer.from(text, 'hex') : 'malformed'
+  } catch (error) {
+    return errorCode(error) === 'ENOENT' ? 'missing' : 'unreadable'
+  }
+}
+
+const keyProblems: Record<KeyProblem, string> = {
+  missing: 'is missing',
+  unreadable: 'cannot be read',
+  malformed: 'must hold 64 hexadecimal digits (32 bytes)',
+  wrong: 'is not the key that encrypted the stored secrets',
+}
+
+export const describeKeyProblem = (file: string, problem: KeyProblem): string =>
+  `The key file ${file} ${keyProblems[problem]}.`

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import type { Database } from './database.ts'
+import { writeOrDefer } from './deferred-writes.ts'
 
 /** The part of a session that survives a restart: the user, but never a ticket. */
 export type StoredSession = {
@@ -43,18 +44,18 @@ export function sessionStore(database: Database): SessionStore {
         address: session.address,
         device: session.device,
       }
-      await database
+      const query = database
         .insertInto('sessions')
         .values({ id_hash: session.idHash, ...values })
         .onConflict((conflict) => conflict.column('id_hash').doUpdateSet(values))
-        .execute()
+
+      await writeOrDefer(database, `session/${session.idHash}`, () => query.execute())
     },
     async remove(idHashes) {
-      if (idHashes.length > 0)
-        await database
-          .deleteFrom('sessions')
-          .where('id_hash', 'in', [...idHashes])
-          .execute()
+      for (const idHash of idHashes) {
+        const query = database.deleteFrom('sessions').where('id_hash', '=', idHash)
+        await writeOrDefer(database, `session/${idHash}`, () => query.execute())
+      }
     },
   }
 }

@@ -1,7 +1,9 @@
 import { z } from 'zod'
-import type { AboutFacts, AuditCheck, AuditLine, OwnBackup, OwnCertificate, ReleaseNews } from '../index.ts'
+import type { AboutFacts, AuditCheck, AuditLine, OwnBackup, OwnCertificate, OwnData, ReleaseNews } from '../index.ts'
 import { shortestBackupPassword } from '../about.ts'
 import { nothing, reply, type Routes } from './fields.ts'
+
+const backupPassword = z.string().min(shortestBackupPassword).max(1024)
 
 /** This server itself: certificate, releases, backups, audit log and demo. */
 export const server = {
@@ -13,9 +15,14 @@ export const server = {
     response: reply<ReleaseNews>(),
   },
   makeBackup: {
-    body: z.object({ password: z.string().min(shortestBackupPassword).max(1024) }),
+    body: z.object({ password: backupPassword }),
     response: reply<OwnBackup>(),
   },
+  readOwnData: { response: reply<OwnData>() },
+  saveNightlyBackup: { body: z.object({ password: backupPassword.nullable() }), response: reply<OwnData>() },
+  runNightlyBackup: { response: reply<OwnData>() },
+  dismissDataNotice: { params: z.object({ notice: z.enum(['rollback', 'lost-secrets']) }), response: nothing },
+  replaceKey: { body: z.object({ code: z.string().min(1).max(64) }), response: nothing },
   listAudit: {
     query: z.object({ before: z.coerce.number().int().optional(), text: z.string().max(200).optional() }),
     response: reply<AuditLine[]>(),

@@ -153,6 +153,9 @@ import { snapshotUnfinished } from './snapshot-unfinished.ts'
 import { snapshotWithMemory } from './snapshot-with-memory.ts'
 import { snapshotsMany } from './snapshots-many.ts'
 import { socketsMany } from './sockets-many.ts'
+import { stewardBackupFailed } from './steward-backup-failed.ts'
+import { stewardDataRolledBack } from './steward-data-rolled-back.ts'
+import { stewardDiskFull } from './steward-disk-full.ts'
 import { stewardReleaseNewer } from './steward-release-newer.ts'
 import { storageDisabledInUse } from './storage-disabled-in-use.ts'
 import { storageFilling } from './storage-filling.ts'
@@ -334,6 +337,9 @@ export const rules: readonly AnyRule[] = [
   snapshotWithMemory,
   snapshotsMany,
   socketsMany,
+  stewardBackupFailed,
+  stewardDataRolledBack,
+  stewardDiskFull,
   stewardReleaseNewer,
   storageDisabledInUse,
   storageFilling,

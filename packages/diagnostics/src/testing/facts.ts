@@ -114,6 +114,7 @@ export function partsOf(values: Partial<RuleInput>): Parts {
     'failingTargets',
     'newerVersions',
     'lockedDevices',
+    'ownData',
     'plannedChanges',
     'removedGuests',
     'stoppingNodes',

@@ -108,6 +108,15 @@ export const guidesSettings = {
   'pair-device-again.title': 'Pair the device again',
   'pair-device-again.steps':
     'Open Settings, Household boards and remove {{device}}.\nOpen /board on the device and pair it with the code that it shows.\nIf the device is not in the house, do not pair it again, and change the PIN of the board.',
+  'free-steward-disk.title': 'Free space on Steward’s disk',
+  'free-steward-disk.steps':
+    'Enlarge the disk that holds {{path}}, or delete files there that are not needed.\nOld copies named steward.db.before-… can be deleted. Keep steward.db, steward.db-wal and steward.key.\nSteward continues without a restart.',
+  'fix-steward-backup.title': 'Check the backup directory',
+  'fix-steward-backup.steps':
+    'Open Settings, Backup of Steward to see the directory and the error.\nMake sure that the directory is mounted, writable and has free space.\nPress Retry.',
+  'review-steward-rollback.title': 'Review settings and scheduled changes',
+  'review-steward-rollback.steps':
+    'Open Settings, Backup of Steward to see which devices have to be paired again.\nCheck scheduled and unfinished changes, which may have been carried out already.\nRepeat the settings that were made since, then dismiss the notice.',
   'read-pve-message.title': 'Check what PVE reported',
   'read-pve-message.steps':
     'Check the tasks and the journal of {{node}}:\n$ journalctl -p warning --since yesterday\nPVE does not report when the problem is resolved. It is listed for a day, or until you snooze it.',

@@ -110,6 +110,15 @@ export const guidesSettings = translationOf<typeof english>()({
   'pair-device-again.title': '重新配对设备',
   'pair-device-again.steps':
     '打开设置、家庭看板，移除 {{device}}。\n在设备上打开 /board，用显示的代码配对。\n如果设备不在家中，请勿重新配对，并更改看板的 PIN。',
+  'free-steward-disk.title': '释放 Steward 的磁盘空间',
+  'free-steward-disk.steps':
+    '扩大 {{path}} 所在的磁盘，或删除其中不需要的文件。\n名为 steward.db.before-… 的旧副本可以删除。请保留 steward.db、steward.db-wal 和 steward.key。\nSteward 无需重启即可继续工作。',
+  'fix-steward-backup.title': '检查备份目录',
+  'fix-steward-backup.steps':
+    '打开设置、Steward 备份，查看目录和错误。\n确认目录已挂载、可写入且有可用空间。\n点击“重试”。',
+  'review-steward-rollback.title': '检查设置和计划的操作',
+  'review-steward-rollback.steps':
+    '打开设置、Steward 备份，查看需要重新配对的设备。\n检查已计划和未完成的操作，这些操作可能已经执行。\n重新进行之后所做的设置，然后关闭此提示。',
   'read-pve-message.title': '检查 PVE 报告的内容',
   'read-pve-message.steps':
     '检查 {{node}} 的任务和日志：\n$ journalctl -p warning --since yesterday\nPVE 不会报告问题已解决，该问题会显示一天，也可以暂时忽略。',

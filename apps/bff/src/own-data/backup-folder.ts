@@ -1,0 +1,74 @@
+import { mkdir, readFile, rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { nightlyCopiesKept } from '@steward/contracts'
+import { z } from 'zod'
+import { fingerprintOf } from '../store/backup-file.ts'
+import { errorCode, inFolder } from '../store/file-errors.ts'
+import { replaceContent, type Place } from '../store/files.ts'
+import { writeBackup, type BackupOptions } from '../store/write-backup.ts'
+
+const Copy = z.object({
+  name: z.string().regex(/^steward-[\d-]+\.backup$/),
+  at: z.number(),
+  bytes: z.number(),
+  fingerprint: z.string(),
+})
+type Copy = z.infer<typeof Copy>
+
+/** `id` distinguishes installations that share the folder. */
+export type BackupFolder = { path: string; id: string }
+
+/** The list is beside the copies, because one in the database would lose entries when the data goes back in time. */
+const listPath = ({ path, id }: BackupFolder) => join(path, `.steward-nightly-${id}.json`)
+
+const isMissing = (error: unknown) => ['ENOENT', 'ENOTDIR', 'EISDIR'].includes(errorCode(error))
+
+/** The files that this installation wrote and that are still the same, in the order of writing, the newest first. */
+export async function listCopies(folder: BackupFolder): Promise<Copy[]> {
+  const copies: Copy[] = []
+  for (const copy of await readList(folder)) {
+    const found = await fingerprintOf(join(folder.path, copy.name)).catch((error: unknown) =>
+      isMissing(error) ? null : Promise.reject(error),
+    )
+    if (found === copy.fingerprint) copies.push(copy)
+  }
+  return copies
+}
+
+async function readList(folder: BackupFolder): Promise<Copy[]> {
+  try {
+    return z.array(Copy).parse(JSON.parse(await readFile(listPath(folder), 'utf8')))
+  } catch (error) {
+    // Without a list nothing is deleted.
+    if (isMissing(error) || error instanceof SyntaxError || error instanceof z.ZodError) return []
+    throw error
+  }
+}
+
+/** Writes a copy and, once it has been verified, deletes the oldest. */
+export function addCopy(place: Place, folder: BackupFolder, at: number, options: BackupOptions): Promise<void> {
+  return inFolder(folder.path, async () => {
+    // Not recursively: a share that is not mounted must fail, instead of filling the disk below it.
+    await mkdir(folder.path, { mode: 0o700 }).catch((error: unknown) =>
+      errorCode(error) === 'EEXIST' ? undefined : Promise.reject(error),
+    )
+    const earlier = await listCopies(folder)
+    const name = await unusedCopyName(folder.path, at)
+    await writeBackup(place, {
+      ...options,
+      file: join(folder.path, name),
+      // Listed before it appears, so that no interruption leaves a copy that is never deleted.
+      onVerified: (written) => replaceContent(listPath(folder), JSON.stringify([{ name, at, ...written }, ...earlier])),
+    })
+    for (const old of earlier.slice(nightlyCopiesKept - 1)) await rm(join(folder.path, old.name), { force: true })
+  })
+}
+
+async function unusedCopyName(path: string, at: number): Promise<string> {
+  const local = new Date(at * 1000 - new Date(at * 1000).getTimezoneOffset() * 60_000).toISOString()
+  const stamp = `${local.slice(0, 10)}-${local.slice(11, 13)}${local.slice(14, 16)}`
+  for (let count = 1; ; count += 1) {
+    const name = `steward-${stamp}${count === 1 ? '' : `-${count}`}.backup`
+    if ((await stat(join(path, name)).catch(() => null)) === null) return name
+  }
+}

@@ -1,0 +1,31 @@
+const hourMs = 3_600_000
+const dayMs = 24 * hourMs
+/** A night's backup is due at this hour of the server's local time. */
+const dueHour = 3
+/** The two clocks drift apart by less than this in a day, unless the wall clock was set. */
+const driftMs = 10 * 60_000
+
+export type LastBackup = {
+  /** By the wall clock. */
+  atMs: number
+  /** How long ago by the monotonic clock; null if an earlier process wrote it. */
+  elapsedMs: number | null
+}
+
+/** Whether the nightly backup is due. A night that was missed is caught up at once. */
+export function isBackupDue(last: LastBackup | null, nowMs: number): boolean {
+  if (last === null) return true
+  const { atMs, elapsedMs } = last
+  // The wall clock has jumped, so it does not show how old the backup is. Its hour is still preferred.
+  if (elapsedMs !== null && Math.abs(nowMs - atMs - elapsedMs) > driftMs)
+    return elapsedMs >= 1.5 * dayMs || (elapsedMs >= dayMs / 2 && new Date(nowMs).getHours() === dueHour)
+  // A small step back is waited out. After a large one, that could take days.
+  if (nowMs < atMs) return atMs - nowMs > dayMs / 2
+  return nightOf(nowMs) !== nightOf(atMs)
+}
+
+function nightOf(ms: number): string {
+  const date = new Date(ms)
+  if (date.getHours() < dueHour) date.setDate(date.getDate() - 1)
+  return date.toDateString()
+}

@@ -1,0 +1,58 @@
+import { join } from 'node:path'
+import type { Installation, RestoreSteps } from '@steward/contracts'
+import { shellWord } from '@steward/runbooks'
+
+export type RestoreContext = {
+  kind: Installation['kind']
+  /** This installation's command, without the file. */
+  command: string
+  /** The container in which Steward runs; null: unknown. */
+  container: number | null
+}
+/** `folder`: where the server has the file; null if the user has downloaded it. */
+type Backup = { name: string; folder: string | null }
+
+const whereOf: Record<Installation['kind'], RestoreSteps['where'] | null> = {
+  lxc: 'lxc',
+  container: 'docker',
+  debian: 'service',
+  npm: 'shell',
+  archive: 'shell',
+  clone: 'shell',
+  'home-assistant': null,
+}
+
+/** The commands for this installation, followed by those for others, to which the file has to be copied first. */
+export function restoreSteps({ kind, command, container }: RestoreContext, backup: Backup): RestoreSteps[] {
+  const here = whereOf[kind]
+  const name = shellWord(backup.name)
+  const onServer = backup.folder === null ? null : shellWord(join(backup.folder, backup.name))
+
+  function commandsFor(where: RestoreSteps['where']): string[] {
+    const path = where === here ? onServer : null
+    switch (where) {
+      case 'lxc': {
+        const id = (where === here && container) || 'CTID'
+        const exec = `pct exec ${id} --`
+        const copy = path ? [] : [`pct push ${id} ${name} /root/${name}`]
+        const restore = `${exec} steward restore ${path ?? `/root/${name}`}`
+        return [...copy, `${exec} systemctl stop steward`, restore, `${exec} systemctl start steward`]
+      }
+      case 'docker': {
+        const run = path
+          ? `steward steward restore ${path}`
+          : `-v "$PWD"/${name}:/restore.backup:ro steward steward restore /restore.backup`
+        // The container's user is not the file's owner. The file is encrypted.
+        const share = path ? [] : [`chmod a+r ${name}`]
+        return [...share, 'docker compose stop', `docker compose run --rm ${run}`, 'docker compose up -d']
+      }
+      case 'service':
+        return ['systemctl stop steward', `steward restore ${path ?? name}`, 'systemctl start steward']
+      case 'shell':
+        return [`${where === here ? command : 'steward restore'} ${path ?? name}`]
+    }
+  }
+
+  const places = new Set([...(here ? [here] : []), ...(['lxc', 'docker', 'service', 'shell'] as const)])
+  return [...places].map((where) => ({ where, commands: commandsFor(where) }))
+}

@@ -1,0 +1,43 @@
+import type { Database } from './database.ts'
+import { errorCode } from './file-errors.ts'
+
+type Write = () => Promise<unknown>
+
+const pendingOf = new WeakMap<Database, Map<string, Write>>()
+
+/** Whether the disk has refused a write to the database. */
+export const isWriteFailure = (error: unknown): boolean => /^SQLITE_(FULL|IOERR|READONLY)/.test(errorCode(error))
+
+/**
+ * For records that are also held in memory, and without which users could not sign in or be notified: if the disk
+ * refuses the write, it is repeated later. A later write with the same key replaces it. Null: it was deferred.
+ */
+export async function writeOrDefer<T>(database: Database, key: string, write: () => Promise<T>): Promise<T | null> {
+  const pending = pendingOf.get(database) ?? new Map<string, Write>()
+  pendingOf.set(database, pending)
+  pending.delete(key)
+  try {
+    // Writes keep their order.
+    if (pending.size === 0) return await write()
+  } catch (error) {
+    if (!isWriteFailure(error)) throw error
+  }
+  pending.set(key, write)
+  return null
+}
+
+/** Repeats the deferred writes. Throws if the disk still refuses one. */
+export async function flushDeferred(database: Database): Promise<void> {
+  const pending = pendingOf.get(database) ?? new Map<string, Write>()
+  for (const [key, write] of pending) {
+    let isRefused = false
+    try {
+      await write()
+    } catch (error) {
+      isRefused = isWriteFailure(error)
+      throw error
+    } finally {
+      if (!isRefused && pending.get(key) === write) pending.delete(key)
+    }
+  }
+}

@@ -1,0 +1,82 @@
+import { existsSync, rmSync } from 'node:fs'
+import { chown, copyFile, link, open, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { errorCode } from './file-errors.ts'
+
+/** Where Steward's data is. `keyFile`: null if the key is in the data folder. */
+export type Place = { dataDir: string; keyFile: string | null }
+
+export const databasePath = ({ dataDir }: Pick<Place, 'dataDir'>): string => join(dataDir, 'steward.db')
+export const keyPath = ({ dataDir, keyFile }: Place): string => keyFile ?? join(dataDir, 'steward.key')
+
+/** Creates a file that only its owner can read, and waits until it is on the disk. */
+export const writePrivate = (file: string, content: string | AsyncIterable<Buffer>): Promise<void> =>
+  writeFile(file, content, { mode: 0o600, flag: 'wx', flush: true })
+
+/** Renames a file so that the new name survives a power failure. */
+export async function moveFile(from: string, to: string): Promise<void> {
+  await rename(from, to)
+  await syncFolder(dirname(to))
+}
+
+export async function syncFolder(folder: string): Promise<void> {
+  try {
+    const handle = await open(folder)
+    await handle.sync().finally(() => handle.close())
+  } catch {
+    // Windows and some network file systems cannot do this.
+  }
+}
+
+/** Replaces a small file: an interruption leaves either the old or the new content. */
+export async function replaceContent(file: string, content: string): Promise<void> {
+  const next = `${file}.steward-new`
+  try {
+    await rm(next, { force: true })
+    await writePrivate(next, content)
+    await moveFile(next, file)
+  } finally {
+    await removeQuietly(next)
+  }
+}
+
+/** Keeps a file under a second name, without using space where the file system has hard links. */
+export async function keepAs(file: string, name: string): Promise<void> {
+  try {
+    await link(file, name)
+  } catch (error) {
+    if (errorCode(error) === 'EEXIST') throw error
+    await copyFile(file, name)
+  }
+}
+
+/** The first of `name`, `name-2`, `name-3` … that does not exist. */
+export function unusedName(name: string): string {
+  for (let count = 1; ; count += 1) {
+    const candidate = count === 1 ? name : `${name}-${count}`
+    if (!existsSync(candidate)) return candidate
+  }
+}
+
+/** An administrator runs commands as root, and a service with its own user must be able to use the files. */
+export async function giveToOwner(file: string, dataDir: string): Promise<void> {
+  if (process.getuid?.() !== 0) return
+  const { uid, gid } = await stat(dataDir)
+  if (uid !== (await stat(file)).uid) await chown(file, uid, gid)
+}
+
+/** For cleaning up: a failure must not hide the result, and the next run removes what is left. */
+export const removeQuietly = (path: string): Promise<void> =>
+  rm(path, { recursive: true, force: true }).catch(() => undefined)
+
+/** Removes a temporary file or folder after `work`, or when the process exits before that. */
+export async function withTemporary<T>(path: string, work: () => Promise<T>): Promise<T> {
+  const onExit = () => rmSync(path, { recursive: true, force: true })
+  process.once('exit', onExit)
+  try {
+    return await work()
+  } finally {
+    process.off('exit', onExit)
+    await removeQuietly(path)
+  }
+}

@@ -1,0 +1,66 @@
+import type SQLite from 'better-sqlite3'
+import { hasTable } from './integrity.ts'
+import { tryOpen, type Seal } from './seal.ts'
+
+/**
+ * Every place that stores a sealed value, for work on all of them: checking the key, and changing it. `purpose` is the
+ * SQL for what the value's own store passes to the seal, and identifies the row.
+ */
+const places = {
+  token: { table: 'connections', column: 'token', purpose: "'connection/' || id || '/token'" },
+  board: { table: 'board_access', column: 'token', purpose: "'board/' || board || '/' || cluster" },
+  ssh: { table: 'channel_keys', column: 'private_key', purpose: "'channel/key'" },
+  target: { table: 'notification_targets', column: 'secrets', purpose: "'notification-target/' || id" },
+  pve: { table: 'pve_keys', column: 'sealed', purpose: "'pve-key/' || cluster" },
+  push: { table: 'settings', column: 'value', purpose: "iif(key = 'push-keys', key, null)" },
+  backup: { table: 'settings', column: 'value', purpose: "iif(key = 'backup-password', key, null)" },
+  run: { table: 'run_secrets', column: 'sealed', purpose: "'run-secret/' || id" },
+  signIn: {
+    table: 'kept_sign_ins',
+    column: 'sealed',
+    purpose: "'kept-sign-in/' || run || '/' || cluster || '/' || user",
+  },
+} as const
+
+export type SealedKind = keyof typeof places
+export type SealedValue = { kind: SealedKind; purpose: string; sealed: string }
+
+const isKind = (name: string): name is SealedKind => name in places
+
+export function sealedValues(sqlite: SQLite.Database): SealedValue[] {
+  return Object.keys(places)
+    .filter(isKind)
+    .flatMap((kind) => {
+      const { table, column, purpose } = places[kind]
+      if (!hasTable(sqlite, table)) return []
+      const query = `select ${purpose} as purpose, ${column} as sealed from ${table} where ${purpose} is not null and ${column} is not null`
+      const rows = sqlite.prepare<[], Omit<SealedValue, 'kind'>>(query).all()
+      return rows.map((row) => ({ kind, ...row }))
+    })
+}
+
+/** The values that do not open with this seal; all of them without one. */
+export const unreadableValues = (sqlite: SQLite.Database, seal: Seal | null): SealedValue[] =>
+  sealedValues(sqlite).filter(({ sealed, purpose }) => seal === null || tryOpen(seal, sealed, purpose) === null)
+
+/** A sign-in that does not open only has to be repeated, so it does not count. */
+export const opensSecrets = (sqlite: SQLite.Database, seal: Seal | null): boolean =>
+  unreadableValues(sqlite, seal).every(({ kind }) => kind === 'signIn')
+
+export function replaceSealed(sqlite: SQLite.Database, value: SealedValue, sealed: string | null): void {
+  const { table, column, purpose } = places[value.kind]
+  sqlite.prepare(`update ${table} set ${column} = ? where ${purpose} = ?`).run(sealed, value.purpose)
+}
+
+export function deleteSealed(sqlite: SQLite.Database, value: SealedValue): void {
+  const { table, purpose } = places[value.kind]
+  sqlite.prepare(`delete from ${table} where ${purpose} = ?`).run(value.purpose)
+}
+
+/** Seals with `to` everything that `from` opens. */
+export function reseal(sqlite: SQLite.Database, from: Seal, to: Seal): void {
+  for (const value of sealedValues(sqlite)) {
+    const secret = tryOpen(from, value.sealed, value.purpose)
+    if (secret !== null) replaceSealed(sqlite, value, to.seal(secret, value.purpose))
+  }
+}
