@@ -1,5 +1,8 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readConfig } from './config.ts'
+import { testFolder } from './store/testing.ts'
 
 test.each([
   [undefined, ''],
@@ -20,4 +23,15 @@ test('the configured address is also a name of this server', () => {
 test('a path that is also a page of Steward is refused', () => {
   for (const path of ['/c', '/settings/x', '/a b'])
     expect(() => readConfig({ STEWARD_PATH: path }), path).toThrow('STEWARD_PATH')
+})
+
+test('settings and a token file that were saved on Windows are read', () => {
+  const tokenFile = join(testFolder(), 'token')
+  writeFileSync(tokenFile, '\uFEFFuser@pve!name=secret\r\n', 'utf16le')
+  const env = { STEWARD_LOG_LEVEL: 'warn\r', STEWARD_HOST: '127.0.0.1\r', STEWARD_PVE_URL: 'https://192.0.2.1:8006\r' }
+  expect(readConfig({ ...env, STEWARD_PVE_TOKEN_FILE: `${tokenFile}\r` })).toMatchObject({
+    logLevel: 'warn',
+    host: '127.0.0.1',
+    pve: { token: 'user@pve!name=secret' },
+  })
 })

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
+import { decodeTextFile } from '@steward/contracts'
 
 /** Settings from the environment. This file is the only reader of `process.env`; all else is set in the UI and kept in the store. */
 export type Config = {
@@ -11,6 +12,8 @@ export type Config = {
   /** The address at which people open Steward; null: it is learnt from their requests. */
   url: string | null
   dataDir: string
+  /** The folder of the nightly backups. */
+  backupDir: string
   logLevel: string
   tls: { mode: 'off' } | { mode: 'own' } | { mode: 'files'; certFile: string; keyFile: string }
   /** Addresses whose X-Forwarded-* headers are trusted. Without TLS outside loopback, all other clients are refused. */
@@ -34,7 +37,10 @@ export class ConfigError extends Error {
 
 const logLevels = ['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']
 
-export function readConfig(env: Readonly<Record<string, string | undefined>>): Config {
+export function readConfig(given: Readonly<Record<string, string | undefined>>): Config {
+  // A settings file that was edited on Windows leaves a carriage return after each value.
+  const env = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, value?.trim()]))
+  const dataDir = resolve(env['STEWARD_DATA_DIR'] ?? './data')
   const host = env['STEWARD_HOST'] ?? '127.0.0.1'
   const trustedProxy = listOf(env['STEWARD_TRUSTED_PROXY'])
   const level = env['STEWARD_LOG_LEVEL'] ?? 'info'
@@ -46,13 +52,14 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): C
     port: portOf(env['STEWARD_PORT'] ?? '8088'),
     path: pathOf(env['STEWARD_PATH']),
     url: own?.address ?? null,
-    dataDir: resolve(env['STEWARD_DATA_DIR'] ?? './data'),
+    dataDir,
+    backupDir: resolve(env['STEWARD_BACKUP_DIR'] || join(dataDir, 'backups')),
     logLevel: level,
     tls: tlsOf(env['STEWARD_TLS'], host, trustedProxy),
     trustedProxy,
     names: [...listOf(env['STEWARD_NAMES']), ...(own ? [own.host] : [])],
     privateHosts: listOf(env['STEWARD_PRIVATE_HOSTS']),
-    keyFile: env['STEWARD_KEY_FILE'] ?? null,
+    keyFile: env['STEWARD_KEY_FILE'] || null,
     pve: pveOf(env),
     demoControlUrl: demoOf(env['STEWARD_DEMO_CONTROL_URL']),
     playedOutside: demoOf(env['STEWARD_DEMO_CONTROL_URL']),
@@ -132,11 +139,14 @@ function pveOf(env: Readonly<Record<string, string | undefined>>): Config['pve']
 
 /** Reads a one-line secret file; the content never reaches a message. */
 function readSecret(file: string, setting: string): string {
+  let text: string | null
   try {
-    return readFileSync(file, 'utf8').trim()
+    text = decodeTextFile(readFileSync(file))
   } catch (error) {
     throw new ConfigError(`${setting} names ${file}, which cannot be read (${reasonOf(error)}).`)
   }
+  if (text === null) throw new ConfigError(`${setting} names ${file}, which is not UTF-8 text. Save it as UTF-8.`)
+  return text.trim()
 }
 
 const reasonOf = (error: unknown) => (error instanceof Error && 'code' in error ? String(error.code) : String(error))

@@ -1,10 +1,12 @@
-import { isPublicKey, shellWord } from '@steward/runbooks/forms'
+import { shellWord } from '@steward/runbooks/forms'
 import { type ComponentProps, useId, useRef, useState } from 'react'
-import { useT } from '../messages/index.ts'
+import { type T, useT } from '../messages/index.ts'
 import { AreaField, Button, State } from '../ui/index.ts'
+import { type KeyFileProblem, readKeyFile } from './key-files.ts'
 
 /** No list of public keys is as long: a larger file was chosen by mistake. */
 const mostBytes = 256 * 1024
+const mostProblems = 5
 
 type Props = Omit<ComponentProps<typeof AreaField>, 'value' | 'onChange'> & {
   value: string
@@ -16,13 +18,12 @@ export function KeysField({ value, onChange, ...rest }: Props) {
   const t = useT()
   const id = useId()
   const input = useRef<HTMLInputElement>(null)
-  const [hasNone, setHasNone] = useState<'none' | { ssh2: string } | null>(null)
+  const [problems, setProblems] = useState<readonly KeyFileProblem[]>([])
   const add = async (files: readonly File[]) => {
-    const texts = await Promise.all(files.map(textOf))
-    const found = texts.flatMap(keysIn)
-    const ssh2 = files.find((_, at) => texts[at]?.includes('---- BEGIN SSH2 PUBLIC KEY ----'))
-    const isEmpty = files.length > 0 && found.length === 0
-    setHasNone(!isEmpty ? null : ssh2 ? { ssh2: ssh2.name } : 'none')
+    const read = await Promise.all(files.map(async (file) => readKeyFile(file.name, await bytesOf(file))))
+    const found = read.flatMap(({ keys }) => keys)
+    // Users often select the private key together with the public one.
+    setProblems(read.flatMap((one) => one.problems).filter(({ kind }) => kind !== 'none' || found.length === 0))
     if (found.length > 0) onChange([...new Set([...linesOf(value), ...found])].join('\n'))
   }
   return (
@@ -55,24 +56,33 @@ export function KeysField({ value, onChange, ...rest }: Props) {
           {t('run:keysFile')}
         </Button>
       </div>
-      {hasNone && (
-        <State mark="critical" tone="critical" wrap>
-          {hasNone === 'none'
-            ? t('run:keysFileNone')
-            : t('run:keysFileSsh2', { command: `ssh-keygen -i -f ${shellWord(hasNone.ssh2)} > key.pub` })}
+      {[...new Set(problems.map((problem) => describe(problem, t)))].slice(0, mostProblems).map((text) => (
+        <State key={text} mark="critical" tone="critical" wrap>
+          {text}
         </State>
-      )}
+      ))}
     </>
   )
 }
 
-const textOf = async (file: File) => (file.size > mostBytes ? '' : file.text())
+const bytesOf = async (file: File) =>
+  file.size > mostBytes ? new Uint8Array() : new Uint8Array(await file.arrayBuffer())
+
+function describe(problem: KeyFileProblem, t: T): string {
+  switch (problem.kind) {
+    case 'encoding':
+      return t('run:keysFileEncoding')
+    case 'none':
+      return t('run:keysFileNone')
+    case 'ssh2':
+      return t('run:keysFileSsh2', { command: `ssh-keygen -i -f ${shellWord(problem.file)} > key.pub` })
+    case 'skipped':
+      return t('run:keysFileSkipped', { file: problem.file, line: problem.line })
+  }
+}
 
 const linesOf = (text: string) =>
   text
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '')
-
-/** The keys in a `.pub` file or `authorized_keys`. All other text is left out. */
-const keysIn = (text: string) => linesOf(text).filter(isPublicKey)

@@ -1,4 +1,4 @@
-import type { GuestRow, RunPlan, Said } from '@steward/contracts'
+import { decodeTextFile, type GuestRow, type RunPlan, type Said } from '@steward/contracts'
 import { mostGuests, stateOf } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { useRouter, useSearch } from '@tanstack/react-router'
@@ -7,7 +7,7 @@ import { api, pve, q, queryClient, toApiError, useSubmit } from '../../api/index
 import { ErrorNotice, FormError, useClusterId, useGuests } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { sayRun, type Wanted } from '../../runs/index.ts'
-import { Button, CopyButton, inSentence, Loading, Notice, PageHead, saveAs, Section } from '../../ui/index.ts'
+import { Button, CopyButton, inSentence, Loading, Notice, PageHead, saveAs, Section, State } from '../../ui/index.ts'
 import { Planned } from './PlanPage.tsx'
 import { type Guests, readDocument, writeDocument, type Wrong } from './yaml-document.ts'
 import { YamlEditor } from './YamlEditor.tsx'
@@ -115,6 +115,12 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
 function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOpen: (text: string) => void }) {
   const t = useT()
   const file = useRef<HTMLInputElement>(null)
+  const [isUndecodable, setUndecodable] = useState(false)
+  const open = (content: ArrayBuffer) => {
+    const opened = decodeTextFile(new Uint8Array(content))
+    setUndecodable(opened === null)
+    if (opened !== null) onOpen(opened)
+  }
   return (
     <div className="flex flex-wrap items-center gap-2">
       <CopyButton text={text} />
@@ -132,11 +138,18 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
         tabIndex={-1}
         aria-label={t('yaml:open')}
         onChange={({ target }) => {
-          void target.files?.[0]?.text().then(onOpen)
+          void target.files?.[0]?.arrayBuffer().then(open)
           // The same file may be chosen again.
           target.value = ''
         }}
       />
+      {isUndecodable && (
+        <span role="alert">
+          <State mark="critical" tone="critical" wrap>
+            {t('yaml:encoding')}
+          </State>
+        </span>
+      )}
     </div>
   )
 }
