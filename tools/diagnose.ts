@@ -1,4 +1,4 @@
-import { diagnose } from '../apps/cli/src/diagnose/diagnose.ts'
+import { run } from '../apps/cli/src/commands.ts'
 
 /** The command `steward diagnose` from the sources, without a build. */
-await diagnose(process.argv.slice(2))
+await run(['diagnose', ...process.argv.slice(2)])

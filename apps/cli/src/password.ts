@@ -1,30 +1,68 @@
 import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline/promises'
 import { Writable } from 'node:stream'
+import { errorCode } from '@steward/bff/file-errors'
+import { decodeTextFile, shortestBackupPassword } from '@steward/contracts'
 import { WrongUse } from './usage.ts'
 
-/** One line from the file, or from the terminal, which does not show what is typed. */
-export async function readPassword(question: string, file: string | undefined): Promise<string> {
-  if (file !== undefined) return readLine(file)
+/** The password for a new backup. It must be one that can be typed when the file is lost with the machine. */
+export async function readNewPassword(file: string | undefined): Promise<string> {
+  const text = file === undefined ? await ask('Password for the backup: ') : decodeTextFile(readBytes(file))
+  if (text === null || /[\0\uFFFD]/.test(text))
+    throw new WrongUse(
+      `The password ${file === undefined ? '' : `file ${file} `}is not UTF-8 text, so it could not be typed for a restore. Save it as UTF-8.`,
+    )
+  const password = firstLine(text).replace(/^\uFEFF/, '')
+  if (password.length < shortestBackupPassword)
+    throw new WrongUse(`The password must have at least ${shortestBackupPassword} characters.`)
+  // A typing error would make the backup useless.
+  if (file === undefined && process.stdin.isTTY && password !== (await ask('The same password again: ')))
+    throw new WrongUse('The passwords differ. Nothing was written.')
+  if (password !== password.trim())
+    process.stderr.write('Warning: the password begins or ends with a space, which is part of it.\n')
+  return password
+}
+
+/** The passwords to try for a restore, the most likely first. */
+export async function readPasswordsToTry(file: string | undefined): Promise<string[]> {
+  if (file === undefined) return spellingsOf(await ask('Password of the backup: '))
+  const bytes = readBytes(file)
+  const text = decodeTextFile(bytes) ?? new TextDecoder('windows-1252').decode(bytes)
+  return [...new Set([firstLine(text), asEarlierReleasesRead(bytes), ...spellingsOf(firstLine(text))])]
+}
+
+const firstLine = (text: string) => text.split(/\r\n?|\n/)[0] ?? ''
+
+/** They took every password file for UTF-8, and their backups still have to open. */
+const asEarlierReleasesRead = (bytes: Buffer) => bytes.toString('utf8').split(/\r?\n/)[0] ?? ''
+
+/** The forms that a password may have taken in a file that was saved on Windows or macOS. */
+export function spellingsOf(password: string): string[] {
+  const marked = `\uFEFF${password}`
+  const utf16 = ['\r\n', '\n', ''].map((end) => Buffer.from(marked + end, 'utf16le'))
+  const misread = [...utf16, Buffer.from(password, 'latin1')].map(asEarlierReleasesRead)
+  const forms = [password.normalize('NFC'), password.normalize('NFD')]
+  return [...new Set([password, password.trim(), `${password} `, marked, ...forms, ...misread])]
+}
+
+/** One line from the terminal, which does not show what is typed, or from a pipe. */
+async function ask(question: string): Promise<string> {
   process.stderr.write(question)
   const silent = new Writable({ write: (_chunk, _encoding, done) => done() })
   const lines = createInterface({ input: process.stdin, output: silent, terminal: process.stdin.isTTY })
   try {
-    const ended = new Promise<never>((_, fail) =>
-      lines.once('close', () => fail(new WrongUse('There is no password. Name a file with it: --password-file FILE'))),
-    )
-    return await Promise.race([lines.question(''), ended])
+    for await (const line of lines) return line
+    throw new WrongUse('There is no password. Name a file with it: --password-file FILE')
   } finally {
     lines.close()
     process.stderr.write('\n')
   }
 }
 
-function readLine(file: string): string {
+function readBytes(file: string): Buffer {
   try {
-    return readFileSync(file, 'utf8').split(/\r?\n/)[0] ?? ''
+    return readFileSync(file)
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error'
-    throw new WrongUse(`The password file ${file} cannot be read (${code}).`)
+    throw new WrongUse(`The password file ${file} cannot be read (${errorCode(error)}).`)
   }
 }

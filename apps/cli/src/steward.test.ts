@@ -3,9 +3,9 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, write
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { openDatabase } from '../../bff/src/store/database.ts'
-import { openSeal } from '../../bff/src/store/seal.ts'
-import { versionStore } from '../../bff/src/store/versions.ts'
+import { openDatabase } from '@steward/bff/database'
+import { openSeal } from '@steward/bff/seal'
+import { versionStore } from '@steward/bff/version-store'
 
 const folder = mkdtempSync(join(tmpdir(), 'steward-command-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -21,13 +21,16 @@ function steward(args: readonly string[], { env = {}, input = '' } = {}) {
   return { status, stdout, stderr }
 }
 
-test.each([['--help'], ['serve', '--help'], ['demo', '-h'], ['help'], ['backup', '--help']])(
-  'steward %s %s explains',
-  (...args) => {
-    const { status, stdout } = steward(args)
-    expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringContaining('steward restore [FILE]') })
-  },
-)
+test.each([
+  [['--help'], /steward restore \[FILE\][^]*--data-dir/],
+  [['help'], /steward restore \[FILE\]/],
+  [['serve', '--help'], /--port[^]*--host[^]*--data-dir/],
+  [['demo', '-h'], /^(?![^]*--data-dir)[^]*--pve[^]*--guests/],
+  [['backup', '--', '--help'], /--password-file/],
+])('steward %j lists the options that are accepted', (args, text) => {
+  const { status, stdout } = steward(args)
+  expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(text) })
+})
 
 test('the version is that of the package', () => {
   const { version }: { version: string } = JSON.parse(
@@ -39,14 +42,14 @@ test('the version is that of the package', () => {
 
 test.each([
   [['start'], 'There is no command "start"'],
-  [['--port'], "'--port <value>' argument missing"],
+  [['--port'], "'--port <number>' argument missing"],
   [['--color', 'red'], "Unknown option '--color'"],
-  [['serve', 'now'], '"now" is one word too many'],
+  [['serve', 'now'], 'Too many arguments'],
   [['demo', '--data-dir', 'here'], "Unknown option '--data-dir'"],
   [['--port', 'high'], 'The port is "high"'],
   [['restore', 'none.backup'], 'There is no file none.backup'],
   [['backup', '--data-dir', 'none'], 'There is no data of Steward in'],
-  [['versions'], 'Name the folder'],
+  [['versions'], "Missing required argument 'FOLDER'"],
 ])('steward %j is refused with a sentence', (args, reason) => {
   const { status, stderr } = steward(args)
   expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringContaining(reason) })
@@ -90,6 +93,11 @@ describe('backup and restore', () => {
     const database = await openDatabase(from)
     openSeal(from, null)
     await database.insertInto('settings').values({ key: 'mark', value: 'kept over all' }).execute()
+    const device = { id: 'a', created_at: 0, name: 'Kitchen', board: 'b', code: '', key_hash: '', last_seen_at: 0 }
+    await database
+      .insertInto('board_devices')
+      .values({ ...device, locked: 0, address: '', wrong_pins: 0, pin_locked_until: 0 })
+      .execute()
     await database.destroy()
   })
 
@@ -98,7 +106,10 @@ describe('backup and restore', () => {
     expect(made).toMatchObject({ status: 0, stdout: expect.stringContaining('a.backup is written') })
     const to = join(folder, 'to')
     const restored = steward(['restore', 'a.backup'], { env: { STEWARD_DATA_DIR: to }, input: 'correct horse\n' })
-    expect(restored).toMatchObject({ status: 0, stdout: expect.stringContaining('Restored') })
+    expect(restored).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/^Restored[^]*Pair these devices.*\n {2}Kitchen\n$/),
+    })
     const database = await openDatabase(to)
     const row = await database.selectFrom('settings').select('value').where('key', '=', 'mark').executeTakeFirst()
     await database.destroy()

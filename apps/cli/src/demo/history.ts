@@ -1,5 +1,5 @@
-import { blockOf, blockSec } from '../../../bff/src/history/blocks.ts'
-import { openDatabase, type Database } from '../../../bff/src/store/database.ts'
+import { blockOf, blockSec } from '@steward/bff/history-blocks'
+import { openDatabase, type Database } from '@steward/bff/database'
 
 /** Half a year of history for the home lab, so that the demo looks like a Steward that has been running for long. */
 const cluster = 'home-lab'

@@ -7,10 +7,10 @@ import {
   type PveEndpoint,
   type PveTransport,
 } from '@steward/pve-client'
-import { divideTransport } from '../../../bff/src/clusters/divide-requests.ts'
-import { createHangGuard } from '../../../bff/src/readers/hang-guard.ts'
+import { divideTransport } from '@steward/bff/divide-requests'
+import { createHangGuard } from '@steward/bff/hang-guard'
 import { CannotCheck, type Options } from './options.ts'
-import { safeText } from '../../../bff/src/diagnosis/safe-text.ts'
+import { safeText } from '@steward/bff/safe-text'
 
 export type Connected = { api: PveApi; transport: PveTransport }
 

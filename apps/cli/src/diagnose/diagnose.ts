@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs'
 import { PveError } from '@steward/pve-client'
-import { seconds, systemClock } from '../../../bff/src/clock.ts'
-import { judgeOnce, type Judgement } from '../../../bff/src/diagnosis/judge-once.ts'
-import type { Source } from '../../../bff/src/readers/cluster-poller.ts'
-import { readOnce } from '../../../bff/src/readers/read-once.ts'
-import { writeWorld } from '../../../bff/src/world-file/write-world.ts'
+import { seconds, systemClock } from '@steward/bff/clock'
+import { judgeOnce, type Judgement } from '@steward/bff/judge-once'
+import type { Source } from '@steward/bff/cluster-poller'
+import { readOnce } from '@steward/bff/read-once'
+import { writeWorld } from '@steward/bff/write-world'
 import { connect, explain } from './connect.ts'
-import { CannotCheck, help, readOptions, type Options } from './options.ts'
-import { safeText } from '../../../bff/src/diagnosis/safe-text.ts'
+import { CannotCheck, readOptions, type Flags, type Options } from './options.ts'
+import { safeText } from '@steward/bff/safe-text'
 import { asJson, asText } from './print.ts'
 
 const couldNotCheck = 3
@@ -39,12 +39,8 @@ function writeCopy(source: Source, path: string) {
 const exitOf = ({ roots }: Judgement) =>
   Math.max(0, ...roots.map(({ cause }) => ({ critical: 2, warning: 1, notice: 0 })[cause.severity]))
 
-async function run(args: readonly string[]): Promise<number> {
-  const options = readOptions(args)
-  if (options === 'help') {
-    process.stdout.write(help)
-    return 0
-  }
+async function run(flags: Flags): Promise<number> {
+  const options = readOptions(flags)
   try {
     const judgement = await judge(options)
     process.stdout.write(`${await (options.json ? asJson(judgement, options) : asText(judgement, options))}\n`)
@@ -56,9 +52,9 @@ async function run(args: readonly string[]): Promise<number> {
 }
 
 /** Reads a cluster once and applies all rules, on the command line. See `--help`. */
-export async function diagnose(args: readonly string[]): Promise<void> {
+export async function diagnose(flags: Flags): Promise<void> {
   try {
-    process.exitCode = await run(args)
+    process.exitCode = await run(flags)
   } catch (error) {
     // A bug in Steward is not a finding: it needs another exit status, and its text must be made safe for the terminal.
     const message =

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { parseArgs } from 'node:util'
+import { decodeTextFile } from '@steward/contracts'
 import { normalizeFingerprint, parseAddress } from '@steward/pve-client'
 import { isLocale, type Locale } from '@steward/messages'
 
@@ -16,36 +16,19 @@ export type Options = {
   world: string | null
 }
 
-export const help = `Checks a Proxmox VE cluster once with all rules and prints the problems. Changes nothing.
-
-  steward diagnose --url https://HOST:8006 --fingerprint AA:BB:... --token-file FILE
-
-  --url URL             address of a node; can be repeated to compare the status that each node reports
-  --fingerprint F       SHA-256 of that node's certificate (one for each --url, in the same order);
-                        default: certificates that this system trusts
-  --token-file FILE     a file with one line: user@realm!name=secret (the role PVEAuditor is enough for most rules)
-  --profile P           home or production: rules and thresholds (home)
-  --evidence            also print the values, API calls and times behind each problem
-  --json                print JSON instead of text
-  --lang L              en or zh-CN (en)
-  --guests N            check the configuration of at most N guests (500)
-  --world FILE          also write a copy of the cluster for the demo, with other names and addresses
-  --quick               skip guest configurations, snapshots and guest agents
-
-There is no history: problems are printed without a waiting time, and rules that need several updates are listed as not
-checked.
-
-Exit status: 0 no problems or notices only, 1 warning, 2 critical, 3 could not check.
-`
+/** The options as they were typed; `commands.ts` defines them. */
+export type Flags = Partial<
+  Record<'url' | 'fingerprint', string[]> &
+    Record<'tokenFile' | 'profile' | 'lang' | 'guests' | 'world', string> &
+    Record<'quick' | 'evidence' | 'json', boolean>
+>
 
 /** A message with advice for the user of the command. */
 export class CannotCheck extends Error {}
 
-export function readOptions(args: readonly string[]): Options | 'help' {
-  const values = parse(args)
-  if (values.help) return 'help'
+export function readOptions(values: Flags): Options {
   if (!values.url) throw new CannotCheck('--url is missing: --url https://HOST:8006 (see --help).')
-  if (values['token-file'] === undefined)
+  if (values.tokenFile === undefined)
     throw new CannotCheck('--token-file is missing: a file with one line user@realm!name=secret.')
   const fingerprints = values.fingerprint ?? []
   if (fingerprints.length > 0 && fingerprints.length !== values.url.length)
@@ -54,37 +37,13 @@ export function readOptions(args: readonly string[]): Options | 'help' {
   if (!isLocale(locale)) throw new CannotCheck('--lang takes en or zh-CN.')
   return {
     endpoints: values.url.map((url, index) => ({ ...address(url), fingerprint: pin(fingerprints[index]) })),
-    token: readToken(values['token-file']),
+    token: readToken(values.tokenFile),
     profile: profileOf(values.profile ?? 'home'),
     locale,
     json: values.json ?? false,
     evidence: values.evidence ?? false,
     world: values.world ?? null,
     guests: values.quick ? 0 : count(values.guests ?? '500'),
-  }
-}
-
-function parse(args: readonly string[]) {
-  try {
-    return parseArgs({
-      // Package managers may pass on a "--", which is ignored.
-      args: args.filter((arg) => arg !== '--'),
-      options: {
-        url: { type: 'string', multiple: true },
-        fingerprint: { type: 'string', multiple: true },
-        'token-file': { type: 'string' },
-        profile: { type: 'string' },
-        lang: { type: 'string' },
-        guests: { type: 'string' },
-        world: { type: 'string' },
-        quick: { type: 'boolean' },
-        evidence: { type: 'boolean' },
-        json: { type: 'boolean' },
-        help: { type: 'boolean', short: 'h' },
-      },
-    }).values
-  } catch (error) {
-    throw new CannotCheck(`${error instanceof Error ? error.message : String(error)} See --help.`)
   }
 }
 
@@ -118,13 +77,14 @@ function count(text: string): number {
 
 /** The content of the file is never shown, even if it is not a token. */
 function readToken(file: string): string {
-  let text: string
+  let text: string | undefined
   try {
-    text = readFileSync(file, 'utf8').trim()
+    text = decodeTextFile(readFileSync(file))?.trim()
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error'
     throw new CannotCheck(`The token file ${file} cannot be read (${code}). Check the path and its permissions.`)
   }
+  if (text === undefined) throw new CannotCheck(`The token file ${file} is not UTF-8 text. Save it as UTF-8.`)
   if (!/^[^\s!@=]+@[^\s!@=]+![^\s!=]+=\S+$/.test(text))
     throw new CannotCheck(`The token file ${file} must have one line: user@realm!name=secret.`)
   return text

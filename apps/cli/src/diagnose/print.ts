@@ -1,8 +1,8 @@
 import { rules, type Judged, type Outcome } from '@steward/diagnostics'
 import type { Locale } from '@steward/messages'
-import type { Judgement, Root } from '../../../bff/src/diagnosis/judge-once.ts'
-import { safeText, safeValue } from '../../../bff/src/diagnosis/safe-text.ts'
-import { sayIn, type Say } from '../../../bff/src/diagnosis/say.ts'
+import type { Judgement, Root } from '@steward/bff/judge-once'
+import { safeText, safeValue } from '@steward/bff/safe-text'
+import { sayIn, type Say } from '@steward/bff/say'
 import { words, type Words } from './words.ts'
 
 /** Prints the findings, the most severe first, with their consequences, and everything that could not be checked. */
