@@ -41,6 +41,7 @@ export const routes = [
   '/board',
   '/settings/notifications',
   '/settings/notifications/new',
+  '/settings/backup',
   '/settings/audit',
   '/about',
   '/kit',

@@ -173,6 +173,7 @@ const pages = [
     'NotificationsPage',
   ),
   page('settings/notifications/$target', () => import('./pages/settings/notifications/TargetPage.tsx'), 'TargetPage'),
+  page('settings/backup', () => import('./pages/settings/backup/BackupPage.tsx'), 'BackupPage'),
   page('settings/audit', () => import('./pages/settings/AuditPage.tsx'), 'AuditPage'),
   page('about', () => import('./pages/about/AboutPage.tsx'), 'AboutPage'),
   kit,

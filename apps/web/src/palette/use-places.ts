@@ -79,7 +79,7 @@ export function usePlaces(): Place[] {
       page('settings', t('shell:settings'), 'more', paths.settings()),
       page('notifications', t('palette:notifications'), 'more', paths.notifications()),
       page('household boards', t('palette:boards'), 'more', paths.boards()),
-      page('backup of steward', t('palette:ownBackup'), 'paper', paths.about()),
+      page('backup of steward', t('palette:ownBackup'), 'paper', paths.ownBackup()),
       page('permissions', t('shell:permissions'), 'lock', paths.permissions(cluster)),
       page('about', t('shell:about'), 'paper', paths.about()),
       ...nodes.map(({ name }): Place => ({

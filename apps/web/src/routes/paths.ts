@@ -66,6 +66,7 @@ export const paths = {
   notifications: () => ({ to: '/settings/notifications' }) as const,
   /** `new`: one that is not there yet. */
   notificationTarget: (target: string) => ({ to: '/settings/notifications/$target', params: { target } }) as const,
+  ownBackup: () => ({ to: '/settings/backup' }) as const,
   audit: () => ({ to: '/settings/audit' }) as const,
   about: () => ({ to: '/about' }) as const,
 }

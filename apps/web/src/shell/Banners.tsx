@@ -12,6 +12,7 @@ export function Banners({ cluster }: { cluster: string | null }) {
   return (
     <>
       <SessionBanner />
+      <OwnDataBanners />
       {cluster !== null && <StewardBanner />}
       {cluster !== null && <StalledBanner />}
       {cluster !== null && <ConnectionBanner cluster={cluster} />}
@@ -29,6 +30,29 @@ function SessionBanner() {
     <Banner kind="stale" mark="frozen" end={<SignInLink className="" />}>
       {session.mode === 'known' ? t('shell:bannerKnown') : t('shell:bannerTerminal')}
     </Banner>
+  )
+}
+
+function OwnDataBanners() {
+  const { t, locale } = useSpeech()
+  const state = useSession()
+  const { rollback, hasLostSecrets } = state?.ownData ?? {}
+  const link = state?.session?.admin && <Link {...paths.ownBackup()}>{t('shell:bannerDataLink')}</Link>
+  return (
+    <>
+      {rollback && (
+        <Banner kind="stale" mark="notice" end={link}>
+          {rollback.to === null
+            ? t('shell:bannerRollback')
+            : t('shell:bannerRollbackTo', { time: formatMoment(rollback.to, locale) })}
+        </Banner>
+      )}
+      {hasLostSecrets && (
+        <Banner kind="stale" mark="warn" end={link}>
+          {t('shell:bannerSecrets')}
+        </Banner>
+      )}
+    </>
   )
 }
 

@@ -1,13 +1,25 @@
 import { Outlet, useRouter } from '@tanstack/react-router'
-import { useEffect, useState } from 'react'
+import { lazy, Suspense, useEffect, useState } from 'react'
+import { useSession } from '../api/index.ts'
 import { HatchPattern } from '../ui/index.ts'
-import { useT } from '../messages/index.ts'
+import { useT, withPageTexts } from '../messages/index.ts'
+
+const MissingKeyPage = lazy(
+  withPageTexts(async () => ({ default: (await import('./MissingKeyPage.tsx')).MissingKeyPage })),
+)
 
 export function RootLayout() {
+  const missingKey = useSession()?.missingKey
   return (
     <>
       <HatchPattern />
-      <Outlet />
+      {missingKey ? (
+        <Suspense>
+          <MissingKeyPage missing={missingKey} />
+        </Suspense>
+      ) : (
+        <Outlet />
+      )}
       <RouteAnnouncer />
     </>
   )

@@ -54,17 +54,6 @@ export const about = {
   releasesFailed: 'Could not be checked:',
   releasesNone: 'Could not be checked: the answer is not a release',
   releasesAsked: 'Last checked {{time}}',
-  backup: 'Back up Steward',
-  backupWhy:
-    'One file with all settings, tokens, history and the audit log. It is encrypted with this password, which is stored nowhere.',
-  backupPassword: 'Password of the backup',
-  backupHint: 'at least 8 characters',
-  backupMake: 'Download backup',
-  restore: 'Restore',
-  restoreElsewhere:
-    'Home Assistant restores its own backups of Steward. This file can be restored in any other installation.',
-  restoreWhy:
-    'Stop Steward, restore the file in a shell of this server, and start Steward again. The previous data stays beside it.',
   read: 'Reading the pages',
   fine: 'No colour means no problems. Colour marks warnings and errors.',
   unknown: 'Missing data is shown as a dash, hatching or a question mark, with the reason',

@@ -2,6 +2,10 @@ import type { ErrorCode } from '@steward/contracts'
 
 export const errors = {
   internal: 'Internal error in Steward. See its log.',
+  'disk-full': 'Steward’s own disk is full. Free some space or enlarge the disk, then retry.',
+  'data-unwritable': 'Steward cannot write to its data directory. Check the disk and the permissions.',
+  'data-damaged': 'Steward’s database is damaged. Restore a backup of Steward.',
+  'key-missing': 'Steward’s key file is missing or wrong. Put the right key back.',
   'bad-input': 'Some values are invalid',
   'not-found': 'Not found or no permission',
   'signed-out': 'You are signed out. Sign in again.',

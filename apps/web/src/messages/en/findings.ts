@@ -182,6 +182,7 @@ export const findings = {
   'part-stoppingNodes': 'Nodes that a change reboots or shuts down',
   'part-removedGuests': 'Guests removed for a restore',
   'part-plannedChanges': 'Planned changes',
+  'part-ownData': 'Steward’s own data',
   'part-lockedDevices': 'Devices of household boards',
   'part-failingTargets': 'Notification targets',
   'part-newerVersions': 'Releases of Steward',

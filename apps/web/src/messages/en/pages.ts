@@ -10,6 +10,7 @@ import { health } from './health.ts'
 import { node } from './node.ts'
 import { nodes } from './nodes.ts'
 import { notifications } from './notifications.ts'
+import { ownData } from './own-data.ts'
 import { palette } from './palette.ts'
 import { permissions } from './permissions.ts'
 import { session } from './session.ts'
@@ -28,6 +29,7 @@ export const pages = {
   permissions,
   palette,
   about,
+  ownData,
   guests,
   guest,
   nodes,

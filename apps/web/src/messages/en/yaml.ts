@@ -4,6 +4,7 @@ export const yaml = {
   lead: 'Edit the document or open another one. Each difference is shown before anything is changed.',
   document: 'Document',
   save: 'Download',
+  encoding: 'This file is not UTF-8 text. Save it as UTF-8.',
   open: 'Open file',
   differences: 'Show differences',
   anyway: 'Apply anyway',

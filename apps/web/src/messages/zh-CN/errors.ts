@@ -3,6 +3,10 @@ import type { errors as english } from '../en/errors.ts'
 
 export const errors = translationOf<typeof english>()({
   internal: 'Steward 内部错误，详见其日志。',
+  'disk-full': 'Steward 自身的磁盘已满。请释放空间或扩大磁盘，然后重试。',
+  'data-unwritable': 'Steward 无法写入数据目录，请检查磁盘和权限。',
+  'data-damaged': 'Steward 的数据库已损坏，请还原 Steward 的备份。',
+  'key-missing': 'Steward 的密钥文件缺失或不正确，请放回正确的密钥。',
   'bad-input': '部分输入无效',
   'not-found': '不存在或没有权限',
   'signed-out': '登录已失效，请重新登录。',

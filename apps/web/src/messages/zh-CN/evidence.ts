@@ -50,6 +50,7 @@ const words: Readonly<Record<string, string>> = {
   clock: '时钟',
   disk: '磁盘',
   error: '错误',
+  path: '路径',
   figures: '数据',
   guests: '客户机',
   interfaces: '网络接口',

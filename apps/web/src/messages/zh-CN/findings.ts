@@ -175,6 +175,7 @@ export const findings = translationOf<typeof english>()({
   'part-stoppingNodes': '正由操作重启或关闭的节点',
   'part-removedGuests': '为还原而删除的客户机',
   'part-plannedChanges': '计划的操作',
+  'part-ownData': 'Steward 自身的数据',
   'part-lockedDevices': '家庭看板设备',
   'part-failingTargets': '通知目标',
   'part-newerVersions': 'Steward 的发布版本',

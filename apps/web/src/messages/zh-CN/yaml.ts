@@ -7,6 +7,7 @@ export const yaml = translationOf<typeof english>()({
   lead: '编辑此文档或打开其他文档。更改前会显示每一处差异。',
   document: '文档',
   save: '下载',
+  encoding: '此文件不是 UTF-8 文本，请另存为 UTF-8。',
   open: '打开文件',
   differences: '显示差异',
   anyway: '仍然应用',

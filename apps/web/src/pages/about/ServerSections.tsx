@@ -1,11 +1,10 @@
-import { type AboutFacts, backupPath, shortestBackupPassword } from '@steward/contracts'
+import type { AboutFacts } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { type FormEvent, useState } from 'react'
-import { api, fullAddress, q, useNow, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { q, useNow } from '../../api/index.ts'
 import { formatDuration, formatPercent, formatSize } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
-import { Button, CodeLine, KeyValues, Section, TextField } from '../../ui/index.ts'
+import { paths } from '../../routes/index.ts'
+import { ButtonLink, KeyValues, Section } from '../../ui/index.ts'
 import { ReleaseSection } from './ReleaseSection.tsx'
 import { UpdateSection } from './UpdateSection.tsx'
 
@@ -18,7 +17,7 @@ export function ServerSections() {
       <UpdateSection facts={data} />
       <Server facts={data} />
       <ReleaseSection news={data.releases} />
-      <Backup restore={data.restore} />
+      <BackupLink />
     </>
   )
 }
@@ -43,45 +42,11 @@ function Server({ facts }: { facts: AboutFacts }) {
   )
 }
 
-function Backup({ restore }: { restore: string }) {
+function BackupLink() {
   const t = useT()
-  const [password, setPassword] = useState('')
-  const make = useSubmit(async () => {
-    const { id } = await api.makeBackup({ body: { password } })
-    setPassword('')
-    location.assign(fullAddress(backupPath(id)))
-  })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!make.busy) make.run()
-  }
   return (
-    <>
-      <Section label={t('about:backup')}>
-        <form onSubmit={onSubmit} className="grid max-w-136 content-start justify-items-start gap-4">
-          <p>{t('about:backupWhy')}</p>
-          <TextField
-            label={t('about:backupPassword')}
-            hint={t('about:backupHint')}
-            type="password"
-            autoComplete="new-password"
-            required
-            minLength={shortestBackupPassword}
-            value={password}
-            onChange={(event) => setPassword(event.target.value)}
-          />
-          <FormError error={make.error} />
-          <Button type="submit" busy={make.busy}>
-            {t('about:backupMake')}
-          </Button>
-        </form>
-      </Section>
-      <Section label={t('about:restore')}>
-        <div className="grid content-start gap-2">
-          <p className="max-w-[68ch]">{t(restore === '' ? 'about:restoreElsewhere' : 'about:restoreWhy')}</p>
-          {restore !== '' && <CodeLine command={`${restore} steward.backup`} />}
-        </div>
-      </Section>
-    </>
+    <Section label={t('ownData:title')}>
+      <ButtonLink {...paths.ownBackup()}>{t('ownData:title')}</ButtonLink>
+    </Section>
   )
 }

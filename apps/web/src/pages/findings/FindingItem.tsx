@@ -172,6 +172,12 @@ export function SubjectLink({ row }: { row: FindingRow }) {
         <Quote text={String(row.params['target'])} max={60} />
       </Link>
     )
+  if (kind === 'steward' && first === 'data')
+    return (
+      <Link className="link" {...paths.ownBackup()}>
+        Steward
+      </Link>
+    )
   if (kind === 'steward' && first === 'runs')
     return (
       <Link className="link" {...paths.run(cluster, Number(second))}>

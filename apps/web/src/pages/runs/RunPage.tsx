@@ -54,8 +54,9 @@ function OneRun({ id }: { id: string }) {
     refetchInterval: ({ state: { data, error } }) =>
       isSignedOut(error) || (data && isOver(data) && !data.guests) ? false : askAgainMs,
   })
-  // Without a sign-in the last state would be shown as the present one for ever.
-  if (query.data && !isSignedOut(query.error)) return <Shown run={query.data} />
+  // Without a sign-in, or after Steward's data has gone back in time, the last state would be shown for ever.
+  const isGone = query.error !== null && toApiError(query.error).code === 'run-unknown'
+  if (query.data && !isSignedOut(query.error) && !isGone) return <Shown run={query.data} />
   return (
     <>
       <RunCrumbs />

@@ -39,6 +39,12 @@ export function SettingsPage() {
           <Icon name="right" size={14} />
         </ButtonLink>
       </Section>
+      <Section label={t('ownData:title')} small={t('ownData:about')}>
+        <ButtonLink {...paths.ownBackup()}>
+          {t('ownData:title')}
+          <Icon name="right" size={14} />
+        </ButtonLink>
+      </Section>
       <Section label={t('settings:audit')} small={t('settings:auditAbout')}>
         <ButtonLink {...paths.audit()}>
           {t('settings:audit')}

@@ -1,0 +1,35 @@
+import { useQuery } from '@tanstack/react-query'
+import { q, toApiError } from '../../../api/index.ts'
+import { ErrorNotice } from '../../../facts/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { Loading, PageHead } from '../../../ui/index.ts'
+import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
+import { LostSecretsSection, RollbackSection } from './DataNotices.tsx'
+import { DownloadSection } from './DownloadSection.tsx'
+import { NightlySection } from './NightlySection.tsx'
+import { RestoreSection } from './RestoreSection.tsx'
+
+/** Steward's backups of itself, and what is left to do after its data or its key was lost. */
+export function BackupPage() {
+  const t = useT()
+  const { data, error, refetch } = useQuery({ ...q('readOwnData'), refetchInterval: 60_000 })
+  return (
+    <>
+      <SettingsCrumbs />
+      <PageHead title={t('ownData:title')} lead={t('ownData:lead')} />
+      {data ? (
+        <>
+          {data.rollback && <RollbackSection rollback={data.rollback} />}
+          {data.lostSecrets.length > 0 && <LostSecretsSection secrets={data.lostSecrets} />}
+          <NightlySection nightly={data.nightly} />
+          <DownloadSection />
+          <RestoreSection restore={data.restore} />
+        </>
+      ) : error ? (
+        <ErrorNotice error={toApiError(error)} onAgain={() => void refetch()} />
+      ) : (
+        <Loading rows={6} />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,91 @@
+import type { DataRollback, LostSecret } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { api, invalidate, useSubmit } from '../../../api/index.ts'
+import { FormError } from '../../../facts/index.ts'
+import { formatMoment } from '../../../format/index.ts'
+import { useSpeech, useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import { Button, Point, Points, Quote, Section } from '../../../ui/index.ts'
+
+export function RollbackSection({ rollback: { cause, at, to, devices } }: { rollback: DataRollback }) {
+  const { t, locale } = useSpeech()
+  return (
+    <Section label={t('ownData:rollback')} small={formatMoment(at, locale)} heavy>
+      <div className="grid max-w-[68ch] content-start gap-4">
+        <p>{t(`ownData:cause-${cause}`)}</p>
+        <p>
+          {to !== null && `${t('ownData:rollbackTo', { time: formatMoment(to, locale) })} `}
+          {t('ownData:rollbackCheck')}
+        </p>
+        {devices.length > 0 && (
+          <Points>
+            {devices.map((name, index) => (
+              <Point key={index} mark="notice">
+                <Quote text={name} max={80} /> ·{' '}
+                <Link className="link" {...paths.boards()}>
+                  {t('ownData:pairAgain')}
+                </Link>
+              </Point>
+            ))}
+          </Points>
+        )}
+        <Dismiss notice="rollback" />
+      </div>
+    </Section>
+  )
+}
+
+function placeOf({ kind, id }: LostSecret) {
+  switch (kind) {
+    case 'token':
+      return paths.mendCluster(id, 'reading')
+    case 'board':
+      return paths.board(id)
+    case 'ssh':
+      return paths.nodeShell(id)
+    case 'target':
+      return paths.notificationTarget(id)
+    case 'pve':
+      return paths.notifications()
+    case 'backup':
+      return paths.ownBackup()
+  }
+}
+
+export function LostSecretsSection({ secrets }: { secrets: readonly LostSecret[] }) {
+  const t = useT()
+  return (
+    <Section label={t('ownData:lost')} heavy>
+      <div className="grid max-w-[68ch] content-start gap-4">
+        <p>{t('ownData:lostWhy')}</p>
+        <Points>
+          {secrets.map((secret) => (
+            <Point key={`${secret.kind}/${secret.id}`} mark="warn" small={t(`ownData:effect-${secret.kind}`)}>
+              <Link className="link" {...placeOf(secret)}>
+                {t(`ownData:lost-${secret.kind}`)}
+              </Link>{' '}
+              {secret.name !== '' && <Quote text={secret.name} max={80} />}
+            </Point>
+          ))}
+        </Points>
+        <Dismiss notice="lost-secrets" />
+      </div>
+    </Section>
+  )
+}
+
+function Dismiss({ notice }: { notice: 'rollback' | 'lost-secrets' }) {
+  const t = useT()
+  const dismiss = useSubmit(async () => {
+    await api.dismissDataNotice({ params: { notice } })
+    await invalidate('readOwnData', 'readSession')
+  })
+  return (
+    <div className="flex flex-wrap items-center gap-2">
+      <Button busy={dismiss.busy} onClick={() => dismiss.run()}>
+        {t('ownData:dismiss')}
+      </Button>
+      <FormError error={dismiss.error} />
+    </div>
+  )
+}

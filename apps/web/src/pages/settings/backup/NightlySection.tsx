@@ -1,0 +1,95 @@
+import { type NightlyBackup, nightlyCopiesKept, type OwnData } from '@steward/contracts'
+import { api, invalidate, q, queryClient, useSubmit } from '../../../api/index.ts'
+import { FormError } from '../../../facts/index.ts'
+import { formatMoment, formatSize } from '../../../format/index.ts'
+import { useSpeech, useT } from '../../../messages/index.ts'
+import { Button, Disclosure, KeyValues, Notice, Quote, Section, State } from '../../../ui/index.ts'
+import { PasswordForm } from './PasswordForm.tsx'
+
+async function show(reply: Promise<OwnData>) {
+  queryClient.setQueryData(q('readOwnData').queryKey, await reply)
+  await invalidate('readSession')
+}
+
+const setPassword = (password: string | null) => show(api.saveNightlyBackup({ body: { password } }))
+
+export function NightlySection({ nightly }: { nightly: NightlyBackup }) {
+  const t = useT()
+  const { isOn, folder, isOnDataDisk, copies, failure } = nightly
+  const retry = useSubmit(() => show(api.runNightlyBackup()))
+  const disable = useSubmit(() => setPassword(null))
+  const form = (
+    <>
+      <Notice tone="warn">{t('ownData:keepPassword')}</Notice>
+      <PasswordForm
+        label={t('ownData:nightlyPassword')}
+        action={t(isOn ? 'ownData:change' : 'ownData:enable')}
+        isRepeated
+        onSubmit={setPassword}
+      />
+    </>
+  )
+  const files = copies.map(({ name, bytes }) => (
+    <span key={name} className="block">
+      <Quote text={name} mono /> · {formatSize(bytes)}
+    </span>
+  ))
+  return (
+    <Section label={t('ownData:nightly')} small={t('ownData:nightlySmall', { kept: nightlyCopiesKept })} heavy>
+      <div className="grid content-start gap-4">
+        <KeyValues
+          rows={[
+            { label: t('ownData:result'), value: <LastResult nightly={nightly} /> },
+            { label: t('ownData:folder'), value: <Quote text={folder} max={300} mono /> },
+            ...(copies.length > 0 ? [{ label: t('ownData:copies'), value: files }] : []),
+          ]}
+        />
+        <Notice>{t(isOnDataDisk ? 'ownData:sameDisk' : 'ownData:folderHint')}</Notice>
+        {isOn ? (
+          <>
+            <Disclosure summary={t('ownData:change')}>
+              <p className="max-w-[68ch] text-sm text-ink-2">{t('ownData:changeNote')}</p>
+              {form}
+            </Disclosure>
+            <div className="flex flex-wrap items-center gap-2">
+              {failure && (
+                <Button icon="restart" busy={retry.busy} onClick={() => retry.run()}>
+                  {t('again')}
+                </Button>
+              )}
+              <Button busy={disable.busy} onClick={() => disable.run()}>
+                {t('ownData:disable')}
+              </Button>
+              <FormError error={retry.error ?? disable.error} />
+            </div>
+          </>
+        ) : (
+          form
+        )}
+      </div>
+    </Section>
+  )
+}
+
+function LastResult({ nightly: { isOn, copies, failure } }: { nightly: NightlyBackup }) {
+  const { t, locale } = useSpeech()
+  const [newest] = copies
+  if (!isOn) return <State mark="off">{t('ownData:off')}</State>
+  if (failure)
+    return (
+      <span className="grid gap-1" role="alert">
+        <State mark="warn" tone="warn" wrap>
+          {t('ownData:failed', {
+            time: formatMoment(failure.at, locale),
+            cause: t(`ownData:problem-${failure.problem}`),
+          })}
+        </State>
+        <Quote text={failure.message} max={600} mono />
+      </span>
+    )
+  return (
+    <State mark={newest ? 'ok' : 'unknown'} wrap>
+      {newest ? t('ownData:verified', { time: formatMoment(newest.at, locale) }) : t('ownData:noCopy')}
+    </State>
+  )
+}
