@@ -63,7 +63,7 @@ function makePackage(): string {
   put('tools/debian/steward.service', 'usr/lib/systemd/system/steward.service')
   put('tools/debian/default', 'etc/default/steward')
   put('LICENSE', 'usr/share/doc/steward/copyright')
-  for (const name of ['install.md', 'running.md']) put(`docs/${name}`, `usr/share/doc/steward/${name}`)
+  for (const name of ['install.md', 'running.md', 'backup.md']) put(`docs/${name}`, `usr/share/doc/steward/${name}`)
   for (const script of ['postinst', 'prerm', 'postrm']) put(`tools/debian/${script}`, `DEBIAN/${script}`, 0o755)
   writeFileSync(join(folder, 'DEBIAN/conffiles'), '/etc/default/steward\n')
   writeFileSync(join(folder, 'DEBIAN/control'), control(sizeOf(folder)))
