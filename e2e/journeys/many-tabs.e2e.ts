@@ -79,7 +79,8 @@ test('the stream ends for all tabs when one signs out, and nobody hears what ano
   await other.goto('/about')
   await third.getByRole('button', { name: 'Account of mia@pve' }).click()
   await third.getByRole('button', { name: 'Sign out', exact: true }).click()
-  for (const tab of context.pages()) await expect(tab).toHaveURL(/sign-in/)
+  for (const tab of context.pages())
+    await expect(tab.getByRole('heading', { name: 'Sign in', exact: true })).toBeVisible()
   expect(held()).toEqual([])
 
   // A sign-in in one tab is one in all of them, and each goes on where it was.

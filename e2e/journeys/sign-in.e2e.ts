@@ -58,17 +58,32 @@ test('signing out ends what an open page sees', async ({ page, signIn }) => {
   await expect(page).toHaveURL(/sign-in/)
 })
 
-test('a page that stands open when its session ends elsewhere asks for a new one, and comes back', async ({
+test('a form survives a reload and the end of its session, which hides it until the next sign-in', async ({
   page,
   signIn,
 }) => {
   await signIn(page)
   await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests/101')
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('home-assistant')
+  await page.goto('/c/home-lab/runs/ask?runbook=save-point&vmid=101')
+  const name = page.getByLabel('Name', { exact: true })
+  await name.fill('before')
+  await page.reload()
+  await expect(name).toHaveValue('before')
+  await expect(page).toHaveURL(/draft=/)
+
   await page.context().clearCookies()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Sign in', { timeout: 60_000 })
-  await expect(page).toHaveURL(/\/sign-in\?from=%2Fc%2Fhome-lab%2Fguests%2F101$/)
+  await name.fill('before the new router')
+  const dialog = page.getByRole('dialog', { name: 'Sign in' })
+  await expect(dialog.getByLabel('User name')).toHaveValue('root')
+  await page.keyboard.press('Escape')
+  await expect(name).toBeHidden()
+  await dialog.getByLabel('Password').fill('steward-demo')
+  await page.keyboard.press('Enter')
+  await expect(dialog).toBeHidden()
+  await expect(name).toBeVisible()
+  await expect(name).toHaveValue('before the new router')
+  await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).first().click()
+  await expect(page.getByText('jellyfin')).toBeVisible()
 })
 
 test('when PVE can sign nobody in, the code from the terminal opens the last known facts', async ({

@@ -8,7 +8,7 @@ import {
   redirect,
 } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { lastKnown, onSignedOut, ownPath, readSession, refreshSession } from './api/index.ts'
+import { onSignedOut, ownPath, readSession, refreshSession, resumeAfterSignIn } from './api/index.ts'
 import { currentCluster, readAhead, rememberCluster } from './facts/index.ts'
 import { withPageTexts } from './messages/index.ts'
 import { KnownCluster, Missing, PageBroken, RootLayout } from './shell/index.ts'
@@ -212,13 +212,8 @@ declare module '@tanstack/react-router' {
 
 router.subscribe('onResolved', ({ toLocation }) => notePlace(toLocation.href))
 
+// The shell asks for the sign-in when it sees that the session has ended.
 onSignedOut(() => {
-  // Many calls fail at once when a session ends. The first one keeps the address.
-  if (['/sign-in', '/setup'].includes(router.state.location.pathname)) return
-  const from = router.state.location.href
-  void refreshSession().then((state) => {
-    // The next user of this browser must not see the last one's data.
-    if (!state.session) void lastKnown().then(({ forget }) => forget())
-    if (!state.session && router.state.location.pathname !== '/sign-in') void router.navigate(paths.signIn({ from }))
-  })
+  if (!['/sign-in', '/setup'].includes(router.state.location.pathname)) void refreshSession().catch(() => undefined)
 })
+resumeAfterSignIn()

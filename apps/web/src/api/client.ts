@@ -24,9 +24,18 @@ export function toApiError(error: unknown): ApiError {
   return error instanceof ApiError ? error : new ApiError('internal', error instanceof Error ? error.message : '')
 }
 
-let signedOut: () => void = () => {}
+/** Reads that were refused for lack of a sign-in, by path. They are not sent again before there may be one. */
+const refusedReads = new Map<string, ApiError>()
+/** A refusal that was on its way during a sign-in says nothing about the new session. */
+let signIns = 0
+export function forgetRefusedReads(): void {
+  signIns += 1
+  refusedReads.clear()
+}
+
+let signedOut: (() => void) | null = null
 /** Called when the server reports the end of the session. Set once by the router. */
-export function onSignedOut(handler: () => void): void {
+export function onSignedOut(handler: (() => void) | null): void {
   signedOut = handler
 }
 
@@ -63,7 +72,10 @@ type Request = {
 
 /** The only place that calls the server. Browsers let other sites send this header only after a preflight request. */
 export async function send<T>({ method, path, body, file, signal }: Request): Promise<T> {
+  const refused = method === 'GET' && refusedReads.get(path)
+  if (refused) throw refused
   const call = `${method} ${path}`
+  const before = signIns
   const headers: Record<string, string> = { 'x-steward': used ? 'used' : byItself }
   used = false
   if (body !== undefined) headers['content-type'] = 'application/json'
@@ -86,9 +98,13 @@ export async function send<T>({ method, path, body, file, signal }: Request): Pr
   }
   if (!response.ok) {
     const error = await readError(response, call)
-    if (error.code === 'signed-out') signedOut()
+    if (error.code === 'signed-out' && signedOut) {
+      if (method === 'GET' && signIns === before) refusedReads.set(path, error)
+      signedOut()
+    }
     throw error
   }
+  if (method === 'POST' && /^\/api\/(session|setup)\//.test(path)) forgetRefusedReads()
   return response.json()
 }
 

@@ -8,10 +8,12 @@ export { followPage } from './page-cache.ts'
 export { pve } from './pve.ts'
 export { invalidate, lastKnown, q, queryClient } from './query.ts'
 export { readSession } from './read-session.ts'
+export { signInHere, useSignInRequest } from './sign-in-here.ts'
 export { useSignInElsewhere } from './sign-in-elsewhere.ts'
 export {
   leave,
   refreshSession,
+  resumeAfterSignIn,
   useAdministers,
   useHasOwnGuests,
   useIsTerminal,

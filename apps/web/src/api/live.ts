@@ -50,7 +50,7 @@ function hear(of: string, news: StreamNews): void {
     void queryClient.refetchQueries({ predicate: (one) => one.state.status === 'error' })
   // The stream also ends with its session, which another tab may have signed out or replaced.
   if (news.state === 'lost' && (news.refused || state.state !== 'lost'))
-    setTimeout(() => void invalidate('readSession'), cookieAfterMs)
+    setTimeout(() => void invalidate('readSession', ...(news.refused ? (['readCluster'] as const) : [])), cookieAfterMs)
   set(news)
 }
 

@@ -1,6 +1,6 @@
 import type { SessionState } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { api } from './client.ts'
+import { api, forgetRefusedReads } from './client.ts'
 import { setServerTime } from './clock.ts'
 import { invalidate, lastKnown, q, queryClient } from './query.ts'
 
@@ -40,4 +40,23 @@ export async function leave(everywhere: boolean, toSignIn: () => Promise<void>):
   await (await lastKnown()).forget()
   queryClient.removeQueries({ predicate: ({ queryKey }) => queryKey[0] !== 'readSession' })
   await invalidate('readSession')
+}
+
+const accessIn = (state: SessionState | undefined) => {
+  const { user, mode, clusters } = state?.session ?? {}
+  return state && JSON.stringify([user, mode, clusters])
+}
+
+/** Reads everything again after a sign-in, in this tab or another one. Called once, by the router. */
+export function resumeAfterSignIn(): () => void {
+  let last: string | undefined
+  return queryClient.getQueryCache().subscribe(({ query: { queryKey } }) => {
+    if (queryKey[0] !== 'readSession') return
+    const state = queryClient.getQueryData(q('readSession').queryKey)
+    const before = last
+    last = accessIn(state) ?? last
+    if (before === undefined || last === before || !state?.session || state.session.mode === 'known') return
+    forgetRefusedReads()
+    void queryClient.invalidateQueries({ predicate: (one) => one.queryKey[0] !== 'readSession' })
+  })
 }

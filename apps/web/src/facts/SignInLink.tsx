@@ -2,6 +2,7 @@ import { Link, useLocation } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
+import { signInHere } from '../api/index.ts'
 
 /** Returns to this page after the sign-in. */
 export function SignInLink({ className = 'link', children }: { className?: string; children?: ReactNode }) {
@@ -9,7 +10,7 @@ export function SignInLink({ className = 'link', children }: { className?: strin
   const from = useLocation({ select: ({ href }) => href })
   if (from.startsWith('/sign-in')) return null
   return (
-    <Link {...paths.signIn({ from })} className={className}>
+    <Link {...paths.signIn({ from })} onClick={signInHere} className={className}>
       {children ?? t('shell:signIn')}
     </Link>
   )

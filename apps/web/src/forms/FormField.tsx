@@ -34,6 +34,7 @@ import {
 import { SwitchField } from './SwitchField.tsx'
 import { UploadField } from './UploadField.tsx'
 import { VmidField } from './VmidField.tsx'
+import { useUnreadList } from './use-unread-list.ts'
 
 type Props = {
   field: FormFieldOf
@@ -127,7 +128,17 @@ type DrawnProps = {
 function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnProps) {
   const t = useT()
   const isNeeded = !field.optional || Boolean(field.refused?.('', about))
-  const choosing = { field, isNeeded, waitsFor: awaitedBy(field, about), frame, value: written.value, onChange, onFill }
+  const unread = useUnreadList(field.kind)
+  const choosing = {
+    field,
+    unread,
+    isNeeded,
+    waitsFor: awaitedBy(field, about),
+    frame,
+    value: written.value,
+    onChange,
+    onFill,
+  }
   switch (field.kind) {
     case 'switch':
       return <SwitchField {...frame} checked={value === true} onChange={onChange} />

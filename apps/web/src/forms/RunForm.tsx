@@ -4,7 +4,7 @@ import { readInterface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { type ComponentProps, useMemo, useState } from 'react'
-import { type ApiError, ownPlace, pve, q, toApiError } from '../api/index.ts'
+import { type ApiError, ownPlace, pve, q, toApiError, signInHere } from '../api/index.ts'
 import { auditRight, ErrorNotice, PvePart, useClusterId, useGuests } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -78,7 +78,7 @@ function DraftWaits({ error, onAgain }: { error: ApiError; onAgain: () => void }
   return (
     <Notice tone="warn">
       {t('run:draftSignIn')}{' '}
-      <Link {...paths.signIn({ from: `${ownPlace()}${location.search}` })} className="link">
+      <Link {...paths.signIn({ from: `${ownPlace()}${location.search}` })} onClick={signInHere} className="link">
         {t('run:signIn')}
       </Link>
     </Notice>

@@ -4,16 +4,23 @@ import { api, invalidate, toApiError } from '../api/index.ts'
 import { useClusterId } from '../facts/index.ts'
 import { newKey } from '../runs/index.ts'
 import type { Values } from './known.ts'
+import { keepUnsaved } from './unsaved.ts'
 
 /** A pause in typing after which the draft is saved. */
 const quietMs = 700
 
 export type DraftState = 'none' | 'saved' | 'changed-elsewhere' | 'not-saved'
 
-type Options = { form: RunForm; id: string | undefined; version: number; onMade: (id: string) => void }
+type Options = {
+  form: RunForm
+  id: string | undefined
+  version: number
+  unsavedKey: string
+  onMade: (id: string) => void
+}
 
 /** Saves a form on the server while it is filled in. Saves never overlap, and the newest input is saved last. */
-export function useDraft({ form, id, version, onMade }: Options) {
+export function useDraft({ form, id, version, unsavedKey, onMade }: Options) {
   const cluster = useClusterId()
   const [state, setState] = useState<DraftState>(id === undefined ? 'none' : 'saved')
   const kept = useRef({ id, version })
@@ -21,6 +28,16 @@ export function useDraft({ form, id, version, onMade }: Options) {
   const saving = useRef<Promise<void>>(Promise.resolve())
   const made = useRef(onMade)
   made.current = onMade
+
+  const newest = useRef<Values | null>(null)
+  const noteUnsaved = useCallback(
+    (typed: Values | null) => {
+      newest.current = typed
+      const draft = kept.current.version === 0 ? null : (kept.current.id ?? null)
+      keepUnsaved(unsavedKey, typed && { draft, typed: withoutSecrets(form, typed) })
+    },
+    [unsavedKey, form],
+  )
 
   const put = useCallback(
     async (typed: Values) => {
@@ -30,12 +47,18 @@ export function useDraft({ form, id, version, onMade }: Options) {
       try {
         kept.current.version = (await api.saveDraft({ params: { cluster, draft }, body })).version
         setState('saved')
+        // A page that is being left may not get to put the new draft into its address.
+        if (!isNew || document.visibilityState === 'visible')
+          noteUnsaved(newest.current === typed ? null : newest.current)
         if (isNew) made.current(draft)
       } catch (error) {
-        setState(toApiError(error).code === 'draft-changed' ? 'changed-elsewhere' : 'not-saved')
+        const isOvertaken = toApiError(error).code === 'draft-changed'
+        setState(isOvertaken ? 'changed-elsewhere' : 'not-saved')
+        // The other version must be there when the draft is opened again.
+        if (isOvertaken) noteUnsaved(null)
       }
     },
-    [cluster, form],
+    [cluster, form, noteUnsaved],
   )
 
   /** Saves pending input at once. */
@@ -52,9 +75,10 @@ export function useDraft({ form, id, version, onMade }: Options) {
   const keep = useCallback(
     (typed: Values) => {
       if (waiting.current) clearTimeout(waiting.current.timer)
+      noteUnsaved(typed)
       waiting.current = { typed, timer: setTimeout(() => void flush(), quietMs) }
     },
-    [flush],
+    [flush, noteUnsaved],
   )
 
   useEffect(() => {
@@ -71,11 +95,12 @@ export function useDraft({ form, id, version, onMade }: Options) {
     if (waiting.current) clearTimeout(waiting.current.timer)
     waiting.current = null
     await saving.current
+    noteUnsaved(null)
     const { id: draft } = kept.current
     kept.current = { id: undefined, version: 0 }
     if (draft !== undefined) await api.removeDraft({ params: { cluster, draft } }).catch(() => undefined)
     await invalidate('listDrafts')
-  }, [cluster])
+  }, [cluster, noteUnsaved])
 
   return { state, keep, flush, drop }
 }

@@ -15,6 +15,9 @@ import { imageIn, type NamedImage, useInside } from './inside.ts'
 import { aboutOf, guestField, guestsField, judge, type Known, useKnown, type Values } from './known.ts'
 import { useDraft } from './use-draft.ts'
 import { useGiven } from './use-way.ts'
+import { readUnsaved } from './unsaved.ts'
+import { useSession } from '../api/index.ts'
+import { useClusterId } from '../facts/index.ts'
 
 export type FormStart = {
   form: RunForm
@@ -34,12 +37,16 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
   const [fromAddress] = useState(useGiven())
   const guestName = guestField(form)
   const guestsName = guestsField(form)
+  const owner = [useSession()?.session?.user, useClusterId()]
+  const [unsavedKey] = useState(JSON.stringify(['unsaved', ...owner, form.runbook, vmid]))
+  const [unsaved] = useState(() => readUnsaved(unsavedKey, draft?.id ?? null))
   const [first] = useState<Values>(() => ({
     ...firstTyped(form, { config }, Date.now()),
     ...like,
     ...(guestsName !== null && vmid !== undefined && { [guestsName]: vmid.split(',') }),
     ...fromAddress,
     ...draft?.typed,
+    ...unsaved,
     ...(guestName !== null && vmid !== undefined && { [guestName]: vmid }),
   }))
   const resolver = useMemo(() => judge(form), [form])
@@ -56,7 +63,7 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
   if (named?.volid !== image?.volid || named?.node !== image?.node) setImage(named)
 
   /** Fields that the user has filled in; the others follow what is chosen before them. */
-  const written = useRef(new Set(Object.keys({ ...like, ...fromAddress, ...draft?.typed })))
+  const written = useRef(new Set(Object.keys({ ...like, ...fromAddress, ...draft?.typed, ...unsaved })))
   const suggested = useRef<ReadonlyMap<string, Suggested>>(new Map())
   const suggest = useEffectEvent(() => {
     const typed = getValues()
@@ -66,8 +73,11 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
   })
   useEffect(() => suggest(), [known])
 
-  const keeper = useDraft({ form, id: draft?.id, version: draft?.version ?? 0, onMade: onDraftMade })
+  const keeper = useDraft({ form, id: draft?.id, version: draft?.version ?? 0, unsavedKey, onMade: onDraftMade })
   const { keep } = keeper
+  useEffect(() => {
+    if (unsaved) keep(unsaved)
+  }, [unsaved, keep])
   useEffect(() => {
     const follows = fieldsOf(form).filter(({ suggest }) => suggest !== undefined)
     const subscription = watch((values, { type, name }) => {

@@ -5,7 +5,7 @@ import { FormError, useCluster } from '../facts/index.ts'
 import { formatMoment } from '../format/index.ts'
 import { type T, useSpeech } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { serverNow, useSession } from '../api/index.ts'
+import { serverNow, useSession, signInHere } from '../api/index.ts'
 import { Button, TextField } from '../ui/index.ts'
 import { noRoot, RootFields, type RootGiven, toRoot } from './RootFields.tsx'
 import { sayRun } from './say-run.ts'
@@ -87,7 +87,7 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
         )}
         {children}
         {!signedIn && (
-          <Link {...paths.signIn({ from })} className="link text-sm">
+          <Link {...paths.signIn({ from })} onClick={signInHere} className="link text-sm">
             {t('run:signIn')}
           </Link>
         )}

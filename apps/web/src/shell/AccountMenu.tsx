@@ -1,5 +1,5 @@
 import { Link, useRouter } from '@tanstack/react-router'
-import { leave, useSession, useSubmit } from '../api/index.ts'
+import { leave, useSession, useSubmit, signInHere } from '../api/index.ts'
 import { errorWords, useCurrentClusterId } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -51,7 +51,14 @@ export function AccountMenu() {
           </Link>
           <hr className="mx-2.5 my-1.5 border-t border-line" />
           {session.mode !== 'signed-in' && (
-            <Link {...paths.signIn()} className={popoverItem} onClick={close}>
+            <Link
+              {...paths.signIn()}
+              className={popoverItem}
+              onClick={(event) => {
+                signInHere(event)
+                close()
+              }}
+            >
               {t('shell:signIn')}
             </Link>
           )}

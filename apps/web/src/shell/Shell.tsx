@@ -1,16 +1,20 @@
-import { Outlet, useLocation, useNavigate, useParams } from '@tanstack/react-router'
-import { Suspense, useEffect, useState } from 'react'
-import { lastKnown, useLiveStream, useSession } from '../api/index.ts'
+import { useQuery } from '@tanstack/react-query'
+import { Outlet, useParams } from '@tanstack/react-router'
+import { lazy, Suspense, useEffect, useState } from 'react'
+import { lastKnown, q, toApiError, useLiveStream, useSession, useSignInRequest } from '../api/index.ts'
 import { ClusterContext, currentCluster } from '../facts/index.ts'
-import { useT } from '../messages/index.ts'
+import { useT, withPageTexts } from '../messages/index.ts'
 import { loadPalette, Palette } from '../palette/index.ts'
-import { paths } from '../routes/index.ts'
 import { Banners } from './Banners.tsx'
 import { DemoStrip } from './DemoStrip.tsx'
 import { FootBar } from './FootBar.tsx'
 import { pageRoom } from './PageBroken.tsx'
 import { PullToRefresh } from './PullToRefresh.tsx'
 import { TopBar } from './TopBar.tsx'
+
+const SignInDialog = lazy(
+  withPageTexts(async () => ({ default: (await import('../pages/sign-in/index.ts')).SignInDialog })),
+)
 
 export function Shell() {
   const t = useT()
@@ -22,7 +26,9 @@ export function Shell() {
   const [finding, setFinding] = useState(false)
   const user = session?.session?.user ?? null
   const [firstUser] = useState(user)
-  useLiveStream(cluster, user)
+  const { error } = useQuery({ ...q('readCluster', { params: { cluster: cluster ?? '' } }), enabled: false })
+  // The stream would be refused too, and be opened again every few seconds.
+  useLiveStream(cluster, error && toApiError(error).code === 'signed-out' ? null : user)
   useEffect(() => {
     // Another tab has signed in as another user, who may not see this page's data.
     if (user !== null && firstUser !== null && user !== firstUser) location.reload()
@@ -43,42 +49,40 @@ export function Shell() {
       document.removeEventListener('keydown', onKey)
     }
   }, [])
-  if (session && !session.session) return <SignedOut />
+  const [isAsked, closeSignIn] = useSignInRequest()
+  // The page keeps its input, but the next user of this browser must not see it.
+  const isCovered = session !== undefined && (user === null || (firstUser !== null && user !== firstUser))
+  useEffect(() => {
+    if (isCovered) void lastKnown().then(({ forget }) => forget())
+  }, [isCovered])
   return (
     <ClusterContext value={cluster}>
-      <a
-        className="fixed top-2 left-2 z-30 rounded-md bg-sheet px-4 py-2.5 shadow-pop not-focus:sr-only"
-        href="#content"
-      >
-        {t('shell:skip')}
-      </a>
-      <PullToRefresh />
-      <TopBar cluster={cluster} onFind={() => setFinding(true)} />
-      {session?.demo && <DemoStrip demo={session.demo} />}
-      <Banners cluster={cluster} />
-      <main className={pageRoom} id="content" tabIndex={-1}>
-        <Outlet />
-      </main>
-      {cluster !== null && <FootBar cluster={cluster} />}
-      {finding && cluster !== null && (
+      <div className={isCovered ? 'hidden' : 'contents'}>
+        <a
+          className="fixed top-2 left-2 z-30 rounded-md bg-sheet px-4 py-2.5 shadow-pop not-focus:sr-only"
+          href="#content"
+        >
+          {t('shell:skip')}
+        </a>
+        <PullToRefresh />
+        <TopBar cluster={cluster} onFind={() => setFinding(true)} />
+        {session?.demo && <DemoStrip demo={session.demo} />}
+        <Banners cluster={cluster} />
+        <main className={pageRoom} id="content" tabIndex={-1}>
+          <Outlet />
+        </main>
+        {cluster !== null && <FootBar cluster={cluster} />}
+        {finding && cluster !== null && (
+          <Suspense fallback={null}>
+            <Palette onClose={() => setFinding(false)} />
+          </Suspense>
+        )}
+      </div>
+      {(isAsked || isCovered) && (
         <Suspense fallback={null}>
-          <Palette onClose={() => setFinding(false)} />
+          <SignInDialog cluster={cluster ?? ''} user={firstUser} hasEnded={isCovered} onClose={closeSignIn} />
         </Suspense>
       )}
     </ClusterContext>
   )
-}
-
-/**
- * The session ended while the page stood open: back here after the next sign-in. Asked for once: until the sign-in page has
- * arrived this one stays, and would go on to ask for an address that holds the one before.
- */
-function SignedOut() {
-  const navigate = useNavigate()
-  const address = useLocation({ select: ({ href }) => href })
-  const [from] = useState(address)
-  useEffect(() => {
-    if (!from.startsWith('/sign-in')) void navigate(paths.signIn({ from }))
-  }, [from, navigate])
-  return null
 }

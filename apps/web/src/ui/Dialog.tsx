@@ -8,16 +8,33 @@ const places = {
   edge: 'inset-y-0 right-0 w-[min(32rem,calc(100vw-2rem))] max-sm:inset-x-0 max-sm:top-auto max-sm:max-h-[85dvh] max-sm:w-full max-sm:rounded-t-lg',
 }
 
-type Props = { open: boolean; onClose: () => void; title: string; lead?: ReactNode; children: ReactNode }
+type Props = {
+  open: boolean
+  onClose: () => void
+  title: string
+  lead?: ReactNode
+  /** Nothing of the page, or of its other dialogs, shows through. */
+  hidesPage?: boolean
+  children: ReactNode
+}
 
-function Floating({ place, open, onClose, title, lead, children }: Props & { place: keyof typeof places }) {
+function Floating({
+  place,
+  open,
+  onClose,
+  title,
+  lead,
+  hidesPage = false,
+  children,
+}: Props & { place: keyof typeof places }) {
   return (
     <Base.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <Base.Portal>
-        <Base.Backdrop className="fixed inset-0 z-20 bg-scrim" />
+        <Base.Backdrop className={cx('fixed inset-0', hidesPage ? 'z-40 bg-ground' : 'z-21 bg-scrim')} />
         <Base.Popup
           className={cx(
-            'fixed z-21 grid content-start gap-4 overflow-y-auto bg-sheet p-6 shadow-pop forced-colors:border',
+            'fixed grid content-start gap-4 overflow-y-auto bg-sheet p-6 shadow-pop forced-colors:border',
+            hidesPage ? 'z-40' : 'z-21',
             places[place],
           )}
         >

@@ -1,4 +1,7 @@
 export const session = {
+  ended: 'Your session has ended. Sign in to return to your page and what you have typed.',
+  inPlace: 'This page and what you have typed stay as they are',
+  otherWays: 'Other ways to sign in',
   title: 'Sign in',
   lead: 'Sign in with your Proxmox VE account. Steward has the same permissions as you.',
   cluster: 'Cluster',

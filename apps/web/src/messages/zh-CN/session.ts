@@ -2,6 +2,9 @@ import { translationOf } from '@steward/messages'
 import type { session as english } from '../en/session.ts'
 
 export const session = translationOf<typeof english>()({
+  ended: '会话已结束。登录后即可回到原页面，已输入的内容仍会保留。',
+  inPlace: '当前页面和已输入的内容会保留',
+  otherWays: '其他登录方式',
   title: '登录',
   lead: '使用 Proxmox VE 账户登录。Steward 的权限与你相同。',
   cluster: '集群',

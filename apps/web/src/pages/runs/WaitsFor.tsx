@@ -6,7 +6,7 @@ import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { currentStep, sayRun, StepCall } from '../../runs/index.ts'
 import { ButtonLink, CodeLine, Quote, Section, State } from '../../ui/index.ts'
-import { ownPlace, q, useAdministers, useMayOpen, useNow, useSession } from '../../api/index.ts'
+import { ownPlace, q, useAdministers, useMayOpen, useNow, useSession, signInHere } from '../../api/index.ts'
 import { Confirm } from './Confirm.tsx'
 import { RootForm } from './RootForm.tsx'
 import { freezeWords } from './run-head.ts'
@@ -104,7 +104,7 @@ function SignIn({ run }: { run: RunReply }) {
         <p>{t('run:signInWhy', { user: run.user })}</p>
         {own && (
           <div className="flex flex-wrap items-center gap-2">
-            <ButtonLink {...paths.signIn({ from: ownPlace() })} look="primary">
+            <ButtonLink {...paths.signIn({ from: ownPlace() })} onClick={signInHere} look="primary">
               {t('run:signIn')}
             </ButtonLink>
           </div>

@@ -6,7 +6,6 @@ import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { Button, Notice, SelectField } from '../../ui/index.ts'
 import { CredentialFields, type Credentials, useTypedUser } from './CredentialFields.tsx'
-import type { Filled } from './DemoAccounts.tsx'
 import { OpenIdButtons } from './OpenId.tsx'
 import { proposedUser } from './proposed-user.ts'
 import type { Challenge } from './SecondFactorForm.tsx'
@@ -14,7 +13,7 @@ import type { Challenge } from './SecondFactorForm.tsx'
 type Props = {
   clusters: readonly ClusterChoice[]
   cluster: string
-  filled: Filled | null
+  filled: Credentials | null
   /** The page that was asked for. */
   from: string | undefined
   onDone: (session: Session) => Promise<void>

@@ -1,0 +1,22 @@
+import { type MouseEvent, useEffect, useState } from 'react'
+
+let ask: (() => void) | null = null
+
+/** For links to the sign-in page: within the shell, they open a dialog instead, so that the page keeps its input. */
+export function signInHere(event: MouseEvent): void {
+  if (!ask || event.ctrlKey || event.metaKey || event.shiftKey) return
+  event.preventDefault()
+  ask()
+}
+
+/** Whether the user has asked to sign in, and a function that withdraws that. Used once, by the shell. */
+export function useSignInRequest(): [isAsked: boolean, close: () => void] {
+  const [isAsked, setAsked] = useState(false)
+  useEffect(() => {
+    ask = () => setAsked(true)
+    return () => {
+      ask = null
+    }
+  }, [])
+  return [isAsked, () => setAsked(false)]
+}

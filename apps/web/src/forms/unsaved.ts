@@ -1,0 +1,23 @@
+import type { Values } from './known.ts'
+
+/** Input that is not in the draft yet. The tab keeps it, so that a reload right after typing loses nothing. */
+type Unsaved = { draft: string | null; typed: Values }
+
+export function keepUnsaved(key: string, unsaved: Unsaved | null): void {
+  try {
+    if (unsaved) sessionStorage.setItem(key, JSON.stringify(unsaved))
+    else sessionStorage.removeItem(key)
+  } catch {
+    // The browser may refuse storage. The draft on the server still has the input a moment later.
+  }
+}
+
+/** Input that was typed into another draft of the same form is ignored. */
+export function readUnsaved(key: string, draft: string | null): Values | null {
+  try {
+    const unsaved: Unsaved | null = JSON.parse(sessionStorage.getItem(key) ?? 'null')
+    return unsaved?.draft === draft ? unsaved.typed : null
+  } catch {
+    return null
+  }
+}

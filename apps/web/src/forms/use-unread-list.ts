@@ -1,0 +1,18 @@
+import type { FormField } from '@steward/runbooks/forms'
+import { useGuests, useNodes, useStorages } from '../facts/index.ts'
+import type { ChoiceProps } from './ChoiceField.tsx'
+
+/** Whether the list that a field takes its options from has not arrived, which is not the same as an empty one. */
+export function useUnreadList(kind: FormField['kind']): ChoiceProps['unread'] {
+  const [guests, nodes, storages] = [useGuests(), useNodes(), useStorages()]
+  const lists =
+    kind === 'storage'
+      ? [storages, nodes]
+      : kind === 'node'
+        ? [nodes]
+        : kind === 'guest' || kind === 'pool'
+          ? [guests]
+          : []
+  if (lists.some(({ isLoading }) => isLoading)) return 'asking'
+  return lists.some(({ error }) => error) ? 'failedTitle' : undefined
+}
