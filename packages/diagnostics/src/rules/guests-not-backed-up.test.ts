@@ -12,7 +12,11 @@ test('accepts a cluster whose guests are all in a job', () => {
 })
 test('reports all missing guests in one problem', () => {
   expect(subjectsOf(guestsNotBackedUp, facts([101, 102]))).toEqual(['cluster/backup'])
-  expect(paramsOf(guestsNotBackedUp, facts([101, 102]))).toMatchObject({ count: 2, guests: '101, 102' })
+  expect(paramsOf(guestsNotBackedUp, facts([101, 102]))).toMatchObject({
+    count: 2,
+    guests: '101, 102',
+    names: 'guest-101, guest-102',
+  })
 })
 test('ignores templates, and leaves a cluster without jobs to another rule', () => {
   expect(subjectsOf(guestsNotBackedUp, facts([9000]))).toEqual([])

@@ -18,12 +18,19 @@ export const guestsNotBackedUp = defineRule({
     const templates = new Set(guests.value.filter((guest) => guest.template).map((guest) => guest.vmid))
     const left = notBackedUp.value.filter((guest) => !templates.has(guest.vmid)).map((guest) => guest.vmid)
     if (left.length === 0) return []
+    const nameOf = (vmid: number) => guests.value.find((guest) => guest.vmid === vmid)?.name ?? String(vmid)
     return [
       {
         subject: { kind: 'cluster' as const, id: 'backup' },
         // At home, leaving some guests out is usually a choice.
         severity: profile === 'home' ? ('notice' as const) : ('warning' as const),
-        params: { count: left.length, guests: listed(left.slice(0, 10).map(String)) },
+        params: {
+          count: left.length,
+          guests: listed(left.slice(0, 10).map(String)),
+          names: listed(left.slice(0, 10).map(nameOf)),
+          // Stored findings of earlier releases have no names.
+          context: 'named',
+        },
         evidence: left.slice(0, 20).map((vmid) => seen(notBackedUp, 'in no backup job', vmid)),
       },
     ]

@@ -11,7 +11,7 @@ export const nodeCoresOvercommitted = defineRule({
   needs: ['nodes', 'guests'],
   settings: { perCore: { unit: 'ratio', home: 8, production: 4, min: 1, max: 32 } },
   confirmSec: 120,
-  fix: 'relieve-node',
+  fix: 'relieve-cpu',
   check: ({ nodes, guests }, { settings }) =>
     onlineOf(nodes).flatMap(({ name, cpuMax }) => {
       const here = guests.value.filter((guest) => guest.node === name && guest.state === 'running')

@@ -14,7 +14,7 @@ export const nodeCpuHigh = defineRule({
   },
   // Short peaks are normal.
   confirmSec: 300,
-  fix: 'relieve-node',
+  fix: 'relieve-cpu',
   check: ({ nodeUsage }, { settings }) =>
     onlineOf(nodeUsage).flatMap(({ name, cpu, cpuMax }) => {
       const percent = cpu === null ? null : cpu * 100

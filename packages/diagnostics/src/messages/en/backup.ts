@@ -23,6 +23,7 @@ export const backup = {
   'guests-not-backed-up.says': '{{count}} guests without backup job',
   'guests-not-backed-up.says_one': '{{count}} guest without backup job',
   'guests-not-backed-up.detail': 'Guests: {{guests}}',
+  'guests-not-backed-up.detail_named': 'Guests: {{names}}',
   'guests-not-backed-up.cost': 'These guests cannot be restored',
   'guest-backup-old.title': 'Newest backup is old',
   'guest-backup-old.says': '{{name}}: newest good backup is {{days}} days old',

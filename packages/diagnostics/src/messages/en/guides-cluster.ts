@@ -56,7 +56,10 @@ export const guidesCluster = {
     'After the maintenance, on any node:\n$ ha-manager crm-command node-maintenance disable {{node}}\nHA migrates its guests back automatically.\n$ ha-manager status',
   'relieve-node.title': 'Reduce the load of the node',
   'relieve-node.steps':
-    'Sort the guests on {{node}} by CPU or memory usage.\nIn the shell of the node:\n$ top -b -n 1 -o %MEM -w 120 | head -n 25\nMigrate a guest to another node, reduce its memory, or enable ballooning with a minimum.\nWith ZFS, check the size of the ARC, which shrinks when memory is needed:\n$ arc_summary -s arc',
+    'Sort the guests on {{node}} by memory usage.\nIn the shell of the node:\n$ top -b -n 1 -o %MEM -w 120 | head -n 25\nReduce the memory of a guest, or enable ballooning with a minimum. In a cluster, you can also migrate it.\nWith ZFS, check the size of the ARC, which shrinks when memory is needed:\n$ arc_summary -s arc',
+  'relieve-cpu.title': 'Find what uses the CPU',
+  'relieve-cpu.steps':
+    'Sort the guests on {{node}} by CPU usage.\nIn the shell of the node:\n$ top -b -n 1 -o %CPU -w 120 | head -n 25\nA backup or a ZFS scrub ends by itself. If a guest is the cause, look for the busy process inside it, or give it fewer cores or a CPU limit.',
   'relieve-disks.title': 'Find the cause of the IO delay',
   'relieve-disks.steps':
     'Check whether a backup, scrub or large copy is running on {{node}}.\nCheck which disks are busy:\n$ iostat -xz 5 2\n$ zpool iostat -v 5 2\nA disk that is much slower than the others may be failing: check its SMART values.\nSet a bandwidth limit for backups, or move busy disks to faster storage.',

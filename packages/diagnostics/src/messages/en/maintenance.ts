@@ -16,7 +16,7 @@ export const maintenance = {
   'repository-enterprise-without-subscription.title': 'Enterprise repository without subscription',
   'repository-enterprise-without-subscription.says': '{{node}}: enterprise repository without subscription',
   'repository-enterprise-without-subscription.detail':
-    '{{node}}: {{repositories}} enabled, subscription status {{status}}',
+    'The enterprise repository is on, but {{node}} has no valid subscription',
   'repository-enterprise-without-subscription.cost': 'Package lists cannot be refreshed, so there are no updates',
   'repository-none-enabled.title': 'No PVE repository enabled',
   'repository-none-enabled.says': '{{node}}: no PVE repository enabled',

@@ -62,7 +62,7 @@ export const node = {
   'node-cpu-high.says': '{{node}}: CPU usage {{percent}} %',
   'node-cpu-high.detail_one': '{{node}}: {{percent}} % of {{cores}} core used',
   'node-cpu-high.detail': '{{node}}: {{percent}} % of {{cores}} cores used',
-  'node-cpu-high.cost': 'Guests are slow. With HA, the node can be fenced.',
+  'node-cpu-high.cost': 'Guests are slow',
   'node-memory-high.title': 'High memory usage',
   'node-memory-high.says': '{{node}}: memory usage {{percent}} %',
   'node-memory-high.detail':

@@ -18,6 +18,7 @@ export const backup = {
   'guests-not-backed-up.title': '客户机没有备份作业',
   'guests-not-backed-up.says': '{{count}} 台客户机没有备份作业',
   'guests-not-backed-up.detail': '{{count}} 台客户机：{{guests}}',
+  'guests-not-backed-up.detail_named': '客户机：{{names}}',
   'guests-not-backed-up.cost': '这些客户机无法还原',
   'guest-backup-old.title': '最新备份过旧',
   'guest-backup-old.says': '{{name}} 最新的有效备份已是 {{days}} 天前',

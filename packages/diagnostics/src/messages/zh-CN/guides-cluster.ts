@@ -57,7 +57,10 @@ export const guidesCluster = translationOf<typeof english>()({
     '维护完成后，在任一节点上：\n$ ha-manager crm-command node-maintenance disable {{node}}\nHA 会自动迁回客户机。\n$ ha-manager status',
   'relieve-node.title': '降低节点负载',
   'relieve-node.steps':
-    '按 CPU 或内存使用率对 {{node}} 上的客户机排序。\n在该节点的 Shell 中：\n$ top -b -n 1 -o %MEM -w 120 | head -n 25\n将客户机迁移到其他节点、减少其内存，或启用 Ballooning 并设置最小值。\n使用 ZFS 时，检查 ARC 的大小，它会在需要内存时自动缩小：\n$ arc_summary -s arc',
+    '按内存使用率对 {{node}} 上的客户机排序。\n在该节点的 Shell 中：\n$ top -b -n 1 -o %MEM -w 120 | head -n 25\n减少客户机的内存，或启用 Ballooning 并设置最小值。在集群中也可以将其迁移。\n使用 ZFS 时，检查 ARC 的大小，它会在需要内存时自动缩小：\n$ arc_summary -s arc',
+  'relieve-cpu.title': '查找占用 CPU 的来源',
+  'relieve-cpu.steps':
+    '按 CPU 利用率对 {{node}} 上的客户机排序。\n在该节点的 Shell 中：\n$ top -b -n 1 -o %CPU -w 120 | head -n 25\n备份或 ZFS 校验会自行结束。如果是某台客户机造成的，请在其内部查找繁忙的进程，或减少其核心数、设置 CPU 限制。',
   'relieve-disks.title': '查找 IO 延迟的原因',
   'relieve-disks.steps':
     '检查 {{node}} 上是否正在进行备份、scrub 或大量复制。\n检查哪些磁盘繁忙：\n$ iostat -xz 5 2\n$ zpool iostat -v 5 2\n明显比其他磁盘慢的磁盘可能即将损坏：请检查其 SMART 数据。\n为备份设置带宽限制，或将繁忙的磁盘移动到更快的存储。',

@@ -12,7 +12,7 @@ export const maintenance = translationOf<typeof english>()({
   'certificate-expiring.cost': '过期后浏览器会显示警告，节点之间的连接可能失败',
   'repository-enterprise-without-subscription.title': '启用了企业软件源，但没有订阅',
   'repository-enterprise-without-subscription.says': '{{node}} 启用了企业软件源，但没有订阅',
-  'repository-enterprise-without-subscription.detail': '{{node}}：已启用 {{repositories}}，订阅状态为 {{status}}',
+  'repository-enterprise-without-subscription.detail': '已启用企业软件源，但 {{node}} 没有有效的订阅',
   'repository-enterprise-without-subscription.cost': '无法刷新软件包列表，因此没有更新',
   'repository-none-enabled.title': '未启用 PVE 软件源',
   'repository-none-enabled.says': '{{node}} 未启用 PVE 软件源',

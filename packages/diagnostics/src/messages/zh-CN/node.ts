@@ -57,7 +57,7 @@ export const node = translationOf<typeof english>()({
   'node-cpu-high.title': 'CPU 利用率过高',
   'node-cpu-high.says': '{{node}} CPU 利用率 {{percent}}%',
   'node-cpu-high.detail': '{{node}}：{{cores}} 个核心已用 {{percent}}%',
-  'node-cpu-high.cost': '客户机变慢。启用 HA 时，节点可能被隔离。',
+  'node-cpu-high.cost': '客户机变慢',
   'node-memory-high.title': '内存使用率过高',
   'node-memory-high.says': '{{node}} 内存使用率 {{percent}}%',
   'node-memory-high.detail': '{{node}}：已用 {{used}} / {{total}} GiB（{{percent}}%），含 ZFS ARC，不含缓存',
