@@ -42,7 +42,11 @@ export const history: Benchmark = {
 
 async function timeOf(database: Database, now: number): Promise<number> {
   const clock = { now: () => now * 1000, monotonic: () => now * 1000, sleep: () => Promise.resolve() }
-  const clusterView = { view: { access: fullAccess, rows: () => [] }, poller: { picture: () => emptyPicture } }
+  const clusterView = {
+    view: { access: fullAccess, rows: () => [] },
+    originOf: () => ({ since: 0, lastRun: 0 }),
+    poller: { picture: () => emptyPicture },
+  }
   const times: number[] = []
   for (let guest = 1; guest <= 25; guest += 1) {
     const start = performance.now()

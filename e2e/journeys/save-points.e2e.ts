@@ -5,7 +5,7 @@ test('one press before tinkering, one press back', async ({ page, signIn, simula
   await signIn(page)
   await page.waitForURL('**/c/**')
   await page.goto('/c/home-lab/guests?tag=network')
-  await page.getByRole('link', { name: 'Save point', exact: true }).click()
+  await page.getByRole('link', { name: 'Create save point', exact: true }).click()
   await page.getByLabel('Name', { exact: true }).fill('before the new router')
   // All guests that the list has shown are chosen; the templates are not offered.
   await expect(page.getByRole('checkbox', { name: /^pihole/ })).toBeChecked()

@@ -4,6 +4,7 @@ import { PveError, type PveErrorKind } from '@steward/pve-client'
 type Extra = {
   fields?: Record<string, string>
   says?: ErrorBody['says']
+  reason?: ErrorBody['reason']
   pve?: ErrorBody['pve']
   node?: string | undefined
   cause?: unknown
@@ -15,6 +16,7 @@ export class AppError extends Error {
   readonly code: ErrorCode
   readonly fields: Record<string, string> | undefined
   readonly says: ErrorBody['says']
+  readonly reason: ErrorBody['reason']
   readonly pve: ErrorBody['pve']
   readonly node: string | undefined
 
@@ -23,6 +25,7 @@ export class AppError extends Error {
     this.code = code
     this.fields = extra.fields
     this.says = extra.says
+    this.reason = extra.reason
     this.pve = extra.pve
     this.node = extra.node
   }

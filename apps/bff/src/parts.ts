@@ -55,6 +55,7 @@ import { createVersionReads } from './versions/read.ts'
 import { changedBy } from './versions/related.ts'
 import type { Log } from './log.ts'
 import type { OwnInput } from '@steward/diagnostics'
+import { guestIdentityStore } from './store/guest-identities.ts'
 
 export type AppDeps = {
   config: Config
@@ -136,6 +137,7 @@ export async function createParts(deps: AppDeps) {
     boardTokens: () => boardTokens,
   })
   const freezes = freezeStore(database)
+  const identities = guestIdentityStore(database)
   const registry = await createRegistry({
     clock,
     log,
@@ -143,6 +145,7 @@ export async function createParts(deps: AppDeps) {
     facts: clusterStore(database),
     findings: findingStore(database),
     freezes,
+    identities,
     connections: connectionStore(database, seal),
     own: ownInput({ ownData, notifications, releases, devices, runs }),
     renumbered: (cluster) => readRenumbered(runs.store, cluster),
@@ -164,7 +167,8 @@ export async function createParts(deps: AppDeps) {
     async onRemoved(id) {
       // Its tickets must never be sent to another cluster that later gets the same id.
       await sessions.forgetCluster(id, 'ending')
-      for (const part of [runs, drafts, notifications, history, versions, boardTokens]) await part.forget(id)
+      for (const part of [runs, drafts, notifications, history, versions, identities, boardTokens])
+        await part.forget(id)
       await freezes.save(id, null)
       if (registry.first() === null) door.reopen()
     },

@@ -73,11 +73,41 @@ export const errorCodes = {
 export type ErrorCode = keyof typeof errorCodes
 
 /** The body of every reply with status >= 400. */
+/** Causes that the code of an error does not name. The web app has a text for each. */
+export type RefusalKey =
+  | 'cluster-name-taken'
+  | 'draft-too-large'
+  | 'end-in-past'
+  | 'field-choice'
+  | 'field-missing'
+  | 'field-port'
+  | 'field-url'
+  | 'nested-run'
+  | 'no-address'
+  | 'openid-answer'
+  | 'out-of-range'
+  | 'password-expired'
+  | 'schedule-impossible'
+  | 'schedule-manual'
+  | 'schedule-override'
+  | 'schedule-too-far'
+  | 'schedule-window'
+  | 'too-deep'
+  | 'too-large'
+  | 'too-many-boards'
+  | 'too-many-embeds'
+  | 'too-many-targets'
+  | 'unknown-name'
+  | 'upload-repeated'
+  | 'upload-size'
+
 export type ErrorBody = {
   code: ErrorCode
   /** In English, for logs and scripts. The web app shows `code` in the user's language. */
   message: string
   requestId: string
+  /** The cause, to be shown in the user's language instead of `code`. */
+  reason?: { key: RefusalKey; params?: Record<string, string | number> }
   fields?: Record<string, string>
   /** The same for form fields, to be shown in the user's language. */
   says?: Record<string, Said>

@@ -59,6 +59,8 @@ export type GuestRow = {
   unknown: UnknownReason | null
   template: boolean
   offOnPurpose: OffOnPurpose | null
+  /** Steward itself runs in this guest. */
+  runsSteward?: true
   /** It was running when its node failed, and has not run since. */
   lostWithNode: boolean
   address: GuestAddress | null

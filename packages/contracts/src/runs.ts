@@ -316,3 +316,6 @@ export type SavePointRow = {
   storages: string[]
 }
 export type SavedGuest = { vmid: number; name: string }
+
+/** A plan for a later date would be outdated, and a browser's session does not last longer either. */
+export const scheduleLimits = { farthestSec: 7 * 86_400, longestWindowSec: 86_400 } as const

@@ -145,8 +145,17 @@ const nodeName = /^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/
 export const Vmid = z.number().int().min(100).max(999_999_999)
 
 type Text = { min?: number; max?: number; lines?: number; form?: RegExp; rule?: Said }
-export const text = ({ min = 0, max = 2000, lines = 1, form, rule, ...asking }: Text & Ask = {}) => {
-  const schema = z.string().min(min).max(max)
+export const text = ({
+  min = 0,
+  max = 2000,
+  lines = 1,
+  form,
+  rule,
+  empty,
+  ...asking
+}: Text & { empty?: Said } & Ask = {}) => {
+  const given = empty ? z.string().refine((value) => value.trim() !== '', { params: { says: empty } }) : z.string()
+  const schema = given.min(min).max(max)
   return ask(form ? schema.regex(form) : schema, { kind: 'text', lines }, rule ?? say('rule.text', { max }), asking)
 }
 

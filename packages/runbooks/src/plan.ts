@@ -10,6 +10,7 @@ import { offersFor } from './offers.ts'
 import type { GuestNow, ProblemNow, PveReader } from './pve-reader.ts'
 import { knownTo } from './record.ts'
 import { isSecret } from './text.ts'
+import { ownGuestChecks } from './effects/own-guest.ts'
 
 export type Planned = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
   facts: Json
@@ -22,21 +23,33 @@ export type Planned = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> &
   identity: string
 }
 
-/** Reads, checks and lists the steps. Sends no changes. `overrides`: keys of the blocks that the user overrides. */
+type Options = {
+  readWays?: () => Promise<WayOf>
+  /** Keys of the blocks that the user overrides. */
+  overrides?: readonly string[]
+  /** It is one of several parts of a larger run. */
+  hasSiblings?: boolean
+}
+
+/** Reads, checks and lists the steps. Sends no changes. */
 export async function makePlan(
   book: Runbook,
   input: unknown,
   pve: PveReader,
-  { readWays, overrides = [] }: { readWays?: () => Promise<WayOf>; overrides?: readonly string[] } = {},
+  { readWays, overrides = [], hasSiblings = false }: Options = {},
 ): Promise<Planned> {
   const facts = await book.read(input, pve, overrides)
   // Only now: a reading over SSH may have found that the node shows another host key.
   const wayOf = (await readWays?.()) ?? byHand
   const own = planOf(book, input, facts, { wayOf })
   if (own.blocked) return own
-  const declared = effectsOf(book, { input, facts }, book.steps(input, facts, knownTo({ steps: [] })))
+  const steps = book.steps(input, facts, knownTo({ steps: [] }))
+  const declared = effectsOf(book, { input, facts }, steps)
   const repairs = (problem: ProblemNow) => offersFor(problem).some(({ runbook }) => runbook === book.id)
   const safety = await checkEffects(declared, pve, { repairs, overrides })
+  safety.checks.push(
+    ...(await ownGuestChecks({ steps, effects: book.effects?.(input, facts) ?? [], hasSiblings }, pve)),
+  )
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
   return withSafety(isBlocked ? planOf(book, input, facts, { wayOf, isBlocked }) : own, safety)
 }

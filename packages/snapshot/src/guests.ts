@@ -5,7 +5,7 @@ import type { Presence } from './presence.ts'
 import { settleBytes, settleLoad, settleRate } from './settle.ts'
 
 /** The values that Steward keeps from a guest's configuration. */
-export type GuestConfigFacts = { startsAtBoot: boolean; address: string | null; readAt: number }
+export type GuestConfigFacts = { startsAtBoot: boolean; address: string | null; runsSteward?: boolean; readAt: number }
 
 export type GuestContext = {
   /** Unix seconds at which the resources were read. */
@@ -135,6 +135,8 @@ function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined
           ? (before?.offOnPurpose ?? null)
           : null,
     address: addressOf(identity.id, context),
+    // A restored copy may have the same MAC address, but cannot run beside the original.
+    ...(context.configs.get(identity.id)?.runsSteward && raw.status !== 'stopped' && { runsSteward: true as const }),
     lock: raw.lock ?? null,
     tags: before && before.tags.join(';') === (raw.tags ?? '') ? before.tags : tagsOf(raw.tags).slice(),
     pool: raw.pool ?? null,

@@ -7,7 +7,9 @@ import type { Registry } from '../clusters/registry.ts'
 import type { Hub } from '../live/hub.ts'
 import type { Log } from '../log.ts'
 import type { Sessions } from '../sessions/sessions.ts'
-import { may } from './visibility.ts'
+import { isOutdatedKey, may, outdatedKey } from './visibility.ts'
+import type { GuestRow } from '@steward/contracts'
+import type { PveResource } from '@steward/pve-format'
 
 /** A person's known rights may be this old when something is shown to them: a withdrawn right ends within a minute. */
 const accessLifeMs = 55_000
@@ -43,15 +45,22 @@ async function withOwnList({ cluster, user, api, clock, rights }: Asked): Promis
   const denied: string[] = []
   // Without a shared poller people see only their own readings, so nothing must be hidden.
   if (poller) {
-    const own = new Set((await api.call('clusterResources', {}, { answerMs })).data.map((row) => row.id))
+    const own = new Map((await api.call('clusterResources', {}, { answerMs })).data.map((row) => [row.id, row]))
     const known = poller.picture()
-    for (const guest of known.guests.values())
-      if (!own.has(`${guest.kind}/${guest.vmid}`)) denied.push(`guest/${guest.id}`)
+    for (const guest of known.guests.values()) {
+      const listed = own.get(`${guest.kind}/${guest.vmid}`)
+      if (!listed) denied.push(`guest/${guest.id}`)
+      else if (mayBeAnother(guest, listed)) denied.push(outdatedKey(guest))
+    }
     for (const storage of known.storages.values())
       if (!own.has(`storage/${storage.id}`)) denied.push(`storage/${storage.id}`)
   }
   return createUserAccess(user, rights, onlyUnexpected(denied, rights), clock.now())
 }
+
+/** PVE leaves out the name of a guest on a node that is off, and a pool that the user may not see. */
+const mayBeAnother = (known: GuestRow, { name, pool }: Pick<PveResource, 'name' | 'pool'>) =>
+  (name !== undefined && name !== known.name) || (pool !== undefined && pool !== known.pool)
 
 const readRights = async (api: PveApi) => withRoots((await api.call('accessPermissions', {}, { answerMs })).data)
 
@@ -69,6 +78,7 @@ const withRoots = (rights: UserAccess['rights']): UserAccess['rights'] => ({
 /** Objects that the rights deny anyway are left out, so that people with equal rights share a view. */
 function onlyUnexpected(denied: readonly string[], rights: UserAccess['rights']): string[] {
   return denied.filter((id) => {
+    if (isOutdatedKey(id)) return true
     const [kind, ...rest] = id.split('/')
     return kind === 'guest'
       ? may(rights, `/vms/${rest[0]}`, 'VM.Audit')
@@ -192,6 +202,9 @@ export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps
     const viewer = cluster.userAccess.get(user)
     const denied = new Set([...(viewer?.denied ?? []), ...cluster.newObjects.since(judged.count)])
     const held = rights ?? viewer?.rights ?? {}
+    // Without the user's own list, a guest that they have just been given may be the successor of the known one.
+    for (const guest of viewer && rights ? (cluster.sharedPoller()?.picture().guests.values() ?? []) : [])
+      if (`/vms/${guest.id}` in held && !viewer?.access.row.guests(guest)) denied.add(outdatedKey(guest))
     const readAtMs = rights ? clock.now() : (viewer?.readAtMs ?? 0)
     await cluster.setUserAccess(createUserAccess(user, held, onlyUnexpected([...denied], held), readAtMs), false)
   }

@@ -24,6 +24,14 @@ export type AccessFilter = {
   cluster(facts: ClusterFacts): ClusterFacts
 }
 
+const outdated = 'outdated '
+/**
+ * Denies a guest only while its row is like this. A user's rights may be newer than Steward's list, in which the VMID
+ * still belongs to a removed guest.
+ */
+export const outdatedKey = ({ id, name, pool }: GuestRow): string => `${outdated}${id} ${name} ${pool}`
+export const isOutdatedKey = (key: string): boolean => key.startsWith(outdated)
+
 /** Shows everything: for the command line, and for readings made with the person's own ticket. */
 export const fullAccess: AccessFilter = {
   key: 'all',
@@ -49,7 +57,7 @@ export function accessFilterOf(user: string, rights: Rights, denied: ReadonlySet
     granted(rights, '/vms', 'VM.Audit') &&
     granted(rights, '/storage', 'Datastore.Audit') &&
     granted(rights, '/nodes', 'Sys.Audit') &&
-    denied.size === 0
+    [...denied].every(isOutdatedKey)
   if (everything && !hasOverrides(rights)) return fullAccess
   return {
     key: createHash('sha256')
@@ -141,7 +149,7 @@ function parentOf(path: string): string | null {
 }
 
 function seesGuest(rights: Rights, denied: ReadonlySet<string>, row: GuestRow): boolean {
-  if (denied.has(`guest/${row.id}`)) return false
+  if (denied.has(`guest/${row.id}`) || (denied.size > 0 && denied.has(outdatedKey(row)))) return false
   if (may(rights, `/vms/${row.id}`, 'VM.Audit')) return true
   return row.pool !== null && may(rights, `/pool/${row.pool}`, 'VM.Audit')
 }

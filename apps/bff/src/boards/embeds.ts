@@ -43,7 +43,9 @@ export function createEmbeds({ clock, note, store }: Deps): Embeds {
       if (!(await store.list()).some(({ id }) => id === board))
         throw new AppError('not-found', 'There is no such board.')
       if ((await store.embeds()).length >= most)
-        throw new AppError('bad-input', `Boards can be embedded in ${most} places at most.`)
+        throw new AppError('bad-input', `Boards can be embedded in ${most} places at most.`, {
+          reason: { key: 'too-many-embeds', params: { max: most } },
+        })
       const key = randomBytes(24).toString('base64url')
       const id = randomBytes(12).toString('hex')
       const embed = { id, board, name, origins, keyHash: hash(key), createdAt: seconds(clock), lastSeenAt: null }

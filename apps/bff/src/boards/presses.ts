@@ -43,7 +43,8 @@ const isOn = ({ state }: GuestRow) => state === 'running' || state === 'paused'
 function powerFor(action: TileAction, guest: GuestRow): 'start' | 'reboot' | 'shutdown' | null {
   if (guest.unknown !== null || guest.template) return null
   if (guest.state === 'stopped') return action === 'shutdown' ? null : 'start'
-  if (!isOn(guest)) return null
+  // Nothing on the board could start Steward again.
+  if (!isOn(guest) || (action === 'shutdown' && guest.runsSteward)) return null
   return action === 'start' ? null : action === 'restart' ? 'reboot' : 'shutdown'
 }
 

@@ -216,7 +216,10 @@ export function createBoards(deps: Deps): BoardService {
     async save({ pin, ...board }, actor) {
       const all = await store.list()
       const before = all.find(({ id }) => id === board.id)
-      if (!before && all.length >= most) throw new AppError('bad-input', `There can be ${most} boards at most.`)
+      if (!before && all.length >= most)
+        throw new AppError('bad-input', `There can be ${most} boards at most.`, {
+          reason: { key: 'too-many-boards', params: { max: most } },
+        })
       const pinHash = pin === undefined ? (before?.pinHash ?? null) : await hashPin(pin)
       // Saving an open editor must not bring back a board that was removed meanwhile.
       const isSaved = (before !== undefined || board.version === 0) && (await store.save({ ...board, pinHash }))

@@ -31,6 +31,8 @@ import { createPollers } from './pollers.ts'
 import { ownPurpose, reopenWhenBack, divideTransport } from './divide-requests.ts'
 import { toStored, type UserAccess } from './user-access.ts'
 import { createClusterViews, type ClusterView } from './views.ts'
+import { createGuestIdentities, type GuestIdentities } from './guest-identities.ts'
+import type { GuestIdentityStore } from '../store/guest-identities.ts'
 
 const pictureSaveMs = 5 * 60_000
 const newsLifeMs = 30 * 24 * 3600_000
@@ -42,6 +44,7 @@ export type ClusterDeps = {
   facts: ClusterStore
   findings: FindingStore
   freezes: FreezeStore
+  identities: GuestIdentityStore
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
   /** Rule input from Steward itself, in addition to the token's readings. */
@@ -68,6 +71,7 @@ export type Cluster = {
   terminalView(): ClusterView | null
   setUserAccess(viewer: UserAccess, keep: boolean): Promise<void>
   readonly newObjects: NewObjects
+  readonly identities: GuestIdentities
   /** Shows new objects up to this count, after the access of everybody who watches has been read again. */
   showNewObjects(upTo: number): void
   /** The poller that the reading token fills; null in sign-in mode. */
@@ -142,6 +146,18 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   const userAccess = new Map<string, UserAccess>()
   const newObjects = createNewObjects()
   const joined = () => deps.joined(record)
+  const identities = await createGuestIdentities<ClusterPoller>({
+    cluster: id,
+    clock,
+    log,
+    store: deps.identities,
+    onReused(vmid, foundBy) {
+      for (const poller of new Set([foundBy, ...pollers.all()])) {
+        poller.forgetGuest(vmid)
+        pollers.diagnosisOf(poller).forgetGuest(vmid)
+      }
+    },
+  })
   const pollers = createPollers({
     clock,
     log,
@@ -167,8 +183,14 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     hub,
     diagnosisOf: (poller) => pollers.diagnosisOf(poller),
     refresh: publish,
+    originOf(poller, access, vmid) {
+      const seesAll = poller === pollers.shared() && access.key === 'all'
+      const isUnconfirmed = identities.unconfirmed(poller).has(vmid)
+      return isUnconfirmed && !seesAll ? { since: Infinity, lastRun: Infinity } : identities.originOf(vmid)
+    },
     shownOf: (poller) => ({
       ...poller.picture(),
+      unconfirmed: identities.unconfirmed(poller),
       findings: pollers.diagnosisOf(poller).findings(),
       ...(poller === pollers.shared() && { held: newObjects.held }),
     }),
@@ -190,7 +212,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       guard.observe(name, seen)
       reopenWhenBack(transport, name, seen)
     }
-    pollers.diagnosisOf(poller).update(poller)
+    identities.unconfirmed(poller)
+    pollers.diagnosisOf(poller).update(poller, identities.reused())
     if (poller === pollers.shared()) deps.onJudged()
     if (poller === pollers.shared()) newObjects.observe(poller.picture(), hub.watching(sharedPrefix) > 0)
     views.update(poller)
@@ -211,6 +234,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     userAccess,
     realms: null,
     newObjects,
+    identities,
     api: (auth) => createApi(divided.of(auth), auth),
     reader: () => pollers.reader(),
     attend: (user) => pollers.attend(user),
@@ -339,6 +363,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       await restarts.onIdle()
       await cluster.savePicture()
       await pollers.stop()
+      await identities.save()
       views.close()
       await transport.close()
     },

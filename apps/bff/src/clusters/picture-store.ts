@@ -55,7 +55,12 @@ export function unpackPicture(stored: { at: number; text: string }, now = Infini
       guestConfigs: new Map(
         configs.map(([id, startsAtBoot, address, readAt]) => [
           id,
-          { startsAtBoot, address, readAt: readAt > now ? 0 : readAt },
+          {
+            startsAtBoot,
+            address,
+            runsSteward: picture.guests.get(id)?.runsSteward ?? false,
+            readAt: readAt > now ? 0 : readAt,
+          },
         ]),
       ),
     },

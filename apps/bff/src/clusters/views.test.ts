@@ -18,6 +18,7 @@ test('a view without an open page takes a new picture at the next request, and t
   const poller = { readAt: () => 1000 } as Partial<ClusterPoller> as ClusterPoller
   const nothing = new Map<string, never>()
   const views = createClusterViews({
+    originOf: () => ({ since: 0, lastRun: 0 }),
     clock: { now: () => 5, monotonic: () => 5, sleep: () => Promise.resolve() },
     hub,
     shownOf: () => ({

@@ -5,6 +5,7 @@ import type { Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { Hub } from '../live/hub.ts'
 import { createView, type Shown, type View } from '../live/views.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import type { GuestOrigin } from './guest-identities.ts'
 
 /** Views that have not been used for this long are dropped. */
 const viewLifeMs = 10 * 60_000
@@ -16,6 +17,8 @@ export type ClusterView = {
   group: string
   diagnosis: Diagnosis
   facts(): ClusterFacts
+  /** Where the stored data of the present guest begins. Nothing counts as its own while it may be a new one. */
+  originOf: (vmid: string) => GuestOrigin
   /** Checks and publishes again after a change to a note or an ignored problem. */
   refresh(): void
 }
@@ -27,10 +30,11 @@ type Deps = {
   factsOf: (poller: ClusterPoller) => ClusterFacts
   diagnosisOf: (poller: ClusterPoller) => Diagnosis
   refresh: (poller: ClusterPoller) => void
+  originOf: (poller: ClusterPoller, access: AccessFilter, vmid: string) => GuestOrigin
 }
 
 /** People with the same access share a view, whose messages are made only once. */
-export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, refresh }: Deps) {
+export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, refresh, originOf }: Deps) {
   /** `isBehind`: there were new pictures while no page was open; it takes the last one at the next request. */
   const views = new Map<string, { view: View; poller: ClusterPoller; lastFacts: string; isBehind: boolean }>()
   return {
@@ -53,6 +57,7 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
         group,
         diagnosis: diagnosisOf(poller),
         facts: () => access.cluster(factsOf(poller)),
+        originOf: (vmid) => originOf(poller, access, vmid),
         refresh: () => refresh(poller),
       }
     },

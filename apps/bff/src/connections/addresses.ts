@@ -45,7 +45,11 @@ export function refuseNameTaken(registry: Registry, name: string, own?: string) 
   const other = registry
     .all()
     .find(({ record }) => record.id !== own && record.reading !== null && record.name.toLowerCase() === wanted)
-  if (other) throw new AppError('bad-input', `Another cluster is called "${name}".`, { fields: { name: 'taken' } })
+  if (other)
+    throw new AppError('bad-input', `Another cluster is called "${name}".`, {
+      reason: { key: 'cluster-name-taken', params: { name } },
+      fields: { name: 'taken' },
+    })
 }
 
 /** Removes an earlier attempt that ended before a way of reading was chosen. */

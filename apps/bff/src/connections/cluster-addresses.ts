@@ -96,6 +96,7 @@ export function createAddresses(deps: ConnectionDeps, note: Note): AddressServic
       const endpoints = asked && trusted.map(({ endpoint }) => endpoint)
       if (endpoints?.length === 0)
         throw new AppError('bad-input', 'A cluster needs at least one address.', {
+          reason: { key: 'no-address' },
           fields: { endpoints: 'at least one' },
         })
       const cluster = await registry.change(id, {

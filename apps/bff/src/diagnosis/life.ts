@@ -166,3 +166,7 @@ function keepEvidence(
 }
 
 const sameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
+
+/** The VMID of the guest that a finding is about. */
+export const guestOf = ({ subject: { kind, id } }: Pick<FindingRow, 'subject'>): string | null =>
+  kind === 'guest' ? (id.split('/')[0] ?? null) : null

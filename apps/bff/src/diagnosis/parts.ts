@@ -4,6 +4,7 @@ import { factNames, facts as factTable, type FactName } from '../readers/facts.t
 import type { ByKey, RuleInput, PveHaRow, Missing, Observed, OwnInput, Parts, Read } from '@steward/diagnostics'
 import { createSteady } from '../clusters/steady.ts'
 import { goneFrom, isNothingToRead, notRead, unreadOf } from './unread.ts'
+import { withoutFormerGuests } from '../clusters/guest-identities.ts'
 
 /** Unchanged parts remain the same objects, so that only rules whose parts changed run again. */
 export type PartsMemory = {
@@ -31,7 +32,13 @@ export const nothingOwn: OwnInput = {
 }
 
 /** The input of the rules: the poller's picture, its other readings, and the data that is read for the rules alone. */
-export function partsOf(poller: Source, observed: Observed, memory: PartsMemory, own = nothingOwn): Parts {
+export function partsOf(
+  poller: Source,
+  observed: Observed,
+  memory: PartsMemory,
+  own = nothingOwn,
+  reused?: ReadonlyMap<string, number>,
+): Parts {
   const picture = poller.picture()
   const readings = poller.readings()
   const readAt = poller.readAt()
@@ -48,6 +55,13 @@ export function partsOf(poller: Source, observed: Observed, memory: PartsMemory,
   const list = <Row>(name: string, rows: ReadonlyMap<string, Row>, call: string): Read<readonly Row[]> | Missing =>
     readAt === null ? notRead : keep(name, rows, () => ({ value: [...rows.values()], readAt, call }))
   const { guests, nodes } = memory.steadyOf(picture)
+  const ownTasks = () => {
+    if (!reused?.size) return picture.tasks
+    const ofPicture = keep('tasksByReuse', picture.tasks, () => new WeakMap<object, typeof picture.tasks>())
+    const tasks = ofPicture.get(reused) ?? withoutFormerGuests(picture.tasks, reused)
+    ofPicture.set(reused, tasks)
+    return tasks
+  }
   const gathered = poller.gathered()
   const { facts } = gathered
   const once = <Value>(part: FactPart<Value>): Read<Value> | Missing =>
@@ -91,7 +105,7 @@ export function partsOf(poller: Source, observed: Observed, memory: PartsMemory,
     guestUsage: list('guestUsage', picture.guests, 'GET /cluster/resources'),
     nodeUsage: list('nodeUsage', picture.nodes, 'GET /cluster/resources, /cluster/status'),
     storages: list('storages', picture.storages, 'GET /cluster/resources'),
-    tasks: list('tasks', picture.tasks, 'GET /cluster/tasks'),
+    tasks: list('tasks', ownTasks(), 'GET /cluster/tasks'),
     quorum: quorumPart(poller, keep),
     ha:
       readings.ha === null

@@ -4,6 +4,7 @@ import type { KeptSubject, StateChange } from '../store/history.ts'
 import { runOf } from './blocks.ts'
 import { keyOf, storageId } from './follow.ts'
 import type { PastDeps } from './past.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
 
 const most = 200
 const mostStorages = 5
@@ -37,9 +38,10 @@ export async function listChanges({ clock, store, cluster, clusterView }: PastDe
   }
 }
 
-type Sees = (subject: Pick<KeptSubject, 'kind' | 'subject' | 'goneAt'>) => boolean
+type Sees = (subject: Pick<KeptSubject, 'kind' | 'subject' | 'since' | 'goneAt'>) => boolean
 
-function sightOf({ view, poller }: PastDeps['clusterView']): Sees {
+function sightOf(clusterView: PastDeps['clusterView']): Sees {
+  const { view, poller } = clusterView
   if (view.access.key === 'all') return () => true
   const { nodes } = poller.picture()
   const seen = new Set([
@@ -47,7 +49,7 @@ function sightOf({ view, poller }: PastDeps['clusterView']): Sees {
     ...view.rows('storages').map((row) => keyOf('storage', storageId(row))),
     ...[...nodes.values()].filter((row) => view.access.row.nodes(row) === row).map(({ name }) => keyOf('node', name)),
   ])
-  return ({ kind, subject, goneAt }) => goneAt === null && seen.has(keyOf(kind, subject))
+  return (one) => one.goneAt === null && seen.has(keyOf(one.kind, one.subject)) && isOfPresent(clusterView, one)
 }
 
 type Times = { since: number; arrived: number }

@@ -7,11 +7,13 @@ import type { HistoryStore, KeptSeries } from '../store/history.ts'
 import { availabilityOf, gapSec, type Watch } from './availability.ts'
 import { runOf } from './blocks.ts'
 import { storageId } from './follow.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
 
 /** The part of a cluster that a person may see. */
 export type PastSight = {
   view: Pick<ClusterView['view'], 'access' | 'rows'>
   poller: Pick<ClusterView['poller'], 'picture'>
+  originOf: ClusterView['originOf']
 }
 export type PastDeps = { clock: Clock; store: HistoryStore; cluster: string; clusterView: PastSight }
 type Question = { kind: HistoryKind; id: string; days: number }
@@ -29,7 +31,7 @@ export async function readPast({ clock, store, cluster, clusterView }: PastDeps,
   // A removed object is known only by its id, and other people may have been allowed to see it.
   if (own === null || (subject?.goneAt && clusterView.view.access.key !== 'all'))
     throw new AppError('not-found', 'There is nothing of that name that you may see.')
-  if (!subject) return null
+  if (!subject || (subject.goneAt === null && !isOfPresent(clusterView, subject))) return null
   const now = seconds(clock)
   const to = subject.goneAt ?? now
   const from = Math.max(subject.since, now - days * daySec)

@@ -7,7 +7,7 @@ import type { Log } from '../log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import type { BegunProblem, HistoryStore, Measured } from '../store/history.ts'
 import { gapSec, type Watch } from './availability.ts'
-import { follow, isSettled, keyOf, storageId, type Followed } from './follow.ts'
+import { follow, isSettled, keyOf, storageId, type Followed, type Note } from './follow.ts'
 import { chosenSensors, measuredAgents, measuredContainers, measuredDisks, measuredStorages } from './measure.ts'
 
 export type Recorder = {
@@ -30,6 +30,8 @@ type Deps = {
 /** This process's memory of a cluster. */
 type Known = {
   subjects: ReadonlyMap<string, Followed>
+  /** The reused VMIDs whose former guests have been closed. */
+  reused?: ReadonlyMap<string, number>
   steadyOf: ReturnType<typeof createSteady>
   /** The lists that the subjects were compared with, if time alone cannot change the result. */
   settledOn: readonly unknown[] | null
@@ -74,9 +76,28 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     return loaded
   }
 
+  /** A guest that got its VMID between two readings begins its own history. */
+  async function closeFormerGuests({ record: { id }, identities }: Cluster, before: Known): Promise<Known> {
+    const reused = identities.reused()
+    if (reused === before.reused) return before
+    const subjects = new Map(before.subjects)
+    const notes: Note[] = []
+    for (const [vmid, at] of reused) {
+      const stored = before.reused?.get(vmid) === at ? null : await store.subject(id, 'guest', vmid)
+      const key = keyOf('guest', vmid)
+      if (stored?.goneAt === null && stored.since < at && subjects.delete(key)) notes.push({ key, at, what: 'gone' })
+    }
+    const { watch } = before
+    if (watch && notes.length > 0)
+      await store.write({ cluster: id, watch, notes, now: subjects, begun: [], ended: new Map() })
+    const after = { ...before, subjects, reused, settledOn: null }
+    known.set(id, after)
+    return after
+  }
+
   async function record(cluster: Cluster, poller: ClusterPoller) {
     const { id } = cluster.record
-    const before = await load(id)
+    const before = await closeFormerGuests(cluster, await load(id))
     const now = seconds(clock)
     const picture = poller.picture()
     const { guests, nodes } = before.steadyOf(picture)

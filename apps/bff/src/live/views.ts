@@ -2,6 +2,7 @@ import type { FindingRow, CollectionName, Collections, Patch } from '@steward/co
 import { diffRows, type Picture } from '@steward/snapshot'
 import type { AccessFilter } from '../access/visibility.ts'
 import { createRedactor, type Redactor } from './redact.ts'
+import { guestOf } from '../diagnosis/life.ts'
 
 export const collectionNames: readonly CollectionName[] = ['guests', 'nodes', 'storages', 'tasks', 'findings']
 
@@ -10,6 +11,8 @@ export type Shown = Pick<Picture, 'guests' | 'nodes' | 'storages' | 'tasks'> & {
   findings: ReadonlyMap<string, FindingRow>
   /** New guests and storages (`guest/105`) that are not shown to anybody yet. */
   held?: ReadonlySet<string>
+  /** VMIDs that may have passed to another guest: addresses and problems may be those of the former one. */
+  unconfirmed?: Pick<ReadonlySet<string>, 'has'>
 }
 type Lists = { [N in CollectionName]: ReadonlyMap<string, Collections[N]> }
 type AnyPatch = { collection: CollectionName; patch: Patch<Collections[CollectionName]> }
@@ -59,19 +62,31 @@ export function createView(access: AccessFilter, shown: Shown, readAt: number | 
     if (access.key === 'all' && !source.held?.size) return { guests, storages, nodes, tasks, findings: source.findings }
     const names = createRedactor(source, { guests, storages }, source.nodes.keys())
     return {
-      guests,
+      guests: new Map(
+        [...guests].map(([id, row]) => [
+          id,
+          row.address && isUnconfirmed(source, id) ? { ...row, address: null } : row,
+        ]),
+      ),
       storages,
       nodes,
       tasks: new Map([...tasks].filter(([, task]) => !names.hides(task.subject))),
-      findings: findingsFor(source, names),
+      findings: findingsFor(source, names, guests),
     }
   }
 
-  function findingsFor(source: Shown, names: Redactor): Shown['findings'] {
+  function isUnconfirmed({ unconfirmed }: Shown, vmid: string): boolean {
+    return access.key !== 'all' && (unconfirmed?.has(vmid) ?? false)
+  }
+
+  function findingsFor(source: Shown, names: Redactor, guests: Lists['guests']): Shown['findings'] {
+    // The finding of a guest that is not listed may be that of a removed one, whose VMID the user has now.
+    const isOfAnother = (vmid: string | null) =>
+      access.key !== 'all' && vmid !== null && (!guests.has(vmid) || isUnconfirmed(source, vmid))
     if (names.key !== unnamed.key) unnamed = { key: names.key, rows: new WeakMap() }
     const shown = new Map<string, FindingRow>()
     for (const [id, row] of filter('findings', source.findings))
-      if (!source.held?.has(`${row.subject.kind}/${row.subject.id}`)) {
+      if (!source.held?.has(`${row.subject.kind}/${row.subject.id}`) && !isOfAnother(guestOf(row))) {
         const bare = onceARow(unnamed.rows, row, (one) => names.finding(one))
         if (bare) shown.set(id, bare)
       }

@@ -25,7 +25,7 @@ export async function listSavePoints({
     const known = chosen.get(point.name)?.vmids ?? []
     chosen.set(point.name, { point, vmids: new Set([...known, ...vmids]) })
   }
-  const stored = await storedSavePoints(store, cluster.record.id)
+  const stored = await storedSavePoints(store, cluster.record.id, clusterView)
   for (const { point, vmids } of stored) add(point, vmids)
   for (const [id, { value }] of clusterView.poller.gathered().facts.snapshots.read)
     for (const point of value.flatMap((one) => savePointOf(one) ?? [])) add(point, [Number(id)])

@@ -36,6 +36,11 @@ export async function compose(due: Due, locale: Locale, place: Place, shape: Sha
   const say = await speak(locale)
   if (shape === 'headline') return { ...(await compose(due, locale, place)), lines: [] }
   const titleOf = ({ rule, params }: Pick<FindingRow, 'rule' | 'params'>) => say(`rules:${rule}.says`, params)
+  // A locked device cannot be unlocked: its problem only ends when it is removed.
+  const resolvedTitleOf = (row: Pick<FindingRow, 'rule' | 'params'>) =>
+    row.rule === 'board-device-locked'
+      ? say('notification:deviceRemoved', row.params)
+      : say('notification:resolved', { title: titleOf(row) })
   const cluster = say('notification:cluster', { name: place.name })
   const page = place.origin === null ? null : `${place.origin}/c/${place.id}/findings`
   const [first] = problems
@@ -52,7 +57,9 @@ export async function compose(due: Due, locale: Locale, place: Place, shape: Sha
       lines: [
         say(`rules:${first.rule}.detail`, first.params),
         ...(first.flaps > 0 ? [say('notification:again', { times: first.flaps + 1 })] : []),
-        say('notification:fix', { guide: say(`guides:${first.fix}.title`, first.params) }),
+        ...(hasNamedCause(first)
+          ? []
+          : [say('notification:fix', { guide: say(`guides:${first.fix}.title`, first.params) })]),
         cluster,
       ],
       severity: first.severity,
@@ -60,7 +67,7 @@ export async function compose(due: Due, locale: Locale, place: Place, shape: Sha
     }
   if (over && problems.length + resolved.length === 1)
     return {
-      title: say('notification:resolved', { title: titleOf(over) }),
+      title: resolvedTitleOf(over),
       lines: [cluster],
       severity: 'resolved',
       link: page,
@@ -69,7 +76,7 @@ export async function compose(due: Due, locale: Locale, place: Place, shape: Sha
     ...problems.map((row) =>
       say('notification:line', { severity: say(`notification:${row.severity}`), title: titleOf(row) }),
     ),
-    ...resolved.map((one) => say('notification:resolved', { title: titleOf(one) })),
+    ...resolved.map(resolvedTitleOf),
   ]
   return {
     ...all,
@@ -82,6 +89,9 @@ export async function compose(due: Due, locale: Locale, place: Place, shape: Sha
     ],
   }
 }
+
+/** The guide only helps to find the cause, and the message already quotes it from PVE. */
+const hasNamedCause = ({ fix, params: { error = '–' } }: FindingRow) => fix === 'look-at-start' && error !== '–'
 
 /** Sent after an outage even if there is nothing to report: silence would look like the outage. */
 export async function composeBack(tries: number, { name, locale }: TargetChoices, origin: string | null) {
@@ -107,11 +117,14 @@ export async function composeHeartbeat(locale: Locale): Promise<Message> {
   return { title: (await speak(locale))('notification:heartbeat'), lines: [], severity: 'notice', link: null }
 }
 
-export async function composeTest(name: string, locale: Locale, origin: string | null): Promise<Message> {
+export async function composeTest(
+  { name, locale, quiet }: Pick<TargetChoices, 'name' | 'locale' | 'quiet'>,
+  origin: string | null,
+): Promise<Message> {
   const say = await speak(locale)
   return {
     title: say('notification:test'),
-    lines: [say('notification:testText', { name })],
+    lines: [say('notification:testText', { name }), ...(quiet ? [say('notification:testQuiet', quiet)] : [])],
     severity: 'notice',
     link: origin,
   }

@@ -7,6 +7,7 @@ import {
   type TargetChoices,
   type TargetField,
   type TestReply,
+  type RefusalKey,
 } from '@steward/contracts'
 import { AppError } from '../app-error.ts'
 import type { Cluster } from '../clusters/cluster.ts'
@@ -98,7 +99,10 @@ export function createTargets({
     async save(asking, actor) {
       const target = await storedOf(asking)
       const others = (await store.targets()).filter(({ id }) => id !== target.id)
-      if (others.length >= most) throw new AppError('bad-input', `There can be ${most} notification targets at most.`)
+      if (others.length >= most)
+        throw new AppError('bad-input', `There can be ${most} notification targets at most.`, {
+          reason: { key: 'too-many-targets', params: { max: most } },
+        })
       await store.save(target)
       await notifier.reload()
       await noteTarget('notification-target-saved', actor, target)
@@ -115,12 +119,12 @@ export function createTargets({
     async test(asking, actor) {
       const target = await storedOf(asking)
       await noteTarget('notification-target-tested', actor, target)
-      const { name, locale } = target.choices
+      const { locale } = target.choices
       try {
         const message =
           target.choices.kind === 'homeassistant'
             ? await composeSensors(locale, await publications(target.choices))
-            : await composeTest(name, locale, linkOf(target))
+            : await composeTest(target.choices, linkOf(target))
         const answer = await deliver(addressOf(target), message)
         // Messages that wait after a failure are sent now, too.
         await notifier.reload()
@@ -152,15 +156,17 @@ const serverOf = ({ kind, settings: { server, host, port, security } }: TargetCh
 function refuseWrong(fields: readonly TargetField[], values: Readonly<Record<string, string>>) {
   for (const { name, optional = false, choices } of fields) {
     const value = values[name] ?? ''
-    const wrong =
-      value === ''
-        ? !optional && 'is missing'
-        : choices && !choices.includes(value)
-          ? `must be one of ${choices.join(', ')}`
-          : (name === 'server' || name === 'url' || name === 'endpoint') &&
-              !/^https?:$/.test(URL.parse(value)?.protocol ?? '')
-            ? 'must be an address like https://…'
-            : name === 'port' && !/^[1-9]\d{0,4}$/.test(value) && 'must be a number'
-    if (wrong) throw new AppError('bad-input', `${name} ${wrong}.`, { fields: { [name]: wrong } })
+    const refuse = (key: RefusalKey, wrong: string) => {
+      throw new AppError('bad-input', `${name} ${wrong}.`, {
+        fields: { [name]: wrong },
+        reason: { key, params: { name } },
+      })
+    }
+    if (value === '') {
+      if (!optional) refuse('field-missing', 'is missing')
+    } else if (choices && !choices.includes(value)) refuse('field-choice', `must be one of ${choices.join(', ')}`)
+    else if (['server', 'url', 'endpoint'].includes(name) && !/^https?:$/.test(URL.parse(value)?.protocol ?? ''))
+      refuse('field-url', 'must be an address like https://…')
+    else if (name === 'port' && !/^[1-9]\d{0,4}$/.test(value)) refuse('field-port', 'must be a number')
   }
 }

@@ -138,7 +138,8 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
     },
     async receive(person, id, file) {
       const kept = keptFor(person, id)
-      if (kept.upload.state !== 'ready') throw new AppError('bad-input', 'This file has been sent already.')
+      if (kept.upload.state !== 'ready')
+        throw new AppError('bad-input', 'This file has been sent already.', { reason: { key: 'upload-repeated' } })
       change(kept, { state: 'sending' })
       const { wish, ending } = kept
       try {
@@ -168,7 +169,9 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
         await note(person, kept)
         // The request ended in order, but too early: PVE has nothing to do with that.
         if (file.readableEnded && kept.upload.sent < wish.bytes)
-          throw new AppError('bad-input', `The file has ${kept.upload.sent} bytes, but ${wish.bytes} were announced.`)
+          throw new AppError('bad-input', `The file has ${kept.upload.sent} bytes, but ${wish.bytes} were announced.`, {
+            reason: { key: 'upload-size' },
+          })
         throw error
       }
       follow(person, kept, kept.upload.upid ?? '')

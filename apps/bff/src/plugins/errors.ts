@@ -47,6 +47,7 @@ export function answer(error: AppError, request: FastifyRequest, reply: FastifyR
     requestId: request.id,
     ...(error.fields ? { fields: error.fields } : {}),
     ...(error.says ? { says: error.says } : {}),
+    ...(error.reason ? { reason: error.reason } : {}),
     ...(error.pve ? { pve: error.pve } : {}),
     ...(error.node === undefined ? {} : { node: error.node }),
   }
@@ -68,7 +69,7 @@ export function toKnown(error: FastifyError, request: FastifyRequest): AppError 
   }
   if (error.statusCode === 429) return new TooManyAttempts()
   if (error.statusCode !== undefined && error.statusCode >= 400 && error.statusCode < 500)
-    return new AppError('bad-input', error.message)
+    return new AppError('bad-input', error.message, error.statusCode === 413 ? { reason: { key: 'too-large' } } : {})
   request.log.error({ err: error, route: request.routeOptions.url }, 'a request failed unexpectedly')
   return new AppError('internal', 'Something went wrong inside Steward. The log has the details under this request id.')
 }

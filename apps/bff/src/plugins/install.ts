@@ -23,6 +23,7 @@ import { installPersonLimit } from './person-limit.ts'
 import { createRefusalNotes } from './refusals.ts'
 import { installSlowBodies } from './slow-bodies.ts'
 import { installUsedAddress } from './used-address.ts'
+import { installDepthLimit } from './depth-limit.ts'
 
 type Deps = {
   config: Config
@@ -55,6 +56,7 @@ export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<
   installGuard(app, config, (host) => certificate?.isFor(host) ?? false)
   installFullDisk(app, deps.ownData.disk, config.dataDir)
   installSlowBodies(app)
+  installDepthLimit(app)
   installPersonLimit(app, { requestAuth, clock })
   installUsedAddress(app, { requestAuth, ownAddresses, addressOf: addressBelow(config.path) })
   installFreshAccess(app, { requestAuth, registry, access })

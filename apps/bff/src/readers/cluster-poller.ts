@@ -14,6 +14,7 @@ import type { RoundContext } from './round.ts'
 import { rounds } from './rounds.ts'
 import { createConfirmedGuests } from './confirmed-guests.ts'
 import { lostViewRound } from './view-rounds.ts'
+import { forgetGuestFacts } from './fact-store.ts'
 
 /** Seconds between two looks for something that is due. */
 const roundPauseSec = { watched: 0.4, idle: 1, calm: quietMs / 1000 }
@@ -55,6 +56,8 @@ export type ClusterPoller = {
   readNow: RoundSchedule['readNow']
   /** A run has just written to this guest. */
   noteWritten(vmid: string): void
+  /** Another guest has this VMID now: everything about it is read again. */
+  forgetGuest(vmid: string): void
   /** A page was opened: looks at once for lists that are due now. */
   attend(): void
   /** Reads soon, e.g. after the token or an address was changed. */
@@ -206,6 +209,11 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     configsNow: () => configs.read(),
     readNow: schedule.readNow,
     noteWritten: (vmid) => configs.noteWritten(vmid),
+    forgetGuest(vmid) {
+      forgetGuestFacts(gathered.facts, vmid)
+      gathered.agentAddresses.delete(vmid)
+      schedule.forget(vmid)
+    },
     attend: endPauses,
     wake() {
       for (const state of parts.all()) Object.assign(state, { nextAtMs: 0, failures: 0 })

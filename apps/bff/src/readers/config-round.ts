@@ -8,6 +8,7 @@ import { facts, intervalsOf } from './facts.ts'
 import type { Gathered } from './gathered.ts'
 import { isThere } from './own-views.ts'
 import type { Round, RoundContext, Target } from './round.ts'
+import { isOwnMachine } from './own-machine.ts'
 
 /** PVE has no call that lists configurations, so they are read one by one. */
 export const configRound: Round = {
@@ -55,6 +56,7 @@ async function readConfig({ id, due = '' }: Target, { api, signal, picture, gath
   gathered.guestConfigs.set(id, {
     startsAtBoot: isEnabled(values, 'onboot'),
     address: fixedAddress(values),
+    runsSteward: isOwnMachine(values),
     readAt: nowSec(),
   })
   if (agentEnabled(config)) gathered.agentEnabled.add(id)

@@ -128,3 +128,18 @@ test('replication is not read without quorum, because PVE would leave the call w
   expect(targets('quorate')).toEqual([{ id: 'alder' }])
   expect(targets('lost')).toEqual([])
 })
+
+test('the guests without a backup job are read again as soon as the jobs have changed', async () => {
+  const gathered = nothingGathered()
+  const [jobs, notBackedUp] = ['backupJobs', 'notBackedUp'].map((name) => factRounds.find(({ id }) => id === name))
+  async function dueAfter(data: readonly object[]) {
+    const context = roundContext(async () => ({ data }), { picture, gathered })
+    await jobs?.read({ id: '*' }, context)
+    return notBackedUp?.targets(context)[0]?.due
+  }
+  expect([await dueAfter([]), await dueAfter([])]).toEqual([undefined, undefined])
+  const due = await dueAfter([{ id: 'nightly', all: 1 }])
+  expect(due).toBeDefined()
+  expect(await dueAfter([{ all: 1, id: 'nightly' }])).toBe(due)
+  expect(await dueAfter([])).not.toBe(due)
+})

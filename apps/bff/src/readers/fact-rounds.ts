@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { disksOf, missedSeverity, type GuestConfig } from '@steward/diagnostics'
 import { calls, PveError, type CallName } from '@steward/pve-client'
 import type { Picture } from '@steward/snapshot'
@@ -91,6 +92,8 @@ const readings: Readings = {
   agents: { targets: agentsToAsk, source: (id) => `POST /nodes/…/qemu/${id}/agent/ping`, read: readAgent },
 }
 
+const followed = new Set<FactName | undefined>(Object.values<Base>(facts).map(({ follows }) => follows))
+
 function factRound<Name extends FactName>(name: Name, reading: Reading<Name>): Round {
   const fact: Base & { call?: CallName } = facts[name]
   const { targets = targetsPer(fact.per), read = readCall<Name>(fact), source = sourceOf(fact) } = reading
@@ -102,11 +105,19 @@ function factRound<Name extends FactName>(name: Name, reading: Reading<Name>): R
     ...(fact.slow && { slow: fact.slow }),
     ...(fact.urgent && { urgent: fact.urgent }),
     ...(fact.last && { last: fact.last }),
-    targets,
+    targets: (context) =>
+      targets(context).map((target) => {
+        const changes = fact.follows && context.gathered.factChanges.get(`${fact.follows}/${target.id}`)
+        return changes ? { ...target, due: `${target.due ?? ''} after change ${changes}` } : target
+      }),
     async read({ id }, context) {
       const part = context.gathered.facts[name]
       try {
         const value = await read(id, context)
+        const before = followed.has(name) ? part.read.get(id) : undefined
+        const { factChanges } = context.gathered
+        if (before && !isDeepStrictEqual(before.value, value))
+          factChanges.set(`${name}/${id}`, (factChanges.get(`${name}/${id}`) ?? 0) + 1)
         noteRead(part, id, { value, readAt: context.nowSec(), call: source(id) })
       } catch (error) {
         noteMissing(part, id, error)

@@ -1,6 +1,6 @@
 import type { Missing, Read } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
-import { factNames, type FactName, type FactValues } from './facts.ts'
+import { factNames, facts, type FactName, type FactValues } from './facts.ts'
 
 /** `version` counts the changes, so that results made from a part can be kept until it changes. */
 export type FactPart<Value = unknown> = {
@@ -33,6 +33,15 @@ export function noteMissing(part: FactPart, target: string, error: unknown): voi
   if (part.read.has(target)) return
   part.missing.set(target, missingOf(error))
   part.version += 1
+}
+
+/** The configuration stays: it is how the new guest was recognised. */
+export function forgetGuestFacts(store: FactStore, vmid: string): void {
+  for (const name of factNames) {
+    const { per } = facts[name]
+    if (name !== 'guestConfigs' && (per === 'guest' || per === 'some-guests') && store[name].read.delete(vmid))
+      store[name].version += 1
+  }
 }
 
 /** It can be read later without any action: neither a failure nor a missing right. */

@@ -39,6 +39,8 @@ export type Base = {
   urgent?: true
   /** Comes after everything else, and the overview does not wait for it: its problems have lasted long. */
   last?: true
+  /** Rules compare it with that fact, so it is read again as soon as that one has changed. */
+  follows?: 'backupJobs' | 'storageConfig' | 'nodeRepositories'
 }
 /** Without a `call` whose reply is the value, the fact has its own reading in fact-rounds.ts. */
 type Fact<Name extends FactName> = Base & ({ call: CallWithReply<FactValues[Name]> } | { call?: never })
@@ -49,9 +51,9 @@ const hour = 3600
 /** All facts, the most important first: one that is due is read before those below it. */
 export const facts = {
   backupJobs: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'clusterBackup' },
-  notBackedUp: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'clusterNotBackedUp' },
-  storageConfig: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'storageConfig' },
-  goneStorages: { per: 'cluster', everySec: hour },
+  notBackedUp: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'clusterNotBackedUp', follows: 'backupJobs' },
+  storageConfig: { per: 'cluster', everySec: 600, calmSec: 1800, call: 'storageConfig', follows: 'backupJobs' },
+  goneStorages: { per: 'cluster', everySec: hour, follows: 'storageConfig' },
   haResources: { per: 'cluster', everySec: 300, calmSec: 900, call: 'haResources' },
   ceph: { per: 'cluster', everySec: 60 },
   strangers: { per: 'cluster', everySec: 60, urgent: true },
@@ -67,7 +69,7 @@ export const facts = {
   nodeZfs: { per: 'node', everySec: 900, slow: true },
   nodeNetwork: { per: 'node', everySec: 1800 },
   nodeRepositories: { per: 'node', everySec: 6 * hour, call: 'nodeAptRepositories' },
-  nodeSubscription: { per: 'node', everySec: 12 * hour, call: 'nodeSubscription' },
+  nodeSubscription: { per: 'node', everySec: 12 * hour, call: 'nodeSubscription', follows: 'nodeRepositories' },
   nodeCertificates: { per: 'node', everySec: 6 * hour, call: 'nodeCertificates' },
   nodePackages: { per: 'node', everySec: 6 * hour, slow: true, call: 'nodeAptVersions' },
   // SMART values need the disks themselves to answer, and wake those that sleep.

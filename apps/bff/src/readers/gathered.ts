@@ -12,6 +12,8 @@ export type VersionedLists = {
 /** Readings that are made node by node or guest by guest. */
 export type Gathered = {
   facts: FactStore
+  /** How often a fact that others follow has changed, by `fact/target`. */
+  factChanges: Map<string, number>
   versioned: VersionedLists
   /** Guests whose configuration has the agent switched on. */
   agentEnabled: Set<string>
@@ -47,6 +49,7 @@ export type Gathered = {
 
 export const nothingGathered = (): Gathered => ({
   facts: createFactStore(),
+  factChanges: new Map(),
   versioned: {
     acl: emptyPart(),
     roles: emptyPart(),

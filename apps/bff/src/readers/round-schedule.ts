@@ -49,6 +49,8 @@ export type RoundSchedule = {
   firstLook: () => Pick<ClusterFacts, 'firstLook'>
   /** Makes everything due again, except what the guests have already answered. */
   clear: () => void
+  /** Makes all readings of a target due. */
+  forget: (target: string) => void
 }
 
 const urgentTurnMs = 1000
@@ -264,6 +266,9 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     readNow,
     isHurried: () => hurried.size > 0,
     firstLook: () => firstLook(),
+    forget(target) {
+      for (const { id } of rounds) entries.delete(`${id}/${target}`)
+    },
     clear() {
       const { guests } = context().picture
       for (const [key, { failures }] of entries)

@@ -27,11 +27,16 @@ export function draftHandlers({ requestAuth, clock, drafts }: Deps): Pick<Handle
     async saveDraft({ params, body }, { request }) {
       const book = findRunbook(body.runbook)
       const form = book && formOf(book)
-      if (!form) throw new AppError('bad-input', `There is no form called "${body.runbook}".`)
+      if (!form)
+        throw new AppError('bad-input', `There is no form called "${body.runbook}".`, {
+          reason: { key: 'unknown-name', params: { name: body.runbook } },
+        })
       // Also removes secrets that a browser with another release has sent.
       const typed = withoutSecrets(form, body.typed)
       if (JSON.stringify(typed).length > largest)
-        throw new AppError('bad-input', `A draft has at most ${largest / 1024} KiB.`)
+        throw new AppError('bad-input', `A draft has at most ${largest / 1024} KiB.`, {
+          reason: { key: 'draft-too-large', params: { max: largest / 1024 } },
+        })
       const guest = typeof typed['vmid'] === 'string' && typed['vmid'] !== '' ? typed['vmid'].slice(0, 20) : null
       const { version, runbook } = body
       const draft = { id: params.draft, runbook, guest, version, savedAt: seconds(clock), typed }

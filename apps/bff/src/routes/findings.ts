@@ -107,7 +107,10 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     },
     snoozeFinding: ({ params, body }, { request }) => {
       if (body.until <= seconds(clock))
-        throw new AppError('bad-input', 'The end of a snooze lies in the future.', { fields: { until: 'in the past' } })
+        throw new AppError('bad-input', 'The end of a snooze must be in the future.', {
+          reason: { key: 'end-in-past' },
+          fields: { until: 'in the past' },
+        })
       return note(request, params.cluster, body.id, (held, by) => ({
         snooze: { until: body.until, reason: body.reason, by },
         onPurpose: held.onPurpose,

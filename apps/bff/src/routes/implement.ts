@@ -14,10 +14,6 @@ export type Handlers = { [N in Exclude<RouteName, Streamed>]: Handler<N> }
 
 /** Real people rarely call these routes; more calls are an attempt to guess. Per address and minute. */
 const strict = new Set<RouteName>([
-  'signIn',
-  'answerSecondFactor',
-  'startOpenId',
-  'finishOpenId',
   'signInForRun',
   'useTerminalCode',
   'unlockSetup',
@@ -32,6 +28,9 @@ const strict = new Set<RouteName>([
   'proveChannel',
 ])
 
+/** Their failures have a strict limit of their own: see sessions/address-limit.ts. */
+const signIns = new Set<RouteName>(['signIn', 'answerSecondFactor', 'startOpenId', 'finishOpenId'])
+
 /** Routes with serialised replies: cheap to send, requested by every open page, and only with a session. */
 const keptBytes = new Set<RouteName>(['listGuests', 'listNodes', 'listStorages', 'listTasks', 'readCluster'])
 
@@ -39,7 +38,7 @@ const keptBytes = new Set<RouteName>(['listGuests', 'listNodes', 'listStorages',
 const bodyLimits: Partial<Record<RouteName, number>> = { saveBoard: 1024 * 1024 }
 
 const rateLimitOf = (name: RouteName) =>
-  keptBytes.has(name) ? false : { max: strict.has(name) ? 12 : 900, timeWindow: '1 minute' }
+  keptBytes.has(name) ? false : { max: strict.has(name) ? 12 : signIns.has(name) ? 120 : 900, timeWindow: '1 minute' }
 
 /** Registers all routes of the contract; a missing handler does not compile. */
 export function implement(app: FastifyInstance, handlers: Handlers) {

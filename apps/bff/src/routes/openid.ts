@@ -17,7 +17,7 @@ const Query = z.object({
 export function installOpenIdReturn(app: FastifyInstance, path: string) {
   app.get(openIdReturnPath, (request, reply) => {
     const { data } = Query.safeParse(request.query)
-    if (!data) throw new AppError('bad-input', 'This is no answer of an OpenID provider.')
+    if (!data) throw invalidAnswer()
     const { error_description: description, ...others } = data
     const answer: OpenIdAnswer = { ...others, description }
     const text = Buffer.from(JSON.stringify(answer)).toString('base64url')
@@ -36,6 +36,9 @@ export function readOpenIdAnswer(text: string): OpenIdAnswer {
   try {
     return Answer.parse(JSON.parse(Buffer.from(text, 'base64url').toString()))
   } catch {
-    throw new AppError('bad-input', 'This is no answer of an OpenID provider.')
+    throw invalidAnswer()
   }
 }
+
+const invalidAnswer = () =>
+  new AppError('bad-input', 'This is not a response of an OpenID provider.', { reason: { key: 'openid-answer' } })

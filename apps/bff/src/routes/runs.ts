@@ -156,7 +156,10 @@ export function runHandlers({ requestAuth, clock, runs, executor, roots, store, 
       const { cluster, user } = requestAuth.ticket(request, params.cluster)
       const now = seconds(clock)
       if (body.frozen && body.until !== undefined && body.until !== null && body.until <= now)
-        throw new AppError('bad-input', 'The end of the freeze is already past.', { fields: { until: 'past' } })
+        throw new AppError('bad-input', 'The end of the freeze is already past.', {
+          reason: { key: 'end-in-past' },
+          fields: { until: 'past' },
+        })
       const freeze = body.frozen ? { by: user, at: now, until: body.until ?? null, reason: body.reason ?? '' } : null
       await cluster.changeFreeze(freeze)
       await audit.append({

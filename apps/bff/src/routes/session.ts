@@ -17,6 +17,7 @@ import type { SignInOutcome, SignInService } from '../sessions/sign-in.ts'
 import type { Context, Handlers } from './implement.ts'
 import type { RequestAuth } from './auth.ts'
 import { readOpenIdAnswer } from './openid.ts'
+import { createAddressLimit } from '../sessions/address-limit.ts'
 
 type Deps = {
   clock: Clock
@@ -52,6 +53,7 @@ const shortId = ({ idHash }: LiveSession) => idHash.slice(0, 16)
 
 export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
   const { registry, sessions, cookies, requestAuth, door } = deps
+  const limited = createAddressLimit(deps.clock)
 
   async function open(holder: Holder | null, { request, reply }: Context): Promise<Session> {
     const { id, session } = await sessions.open(holder, requestAuth.session(request), {
@@ -89,9 +91,19 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
     },
     listRealms: ({ params }) => deps.signIn.realms(registry.get(params.cluster)),
     signIn: async ({ body }, context) =>
-      conclude(await deps.signIn.start(registry.get(body.cluster), body, context.request.ip), context),
+      conclude(
+        await limited(context.request.ip, async () =>
+          deps.signIn.start(registry.get(body.cluster), body, context.request.ip),
+        ),
+        context,
+      ),
     answerSecondFactor: async ({ body }, context) =>
-      conclude(await deps.signIn.answer(body.challenge, body.method, body.response, context.request.ip), context),
+      conclude(
+        await limited(context.request.ip, () =>
+          deps.signIn.answer(body.challenge, body.method, body.response, context.request.ip),
+        ),
+        context,
+      ),
     async useTerminalCode({ body }, context) {
       if (door.needed()) throw new AppError('setup-required', 'Steward is not set up yet.')
       deps.terminal.use(body.code)
@@ -106,7 +118,9 @@ export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
     async finishOpenId({ body }, context) {
       const id = cookies.openId(context.request)
       cookies.clearOpenId(context.reply)
-      const { holder, from } = await deps.openId.finish(id, readOpenIdAnswer(body.answer))
+      const { holder, from } = await limited(context.request.ip, async () =>
+        deps.openId.finish(id, readOpenIdAnswer(body.answer)),
+      )
       return { session: await open(holder, context), cluster: holder.cluster, from }
     },
     async signOut(_args, { request, reply }) {

@@ -25,6 +25,14 @@ test('after a disk has grown, the file system follows at the next boot, and unti
   expect(await grow(65)).toMatchObject({ key: 'disk.followed', params: { mount: '/' } })
 })
 
+test('the checks of a plan have the size as `gib` too, as in earlier releases', async () => {
+  const { checks } = await world.plan('guest-disk-grow', { vmid: 101, disk: 'scsi0', gib: 1 })
+  expect(checks.find(({ id }) => id === 'disk')?.says).toEqual({
+    key: 'disk.smaller',
+    params: { gib: expect.any(Number), size: expect.stringMatching(/GiB$/) },
+  })
+})
+
 test("a run of an earlier release, which did not check the guest's file system, ends with its own steps", () => {
   const book = findRunbook('guest-disk-grow') ?? expect.fail()
   const guest = { vmid: 101, kind: 'qemu', name: 'web', node: 'alder', status: 'running', lock: null }

@@ -58,7 +58,7 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
   const same = able.length - changed.length
   const canBeChanged =
     isLoose && same > 0
-      ? say('many.can-some', { ...counts, can: changed.length, same })
+      ? say('many.can-some', { ...counts, can: changed.length, same, ...sameContext(able, same) })
       : say(isLoose ? (atOnce === 1 ? 'many.can-singly' : 'many.can') : 'many.can-wizard', counts)
   const isHeld = parts.length > 0 && parts.every(({ plan }) => !plan.blocked && plan.busyWith !== null)
   const noneCan = say(isHeld ? 'many.busy' : 'many.none-can')
@@ -116,6 +116,13 @@ const asRuns = (parts: readonly PartPlan[], perNode: number) => ({
 
 /** These parts need no change. */
 const sameAlready: ReadonlySet<string> = new Set(['power.on-already', 'power.off-already'])
+
+/** Selects the sentence that names the state of the guests that need no change. */
+function sameContext(parts: readonly PartPlan[], same: number): { context?: string } {
+  const keys = new Set(parts.flatMap(({ plan }) => plan.checks.map(({ says }) => says.key)))
+  const [isOff, isOn] = [keys.has('power.off-already'), keys.has('power.on-already')]
+  return isOff === isOn ? {} : { context: `${isOff ? 'off' : 'on'}${same === 1 ? 'Single' : ''}` }
+}
 
 const isBusy = ({ busyWith }: RunPlan) => busyWith !== null
 const toJson = (value: unknown): Json => JSON.parse(JSON.stringify(value ?? null))

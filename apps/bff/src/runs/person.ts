@@ -50,13 +50,16 @@ export function sees(viewer: Viewer, { record, plan }: StoredRun): boolean {
   if (record.user === viewer.user || isAdmin(viewer)) return true
   const { kind, id } = plan.subject
   const guests = holdsOf(plan).filter((hold) => hold.kind === 'guest')
-  if (guests.some((guest) => guest.cluster !== undefined || !seesGuest(viewer, guest.id))) return false
+  const seesAll =
+    viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.key === 'all'
+  // The run may be about a former guest with the same VMID.
+  const seesItsGuest = (vmid: string) =>
+    seesGuest(viewer, vmid) && (seesAll || record.id > viewer.clusterView.originOf(vmid).lastRun)
+  if (guests.some((guest) => guest.cluster !== undefined || !seesItsGuest(guest.id))) return false
   if (kind === 'guest') return true
   // The forecast of a node's run names the guests on it.
   const all = [...viewer.clusterView.poller.picture().guests.keys()]
-  return (
-    kind === 'node' && may(rightsOf(viewer), `/nodes/${id}`, 'Sys.Audit') && all.every((one) => seesGuest(viewer, one))
-  )
+  return kind === 'node' && may(rightsOf(viewer), `/nodes/${id}`, 'Sys.Audit') && all.every(seesItsGuest)
 }
 
 export function seesGuest({ clusterView }: Viewer, id: string): boolean {

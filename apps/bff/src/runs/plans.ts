@@ -36,6 +36,7 @@ import { isHidden, mayUseChannel, type Person } from './person.ts'
 import { shellReads } from './reader/shell-reads.ts'
 import { createSharedGuests, type SharedGuests } from './reader/shared-guests.ts'
 import type { Way } from './reader/look.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
 
 /** `override`: keys of the blocks that the user overrides. */
 export type Wanted = { runbook: string; input: unknown; override?: readonly string[] | undefined }
@@ -116,7 +117,7 @@ export function createPlanner({
   async function planOne(
     person: Person,
     { runbook, input, override: overrides = [] }: Wanted,
-    { shared }: { shared?: SharedGuests | undefined },
+    { shared, hasSiblings = false }: { shared?: SharedGuests | undefined; hasSiblings?: boolean },
   ): Promise<Omit<Made, 'since'>> {
     const { cluster, user } = person
     const book = bookOf(runbook)
@@ -140,20 +141,24 @@ export function createPlanner({
     const promised = () => store.heldGuests(cluster.record.id)
     const reader = { ...wayOf(person), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
     const savedWith = async (name: string) =>
-      (await storedSavePoints(store, cluster.record.id)).findLast(({ point }) => point.name === name) ?? {
+      (await storedSavePoints(store, cluster.record.id, person.clusterView)).findLast(
+        ({ point }) => point.name === name,
+      ) ?? {
         networks: {},
         running: [],
       }
     const changesOf = async (kind: VersionKind, subject: string) => {
       const kept = await versions.find({ cluster: cluster.record.id, kind, subject })
-      return kept ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes) : []
+      return kept && isOfPresent(person.clusterView, { kind, subject, since: kept.since })
+        ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes)
+        : []
     }
     const pve = createPveReader({ ...reader, shared, savedWith, changesOf })
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the person.
     const find = () => Promise.resolve(null)
     const seen = kind === 'guest' && isHidden(person, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
-    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(person), overrides }).catch(
+    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(person), overrides, hasSiblings }).catch(
       (error: unknown) => planUnread(book, parsed, { error, pve: seen }),
     )
     const settled: Json = JSON.parse(JSON.stringify(made.settled))
@@ -170,8 +175,12 @@ export function createPlanner({
     { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<Wanted, 'override'>,
   ) {
     const book = bookOf(part.runbook)
-    if (book.parts) throw new AppError('bad-input', 'A run of many cannot be a part of another one.')
-    if (part.forecast === undefined) return (await planOne(person, { ...part, override }, { shared })).plan
+    if (book.parts)
+      throw new AppError('bad-input', 'A run of many cannot be a part of another one.', {
+        reason: { key: 'nested-run' },
+      })
+    if (part.forecast === undefined)
+      return (await planOne(person, { ...part, override }, { shared, hasSiblings: parts.length > 1 })).plan
     const input = await secrets.seal(
       { cluster: person.cluster.record.id, user: person.user },
       parse(book.input, part.input),
@@ -227,7 +236,10 @@ export function createPlanner({
 
 function bookOf(id: string): Runbook {
   const book = findRunbook(id)
-  if (!book) throw new AppError('bad-input', `There is no run called "${id}".`)
+  if (!book)
+    throw new AppError('bad-input', `There is no run called "${id}".`, {
+      reason: { key: 'unknown-name', params: { name: id } },
+    })
   return book
 }
 

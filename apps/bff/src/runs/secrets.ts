@@ -57,6 +57,7 @@ export function createRunSecrets({ clock, store, runs }: Deps): RunSecrets {
       if (await store.has(owner, idsIn(input))) return
       const fields = Object.fromEntries(found.map(({ path }) => [path.join('.'), 'type it again']))
       throw new AppError('bad-input', 'A password that was typed for this is not kept any more. Type it again.', {
+        reason: { key: 'password-expired' },
         fields,
       })
     },

@@ -1,4 +1,4 @@
-import type { PlannedStep, RunPlan, RunReply, RunRow } from '@steward/contracts'
+import { scheduleLimits, type PlannedStep, type RunPlan, type RunReply, type RunRow } from '@steward/contracts'
 import {
   chooseConfirm,
   chooseEnd,
@@ -78,9 +78,7 @@ type Deps = {
   makePlan: Planner
 }
 
-/** Plans for a later date would be outdated, and a browser's session does not last longer either. */
-const farthestSec = 7 * 86_400
-const longestWindowSec = 86_400
+const { farthestSec, longestWindowSec } = scheduleLimits
 /** A run may still be active for this long after its window. */
 const afterWindowSec = 12 * 3600
 
@@ -286,13 +284,25 @@ function refuseUnless(plan: RunPlan, { hash, confirm }: { hash: string; confirm:
 function refuseLater({ plan, input, facts }: Made, { from, until }: { from: number; until: number }, now: number) {
   const { steps, declares, runbook } = plan
   if (overridesIn(plan.checks).length > 0)
-    throw new AppError('bad-input', 'A change with an override cannot be scheduled. Start it now.')
+    throw new AppError('bad-input', 'A change with an override cannot be scheduled. Start it now.', {
+      reason: { key: 'schedule-override' },
+    })
   if (findRunbook(runbook)?.parts?.(input, facts).together)
-    throw new AppError('bad-input', 'This belongs to the present moment. Start it now.')
+    throw new AppError('bad-input', 'This change cannot be scheduled. Start it now.', {
+      reason: { key: 'schedule-impossible' },
+    })
   if (declares !== null || steps.some(isByHand))
-    throw new AppError('bad-input', 'This needs a person while it runs. Start it now.')
-  if (until <= Math.max(from, now) || until - from > longestWindowSec || from > now + farthestSec)
-    throw new AppError('bad-input', 'The time must be within the next seven days, and its end after its start.')
+    throw new AppError('bad-input', 'This needs a person while it runs. Start it now.', {
+      reason: { key: 'schedule-manual' },
+    })
+  if (from > now + farthestSec)
+    throw new AppError('bad-input', 'The start must be within the next seven days.', {
+      reason: { key: 'schedule-too-far' },
+    })
+  if (until <= Math.max(from, now) || until - from > longestWindowSec)
+    throw new AppError('bad-input', 'The latest start must be in the future, and up to 24 hours after the start.', {
+      reason: { key: 'schedule-window' },
+    })
 }
 
 const isByHand = ({ act }: PlannedStep) => act.kind === 'person' || (act.kind === 'shell' && act.by === 'hand')

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
 import type { Migration } from 'kysely/migration'
+import { createGuestIdentities } from './create-guest-identities.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
 
 /** Migrations as code, in order. A released one is never changed; add a new one instead. */
@@ -207,4 +208,5 @@ export const migrations: Record<string, Migration> = {
       await sql`alter table board_devices add column key_generation integer not null default 0`.execute(db)
     },
   },
+  '0021-guest-identities': { up: createGuestIdentities },
 }

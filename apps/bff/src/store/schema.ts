@@ -163,6 +163,17 @@ export type Tables = {
     changes: string
   }
   /** All objects that ever existed; `state` and the columns after it have the present values. */
+  guest_identities: {
+    cluster: string
+    vmid: string
+    kind: string
+    name: string | null
+    pool: string | null
+    config: string | null
+    removed_at: number
+    since: number
+    last_run: number
+  }
   history_subjects: {
     id: Generated<number>
     cluster: string

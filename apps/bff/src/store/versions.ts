@@ -46,7 +46,7 @@ export type VersionStore = {
     cluster: string,
     objects: readonly { kind: VersionKind; subject?: string }[],
     page: { before: number | undefined; most: number },
-  ): Promise<ObjectVersion[]>
+  ): Promise<(ObjectVersion & Pick<KeptSettings, 'since'>)[]>
   setAuthors(version: number, authors: Authors): Promise<void>
   /** Adds the `lxc.*` lines that an earlier release did not keep, without making a version. */
   complete(id: number, settings: VersionSettings): Promise<void>
@@ -165,7 +165,7 @@ export function versionStore(database: Database): VersionStore {
         .selectFrom('versions')
         .innerJoin('version_subjects as own', 'own.id', 'versions.subject')
         .selectAll('versions')
-        .select(['own.kind', 'own.subject as name', 'own.settings'])
+        .select(['own.kind', 'own.subject as name', 'own.settings', 'own.since'])
         .where(isAboutMost ? sql`+own.cluster` : sql`own.cluster`, '=', cluster)
         .where('versions.id', '<', before ?? Number.MAX_SAFE_INTEGER)
         .where((where) =>
@@ -189,6 +189,7 @@ export function versionStore(database: Database): VersionStore {
         ...toVersion(row),
         kind: Kind.parse(row.kind),
         subject: row.name,
+        since: row.since,
         settings: Settings.parse(JSON.parse(row.settings)),
       }))
     },

@@ -6,7 +6,7 @@ import type { Log } from '../log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { whole } from '../readers/fact-store.ts'
 import type { FirstSettings, Versioned, VersionStore } from '../store/versions.ts'
-import { changesBetween, isAnotherGuest, withRawLines, withoutSpellings } from './settings.ts'
+import { changesBetween, withRawLines, withoutSpellings } from './settings.ts'
 import { sources, type Found, type Reading, type Source } from './sources.ts'
 import { runSubjectsFor, tasksOn, whoMade } from './who.ts'
 
@@ -60,20 +60,23 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     const { kind } = source
     const { version, read: readings } = source.part(poller)
     if (parts.get(kind) === version) return
+    const unconfirmed = cluster.identities.unconfirmed(poller)
     const done = compared.get(kind) ?? new Map<string, Reading>()
     compared.set(kind, done)
     const news = [...readings].filter(([target, read]) => done.get(target) !== read)
+    const isDecided = (target: string) => kind !== 'guest' || !unconfirmed.has(target)
     const taken = new Map<string, Reading>()
     const firsts: FirstSettings[] = []
     for (const [target, read] of news.slice(0, mostPerRound)) {
       const found = source.settings(read.value, target)
-      if (found === null) continue
+      if (found === null || !isDecided(target)) continue
       const last = done.get(target)
       const tasks = tasksOn(kind, target, poller.picture().tasks)
       // Most readings find what was there before.
-      if (!last || !isDeepStrictEqual(source.settings(last.value, target), found)) {
+      const since = kind === 'guest' ? cluster.identities.originOf(target).since : 0
+      if (!last || last.readAt <= since || !isDeepStrictEqual(source.settings(last.value, target), found)) {
         const former = last ? { readAt: last.readAt, taskAt: taskAt.get(target) ?? 0 } : null
-        const seen = { cluster: cluster.record.id, kind, readAt: read.readAt, former, tasks, poller }
+        const seen = { cluster: cluster.record.id, kind, readAt: read.readAt, former, tasks, since }
         if (source.isList) firsts.push(...(await keepList(seen, found)))
         else for (const [subject, now] of found) firsts.push(...(await keep(seen, subject, now)))
       }
@@ -91,7 +94,8 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     /** The reading before it, unless this process has just started. */
     former: { readAt: number; taskAt: number } | null
     tasks: readonly TaskRow[]
-    poller: ClusterPoller
+    /** Settings from before this time are those of a former guest with the same VMID. */
+    since: number
   }
 
   /** An object that appears in a known list was added, and one that is missing was removed: both are changes. */
@@ -113,13 +117,11 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     const object = { cluster, kind, subject }
     const before = await store.find(object)
     const first = [{ object, settings: now, at: readAt }]
-    if (!before) return first
+    if (!before || before.since < seen.since) return first
     const stored = before.lacksRawLines ? withRawLines(before.settings, now) : before.settings
     if (before.lacksRawLines) await store.complete(before.id, stored)
     const changes = withoutSpellings(kind, changesBetween(stored, now))
     if (changes.length === 0) return []
-    if (kind === 'guest' && isAnotherGuest(before.settings, now, removedAt(subject, seen.poller) >= before.since))
-      return first
     const after = Math.min(readAt, Math.max(before.readAt, former?.readAt ?? 0))
     const tasks = seen.tasks.filter(({ startedAt, endedAt }) =>
       former ? startedAt > former.taskAt : (endedAt ?? readAt) >= after && startedAt <= readAt,
@@ -194,12 +196,4 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
     },
   }
   return keeper
-}
-
-/** When a task last removed a guest with this VMID; 0: none in PVE's list of recent tasks. */
-function removedAt(vmid: string, poller: ClusterPoller): number {
-  const removals = [...poller.picture().tasks.values()].filter(
-    ({ type, subject, state }) => subject === vmid && /^(qm|vz)destroy$/.test(type) && state !== 'failed',
-  )
-  return Math.max(0, ...removals.map(({ startedAt }) => startedAt))
 }

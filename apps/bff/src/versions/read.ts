@@ -17,6 +17,7 @@ import type { Objects, VersionKeeper } from './keeper.ts'
 import { relatedTo } from './related.ts'
 import { withoutSpellings } from './settings.ts'
 import { afterOwnCall, whoInLog } from './who.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
 
 type Deps = { clock: Clock; store: VersionStore; keeper: Pick<VersionKeeper, 'refresh'> }
 export type Asker = {
@@ -70,7 +71,7 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
         throw new AppError('not-found', 'There is no such object, or you may not see its settings.')
       if (fresh) await keeper.refresh(asker.cluster, [{ kind, subject }], oneWithinSec)
       const kept = await store.find({ cluster: asker.cluster.record.id, kind, subject })
-      if (!kept) return null
+      if (!kept || !isOfPresent(asker.clusterView, { kind, subject, since: kept.since })) return null
       const versions = (await store.versions(kept.id)).flatMap((version) => realChange(kind, version))
       if (fresh && kind === 'guest')
         await addNames(
@@ -94,7 +95,12 @@ export function createVersionReads({ clock, store, keeper }: Deps) {
       if (fresh) await keeper.refresh(asker.cluster, objects.filter(sees), about ? oneWithinSec : allWithinSec)
       const most = sees({ kind: 'acl' }) ? pageSize * 4 : mostSearched
       const stored = await store.latest(asker.cluster.record.id, objects, { before, most })
-      const seen = stored.filter(sees).flatMap((version): ObjectVersion[] => realChange(version.kind, version))
+      const seen = stored
+        .filter((version) => sees(version) && isOfPresent(asker.clusterView, version))
+        .flatMap((found): ObjectVersion[] => {
+          const { since: _, ...version } = found
+          return realChange(version.kind, version)
+        })
       const versions = seen.slice(0, pageSize)
       if (fresh)
         await addNames(

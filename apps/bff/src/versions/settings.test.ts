@@ -1,6 +1,6 @@
 import { hiddenLine } from '@steward/pve-format'
 import { expect, test } from 'vitest'
-import { changesBetween, guestSettings, isAnotherGuest } from './settings.ts'
+import { changesBetween, guestSettings } from './settings.ts'
 
 test('passwords, keys and tokens are never kept, and neither is what PVE itself moves', () => {
   const kept = {
@@ -22,24 +22,6 @@ test('passwords, keys and tokens are never kept, and neither is what PVE itself 
       vmgenid: '2',
     }),
   ).toEqual({ ...kept, args: hiddenLine })
-})
-
-test('a container with a new MAC address keeps its versions, a new guest with its number does not', () => {
-  const before = { hostname: 'dns', net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01' }
-  const net0 = 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:02'
-  expect(isAnotherGuest(before, { ...before, net0 })).toBe(false)
-  expect(isAnotherGuest(before, { hostname: 'web', net0 })).toBe(true)
-})
-
-test('a guest that follows a removed one is another, unless it is its backup', () => {
-  const before = { hostname: 'dns', rootfs: 'local:1', net0: 'name=eth0,hwaddr=BC:24:11:00:00:01' }
-  expect(isAnotherGuest(before, { ...before, net0: 'name=eth0,hwaddr=BC:24:11:00:00:02' }, true)).toBe(true)
-  expect(isAnotherGuest(before, { hostname: 'web', rootfs: 'local:1' }, true)).toBe(true)
-  expect(isAnotherGuest(before, { ...before, rootfs: 'nas:1' }, true)).toBe(false)
-})
-
-test('a container never inherits the versions of a VM, even with the same name', () => {
-  expect(isAnotherGuest({ name: 'dns', memory: '32' }, { hostname: 'dns', rootfs: 'local:1' })).toBe(true)
 })
 
 test('only what differs is a change', () => {

@@ -1,23 +1,11 @@
 import type { SettingChange, VersionKind, VersionSettings } from '@steward/contracts'
-import { inOneSpelling, isRawKey, isSameGuest, keptLine, withoutSecretLines } from '@steward/pve-format'
+import { inOneSpelling, isRawKey, keptLine, withoutSecretLines } from '@steward/pve-format'
 
 /** Lines of a guest's configuration that PVE itself changes. */
 const moving = /^(digest|lock|parent|vmgenid|snaptime|snapstate|running.*)$/
 
 export const guestSettings = (values: Readonly<Record<string, string>>): VersionSettings =>
   withoutSecretLines(Object.fromEntries(Object.entries(values).filter(([key]) => !moving.test(key))))
-
-/**
- * VMIDs are used again. A container has no identity but its MAC addresses, which may change: then its name decides.
- * `wasRemoved`: a task has removed the guest since, so that only its own backup can be the same one.
- */
-export function isAnotherGuest(before: VersionSettings, now: VersionSettings, wasRemoved = false): boolean {
-  if (isContainer(before) !== isContainer(now)) return true
-  const isSame = isSameGuest(before, now)
-  return wasRemoved ? isSame !== true : isSame === false && nameIn(before) !== nameIn(now)
-}
-const isContainer = ({ rootfs }: VersionSettings) => rootfs !== undefined
-const nameIn = ({ name, hostname }: VersionSettings) => name ?? hostname
 
 /** Raw lines that are read for the first time were not added just now. */
 export const withRawLines = (before: VersionSettings, now: VersionSettings): VersionSettings => ({

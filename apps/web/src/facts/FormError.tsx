@@ -11,7 +11,7 @@ export function FormError({ error }: { error: ApiError | null }) {
   if (!error) return null
   if (isBack) return <p className="text-sm text-ink-2">{t('serverBack')}</p>
   const said = error.body?.pve?.message
-  const fields = Object.entries(error.body?.fields ?? {})
+  const fields = error.body?.reason ? [] : Object.entries(error.body?.fields ?? {})
   return (
     <div className="flex gap-1.75 text-sm leading-[1.45] text-critical *:[svg]:mt-[0.25em]" role="alert">
       <Mark name="critical" />

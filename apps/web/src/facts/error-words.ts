@@ -1,6 +1,19 @@
 import type { ApiError } from '../api/index.ts'
 import type { T } from '../messages/index.ts'
+import { inSentence } from '../ui/index.ts'
+
+/** The keys come from the server, so the type of `t` cannot check their parameters. */
+type Saying = (keys: readonly string[], params: Record<string, string | number>) => string
 
 /** An error in the reader's words, for one line beside a form. A newer server may send a code that this page does not know. */
-export const errorWords = (error: ApiError, t: T): string =>
-  error.code === 'steward-away' ? t('serverAwayTail') : t([`errors:${error.code}`, 'errors:internal'])
+export function errorWords({ code, body }: ApiError, t: T): string {
+  if (code === 'steward-away') return t('serverAwayTail')
+  const { key, params = {} } = body?.reason ?? {}
+  const safe = Object.entries(params).map(([name, value]) => [
+    name,
+    typeof value === 'string' ? inSentence(value) : value,
+  ])
+  const keys = [...(key ? [`refusals:${key}`] : []), `errors:${code}`, 'errors:internal']
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  return (t as unknown as Saying)(keys, Object.fromEntries(safe))
+}

@@ -2,7 +2,7 @@ import type { FindingRow } from '@steward/contracts'
 import { type Locale, separateNames } from '@steward/messages'
 import { formatDuration } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
-import { cleanText } from '../ui/index.ts'
+import { shortened } from '../ui/index.ts'
 
 type Part = 'title' | 'says' | 'detail' | 'cost'
 /** A text whose key is made from data. The set tests of the rules hold that each one exists. */
@@ -24,11 +24,14 @@ export const guideTitle = (t: T, finding: Pick<FindingRow, 'fix' | 'params'>) =>
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const sayer = (t: T): Saying => t as unknown as Saying
 
+/** PVE's messages often end with what to do. */
+const longestError = 300
+
 const clean = (params: FindingRow['params'], locale: Locale = 'en') =>
   Object.fromEntries(
     Object.entries(params).map(([name, value]) => [
       name,
-      typeof value === 'string' ? separateNames(cleanText(value, 80).plain, locale) : value,
+      typeof value === 'string' ? separateNames(shortened(value, name === 'error' ? longestError : 80), locale) : value,
     ]),
   )
 

@@ -14,6 +14,8 @@ export type FoldedStorage = {
   max: number | null
   /** Bytes that PVE counts in its size although they cannot be used. */
   reserved: number
+  /** Until the reserved space has been read, `max` may be too large. */
+  isExact: boolean
   fraction: number | null
   unknown: UnknownReason | null
 }
@@ -45,6 +47,7 @@ function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): Folde
     used: seen.used,
     max: capacityOf(seen),
     reserved: (seen.max ?? 0) - (capacityOf(seen) ?? 0),
+    isExact: seen.free !== null || !known,
     fraction: known ? filledPart(seen) : null,
     unknown: seen.unknown ?? (known ? null : 'not-read-yet'),
   }

@@ -1,3 +1,4 @@
+import { scheduleLimits } from '@steward/contracts'
 import { useNow } from '../api/index.ts'
 import { fromDateField, ownZone, toDateField } from '../format/index.ts'
 import { useT } from '../messages/index.ts'
@@ -18,6 +19,7 @@ export function LaterFields({ times, onChange }: { times: Times; onChange: (time
           hint={t('run:zone', { zone: ownZone() })}
           type="datetime-local"
           min={toDateField(now)}
+          max={toDateField(now + scheduleLimits.farthestSec)}
           value={toDateField(times.from)}
           onChange={({ target }) => onChange({ ...times, from: fromDateField(target.value) })}
         />
@@ -26,6 +28,7 @@ export function LaterFields({ times, onChange }: { times: Times; onChange: (time
           hint={t('run:laterUntilWhy')}
           type="datetime-local"
           min={toDateField(times.from)}
+          max={toDateField((times.from ?? now + scheduleLimits.farthestSec) + scheduleLimits.longestWindowSec)}
           value={toDateField(times.until)}
           onChange={({ target }) => onChange({ ...times, until: fromDateField(target.value) })}
         />

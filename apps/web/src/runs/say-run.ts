@@ -2,7 +2,7 @@ import type { Blank, PlannedText, Said } from '@steward/contracts'
 import { separateNames, type Locale } from '@steward/messages'
 import { formatClock, formatDay } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
-import { cleanText } from '../ui/index.ts'
+import { shortened } from '../ui/index.ts'
 
 /** A text whose key comes from the server. Both sides share the list of keys, so each exists. */
 type Saying = (key: string, params: Record<string, string | number>) => string
@@ -31,8 +31,7 @@ export function sayRun(t: T, { key, params = {} }: Said): string {
     Object.entries(params).map(([name, value]) => [
       name,
       typeof value === 'string'
-        ? (ownTime(value, locale) ??
-          separateNames(cleanText(value, name === 'words' ? longestWords : 80).plain, locale))
+        ? (ownTime(value, locale) ?? separateNames(shortened(value, name === 'words' ? longestWords : 80), locale))
         : value,
     ]),
   )

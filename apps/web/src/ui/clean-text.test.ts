@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cleanText } from './clean-text.ts'
+import { cleanText, shortened } from './clean-text.ts'
 
 test('ordinary names stay as they are', () => {
   expect(cleanText('web-01 客户机 é', 100)).toEqual({
@@ -21,4 +21,10 @@ test('direction and control characters are shown, not obeyed', () => {
 test('long texts are cut and towers of accents are lowered', () => {
   expect(cleanText('x'.repeat(300), 200)).toMatchObject({ cut: true, plain: 'x'.repeat(200) })
   expect(cleanText(`e${'\u0301'.repeat(40)}`, 200).plain).toBe(`e${'\u0301'.repeat(3)}`)
+})
+
+test('a shortened sentence ends with a whole word and an ellipsis', () => {
+  expect(shortened('Either disable in VM configuration or enable in BIOS', 30)).toBe('Either disable in VM…')
+  expect(shortened('x'.repeat(40), 30)).toBe(`${'x'.repeat(30)}…`)
+  expect(shortened('short enough', 30)).toBe('short enough')
 })

@@ -31,6 +31,12 @@ export function cleanText(text: string, max: number): { parts: TextPart[]; cut: 
 const codeOf = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`
 
+/** A shortened text ends with a whole word where it has one, and with an ellipsis. */
+export function shortened(text: string, max: number): string {
+  const { plain, cut } = cleanText(text, max)
+  return cut ? `${plain.replace(/\s+\S{0,20}$/u, '')}…` : plain
+}
+
 const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufeff]/
 
 /** Makes an untrusted name safe for a sentence: cleaned, shortened, and unable to reverse the text's direction. */

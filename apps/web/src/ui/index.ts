@@ -1,6 +1,6 @@
 export { Badge, Tag } from './Badge.tsx'
 export { Button, buttonClass, ButtonLink, IconButton } from './Button.tsx'
-export { cleanText, inSentence } from './clean-text.ts'
+export { cleanText, inSentence, shortened } from './clean-text.ts'
 export { AddressLine, CallLine, CodeBlock, CodeLine, CopyButton } from './CodeLine.tsx'
 export { Clauses, Crumbs } from './Crumbs.tsx'
 export { cx } from './cx.ts'

@@ -17,7 +17,7 @@ export function checkEffect(effect: Effect, context: Context): EffectResult | Pr
     case 'stops-node':
       return checkNodeStop(effect, context)
     case 'stops-guest':
-      return checkStop(effect, context)
+      return checkStop(effect)
     case 'starts-guest':
       return checkStart(effect, context)
     case 'takes-snapshot':

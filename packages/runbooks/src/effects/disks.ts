@@ -6,7 +6,6 @@ import { say } from '../say.ts'
 import { sayInUse } from '../storage/in-use.ts'
 import { lastBackupChecks } from './backups.ts'
 import type { DeletesDisks } from './effect.ts'
-import { ownGuestChecks } from './guest-power.ts'
 import type { Context, EffectResult } from './result.ts'
 
 export async function checkDeletion(effect: DeletesDisks, { pve }: Context): Promise<EffectResult> {
@@ -20,7 +19,10 @@ export async function checkDeletion(effect: DeletesDisks, { pve }: Context): Pro
       ...(isElsewhere ? [] : [await quorumCheck(guest.node, pve)]),
       ...(await sharedDiskChecks(own, { ...effect, guest }, pve)),
       ...(by === 'removal' ? await lastBackupChecks(guest, own, pve) : []),
-      ...(keys === undefined ? ownGuestChecks(guest, pve, 'block') : []),
+      // A restore stops the guest first, and is refused for that with its commands.
+      ...(keys === undefined && by !== 'restore' && pve.self.vmid === guest.vmid
+        ? [block('self', say('check.self-refused', { name: guest.name }))]
+        : []),
     ],
     storages: own.flatMap(({ storage }) => storage ?? []),
   }

@@ -7,8 +7,17 @@ export type EffectGuest = Pick<GuestNow, 'vmid' | 'kind' | 'node' | 'name' | 'st
 /** `ownGuestMoves`: if Steward runs in a guest of this node, the run migrates it first. */
 export type StopsNode = { kind: 'stops-node'; node: string; ownGuestMoves?: boolean }
 
-/** `guest` is null for a guest that the run itself creates. `forGood`: the run cannot continue if Steward runs in it. */
-export type StopsGuest = { kind: 'stops-guest'; node: string; guest: EffectGuest | null; forGood?: true }
+export type StopsGuest = {
+  kind: 'stops-guest'
+  node: string
+  /** null for a guest that the run itself creates. */
+  guest: EffectGuest | null
+  /**
+   * By default it stays off. `restarts`: PVE starts it again within the same call. `more-steps`: for an effect of a
+   * whole run that goes on while the guest is off.
+   */
+  after?: 'restarts' | 'paused' | 'more-steps'
+}
 
 export type StartsGuest = {
   kind: 'starts-guest'

@@ -16,18 +16,7 @@ import { machineChecks } from './stored-disks.ts'
 const haChecks = (guest: EffectGuest): SafetyCheck[] =>
   haHealthy({ guest }).map((check) => ({ ...check, rules: ['ha-service-error'] }))
 
-export function ownGuestChecks(
-  { vmid, name }: Pick<EffectGuest, 'vmid' | 'name'>,
-  pve: PveReader,
-  level: 'warning' | 'block',
-): RunCheck[] {
-  return pve.self.vmid === vmid ? [{ id: 'self', level, says: say('check.self', { name }) }] : []
-}
-
-export function checkStop({ guest, forGood }: StopsGuest, { pve }: Context): EffectResult {
-  if (!guest) return { checks: [] }
-  return { checks: [...haChecks(guest), ...ownGuestChecks(guest, pve, forGood ? 'block' : 'warning')] }
-}
+export const checkStop = ({ guest }: StopsGuest): EffectResult => ({ checks: guest ? haChecks(guest) : [] })
 
 export async function checkStart(effect: StartsGuest, context: Context): Promise<EffectResult> {
   const { pve } = context

@@ -8,7 +8,6 @@ import { say } from '../say.ts'
 import { lastBackupChecks } from './backups.ts'
 import { namesOf } from './disks.ts'
 import type { EffectGuest, RollsBackSnapshot } from './effect.ts'
-import { ownGuestChecks } from './guest-power.ts'
 import type { Context, EffectResult } from './result.ts'
 import { isInSnapshot, isZfs, keysOf, storagesOf, storedDisks, type StoredDisk } from './stored-disks.ts'
 
@@ -40,7 +39,6 @@ export async function checkRollback(effect: RollsBackSnapshot, context: Context)
       // A rollback also discards changes that wait for a restart.
       ...settingChecks(guest, { saved, now: now.values, pending: Object.keys(now.pending) }),
       ...(await lastBackupChecks(guest, disks.filter(isDataDisk), pve)),
-      ...ownGuestChecks(guest, pve, 'warning'),
     ],
     storages: storagesOf(disks),
   }

@@ -135,7 +135,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
     const stops = mode === 'stop' && guest.status === 'running'
     return [
       takesSpace({ node: guest.node, storage }, 'backup', facts.kept?.lastBytes ?? null),
-      ...(stops ? [{ kind: 'stops-guest', node: guest.node, guest } as const] : []),
+      ...(stops ? [{ kind: 'stops-guest', node: guest.node, guest, after: 'restarts' } as const] : []),
     ]
   },
   impact: ({ mode }, { guest, kept, suspends }) => ({

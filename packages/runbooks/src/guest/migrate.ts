@@ -204,7 +204,7 @@ export function migrateStep(
     }),
     change: [{ what: 'node', from: node, to: target }],
     effects: [
-      ...(runs && kind === 'lxc' ? [{ kind: 'stops-guest', node, guest } as const] : []),
+      ...(runs && kind === 'lxc' ? [{ kind: 'stops-guest', node, guest, after: 'restarts' } as const] : []),
       // Replicated disks are there already.
       ...(disks?.replicatedTo.includes(target)
         ? []

@@ -49,6 +49,9 @@ const runs = (guest: GuestNow) =>
   guest.lock !== 'suspended'
 const restarted = (guest: GuestNow, { at }: Before, now: number) =>
   guest.status === 'running' && guest.uptime <= now - at + 2
+/** Uptimes are rounded, and read a moment after the clock. */
+const hasStartedSince = (guest: GuestNow, before: Before, now: number) =>
+  before.at > 0 && guest.status === 'running' && now - guest.uptime > before.at + 2
 const cannotGoBack = (key: RunKey): Step['undo'] => ({ notPossible: say(key) })
 const quiet: RunImpact = { downtime: 'none', data: 'none', says: null }
 
@@ -146,7 +149,9 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Facts>({
   checks: ({ action }, facts) => [exists(facts), ...(facts.guest ? checksFor(action, facts, facts.guest) : [])],
   steps({ action }, facts) {
     const guest = present(facts)
-    return [powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})]
+    const step = powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})
+    // Steward cannot see itself paused.
+    return [facts.self && action === 'pause' ? { ...step, byTask: true, verify: async () => null } : step]
   },
   effects: (_, { guest, state }) =>
     guest && state ? [takesSpace({ node: guest.node, storage: state.storage }, 'memory', guest.memory)] : [],
@@ -305,7 +310,8 @@ const listens = (kind: GuestNow['kind'], agent: Facts['agent']): RunCheck =>
 type StartOptions = Pick<StartsGuest, 'config' | 'optional'>
 
 function effectsOf(action: PowerAction, guest: GuestNow, start: StartOptions): Effect[] {
-  const stops = { kind: 'stops-guest', node: guest.node, guest } as const
+  const after = action === 'reset' ? 'restarts' : action === 'pause' ? 'paused' : null
+  const stops: Effect = { kind: 'stops-guest', node: guest.node, guest, ...(after && { after }) }
   const starts = { kind: 'starts-guest', node: guest.node, guest, ...start } as const
   return action === 'start' || action === 'resume' ? [starts] : action === 'reboot' ? [stops, starts] : [stops]
 }
@@ -355,6 +361,9 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
     verify: async (pve, before) => {
       const now = await pve.guest.find(vmid)
       if (!now) return say('power.gone')
+      // Steward cannot see its own guest off, but a new uptime shows that it was.
+      if (way.impact.downtime === 'off' && pve.self.vmid === vmid && hasStartedSince(now, toBefore(before), pve.now()))
+        return null
       good = way.reached(now, toBefore(before), pve.now()) ? good + 1 : 0
       since = good === 0 ? Infinity : Math.min(since, pve.now())
       return good >= readers && pve.now() - since >= staysSec

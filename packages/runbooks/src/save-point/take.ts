@@ -30,6 +30,7 @@ const Input = z.object({
     max: 60,
     form: /^\P{Cc}*[^\p{Cc}\s]\P{Cc}*$/u,
     rule: say('savepoint.label-rule', { max: 60 }),
+    empty: say('savepoint.label-empty'),
   }),
   vmids: guests({ label: 'savepoint.guests', max: mostGuests, fits: ({ template }) => !template }),
   keepDays: number({ label: 'savepoint.days', help: 'savepoint.days-why', min: 1, max: 7 }).default(3),

@@ -78,7 +78,7 @@ function effectsOf({ way }: Input, facts: Facts): Effect[] {
   if (way === 'itself')
     return [
       { kind: 'starts-guest', node, guest: source, ...(source.status === 'stopped' && { config }) },
-      { kind: 'stops-guest', node, guest: source, forGood: true },
+      { kind: 'stops-guest', node, guest: source, after: 'more-steps' },
     ]
   return [
     ...spaceForCopies(disksIn(facts.config), { node, isFull: true }),

@@ -9,6 +9,7 @@ export const common = {
   save: 'Save',
   saved: 'Saved',
   again: 'Retry',
+  ofAtMost: 'of up to',
   of: 'of',
   asking: 'Loading',
   failedTitle: 'Could not load data',

@@ -1,6 +1,8 @@
 export const guests = {
   title: 'Guests',
-  savePoint: 'Save point',
+  savePoint: 'Create save point',
+  steward: 'Steward',
+  stewardWhy: 'Steward runs in this guest',
   newVm: 'Create VM',
   newContainer: 'Create container',
   newMore: 'More ways to a new guest',

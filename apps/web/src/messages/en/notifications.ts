@@ -126,7 +126,7 @@ export const notifications = {
   'fate-failing': 'target failing, retried automatically',
   held_one: '{{cluster}}: {{count}} problem held back until {{time}}',
   held_other: '{{cluster}}: {{count}} problems held back until {{time}}',
-  heldWhy: 'Found by the first checks after the cluster was added. Newer problems are sent at once.',
+  heldWhy: 'Found by the first checks after the cluster was added. Newer problems are not held back.',
   heldNone: '{{cluster}}: no problems held back',
   heldSent: 'Sent within a minute, except to targets in quiet hours',
   sendNow: 'Send now',

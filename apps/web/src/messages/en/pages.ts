@@ -13,6 +13,7 @@ import { notifications } from './notifications.ts'
 import { ownData } from './own-data.ts'
 import { palette } from './palette.ts'
 import { permissions } from './permissions.ts'
+import { refusals } from './refusals.ts'
 import { session } from './session.ts'
 import { settings } from './settings.ts'
 import { setup } from './setup.ts'
@@ -23,6 +24,7 @@ import { yaml } from './yaml.ts'
 
 /** Texts of all other pages, fetched with the first of them. */
 export const pages = {
+  refusals,
   session,
   setup,
   settings,

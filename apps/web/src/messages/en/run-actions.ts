@@ -20,7 +20,7 @@ export const runActions = {
   'act-unmount': 'Unmount',
   'act-agent': 'Enable guest agent',
   'act-snapshot': 'Take snapshot',
-  'act-save-point': 'Save point',
+  'act-save-point': 'Create save point',
   'act-backup': 'Backup now',
   'act-clone': 'Clone',
   'act-config': 'Edit',

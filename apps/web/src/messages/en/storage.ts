@@ -38,6 +38,7 @@ export const storage = {
   lastKnown: 'last known, {{why}}',
   holdsNothing: 'unknown',
   usedOf: '{{used}} of {{max}}',
+  usedOfAtMost: '{{used}} of up to {{max}}',
 
   'kind-dir': 'Directory',
   'kind-nfs': 'NFS',

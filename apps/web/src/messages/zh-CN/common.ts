@@ -12,6 +12,7 @@ export const common = translationOf<typeof english>()({
   save: '保存',
   saved: '已保存',
   again: '重试',
+  ofAtMost: '/ 最多',
   of: '/',
   asking: '加载中',
   failedTitle: '加载失败',

@@ -122,7 +122,7 @@ export const notifications = translationOf<typeof en>()({
   'fate-expired': '需要在该浏览器中重新允许通知',
   'fate-failing': '目标发送失败，将自动重试',
   held_other: '{{cluster}}：{{count}} 个问题暂缓至 {{time}} 发送',
-  heldWhy: '添加集群后首次检查发现的问题。之后出现的问题会立即发送。',
+  heldWhy: '添加集群后首次检查发现的问题。之后出现的问题不会被暂缓。',
   heldNone: '{{cluster}}：没有暂缓发送的问题',
   heldSent: '将在一分钟内发送，处于免打扰时段的目标除外',
   sendNow: '立即发送',

@@ -90,9 +90,9 @@ export const overview = translationOf<typeof english>()({
 
   map: '集群',
   mapSwitch: '显示方式',
-  mapMap: '地图',
+  mapMap: '示意图',
   mapTable: '表格',
-  mapLabel: '集群地图：每个框是一个节点，里面的方格是客户机。表格视图内容相同。',
+  mapLabel: '集群示意图：每个框是一个节点，里面的方格是客户机。表格视图内容相同。',
   mapHint: '每个框是一个节点，里面的方格是客户机，按 ID 排列。左侧条是 CPU，右侧条是内存。',
   mapPacked: '每格最多 {{count}} 台客户机，出错的客户机单独一格。',
   mapNone: '暂无数据',

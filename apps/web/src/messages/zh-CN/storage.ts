@@ -37,6 +37,7 @@ export const storage = translationOf<typeof english>()({
   lastKnown: '最后已知，{{why}}',
   holdsNothing: '未知',
   usedOf: '{{used}} / {{max}}',
+  usedOfAtMost: '{{used}} / 最多 {{max}}',
 
   'kind-dir': '目录',
   'kind-nfs': 'NFS',

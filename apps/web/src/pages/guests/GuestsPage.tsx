@@ -47,11 +47,12 @@ function NewGuest() {
 /** More would not fit into an address; the form then offers all guests. */
 const savedAtMost = 200
 
-/** For the selected guests, or else all that the list shows now: one tag, one node, or everything. */
+/** For the selected guests, or else all that the list shows now: one tag, one node, or everything but Steward. */
 function SavePointLink({ shown, picked }: { shown: readonly GuestRow[]; picked: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const ids = picked.length > 0 ? picked : shown.flatMap(({ id, template }) => (template ? [] : [id]))
+  const ids =
+    picked.length > 0 ? picked : shown.flatMap(({ id, template, runsSteward }) => (template || runsSteward ? [] : [id]))
   const chosen = ids.length > 0 && ids.length <= savedAtMost ? { vmid: ids.join(',') } : {}
   return (
     <ButtonLink icon="clock" {...paths.askRun(cluster, { runbook: 'save-point', ...chosen })}>

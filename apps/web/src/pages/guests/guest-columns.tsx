@@ -7,7 +7,7 @@ import { formatAge, formatPercent, percentFigure, sizeFigure } from '../../forma
 import { type T, useSpeech } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { RowActs } from '../../runs/index.ts'
-import { cleanText, type Column, FigureText, Icon, Quote, Tag } from '../../ui/index.ts'
+import { Badge, cleanText, type Column, FigureText, Icon, Quote, Tag } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
 import type { Grouping } from './arrange.ts'
 
@@ -113,6 +113,11 @@ export function guestColumns({ t, cluster, grouping, findings }: Around): Column
           >
             <Quote text={guest.name ?? guest.id} max={63} />
           </Link>
+          {guest.runsSteward && (
+            <span className="ms-2 align-middle" title={t('guests:stewardWhy')}>
+              <Badge kind="ok">{t('guests:steward')}</Badge>
+            </span>
+          )}
           <FindingMark rows={findings.guest(guest)} />
         </>
       ),

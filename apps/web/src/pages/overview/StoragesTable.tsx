@@ -108,14 +108,14 @@ function toColumns(t: T, cluster: string, findings: OwnFindings): Column<Storage
       head: t('overview:used'),
       onPhone: 'never',
       align: 'end',
-      cell: ({ used, max, unknown }) =>
+      cell: ({ isExact, used, max, unknown }) =>
         unknown !== null && (used === null || max === null) ? (
           <Unknown why={whyUnknown(unknown, t)} />
         ) : (
           <>
             {used === null ? '?' : formatSize(used)}{' '}
             <span className="text-ink-3">
-              {t('of')} {max === null ? '?' : formatSize(max)}
+              {t(isExact ? 'of' : 'ofAtMost')} {max === null ? '?' : formatSize(max)}
             </span>
           </>
         ),

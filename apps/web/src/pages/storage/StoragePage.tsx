@@ -158,7 +158,10 @@ function Fill({ row, fraction, tone }: FillProps) {
           <Meter fraction={fraction} tone={tone} mark={fullMark} label={t('storage:filled')} />
           {used !== null && max !== null ? (
             <p className="text-sm">
-              {t('storage:usedOf', { used: formatSize(used), max: formatSize(max) })}
+              {t(row.free === null ? 'storage:usedOfAtMost' : 'storage:usedOf', {
+                used: formatSize(used),
+                max: formatSize(max),
+              })}
               {free !== null && <> · {t('storage:free', { free: formatSize(free) })}</>}
               {reserved > (row.max ?? 0) / 100 && <> · {t('storage:reserved', { size: formatSize(reserved) })}</>}
             </p>

@@ -98,7 +98,10 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
     cell: (row) => {
       const max = capacityOf(row)
       if (row.used === null || max === null) return <span className="text-ink-3">?</span>
-      return t('storage:usedOf', { used: formatSize(row.used), max: formatSize(max) })
+      return t(row.free === null ? 'storage:usedOfAtMost' : 'storage:usedOf', {
+        used: formatSize(row.used),
+        max: formatSize(max),
+      })
     },
   },
 ]

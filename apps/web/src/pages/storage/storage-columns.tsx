@@ -86,14 +86,14 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
   return columns.map((column) => ({ ...column, sortBy: sorted }))
 }
 
-function Used({ line: { used, max, reserved, unknown } }: { line: StorageLine }) {
+function Used({ line: { used, max, reserved, isExact, unknown } }: { line: StorageLine }) {
   const t = useT()
   if (unknown !== null && (used === null || max === null)) return <Unknown why={whyUnknown(unknown, t)} />
   return (
     <>
       {used === null ? '?' : formatSize(used)}{' '}
       <span className="text-ink-3">
-        {t('of')} {max === null ? '?' : formatSize(max)}
+        {t(isExact ? 'of' : 'ofAtMost')} {max === null ? '?' : formatSize(max)}
       </span>
       {/* More than the usual 5 % for root: without a word, the size would seem to contradict PVE's. */}
       {max !== null && reserved > max / 10 && (

@@ -1,6 +1,6 @@
 export const backup = {
   'check.backup': 'Last visible backup: {{day}} on {{storage}}',
-  'check.no-backup': 'No visible backup',
+  'check.no-backup': 'Steward finds no backup of it',
   'restore.same-addresses': 'Both have {{addresses}}',
   'backup.title': 'Back up {{name}}',
   'backup.step': 'Create backup',

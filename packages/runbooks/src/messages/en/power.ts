@@ -19,7 +19,15 @@ export const power = {
   'check.ha-error': 'HA state is error: HA accepts the request and does nothing',
   'check.ha-busy': 'HA is changing this guest (state {{state}})',
   'check.ha-way': 'Managed by HA (state {{state}}): HA carries out the request',
-  'check.self': 'Steward runs in {{name}} and stops with it. This change resumes when Steward starts again.',
+  'check.self': '{{name}} is Steward’s own guest. This page may be down for a moment, and comes back by itself.',
+  'check.self-off':
+    '{{name}} is Steward’s own guest. This page stays down until you start the guest in PVE or with “{{command}}”.',
+  'check.self-rollback':
+    '{{name}} is Steward’s own guest. Steward’s history, settings and audit log go back to {{moment}}, so this change will not be listed afterwards.',
+  'check.self-refused':
+    '{{name}} is Steward’s own guest. Steward would stop with it before the change is finished. Make this change in PVE.',
+  'check.self-by-hand':
+    '{{name}} is Steward’s own guest. Steward would stop with it before the change is finished. Run this in the shell of {{node}} instead.',
   'power.title-start': 'Start {{name}}',
   'power.title-shutdown': 'Shut down {{name}}',
   'power.title-stop': 'Stop {{name}}',

@@ -3,7 +3,7 @@ import type { backup as english } from '../en/backup.ts'
 
 export const backup = translationOf<typeof english>()({
   'check.backup': '可见的最近备份：{{day}}，位于 {{storage}}',
-  'check.no-backup': '没有可见的备份',
+  'check.no-backup': 'Steward 未找到它的备份',
   'restore.same-addresses': '两者的地址都是 {{addresses}}',
   'backup.title': '备份 {{name}}',
   'backup.step': '创建备份',

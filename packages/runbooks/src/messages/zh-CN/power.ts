@@ -21,7 +21,13 @@ export const power = translationOf<typeof english>()({
   'check.ha-error': 'HA 状态为 error：HA 会接受请求但不执行',
   'check.ha-busy': 'HA 正在处理该客户机（状态 {{state}}）',
   'check.ha-way': '由 HA 管理（状态 {{state}}）：请求由 HA 执行',
-  'check.self': 'Steward 运行在 {{name}} 中，会一同停止。Steward 重新启动后会继续该操作。',
+  'check.self': '{{name}} 是 Steward 所在的客户机。本页面可能短暂无法访问，之后会自动恢复。',
+  'check.self-off': '{{name}} 是 Steward 所在的客户机。在 PVE 中或用“{{command}}”启动它之前，本页面将无法访问。',
+  'check.self-rollback':
+    '{{name}} 是 Steward 所在的客户机。Steward 的历史、设置和审计日志将回到 {{moment}}，之后也不会列出本次操作。',
+  'check.self-refused': '{{name}} 是 Steward 所在的客户机。Steward 会在操作完成前随之停止。请在 PVE 中执行该操作。',
+  'check.self-by-hand':
+    '{{name}} 是 Steward 所在的客户机。Steward 会在操作完成前随之停止。请改在 {{node}} 的 Shell 中运行以下命令。',
   'power.title-start': '启动 {{name}}',
   'power.title-shutdown': '关闭 {{name}}',
   'power.title-stop': '停止 {{name}}',

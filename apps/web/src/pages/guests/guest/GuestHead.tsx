@@ -85,6 +85,7 @@ function Facts({ guest }: { guest: GuestRow }) {
         </span>
       )}
       <span>{hasOwnGuests ? kind : t('guest:kindOn', { kind, node: inSentence(guest.node) })}</span>
+      {guest.runsSteward && <Badge kind="ok">{t('guests:stewardWhy')}</Badge>}
       {guest.startedAt !== null && guest.unknown === null && <UpSince since={guest.startedAt} />}
     </p>
   )

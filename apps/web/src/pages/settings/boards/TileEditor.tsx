@@ -13,6 +13,7 @@ import {
 } from '../../../ui/index.ts'
 import { PhotoField } from './PhotoField.tsx'
 import { type Choices, Watches } from './Watches.tsx'
+import { keyOf } from './use-subjects.ts'
 
 type Props = {
   tile: BoardTile
@@ -85,6 +86,11 @@ function TileDetails({ tile, choices, change }: DetailsProps) {
   const t = useT()
   const toggle = (action: TileAction, isAllowed: boolean) =>
     change({ actions: tileActions.filter((one) => (one === action ? isAllowed : tile.actions.includes(one))) })
+  const own = new Set(choices.guests.filter(({ runsSteward }) => runsSteward).map(keyOf))
+  // Nothing on the board could start Steward again.
+  const offered = tileActions.filter(
+    (action) => action !== 'shutdown' || tile.watches.some((one) => one.kind === 'guest' && !own.has(keyOf(one))),
+  )
   const hasGuests = tile.watches.some(({ kind }) => kind === 'guest')
   return (
     <div className="grid content-start gap-3">
@@ -99,7 +105,7 @@ function TileDetails({ tile, choices, change }: DetailsProps) {
         <fieldset>
           <legend className="text-sm font-medium">{t('boards:actions')}</legend>
           <div className="flex flex-wrap gap-x-5">
-            {tileActions.map((action) => (
+            {offered.map((action) => (
               <CheckField
                 key={action}
                 label={t(`boards:action-${action}`)}

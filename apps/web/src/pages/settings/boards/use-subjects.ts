@@ -4,7 +4,7 @@ import { pve, q } from '../../../api/index.ts'
 import { cleanText } from '../../../ui/index.ts'
 
 /** A possible subject of a tile, with its name in the console. */
-export type Choice = Exclude<TileSubject, { kind: 'url' }> & { name: string }
+export type Choice = Exclude<TileSubject, { kind: 'url' }> & { name: string; runsSteward?: boolean }
 export const keyOf = ({ cluster, kind, id }: Pick<TileSubject, 'cluster' | 'kind' | 'id'>) => `${cluster} ${kind} ${id}`
 
 /** The subjects of all clusters with an API token: a board needs their state without a sign-in. */
@@ -22,7 +22,8 @@ export function useSubjects() {
     replies.flatMap(({ data }, at) => (data?.rows ?? []).map((row) => ({ row, cluster: clusters[at]?.id ?? '' })))
   const owned = rowsOf<GuestRow>(guests).filter(({ row }) => !row.template)
   const choices = {
-    guests: owned.map(({ row: { id, name }, cluster }): Choice => ({
+    guests: owned.map(({ row: { id, name, runsSteward = false }, cluster }): Choice => ({
+      runsSteward,
       cluster,
       kind: 'guest',
       id,
@@ -49,7 +50,7 @@ export function useSubjects() {
   }
   return {
     choices,
-    running: owned.filter(({ row }) => row.state === 'running'),
+    running: owned.filter(({ row }) => row.state === 'running' && !row.runsSteward),
     isLoading: isPending || guests.some((query) => query.isPending),
   }
 }

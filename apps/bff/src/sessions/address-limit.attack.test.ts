@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { createAddressLimit } from './address-limit.ts'
+
+const times = <Result>(count: number, make: () => Promise<Result>) =>
+  Promise.allSettled(Array.from({ length: count }, make))
+
+test('fifty users behind one router sign in at the same time', async () => {
+  const limit = createAddressLimit({ monotonic: () => 0 })
+  const results = await times(50, () => limit('office', async () => 'ticket'))
+  expect(results.filter(({ status }) => status === 'fulfilled')).toHaveLength(50)
+})
+
+test('an address gets twelve guesses a minute, also in parallel or between successful sign-ins', async () => {
+  let now = 0
+  let guesses = 0
+  const limit = createAddressLimit({ monotonic: () => now })
+  const guess = () =>
+    limit('guesser', async () => {
+      guesses += 1
+      throw new Error('refused')
+    })
+  await times(6, guess)
+  await limit('guesser', async () => 'ticket')
+  await times(50, guess)
+  expect(guesses).toBe(12)
+  await expect(guess()).rejects.toMatchObject({ code: 'too-many-requests' })
+  expect(await limit('other', async () => 'ticket')).toBe('ticket')
+  now += 60_000
+  await times(50, guess)
+  expect(guesses).toBe(24)
+})

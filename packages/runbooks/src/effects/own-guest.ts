@@ -1,0 +1,89 @@
+import type { RunCheck } from '@steward/contracts'
+import { toPlanned, type Act } from '../acts.ts'
+import { block, warn, type Step } from '../define-runbook.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { momentOf, say } from '../say.ts'
+import { optionWords, shellLine } from '../shell-words.ts'
+import type { Effect, EffectGuest, RollsBackSnapshot, StopsGuest } from './effect.ts'
+
+type Part = Pick<Step, 'act' | 'effects'>
+type Planned = {
+  steps: readonly Part[]
+  /** Effects of the whole run. */
+  effects: readonly Effect[]
+  /** It is one of several parts of a larger run. */
+  hasSiblings: boolean
+}
+type Stop = (StopsGuest | RollsBackSnapshot) & { guest: EffectGuest }
+
+const isStop = (effect: Effect): effect is Stop =>
+  (effect.kind === 'stops-guest' || effect.kind === 'rolls-back-snapshot') && effect.guest !== null
+
+/**
+ * Checks a plan that stops the guest in which Steward runs. No step is sent after that, unless PVE starts the guest
+ * again as a part of the same call.
+ */
+export async function ownGuestChecks({ steps, effects, hasSiblings }: Planned, pve: PveReader): Promise<RunCheck[]> {
+  const parts = [...steps, { act: null, effects }]
+  for (const [index, part] of parts.entries()) {
+    const stop = await ownStopIn(part, pve)
+    if (!stop) continue
+    const { vmid, name, kind, node } = stop.guest
+    const after = stop.kind === 'stops-guest' ? stop.after : undefined
+    const startsAgain =
+      after === 'restarts' ||
+      (part.effects ?? []).some((one) => one.kind === 'starts-guest' && one.guest?.vmid === vmid)
+    const isUnfinished = after === 'more-steps' || hasSiblings || parts.slice(index + 1).some(({ act }) => act !== null)
+    if (!startsAgain && isUnfinished) return [refusal(steps, { name, node })]
+    const command = `${kind === 'qemu' ? 'qm' : 'pct'} ${after === 'paused' ? 'resume' : 'start'} ${vmid}`
+    return [
+      ...(startsAgain ? [] : [warn('self', say('check.self-off', { name, command }))]),
+      ...(stop.kind === 'rolls-back-snapshot'
+        ? [await rollbackWarning(stop, pve)]
+        : startsAgain
+          ? [warn('self', say('check.self', { name }))]
+          : []),
+    ]
+  }
+  return []
+}
+
+async function ownStopIn({ act, effects = [] }: Part, pve: PveReader): Promise<Stop | undefined> {
+  const stops = effects.filter(isStop)
+  if (stops.length === 0) return undefined
+  // A node that is about to join has its own connection, and its own VMIDs.
+  const at = act?.kind === 'pve' ? act.at : undefined
+  const { self } = at && 'cluster' in at ? await pve.at(at) : pve
+  return stops.find(({ guest }) => guest.vmid === self.vmid && guest.node === self.node)
+}
+
+async function rollbackWarning({ guest, name }: RollsBackSnapshot, pve: PveReader): Promise<RunCheck> {
+  const takenAt = (await pve.guest.snapshots(guest)).find((one) => one.name === name)?.takenAt ?? null
+  return warn('self-rollback', say('check.self-rollback', { name: guest.name, moment: momentOf(takenAt) }))
+}
+
+function refusal(steps: readonly Part[], params: { name: string; node: string }): RunCheck {
+  const commands = steps.flatMap(({ act }) => (act === null ? [] : [commandOf(act)]))
+  return commands.length === 0 || commands.includes(null)
+    ? block('self', say('check.self-refused', params))
+    : { ...block('self', say('check.self-by-hand', params)), command: commands.join(' && ') }
+}
+
+const verbs = { POST: 'create', PUT: 'set', DELETE: 'delete' } as const
+
+/** null if it needs a person, a secret or the result of an earlier step. */
+function commandOf(given: Act): string | null {
+  const act = toPlanned(given)
+  if (act.kind === 'shell') return act.command
+  if (act.kind !== 'pve' || act.at) return null
+  if (typeof act.shell === 'string') return act.shell
+  const options = Object.entries(act.parameters)
+  const plain = options.filter((option): option is [string, string] => typeof option[1] === 'string')
+  if (typeof act.path !== 'string' || plain.length < options.length) return null
+  return shellLine([
+    'pvesh',
+    verbs[act.method],
+    decodeURIComponent(act.path),
+    ...optionWords(Object.fromEntries(plain)),
+  ])
+}
