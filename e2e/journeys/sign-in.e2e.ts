@@ -66,6 +66,8 @@ test('a form survives a reload and the end of its session, which hides it until 
   await page.waitForURL('**/c/**')
   await page.goto('/c/home-lab/runs/ask?runbook=save-point&vmid=101')
   const name = page.getByLabel('Name', { exact: true })
+  await name.fill(' ')
+  await expect(page.getByText('Enter a name', { exact: true })).toBeVisible()
   await name.fill('before')
   await page.reload()
   await expect(name).toHaveValue('before')

@@ -57,7 +57,7 @@ export type UploadPlace = {
 
 /** The control of a field, with its choices. */
 export type FieldKind =
-  | { kind: 'text'; lines?: number }
+  | { kind: 'text'; lines?: number; empty?: Said }
   | { kind: 'name' | 'keys' | 'secret' | 'switch' | 'tags' | 'pool' | 'vmid' }
   /** The gateway is suggested from another address, if a node has one in the same network. */
   | { kind: 'address'; gatewayOf?: (about: About) => { node: string | null; address: string } }
@@ -154,9 +154,13 @@ export const text = ({
   empty,
   ...asking
 }: Text & { empty?: Said } & Ask = {}) => {
-  const given = empty ? z.string().refine((value) => value.trim() !== '', { params: { says: empty } }) : z.string()
-  const schema = given.min(min).max(max)
-  return ask(form ? schema.regex(form) : schema, { kind: 'text', lines }, rule ?? say('rule.text', { max }), asking)
+  const schema = z.string().min(min).max(max)
+  return ask(
+    form ? schema.regex(form) : schema,
+    { kind: 'text', lines, ...(empty && { empty }) },
+    rule ?? say('rule.text', { max }),
+    asking,
+  )
 }
 
 export const number = ({ min, max, unit, ...asking }: { min: number; max: number; unit?: string } & Ask) =>

@@ -155,7 +155,10 @@ export function fillIn(form: RunForm, about: About): Filled {
   })
   const wrong = parsed.success ? {} : problemsIn(form.schema, parsed.error)
   const byField = Object.entries(wrong).map(([path, says]) => [path.split('.')[0] ?? '', says] as const)
-  return { input, problems: Object.fromEntries([...refused, ...byField, ...leaks]) }
+  const empty = shown.flatMap((field) =>
+    field.kind === 'text' && field.empty && !(field.name in input) ? [[field.name, field.empty] as const] : [],
+  )
+  return { input, problems: Object.fromEntries([...refused, ...byField, ...empty, ...leaks]) }
 }
 
 /** `undefined`: left out. */

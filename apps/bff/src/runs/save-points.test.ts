@@ -165,7 +165,7 @@ test('a save point is not planned for later', async () => {
   const start = world.start('save-point', (await world.plan('save-point', { label, vmids: [101] })).input, {
     planned: { from, until: from + 600 },
   })
-  await expect(start).rejects.toThrow(/present moment/)
+  await expect(start).rejects.toThrow(/cannot be scheduled/)
 })
 
 test('guests on a nearly full storage are refused with the figures', async () => {
