@@ -1,9 +1,12 @@
+import type { Page } from '@playwright/test'
 import { expect, startServer, test } from '../world.ts'
 
+const codeOf = (output: string) => /[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}/.exec(output)?.[0] ?? ''
+
 /** From a new installation to a cluster that Steward reads. */
-test('first start: code, address, certificate, reading token, sign-in', async ({ page, simulator }) => {
+test('first start: code, address, certificate, one password, overview', async ({ page, simulator }) => {
   const server = await startServer({})
-  const code = /[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}/.exec(server.output())?.[0] ?? ''
+  const code = codeOf(server.output())
   const node = simulator.nodes[0]
   await page.goto(`${server.url}/`)
   await expect(page).toHaveURL(/\/setup/)
@@ -27,6 +30,8 @@ test('first start: code, address, certificate, reading token, sign-in', async ({
   await page.getByRole('button', { name: 'Change address' }).click()
 
   await page.getByLabel('Address', { exact: true }).fill(`${node?.host}:${node?.port}`)
+  await page.reload()
+  await expect(page.getByLabel('Address', { exact: true })).toHaveValue(`${node?.host}:${node?.port}`)
   await page.getByRole('button', { name: 'Show certificate' }).click()
   const shown = (await page.getByRole('main').innerText()).replaceAll(/\s/g, '')
   await expect
@@ -44,19 +49,40 @@ test('first start: code, address, certificate, reading token, sign-in', async ({
   await page.getByLabel('User name').fill('root')
   await page.getByLabel('Password').fill('steward-demo')
   await page.getByRole('button', { name: 'Sign in and create' }).click()
-  // The simulated cluster already has a user of that name.
-  await expect(page.getByText(/^(done|already exists)$/)).toHaveCount(5)
-  await page.getByRole('button', { name: 'Next' }).click()
-  await expect(page.getByRole('heading', { name: /Permissions/ })).toBeVisible()
-  await page.getByRole('button', { name: 'Sign in' }).click()
-
-  await expect(page.getByLabel('User name')).toHaveValue('root')
-  await expect(page.getByLabel('Password')).toHaveValue('')
-  await page.getByLabel('Password').fill('steward-demo')
-  await page.getByRole('button', { name: 'Sign in', exact: true }).click()
+  await expect(page).toHaveURL(/\/c\//)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/problem|No errors|Checking|unknown/)
   await expect(page.getByText('alder').first()).toBeVisible()
   // Requests that are still open would fail once the server stops.
   await page.goto('about:blank')
   await server.stop()
+})
+
+test.describe('after an installation on the node', () => {
+  async function enterCode(page: Page, address: string, fingerprint = '') {
+    const server = await startServer({ STEWARD_SETUP_ADDRESS: address, STEWARD_SETUP_FINGERPRINT: fingerprint })
+    await page.goto(`${server.url}/`)
+    await page.getByRole('textbox', { name: 'Set-up code' }).fill(codeOf(server.output()))
+    await page.getByRole('button', { name: 'Continue' }).click()
+    return server
+  }
+
+  test('the set-up is the code and one password', async ({ page, simulator }) => {
+    const node = simulator.nodes[0]
+    const server = await enterCode(page, `${node?.host}:${node?.port}`, node?.fingerprint)
+    await page.getByLabel('Password').fill('steward-demo')
+    await page.getByRole('button', { name: 'Sign in and create' }).click()
+    await expect(page).toHaveURL(/\/c\//)
+    await expect(page.getByText('alder').first()).toBeVisible()
+    await page.goto('about:blank')
+    await server.stop()
+  })
+
+  test('another certificate must be compared before a password is asked', async ({ page, simulator }) => {
+    const node = simulator.nodes[0]
+    const server = await enterCode(page, `${node?.host}:${node?.port}`, `${'00:'.repeat(31)}00`)
+    await expect(page.getByText('not the certificate that the node had', { exact: false })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Trust certificate' })).toHaveAttribute('aria-disabled', 'true')
+    await page.goto('about:blank')
+    await server.stop()
+  })
 })

@@ -35,3 +35,9 @@ test('settings and a token file that were saved on Windows are read', () => {
     pve: { token: 'user@pve!name=secret' },
   })
 })
+
+test('the node for the set-up needs both its address and its fingerprint', () => {
+  const env = { STEWARD_SETUP_ADDRESS: '192.0.2.10:8006', STEWARD_SETUP_FINGERPRINT: `${'ab:'.repeat(31)}ab` }
+  expect(readConfig(env).setupNode).toEqual({ address: '192.0.2.10:8006', fingerprint: `${'AB:'.repeat(31)}AB` })
+  for (const name of Object.keys(env)) expect(() => readConfig({ ...env, [name]: '' })).toThrow(name)
+})

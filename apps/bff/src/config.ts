@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { join, resolve } from 'node:path'
-import { decodeTextFile } from '@steward/contracts'
+import { decodeTextFile, type SetupNode } from '@steward/contracts'
 
 /** Settings from the environment. This file is the only reader of `process.env`; all else is set in the UI and kept in the store. */
 export type Config = {
@@ -25,6 +25,8 @@ export type Config = {
   keyFile: string | null
   /** A connection from environment variables, which makes the set-up code unnecessary. */
   pve: { url: URL; fingerprint: string | null; token: string | null } | null
+  /** The node that the set-up connects to without asking for its address and certificate. */
+  setupNode: SetupNode | null
   demoControlUrl: string | null
   /** The address of a simulated internet; null: the real one. */
   playedOutside: string | null
@@ -61,6 +63,7 @@ export function readConfig(given: Readonly<Record<string, string | undefined>>):
     privateHosts: listOf(env['STEWARD_PRIVATE_HOSTS']),
     keyFile: env['STEWARD_KEY_FILE'] || null,
     pve: pveOf(env),
+    setupNode: setupNodeOf(env),
     demoControlUrl: demoOf(env['STEWARD_DEMO_CONTROL_URL']),
     playedOutside: demoOf(env['STEWARD_DEMO_CONTROL_URL']),
   }
@@ -135,6 +138,17 @@ function pveOf(env: Readonly<Record<string, string | undefined>>): Config['pve']
     fingerprint: env['STEWARD_PVE_FINGERPRINT'] ?? null,
     token: tokenFile ? readSecret(tokenFile, 'STEWARD_PVE_TOKEN_FILE') : null,
   }
+}
+
+function setupNodeOf(env: Readonly<Record<string, string | undefined>>): SetupNode | null {
+  const address = env['STEWARD_SETUP_ADDRESS'] ?? ''
+  const fingerprint = env['STEWARD_SETUP_FINGERPRINT']?.toUpperCase() ?? ''
+  if (address === '' && fingerprint === '') return null
+  if (address === '')
+    throw new ConfigError('STEWARD_SETUP_FINGERPRINT needs STEWARD_SETUP_ADDRESS, like 192.0.2.10:8006.')
+  if (!/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/.test(fingerprint))
+    throw new ConfigError('STEWARD_SETUP_FINGERPRINT must be a SHA-256 fingerprint like AA:BB:… (32 pairs).')
+  return { address, fingerprint }
 }
 
 /** Reads a one-line secret file; the content never reaches a message. */

@@ -84,6 +84,31 @@ describe('first start', () => {
     await steward.end()
   })
 
+  test('the node that the installer has named is shown only after the code', async () => {
+    const setupNode = { address: '192.0.2.10:8006', fingerprint: `${'AB:'.repeat(31)}AB` }
+    const steward = await startSteward({
+      STEWARD_SETUP_ADDRESS: setupNode.address,
+      STEWARD_SETUP_FINGERPRINT: setupNode.fingerprint,
+    })
+    const browser = steward.browser()
+    expect(await browser.call('readSession')).not.toHaveProperty('setupNode')
+    await browser.call('unlockSetup', { body: { code: steward.door.code() ?? '' } })
+    expect(await browser.call('readSession')).toMatchObject({ setup: 'open', setupNode })
+    await steward.end()
+  })
+
+  test.each([
+    [true, 'root@pam'],
+    [undefined, undefined],
+  ])('with signIn: %s, creating the token leaves the browser signed in as %s', async (signIn, user) => {
+    const { steward, browser, cluster } = await unlocked()
+    const body = { username: 'root', realm: 'pam', password: 'steward-demo', signIn }
+    const made = await browser.call('makeReader', { params: { cluster }, body })
+    expect(made).toEqual({ ok: true, results: expect.any(Array), check: expect.any(Object) })
+    expect((await browser.call('readSession')).session?.user).toBe(user)
+    await steward.end()
+  })
+
   test('a wrong administrator password creates nothing', async () => {
     const { steward, browser, cluster } = await unlocked()
     expect(

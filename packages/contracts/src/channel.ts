@@ -42,7 +42,10 @@ export type ChannelNode = {
 /** The channel of a cluster. The commands to set it up are the same on every node; a person runs them as root. */
 export type ChannelReply = {
   publicKey: string
+  /** The complete installation, to be pasted; for nodes that cannot reach Steward. */
   install: string
+  /** One line that downloads it from Steward and checks it. null: no address of Steward is known that a node could reach. */
+  installLine: string | null
   remove: string
   /** Prints the fingerprint to compare. */
   compare: string

@@ -42,11 +42,15 @@ export type OwnSession = {
   run: number | null
 }
 
+export type SetupNode = { address: string; fingerprint: string }
+
 export type SessionState = {
   now: number
   version: string
   /** Set-up that is required before anybody can sign in. */
   setup: 'needed' | 'open' | 'done'
+  /** The node that the installer has named; sent only while `setup` is `open`. */
+  setupNode?: SetupNode
   session: Session | null
   clusters: ClusterChoice[]
   demo: DemoInfo | null

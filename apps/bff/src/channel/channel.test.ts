@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { ChannelNode } from '@steward/contracts'
 import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
 import { eventually } from '../testing/steward.ts'
+import { installScript, installScriptPath } from './install.ts'
 
 let world: RunWorld
 beforeEach(async () => {
@@ -30,7 +31,12 @@ async function prove(node: string): Promise<ChannelNode> {
 
 describe('setting it up', () => {
   test('shows the commands with a key that is made once, and never returns its private part', async () => {
+    const node = world.steward.browser()
+    expect((await node.get(installScriptPath)).status).toBe(404)
     const first = await world.root.call('readChannel', { params })
+    expect(await node.get(installScriptPath)).toEqual({ status: 200, text: installScript(first.publicKey) })
+    // The test's browser is on loopback, which no node can reach.
+    expect(first.installLine).toBeNull()
     expect(first.publicKey).toMatch(/^ssh-ed25519 [A-Za-z0-9+/=]+ steward$/)
     expect(first.install).toContain(first.publicKey)
     expect(first.nodes.map(({ node, state }) => [node, state])).toEqual([

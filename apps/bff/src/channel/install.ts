@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto'
+import { shellWord } from '@steward/runbooks'
 import { dispatcherPath, dispatcherText } from './dispatcher.ts'
 
 /** Commands that a person runs as root on a node. They are shown, never sent. */
@@ -22,15 +24,48 @@ const heredoc = (file: string, mode: string, text: string) =>
 /** `sshd -t` comes first: a server that does not start would lock everybody out. */
 const reload = 'sshd -t && systemctl reload ssh'
 
+const showSettings = 'sshd -T -C user=root,host=localhost,addr=127.0.0.1'
+
+const writeFiles = (publicKey: string) =>
+  [
+    heredoc(dispatcherPath, '0755', dispatcherText),
+    heredoc(keyFile, '0600', `restrict,command="${dispatcherPath}" ${publicKey}\n`),
+    heredoc(dropIn, '0644', dropInText),
+  ].join('')
+
+const scriptName = 'ssh-access.sh'
+export const installScriptPath = `/api/${scriptName}`
+
+/** The installation as a file that a node downloads. Unlike pasted commands, it can stop at the first error. */
+export const installScript = (publicKey: string): string => `#!/bin/sh
+# Installs Steward's SSH access on this node.
+set -e
+${writeFiles(publicKey)}sshd -t
+systemctl reload ssh
+if ! ${showSettings} | grep -q ${keyFile}; then
+  echo 'sshd ignores ${dropIn}. Add "Include /etc/ssh/sshd_config.d/*.conf" at the top of /etc/ssh/sshd_config, and run this again.' >&2
+  exit 1
+fi
+echo "Steward's key is installed. Now test the connection in Steward."
+`
+
+/**
+ * One line that downloads the script from Steward at `address` and runs it. Nodes usually do not trust Steward's
+ * certificate, so the checksum in the line is what authenticates the script.
+ */
+export function installLine(publicKey: string, address: string): string {
+  const checksum = createHash('sha256').update(installScript(publicKey)).digest('hex')
+  const url = shellWord(`${address}${installScriptPath}`)
+  return `(cd "$(mktemp -d)" && curl -fsSkO -m 30 ${url} && echo '${checksum} ${scriptName}' | sha256sum -c && sh ${scriptName})`
+}
+
 export function channelCommands(publicKey: string): ChannelCommands {
   return {
     install: [
-      heredoc(dispatcherPath, '0755', dispatcherText),
-      heredoc(keyFile, '0600', `restrict,command="${dispatcherPath}" ${publicKey}\n`),
-      heredoc(dropIn, '0644', dropInText),
+      writeFiles(publicKey),
       `${reload}\n`,
       '# must name steward_authorized_keys\n',
-      'sshd -T -C user=root,host=localhost,addr=127.0.0.1 | grep -i authorizedkeysfile\n',
+      `${showSettings} | grep -i authorizedkeysfile\n`,
     ].join(''),
     remove: `rm -f ${dropIn} ${keyFile} ${dispatcherPath}\n${reload}\n`,
     compare: 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub',

@@ -13,14 +13,19 @@ import { judge, type ShellSent } from './judge.ts'
 import { SshFailure } from './ssh-failure.ts'
 import type { SshAddress, SshEnd, SshTarget } from './ssh.ts'
 
+/** The one-line installation is added by the route, which knows the address in the browser. */
+export type Channel = Omit<ChannelReply, 'installLine'>
+
 export type ChannelService = {
-  read(cluster: Cluster): Promise<ChannelReply>
+  /** null until an administrator has opened the page for SSH access, which creates the key. */
+  publicKey(): Promise<string | null>
+  read(cluster: Cluster): Promise<Channel>
   /** Saves the SSH server's address and reads its host key, without signing in. */
-  setUp(cluster: Cluster, node: string, address: SshAddress, actor: Actor): Promise<ChannelReply>
+  setUp(cluster: Cluster, node: string, address: SshAddress, actor: Actor): Promise<Channel>
   /** Confirms the last shown host key, after a person has compared it. */
-  confirm(cluster: Cluster, node: string, fingerprint: string, actor: Actor): Promise<ChannelReply>
-  prove(cluster: Cluster, node: string, actor: Actor): Promise<ChannelReply>
-  remove(cluster: Cluster, node: string, actor: Actor): Promise<ChannelReply>
+  confirm(cluster: Cluster, node: string, fingerprint: string, actor: Actor): Promise<Channel>
+  prove(cluster: Cluster, node: string, actor: Actor): Promise<Channel>
+  remove(cluster: Cluster, node: string, actor: Actor): Promise<Channel>
   /** For a node that has left the cluster: it can only return with a new host key, and without the script. */
   forgetNode(cluster: string, node: string): Promise<void>
   /** Nodes on which listed commands can be run by SSH. */
@@ -105,7 +110,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
     return suggest(record.id, node) ?? { host: known?.host ?? node, port: 22 }
   }
 
-  async function read(cluster: Cluster): Promise<ChannelReply> {
+  async function read(cluster: Cluster): Promise<Channel> {
     const { publicKey } = await ownKey()
     const stored = (await store.list()).filter((channel) => channel.cluster === cluster.record.id)
     const names = new Set([...nodesOf(cluster), ...stored.map((channel) => channel.node)])
@@ -121,6 +126,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
 
   return {
     read,
+    publicKey: async () => (held ?? (await store.key()))?.publicKey ?? null,
     async setUp(cluster, node, { host: typed, port }, actor) {
       if (!nodesOf(cluster).includes(node)) throw new AppError('not-found', `There is no node ${node}.`)
       const host = hostOf(typed)

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { CallResult, PermissionCheck } from '@steward/contracts'
-import { PveError, signIn, type PveApi, type PveAuth } from '@steward/pve-client'
+import { PveError, signIn, type PveAuth, type TicketResult } from '@steward/pve-client'
 import { AppError } from '../app-error.ts'
 import { seconds } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
@@ -73,8 +73,9 @@ export function createReading(
     },
     async makeReader(id, credentials, actor) {
       const cluster = registry.get(id)
-      const api = await adminApi(cluster, credentials)
-      const { results, token } = await runSteps(makeSteps(tokenIdOf(id)), api)
+      const { username: user, auth } = await signInAdmin(cluster, credentials)
+      const holder = { cluster: id, user, auth, ticketAtMs: clock.now() }
+      const { results, token } = await runSteps(makeSteps(tokenIdOf(id)), cluster.api(auth))
       const by = { ...actor, user: `${credentials.username}@${credentials.realm}` }
       await note(
         {
@@ -89,9 +90,9 @@ export function createReading(
       if (token === null) {
         // PVE shows a token's secret only once, so the next attempt needs an unused name.
         tokenIds.delete(id)
-        return { ok: false, results, check: null }
+        return { ok: false, results, check: null, holder }
       }
-      return { ok: true, results, check: await takeToken(cluster, token, true) }
+      return { ok: true, results, check: await takeToken(cluster, token, true), holder }
     },
     async pasteToken(id, text, actor) {
       const token = tokenOf(text)
@@ -148,7 +149,7 @@ export function createReading(
   }
 }
 
-async function adminApi(cluster: Cluster, { username, realm, password, otp }: Credentials): Promise<PveApi> {
+async function signInAdmin(cluster: Cluster, { username, realm, password, otp }: Credentials): Promise<TicketResult> {
   try {
     const result = await signIn(cluster.transport, { username, realm, password, ...(otp ? { otp } : {}) })
     if (result.kind === 'tfa')
@@ -156,7 +157,7 @@ async function adminApi(cluster: Cluster, { username, realm, password, otp }: Cr
         'second-factor-refused',
         'This account has a second factor: enter the current six digits or a recovery key too.',
       )
-    return cluster.api(result.auth)
+    return result
   } catch (error) {
     if (error instanceof PveError && error.kind === 'unauthorized')
       throw new AppError('sign-in-refused', error.reason, {

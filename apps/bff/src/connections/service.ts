@@ -3,6 +3,7 @@ import type { PveAuth, TicketAuth } from '@steward/pve-client'
 import type { Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { Registry } from '../clusters/registry.ts'
+import type { Holder } from '../sessions/sessions.ts'
 import type { AuditEntry, AuditLog } from '../store/audit.ts'
 
 /**
@@ -39,11 +40,12 @@ export type AddressService = {
 export type ReadingService = {
   readWithSignIn(id: string, actor: Actor): Promise<Connection>
   planReader(id: string): PlannedCall[]
+  /** `holder`: the administrator's sign-in, from which a session can be opened. It must not reach the browser. */
   makeReader(
     id: string,
     credentials: Credentials,
     actor: Actor,
-  ): Promise<{ ok: boolean; results: CallResult[]; check: PermissionCheck | null }>
+  ): Promise<{ ok: boolean; results: CallResult[]; check: PermissionCheck | null; holder: Holder }>
   pasteToken(id: string, token: string, actor: Actor): Promise<PermissionCheck>
   checkReader(id: string): Promise<PermissionCheck>
   checkIdentity(cluster: Cluster, identity: string, auth: PveAuth): Promise<PermissionCheck>

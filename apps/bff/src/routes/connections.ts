@@ -1,6 +1,7 @@
 import type { AuditLine } from '@steward/contracts'
 import { AppError } from '../app-error.ts'
 import type { ConnectionService } from '../connections/service.ts'
+import type { OpenSession } from '../sessions/open-session.ts'
 import { type AuditLog, runOf } from '../store/audit.ts'
 import type { RunStore } from '../store/runs.ts'
 import type { Handlers } from './implement.ts'
@@ -27,12 +28,14 @@ export function connectionHandlers({
   audit,
   runs,
   isDemo,
+  openSession,
 }: {
   service: ConnectionService
   requestAuth: RequestAuth
   audit: AuditLog
   runs: Pick<RunStore, 'titles'>
   isDemo: boolean
+  openSession: OpenSession
 }): Pick<Handlers, Names> {
   return {
     probeAddress({ body }, { request }) {
@@ -51,8 +54,12 @@ export function connectionHandlers({
       requestAuth.requireSettings(request, params.cluster)
       return service.planReader(params.cluster)
     },
-    makeReader: ({ params, body }, { request }) =>
-      service.makeReader(params.cluster, body, requestAuth.requireSettings(request, params.cluster)),
+    async makeReader({ params, body: { signIn, ...credentials } }, context) {
+      const actor = requestAuth.requireSettings(context.request, params.cluster)
+      const { ok, results, check, holder } = await service.makeReader(params.cluster, credentials, actor)
+      if (ok && signIn) await openSession(holder, context)
+      return { ok, results, check }
+    },
     pasteToken: ({ params, body }, { request }) =>
       service.pasteToken(params.cluster, body.token, requestAuth.requireSettings(request, params.cluster)),
     planRemoval({ params }, { request }) {

@@ -20,6 +20,7 @@ import type { Uploads } from '../pass-through/uploads.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import { addressBelow } from '../plugins/own-path.ts'
 import type { Runs } from '../runs/area.ts'
+import { sessionOpener } from '../sessions/open-session.ts'
 import { createOpenId } from '../sessions/openid.ts'
 import type { Sessions } from '../sessions/sessions.ts'
 import type { SetupDoor, TerminalCode } from '../sessions/setup-door.ts'
@@ -35,7 +36,7 @@ import { aboutHandlers, installBackupRoute } from './about.ts'
 import type { RequestAuth } from './auth.ts'
 import { boardHandlers, installBoardSummary } from './boards.ts'
 import { certificateHandlers, installRootFiles } from './certificate.ts'
-import { channelHandlers } from './channel.ts'
+import { channelHandlers, installChannelScript } from './channel.ts'
 import { connectionHandlers } from './connections.ts'
 import { consoleHandlers, installConsoleRoute } from './consoles.ts'
 import { draftHandlers } from './drafts.ts'
@@ -93,9 +94,10 @@ type Parts = {
 export async function installRoutes(app: FastifyInstance, parts: Parts): Promise<void> {
   const { config, clock, requestAuth, demo, runs, history, outside, certificate, boards, notifications } = parts
   const ownAddress = addressBelow(config.path)
+  const openSession = sessionOpener(parts)
   implement(app, {
-    ...sessionHandlers({ ...parts, openId: createOpenId(parts), addressOf: ownAddress }),
-    ...connectionHandlers({ ...parts, runs: runs.store, isDemo: demo !== null }),
+    ...sessionHandlers({ ...parts, openSession, openId: createOpenId(parts), addressOf: ownAddress }),
+    ...connectionHandlers({ ...parts, openSession, runs: runs.store, isDemo: demo !== null }),
     ...pictureHandlers(parts),
     ...aboutHandlers({ ...parts, isDemo: demo !== null }),
     ...ownDataHandlers(parts),
@@ -103,7 +105,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...versionHandlers(parts),
     ...findingHandlers(parts),
     ...worldFileHandlers(parts),
-    ...channelHandlers(parts),
+    ...channelHandlers({ ...parts, ownAddress, ownAddresses: notifications.ownAddresses }),
     ...runHandlers({ ...parts, ...runs, runs: runs.service }),
     ...templateHandlers({ requestAuth, outside, imageNews: createImageNews({ outside, clock }) }),
     ...boardHandlers(parts),
@@ -122,6 +124,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
   await installConsoleRoute(app, parts)
   await installPveNotificationsRoute(app, notifications.pveMessages)
   installRootFiles(app, certificate)
+  installChannelScript(app, parts.channel)
   installOpenIdReturn(app, config.path)
   installBoardSummary(app, boards)
   installBackupRoute(app, parts)

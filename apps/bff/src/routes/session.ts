@@ -1,17 +1,17 @@
-import { openIdReturnPath, type Session, type SessionState, type SignInReply } from '@steward/contracts'
+import { openIdReturnPath, type SessionState, type SignInReply } from '@steward/contracts'
 import { AppError } from '../app-error.ts'
 import { version } from '../version.ts'
 import { seconds, type Clock } from '../clock.ts'
+import type { Config } from '../config.ts'
 import type { Registry } from '../clusters/registry.ts'
 import type { Hub } from '../live/hub.ts'
 import type { OwnDataArea } from '../own-data/area.ts'
 import type { Cookies } from '../plugins/cookies.ts'
 import type { OwnAddress } from '../plugins/own-path.ts'
 import type { Demo } from '../demo.ts'
-import { readOwnAccess } from '../access/access-keeper.ts'
-import { deviceOf } from '../sessions/device.ts'
+import type { OpenSession } from '../sessions/open-session.ts'
 import { openIdLifeMs, type OpenIdService } from '../sessions/openid.ts'
-import { sessionLimits, type Holder, type LiveSession, type Sessions } from '../sessions/sessions.ts'
+import type { LiveSession, Sessions } from '../sessions/sessions.ts'
 import type { SetupDoor, TerminalCode } from '../sessions/setup-door.ts'
 import type { SignInOutcome, SignInService } from '../sessions/sign-in.ts'
 import type { Context, Handlers } from './implement.ts'
@@ -20,7 +20,9 @@ import { readOpenIdAnswer } from './openid.ts'
 import { createAddressLimit } from '../sessions/address-limit.ts'
 
 type Deps = {
+  config: Pick<Config, 'setupNode'>
   clock: Clock
+  openSession: OpenSession
   registry: Registry
   sessions: Sessions
   signIn: SignInService
@@ -52,35 +54,21 @@ type Names =
 const shortId = ({ idHash }: LiveSession) => idHash.slice(0, 16)
 
 export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
-  const { registry, sessions, cookies, requestAuth, door } = deps
+  const { registry, sessions, cookies, requestAuth, door, openSession: open } = deps
   const limited = createAddressLimit(deps.clock)
 
-  async function open(holder: Holder | null, { request, reply }: Context): Promise<Session> {
-    const { id, session } = await sessions.open(holder, requestAuth.session(request), {
-      address: request.ip,
-      device: deviceOf(request.headers['user-agent']),
-    })
-    cookies.setSession(reply, id, Math.floor(sessionLimits.absoluteMs / 1000))
-    if (holder?.auth) {
-      const cluster = registry.get(holder.cluster)
-      cluster.attend(holder.user)
-      // Without known rights people see nothing, so the rights are read before the first list is sent.
-      await readOwnAccess(cluster, holder.user, cluster.api(holder.auth), deps.clock).catch((error: unknown) =>
-        request.log.warn({ err: error }, 'the rights of a person could not be read'),
-      )
-    }
-    return requestAuth.facts(session)
-  }
   const conclude = async (outcome: SignInOutcome, context: Context): Promise<SignInReply> =>
     outcome.kind === 'ticket' ? { kind: 'signed-in', session: await open(outcome.holder, context) } : outcome
 
   return {
     readSession(_args, { request }): SessionState {
       const session = requestAuth.session(request)
+      const isOpen = door.isOpenFor(cookies.setup(request))
       return {
         now: seconds(deps.clock),
         version,
-        setup: door.needed() ? (door.isOpenFor(cookies.setup(request)) ? 'open' : 'needed') : 'done',
+        setup: door.needed() ? (isOpen ? 'open' : 'needed') : 'done',
+        ...(isOpen && deps.config.setupNode && { setupNode: deps.config.setupNode }),
         session: session ? requestAuth.facts(session) : null,
         clusters: registry.choices(),
         demo: deps.demo?.info() ?? null,

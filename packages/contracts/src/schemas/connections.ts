@@ -58,7 +58,12 @@ export const connections = {
   },
   readWithSignIn: { params: cluster, response: reply<Connection>() },
   planReader: { params: cluster, response: reply<PlannedCall[]>() },
-  makeReader: { params: cluster, body: credentials, response: reply<MakeReaderReply>() },
+  makeReader: {
+    params: cluster,
+    /** `signIn`: also signs this browser in with the account, so that its password is asked only once. */
+    body: credentials.extend({ signIn: z.boolean().optional() }),
+    response: reply<MakeReaderReply>(),
+  },
   pasteToken: {
     params: cluster,
     body: z.object({ token: z.string().min(1).max(512) }),

@@ -62,7 +62,7 @@ export const channel = {
   'problem-other': 'see the message below',
   awayCheck: 'Check that the node is online, the address is correct, sshd is running and the firewall allows Steward',
   keyCheck:
-    'Run the commands of step 3 on this node. If their last line does not show steward_authorized_keys, add “Include /etc/ssh/sshd_config.d/*.conf” at the top of /etc/ssh/sshd_config and reload ssh.',
+    'Run the commands of step 3 on this node. If sshd ignores the new key file, add “Include /etc/ssh/sshd_config.d/*.conf” at the top of /etc/ssh/sshd_config and reload ssh.',
 
   steps: 'Set up {{node}}',
   'step-address': 'Address of the SSH server',
@@ -89,6 +89,9 @@ export const channel = {
   installWhy:
     'Run this as root on the node. It creates three files: the script, a key that can only start this script, and an sshd setting. Existing keys are not changed.',
   install: 'Installation commands',
+  installLineWhy: 'The line downloads a script from Steward, and runs it only if its checksum matches',
+  installPaste: 'If the node cannot reach Steward, paste the whole script',
+  installLocal: 'Steward is open at an address that nodes cannot reach, so paste the whole script',
   installDone: 'Installed and confirmed by the test',
   proveWhy:
     'Steward runs two read-only commands, then checks that everything else is refused. This takes up to one minute.',

@@ -19,6 +19,8 @@ export const setup = {
   certTold: 'The fingerprint is the one in the join information, no comparison is needed',
   certNotTold:
     'This is not the certificate in the join information. Check the address, or copy the join information again.',
+  certNotInstalled:
+    'This is not the certificate that the node had when Steward was installed. Compare it before you trust it.',
   certSubject: 'Issued to',
   certIssuer: 'Issued by',
   certSelf: 'self-signed',
@@ -61,6 +63,7 @@ export const setup = {
   otp: 'Two-factor code',
   otpHint: 'TOTP or a recovery key, if enabled',
   makeGo: 'Sign in and create',
+  makeFailed: 'The API token was not created. The list below shows the call that failed.',
   token: 'API token',
   tokenHint: 'user@realm!name=secret, stored encrypted',
   pasteGo: 'Check API token',

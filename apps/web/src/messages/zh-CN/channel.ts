@@ -60,7 +60,7 @@ export const channel = translationOf<typeof english>()({
   'problem-other': '请查看下方消息',
   awayCheck: '请检查节点是否在线、地址是否正确、sshd 是否运行，以及防火墙是否允许 Steward',
   keyCheck:
-    '请在该节点上执行第 3 步的命令。如果最后一行未显示 steward_authorized_keys，请在 /etc/ssh/sshd_config 开头添加“Include /etc/ssh/sshd_config.d/*.conf”，并重新加载 ssh。',
+    '请在该节点上执行第 3 步的命令。如果 sshd 忽略了新的密钥文件，请在 /etc/ssh/sshd_config 开头添加“Include /etc/ssh/sshd_config.d/*.conf”，并重新加载 ssh。',
 
   steps: '设置 {{node}}',
   'step-address': 'SSH 服务器地址',
@@ -86,6 +86,9 @@ export const channel = translationOf<typeof english>()({
   installWhy:
     '在节点上以 root 执行。会创建三个文件：脚本、只能启动该脚本的密钥，以及一项 sshd 设置。现有密钥不受影响。',
   install: '安装命令',
+  installLineWhy: '该命令从 Steward 下载脚本，校验和一致时才会执行',
+  installPaste: '如果节点无法访问 Steward，请粘贴完整脚本',
+  installLocal: '节点无法访问 Steward 当前的地址，请粘贴完整脚本',
   installDone: '已安装，测试已确认',
   proveWhy: 'Steward 会执行两条只读命令，再检查其他操作是否被拒绝。最多需要一分钟。',
   prove: '测试',

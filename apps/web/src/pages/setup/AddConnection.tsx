@@ -1,38 +1,74 @@
-import type { Connection, PermissionCheck, ProbeReply } from '@steward/contracts'
-import { type FormEvent, type ReactNode, useState } from 'react'
+import type { Connection, PermissionCheck, ProbeReply, SetupNode } from '@steward/contracts'
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Section, TextField } from '../../ui/index.ts'
+import { Button, Loading, Quote, Section } from '../../ui/index.ts'
+import { AddressForm, forgetTypedAddress, typedAddress } from './AddressForm.tsx'
 import { CertificateConfirm } from './CertificateConfirm.tsx'
 import { readJoinText } from './join-text.ts'
 import { PermissionReport } from './PermissionReport.tsx'
 import { ReadingChoice } from './ReadingChoice.tsx'
 
+/** `told`: the fingerprint that came with the address, from PVE's join information or from the installer. */
 type Stage =
+  | { at: 'connecting' }
   | { at: 'address' }
-  | { at: 'certificate'; probe: ProbeReply; told: string | null }
-  | { at: 'reading'; connection: Connection }
+  | { at: 'certificate'; probe: ProbeReply; told: string | null; isInstalled: boolean }
+  | { at: 'reading'; connection: Connection; address: string }
   | { at: 'done'; connection: Connection; check: PermissionCheck | null }
 
 type Finish = { words: string; lead: string; go: () => Promise<void> }
-type Props = { /** Steps that came before, for "2 of 4". */ before: number; finish: (connection: Connection) => Finish }
+type Props = {
+  /** Steps that came before, for "2 of 4". */
+  before: number
+  /** The node that the installer has named. If it shows that certificate, address and certificate are not asked. */
+  installed?: SetupNode | undefined
+  /** If given, the account that creates the API token is also signed in, and this is the last step. */
+  onSignedIn?: (connection: Connection) => Promise<void>
+  finish: (connection: Connection) => Finish
+}
 
 /** Address, certificate, reading, done: the same for the first start and for another cluster. */
-export function AddConnection({ before, finish }: Props) {
+export function AddConnection({ before, installed, onSignedIn, finish }: Props) {
   const t = useT()
-  const [stage, setStage] = useState<Stage>({ at: 'address' })
+  const [stage, setStage] = useState<Stage>({ at: installed && !typedAddress() ? 'connecting' : 'address' })
   const step = (index: number) => t('setup:step', { at: before + index, all: before + 3 })
-  const create = useSubmit(async ({ host, port, certificate }: ProbeReply) => {
+  const connect = async ({ host, port, certificate }: ProbeReply) => {
     const trust = certificate.trusted ? 'system' : certificate.fingerprint
     const connection = await api.createConnection({ body: { host, port, trust } })
-    setStage({ at: 'reading', connection })
+    setStage({ at: 'reading', connection, address: `${host.includes(':') ? `[${host}]` : host}:${port}` })
+  }
+  const create = useSubmit(connect)
+  const look = useSubmit(async (typed: string) => {
+    const isInstalled = typed === installed?.address
+    const told = isInstalled ? installed : readJoinText(typed)
+    const probe = await api.probeAddress({ body: { address: told?.address ?? typed } })
+    if (isInstalled && told?.fingerprint === probe.certificate.fingerprint.toUpperCase()) await connect(probe)
+    else setStage({ at: 'certificate', probe, told: told?.fingerprint ?? null, isInstalled })
   })
+  const hasBegun = useRef(false)
+  const begin = useEffectEvent(() => {
+    if (installed && stage.at === 'connecting' && !hasBegun.current) look.run(installed.address)
+    hasBegun.current = true
+  })
+  useEffect(() => begin(), [])
+
   switch (stage.at) {
+    case 'connecting':
     case 'address':
+      if (stage.at === 'connecting' && !look.error) return <Loading />
       return (
         <Section label={t('setup:addressTitle')} small={step(1)}>
-          <AddressForm onFound={(probe, told) => setStage({ at: 'certificate', probe, told })} />
+          <AddressForm
+            suggested={installed?.address ?? ''}
+            busy={look.busy}
+            error={<FormError error={look.error} />}
+            onEnter={(address) => {
+              setStage({ at: 'address' })
+              look.run(address)
+            }}
+          />
         </Section>
       )
     case 'certificate':
@@ -41,6 +77,7 @@ export function AddConnection({ before, finish }: Props) {
           <CertificateConfirm
             probe={stage.probe}
             told={stage.told}
+            isInstalled={stage.isInstalled}
             busy={create.busy}
             error={<FormError error={create.error} />}
             onTrust={() => create.run(stage.probe)}
@@ -51,9 +88,25 @@ export function AddConnection({ before, finish }: Props) {
     case 'reading':
       return (
         <Section label={t('setup:readTitle')} small={step(3)}>
+          <p className="mb-4 flex flex-wrap items-center gap-x-3">
+            <Quote text={stage.address} mono />
+            <Button look="quiet" size="small" onClick={() => setStage({ at: 'address' })}>
+              {t('setup:certOther')}
+            </Button>
+          </p>
           <ReadingChoice
             cluster={stage.connection.id}
-            onDone={(check) => setStage({ at: 'done', connection: stage.connection, check })}
+            onSignedIn={
+              onSignedIn &&
+              (() => {
+                forgetTypedAddress()
+                return onSignedIn(stage.connection)
+              })
+            }
+            onDone={(check) => {
+              forgetTypedAddress()
+              setStage({ at: 'done', connection: stage.connection, check })
+            }}
           />
         </Section>
       )
@@ -86,43 +139,5 @@ function Done({ check, finish }: { check: PermissionCheck | null; finish: Finish
         </Section>
       )}
     </>
-  )
-}
-
-/** `told`: the fingerprint that was given with the address. */
-type OnFound = (probe: ProbeReply, told: string | null) => void
-
-function AddressForm({ onFound }: { onFound: OnFound }) {
-  const t = useT()
-  const [address, setAddress] = useState('')
-  const submit = useSubmit(async () => {
-    const told = readJoinText(address)
-    const probe = await api.probeAddress({ body: { address: told?.address ?? address.trim() } })
-    onFound(probe, told?.fingerprint ?? null)
-  })
-  const onSubmit = (event: FormEvent) => {
-    event.preventDefault()
-    if (!submit.busy && address.trim() !== '') submit.run()
-  }
-  return (
-    <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
-      <p className="text-ink-2">{t('setup:addressLead')}</p>
-      <TextField
-        label={t('setup:address')}
-        hint={t('setup:addressHint')}
-        autoCapitalize="none"
-        inputMode="url"
-        spellCheck={false}
-        value={address}
-        placeholder="192.168.1.10"
-        onChange={(event) => setAddress(event.target.value)}
-      />
-      <FormError error={submit.error} />
-      <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" look="primary" busy={submit.busy}>
-          {t('setup:addressGo')}
-        </Button>
-      </div>
-    </form>
   )
 }

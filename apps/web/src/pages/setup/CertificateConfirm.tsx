@@ -9,6 +9,8 @@ type Props = {
   probe: ProbeReply
   /** The fingerprint that a person brought along. */
   told?: string | null
+  /** The fingerprint is from the installer, not from PVE's join information. */
+  isInstalled?: boolean
   busy: boolean
   error: ReactNode
   onTrust: () => void
@@ -16,7 +18,7 @@ type Props = {
 }
 
 /** The details to check before a node is trusted: the certificate's owner, its validity and its fingerprint. */
-export function CertificateConfirm({ probe, told = null, busy, error, onTrust, onOther }: Props) {
+export function CertificateConfirm({ probe, told = null, isInstalled = false, busy, error, onTrust, onOther }: Props) {
   const { t, locale } = useSpeech()
   const { certificate, compareCommand, host, port } = probe
   const day = (at: number) => formatDay(at, locale, 0)
@@ -28,7 +30,9 @@ export function CertificateConfirm({ probe, told = null, busy, error, onTrust, o
       <p className="max-w-[56ch] text-xl leading-snug font-medium tracking-snug text-balance zh:max-w-[34em]">
         <Quote text={`${host}:${port}`} />
       </p>
-      {told !== null && !isTold && <Notice tone="critical">{t('setup:certNotTold')}</Notice>}
+      {told !== null && !isTold && (
+        <Notice tone="critical">{t(isInstalled ? 'setup:certNotInstalled' : 'setup:certNotTold')}</Notice>
+      )}
       <p className="text-ink-2">
         {isTold ? t('setup:certTold') : certificate.trusted ? t('setup:certTrusted') : t('setup:certLead')}
       </p>
@@ -68,7 +72,7 @@ export function CertificateConfirm({ probe, told = null, busy, error, onTrust, o
   )
 }
 
-type TrustProps = Omit<Props, 'probe' | 'told'> & { command: string; mustCompare: boolean }
+type TrustProps = Omit<Props, 'probe' | 'told' | 'isInstalled'> & { command: string; mustCompare: boolean }
 
 /** The command that shows the fingerprint on the node, the person's word that it is the same, and then the button. */
 export function CompareAndTrust({ command, mustCompare, busy, error, onTrust, onOther }: TrustProps) {

@@ -1,17 +1,22 @@
-import type { CallResult, PermissionCheck } from '@steward/contracts'
+import type { CallResult, MakeReaderReply, PermissionCheck } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
 import { api, q, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Loading, TextField } from '../../ui/index.ts'
+import { Button, Loading, Notice, TextField } from '../../ui/index.ts'
 import { CredentialFields, type Credentials, proposeUser, useTypedUser } from '../sign-in/index.ts'
 import { PlannedCalls } from './PlannedCalls.tsx'
 
-type Props = { cluster: string; onDone: (check: PermissionCheck | null) => void }
+export type ReadingProps = {
+  cluster: string
+  onDone: (check: PermissionCheck | null) => void
+  /** If given, the administrator stays signed in, and this is called instead of `onDone`. */
+  onSignedIn?: (() => Promise<void>) | undefined
+}
 
-/** Shows every call first, takes one sign-in of an administrator, then shows what each call brought. */
-export function MakeReader({ cluster, onDone }: Props) {
+/** Takes one sign-in of an administrator. Lists every call before it is sent, and then its result. */
+export function MakeReader({ cluster, onDone, onSignedIn }: ReadingProps) {
   const t = useT()
   const plan = useQuery(q('planReader', { params: { cluster } }))
   const [results, setResults] = useState<readonly CallResult[]>([])
@@ -20,11 +25,6 @@ export function MakeReader({ cluster, onDone }: Props) {
   if (!plan.data) return <Loading />
   return (
     <div className="grid content-start gap-4">
-      <div>
-        <h3 className="text-sm font-medium">{t('setup:planTitle')}</h3>
-        <p className="text-sm text-ink-2">{t('setup:planLead')}</p>
-      </div>
-      <PlannedCalls calls={plan.data} results={results} />
       {made ? (
         <div className="flex flex-wrap items-center gap-2">
           <Button look="primary" onClick={() => onDone(made.check)}>
@@ -34,27 +34,38 @@ export function MakeReader({ cluster, onDone }: Props) {
       ) : (
         <AdminSignIn
           cluster={cluster}
-          onReply={(reply) => {
+          signIn={onSignedIn !== undefined}
+          onReply={async (reply) => {
             setResults(reply.results)
-            if (reply.ok) setMade({ check: reply.check })
+            if (!reply.ok) return
+            if (onSignedIn) await onSignedIn()
+            else setMade({ check: reply.check })
           }}
         />
       )}
+      <div>
+        <h3 className="text-sm font-medium">{t('setup:planTitle')}</h3>
+        <p className="text-sm text-ink-2">{t('setup:planLead')}</p>
+      </div>
+      <PlannedCalls calls={plan.data} results={results} />
     </div>
   )
 }
 
-type Reply = { ok: boolean; results: CallResult[]; check: PermissionCheck | null }
+type SignInProps = { cluster: string; signIn: boolean; onReply: (reply: MakeReaderReply) => Promise<void> }
 
-function AdminSignIn({ cluster, onReply }: { cluster: string; onReply: (reply: Reply) => void }) {
+function AdminSignIn({ cluster, signIn, onReply }: SignInProps) {
   const t = useT()
   const [typed, setTyped] = useState<Credentials>({ username: 'root', realm: 'pam', password: '' })
   const [otp, setOtp] = useState('')
+  const [hasFailed, setFailed] = useState(false)
   const user = useTypedUser(cluster, typed)
   const submit = useSubmit(async () => {
     const body = { ...user, password: typed.password, ...(otp && { otp: otp.trim() }) }
-    onReply(await api.makeReader({ params: { cluster }, body }))
+    const reply = await api.makeReader({ params: { cluster }, body: { ...body, signIn } })
     proposeUser(cluster, body)
+    setFailed(!reply.ok)
+    await onReply(reply)
   })
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()
@@ -73,6 +84,7 @@ function AdminSignIn({ cluster, onReply }: { cluster: string; onReply: (reply: R
         onChange={(event) => setOtp(event.target.value)}
       />
       <FormError error={submit.error} />
+      {hasFailed && !submit.error && <Notice tone="critical">{t('setup:makeFailed')}</Notice>}
       <div className="flex flex-wrap items-center gap-2">
         <Button type="submit" look="primary" busy={submit.busy}>
           {t('setup:makeGo')}

@@ -4,13 +4,12 @@ import { api, useSubmit } from '../../api/index.ts'
 import { FormError } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, TextField } from '../../ui/index.ts'
-import { MakeReader } from './MakeReader.tsx'
+import { MakeReader, type ReadingProps } from './MakeReader.tsx'
 
 const ways = ['Make', 'Paste', 'SignIn'] as const
 type Way = (typeof ways)[number]
-type Props = { cluster: string; onDone: (check: PermissionCheck | null) => void }
 
-export function ReadingChoice({ cluster, onDone }: Props) {
+export function ReadingChoice({ cluster, onDone, onSignedIn }: ReadingProps) {
   const t = useT()
   const [way, setWay] = useState<Way>('Make')
   const signIn = useSubmit(async () => {
@@ -41,7 +40,7 @@ export function ReadingChoice({ cluster, onDone }: Props) {
           </label>
         ))}
       </fieldset>
-      {way === 'Make' && <MakeReader cluster={cluster} onDone={onDone} />}
+      {way === 'Make' && <MakeReader cluster={cluster} onDone={onDone} onSignedIn={onSignedIn} />}
       {way === 'Paste' && <PasteToken cluster={cluster} onDone={onDone} />}
       {way === 'SignIn' && (
         <div className="grid content-start gap-2">

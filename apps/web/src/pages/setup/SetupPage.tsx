@@ -13,8 +13,9 @@ export function SetupPage() {
   const t = useT()
   const navigate = useNavigate()
   const session = useQuery(q('readSession'))
-  const [unlocked, setUnlocked] = useState(false)
-  const isOpen = unlocked || session.data?.setup === 'open'
+  // The last page of the set-up stays when the session says that it is done.
+  const [isOpen, setOpen] = useState(false)
+  if (!isOpen && session.data?.setup === 'open') setOpen(true)
   return (
     <PlainPage>
       <PageHead title={t('setup:title')} size="headline" lead={t('setup:lead')} />
@@ -22,6 +23,11 @@ export function SetupPage() {
       {isOpen ? (
         <AddConnection
           before={1}
+          installed={session.data?.setupNode}
+          onSignedIn={async ({ id }) => {
+            await refreshSession()
+            await navigate({ ...paths.overview(id), replace: true })
+          }}
           finish={(connection) => ({
             words: t('setup:doneGo'),
             lead: t('setup:doneLead', { name: connection.name }),
@@ -32,18 +38,18 @@ export function SetupPage() {
           })}
         />
       ) : (
-        <UnlockForm onUnlocked={() => setUnlocked(true)} />
+        <UnlockForm />
       )}
     </PlainPage>
   )
 }
 
-function UnlockForm({ onUnlocked }: { onUnlocked: () => void }) {
+function UnlockForm() {
   const t = useT()
   const [code, setCode] = useState('')
   const submit = useSubmit(async () => {
     await api.unlockSetup({ body: { code: code.trim() } })
-    onUnlocked()
+    await refreshSession()
   })
   const onSubmit = (event: FormEvent) => {
     event.preventDefault()

@@ -5,6 +5,7 @@ import { useSpeech, useT } from '../../../messages/index.ts'
 import {
   Button,
   CodeBlock,
+  CodeLine,
   Disclosure,
   Notice,
   Quote,
@@ -118,6 +119,7 @@ function LastTry({ node }: { node: ChannelNode }) {
 /** Commands that the user runs on the node. Steward only shows them. */
 function InstallStep({ node, commands, isNow }: StepProps) {
   const t = useT()
+  const pasted = <CodeBlock label={t('channel:install')} text={commands.install} />
   return (
     <>
       {isNow ? (
@@ -128,7 +130,18 @@ function InstallStep({ node, commands, isNow }: StepProps) {
         </p>
       )}
       <Disclosure key={node.state} summary={t('channel:install')} open={isNow}>
-        <CodeBlock label={t('channel:install')} text={commands.install} />
+        {commands.installLine === null ? (
+          <>
+            <p className="text-sm text-ink-2">{t('channel:installLocal')}</p>
+            {pasted}
+          </>
+        ) : (
+          <>
+            <CodeLine command={commands.installLine} />
+            <p className="text-sm text-ink-2">{t('channel:installLineWhy')}</p>
+            <Disclosure summary={t('channel:installPaste')}>{pasted}</Disclosure>
+          </>
+        )}
       </Disclosure>
     </>
   )

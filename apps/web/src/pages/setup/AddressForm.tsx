@@ -1,0 +1,44 @@
+import { type FormEvent, type ReactNode, useState } from 'react'
+import { useT } from '../../messages/index.ts'
+import { Button, TextField } from '../../ui/index.ts'
+
+const key = 'setup-address'
+
+/** The address that was typed in this tab, so that a reload does not lose it. */
+export const typedAddress = (): string | null => sessionStorage.getItem(key)
+export const forgetTypedAddress = (): void => sessionStorage.removeItem(key)
+
+type Props = { suggested: string; busy: boolean; error: ReactNode; onEnter: (address: string) => void }
+
+export function AddressForm({ suggested, busy, error, onEnter }: Props) {
+  const t = useT()
+  const [address, setAddress] = useState(typedAddress() ?? suggested)
+  const onSubmit = (event: FormEvent) => {
+    event.preventDefault()
+    if (!busy && address.trim() !== '') onEnter(address.trim())
+  }
+  return (
+    <form className="grid content-start gap-4 max-w-120" onSubmit={onSubmit}>
+      <p className="text-ink-2">{t('setup:addressLead')}</p>
+      <TextField
+        label={t('setup:address')}
+        hint={t('setup:addressHint')}
+        autoCapitalize="none"
+        inputMode="url"
+        spellCheck={false}
+        value={address}
+        placeholder="192.168.1.10"
+        onChange={(event) => {
+          setAddress(event.target.value)
+          sessionStorage.setItem(key, event.target.value)
+        }}
+      />
+      {error}
+      <div className="flex flex-wrap items-center gap-2">
+        <Button type="submit" look="primary" busy={busy}>
+          {t('setup:addressGo')}
+        </Button>
+      </div>
+    </form>
+  )
+}
