@@ -30,7 +30,7 @@ export function kindOf(program: string, files: Files = realFiles): Installation[
 /** The settings with which a person has started this server. */
 export type Started = Pick<Config, 'dataDir' | 'host' | 'port'>
 
-/** The folder to which `package:lxc` copies the scripts. */
+/** deploy/lxc/install.sh puts the script there. */
 const updateOnNode = 'sh /root/steward/update.sh'
 
 /**
@@ -68,7 +68,7 @@ export function commandsOf(
         back: ['systemctl stop steward', 'steward restore', 'apt install --allow-downgrades ./steward_….deb'],
       }
     case 'lxc':
-      return { update: [`${updateOnNode} steward_….deb`], back: [`${updateOnNode} --back steward_….deb`] }
+      return { update: [`${updateOnNode} steward_….deb`], back: [`${updateOnNode} --back`] }
     case 'container':
       return {
         update: ['git pull', 'docker compose up -d --build'],
