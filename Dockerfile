@@ -6,6 +6,9 @@
 FROM node:24.21.0-trixie-slim AS build
 WORKDIR /build
 COPY . .
+# Until package.json names the repository, a build on GitHub uses its own (tools/release.ts).
+ARG GITHUB_SERVER_URL
+ARG GITHUB_REPOSITORY
 # The bundler's binary is an optional package of its own.
 RUN npx -y pnpm@12.21.0 install --frozen-lockfile --filter steward --filter '@steward/tools...' --filter '@steward/cli...' \
       --filter '@steward/bff...' --filter '@steward/web...' --filter '@steward/pve-simulator...' \

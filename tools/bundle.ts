@@ -1,4 +1,4 @@
-import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'vite'
 import { asciiCode } from './ascii-code.ts'
@@ -35,7 +35,7 @@ const unused = ['@fastify/ajv-compiler', '@fastify/fast-json-stringify-compiler'
 
 await rebuild(folder, sources, async (digest) => {
   rmSync(folder, { recursive: true, force: true })
-  await bundle(join(folder, 'lib'), { hash: digest.slice(0, 12), ...commit() })
+  await bundle(join(folder, 'lib'), { hash: digest.slice(0, 12) })
   for (const [from, to] of [
     ['steward.mjs', 'steward.mjs'],
     ['apps/web/dist/web.db', 'lib/web.db'],
@@ -51,19 +51,23 @@ await rebuild(folder, sources, async (digest) => {
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
   // `npm pack` now makes a package of the bundle, and without one of the sources.
   writeFileSync(join(root, '.npmignore'), '/*\n!/dist/\n/dist/*\n!/dist/steward/\n.made-of\n')
+  writeRelease()
 })
+writeRelease()
 
-/** Null: this is no clone, but a package of the sources. */
-function commit(): { committedAt: number | null; stamp: string | null } {
-  try {
-    const { epoch, stamp } = readRelease()
-    return { committedAt: Number(epoch), stamp }
-  } catch {
-    return { committedAt: null, stamp: null }
-  }
+/** A commit that changes no code needs no new bundle, but has another stamp. */
+function writeRelease() {
+  const { stamp, epoch, repository } = readRelease()
+  const file = join(folder, 'lib/release.json')
+  const text = JSON.stringify({ stamp, committedAt: epoch, repository })
+  if (existsSync(file) && readFileSync(file, 'utf8') === text) return
+  // A server may be starting from this folder, and must not read half a file.
+  const unfinished = join(root, `dist/release-${process.pid}.json`)
+  writeFileSync(unfinished, text)
+  renameSync(unfinished, file)
 }
 
-async function bundle(outDir: string, identity: { hash: string } & ReturnType<typeof commit>) {
+async function bundle(outDir: string, identity: { hash: string }) {
   await build({
     configFile: false,
     root,

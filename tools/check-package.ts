@@ -1,6 +1,7 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { appendFileSync, copyFileSync, existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { aptGet } from './apt-get.ts'
 import { makeCleanSystem, makeNewerPackage, report } from './clean-system.ts'
 
 /**
@@ -10,11 +11,15 @@ import { makeCleanSystem, makeNewerPackage, report } from './clean-system.ts'
 const root = join(import.meta.dirname, '..')
 const port = '18473'
 
+// The modes in the package must not depend on it.
+const umask = process.umask(0o077)
 const built = execFileSync(process.execPath, [join(root, 'tools/package.ts')], { encoding: 'utf8' })
+process.umask(umask)
 const file = built.trim().split('\n').at(-1) ?? ''
 const { folder: system, at, run, remove } = makeCleanSystem()
 
 try {
+  checkPolicy()
   copyFileSync(file, at('steward.deb'))
   await run('dpkg', '--install', '/steward.deb')
   const data = statSync(at('var/lib/steward'))
@@ -84,6 +89,12 @@ async function serve() {
   await ended
   report('started', { 'it serves': serves, 'it prints the code for the first start': /enter this code/.test(output) })
   if (!serves) console.log(output)
+}
+
+function checkPolicy() {
+  if (spawnSync('lintian', ['--version']).error) aptGet('lintian')
+  const { status } = spawnSync('lintian', ['--allow-root', '--fail-on', 'error,warning', file], { stdio: 'inherit' })
+  report('lintian', { 'it finds no errors or warnings': status === 0 })
 }
 
 function checkUnit() {

@@ -6,8 +6,8 @@ import { rulesPage } from './generate-rules-page.ts'
 import { code, page, table } from './markdown.ts'
 
 /**
- * Writes the lists in docs/generated and the list of rules. With `--check` it fails if one of them was out of date, and
- * names it.
+ * Writes the lists in docs/generated, the list of rules, and the version in the files for deployment. With `--check` it
+ * fails if one of them was out of date, and names it.
  */
 const root = join(import.meta.dirname, '..')
 
@@ -88,6 +88,18 @@ const folder = join(root, 'docs/generated')
 mkdirSync(folder, { recursive: true })
 for (const [name, text] of Object.entries(pages)) put(join(folder, name), text)
 put(join(folder, 'rules.md'), await rulesPage())
+
+const { version }: { version: string } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+for (const name of [
+  'docker-compose.yml',
+  'deploy/home-assistant/steward/config.yaml',
+  'deploy/truenas/steward.yaml',
+  'deploy/unraid/steward.xml',
+  'docs/install.md',
+]) {
+  const file = join(root, name)
+  put(file, readFileSync(file, 'utf8').replaceAll(/(?<=\bsteward:|^version: )\d+\.\d+\.\d+/gm, version))
+}
 
 if (process.argv.includes('--check') && stale.length > 0) {
   console.error(

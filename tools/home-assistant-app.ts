@@ -1,5 +1,6 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { normalizeModes } from './file-modes.ts'
 import { writeProgram } from './program-folder.ts'
 import { readRelease } from './release.ts'
 
@@ -19,4 +20,5 @@ writeProgram(join(app, 'rootfs/app'), { architectures: ['x64', 'arm64'] })
 const config = join(app, 'config.yaml')
 // It updates only when the version is another one. A plus sign may not be in it, because the version names the image.
 writeFileSync(config, readFileSync(config, 'utf8').replace(/^version: .*/m, `$&.${readRelease().stamp}`))
+normalizeModes(folder)
 console.log(folder)

@@ -1,7 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process'
+import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
+import { createInterface } from 'node:readline/promises'
 import { parseArgs } from 'node:util'
 import { aptGet } from './apt-get.ts'
+import { writeChecksums } from './checksums.ts'
 
 /**
  * Builds a container template for Proxmox VE in dist/: Debian 13 with Steward's package, which needs no internet when a
@@ -9,62 +13,113 @@ import { aptGet } from './apt-get.ts'
  * it updates the one that is there, for which the package is enough.
  */
 const root = join(import.meta.dirname, '..')
+const scripts = ['install.sh', 'update.sh'].map((name) => join(root, 'deploy/lxc', name))
 /** The variables of install.sh. Without `NAME`: Windows' Linux sets it to the computer's own name. */
-const choices = ['CTID', 'STORAGE', 'BRIDGE', 'ADDRESS', 'MEMORY', 'DISK']
+const choices = ['CTID', 'STORAGE', 'BRIDGE', 'ADDRESS', 'MEMORY', 'DISK', 'KEEP']
 const quoted = (word: string) => `'${word.replaceAll("'", String.raw`'\''`)}'`
+const chosen = choices.flatMap((name) => (process.env[name] ? [`${name}=${quoted(process.env[name])} `] : [])).join('')
 const isRoot = process.getuid?.() === 0
-
-const { values, positionals } = parseArgs({ options: { update: { type: 'boolean' } }, allowPositionals: true })
-const [node] = positionals
-if (node?.startsWith('-') || positionals.length > 1 || (values.update && node === undefined)) {
-  console.error('Name one node, or none to make the template only: npx -y pnpm@12 package:lxc root@pve1 [--update]')
-  process.exit(1)
-}
 const isMissing = (program: string) => spawnSync(program, ['--version']).error !== undefined
-const needed = values.update ? [] : ['mmdebstrap', 'zstd']
-for (const program of needed.filter(isMissing)) aptGet(program)
-if (needed.some(isMissing)) {
-  console.error(`This needs ${needed.join(' and ')}, on Debian: sudo apt install ${needed.join(' ')}`)
-  process.exit(1)
-}
 
-const built = execFileSync(process.execPath, [join(root, 'tools/package.ts')], { encoding: 'utf8' })
+const { values, positionals } = parseArgs({
+  options: { update: { type: 'boolean' }, 'official-node': { type: 'boolean' } },
+  allowPositionals: true,
+})
+const [node] = positionals
+if (node?.startsWith('-') || positionals.length > 1 || (values.update && node === undefined))
+  fail('Name one node, or none to make the template only: npx -y pnpm@12 package:lxc root@pve1 [--update]')
+if (!values.update) await requirePrograms(['mmdebstrap', 'zstd'])
+
+const sockets = mkdtempSync(join(tmpdir(), 'steward-ssh-'))
+/** All commands share one connection, so the password is asked once, before the build. */
+const ssh = ['ssh', '-o', 'ControlMaster=auto', '-o', `ControlPath=${sockets}/node`, '-o', 'ControlPersist=30m']
+process.once('SIGINT', () => process.exit(130))
+process.once('exit', () => {
+  if (node !== undefined) spawnSync('ssh', [...ssh.slice(1), '-O', 'exit', '--', node], { stdio: 'ignore' })
+  rmSync(sockets, { recursive: true, force: true })
+})
+
+if (node !== undefined) checkNode(node)
+console.error('Building the package …')
+const built = execFileSync(
+  process.execPath,
+  [join(root, 'tools/package.ts'), ...(values['official-node'] ? ['--official-node'] : [])],
+  { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] },
+)
 const deb = built.trim().split('\n').at(-1) ?? ''
 const file = values.update ? deb : makeTemplate()
 console.log(file)
-if (node !== undefined) runOnNode(node, values.update ? 'update.sh' : 'install.sh')
+if (node !== undefined) {
+  console.error(`Copying it to ${node} …`)
+  // update.sh decides what it keeps in its own folder, so that no earlier package is overwritten.
+  const script = values.update ? 'update.sh' : 'install.sh'
+  runOnNode(node, [file, ...scripts], `${chosen}sh "$folder/${script}" "$folder/${basename(file)}"`)
+}
+
+function fail(message: string): never {
+  console.error(message)
+  process.exit(1)
+}
+
+async function requirePrograms(programs: readonly string[]) {
+  const missing = programs.filter(isMissing)
+  if (missing.length > 0 && isRoot && (await mayInstall(missing))) for (const program of missing) aptGet(program)
+  if (programs.some(isMissing))
+    fail(`This needs ${programs.join(' and ')}, on Debian: sudo apt install ${programs.join(' ')}
+On other systems, install from the node's own shell: docs/install.md`)
+}
+
+/** Scripts cannot answer, and have always got the programs. */
+async function mayInstall(programs: readonly string[]): Promise<boolean> {
+  if (!process.stdin.isTTY) return true
+  using terminal = createInterface({ input: process.stdin, output: process.stderr })
+  return /^y/i.test(await terminal.question(`Install ${programs.join(' and ')} on this computer? [y/N] `))
+}
+
+function checkNode(address: string) {
+  const architecture = process.arch === 'x64' ? 'amd64' : process.arch
+  const wrong = `This computer builds for ${architecture}, which the node does not run. Install from the node's own shell.`
+  const same = `{ [ "$(dpkg --print-architecture)" = ${architecture} ] || { echo ${quoted(wrong)} >&2; false; }; }`
+  runOnNode(address, scripts, values.update ? same : `${same} && ${chosen}sh "$folder/install.sh" --check`)
+}
 
 function makeTemplate(): string {
   const name = basename(deb, '.deb').replace(/^steward_/, 'steward-lxc_')
   const template = join(root, 'dist', `${name}.tar.zst`)
+  if (existsSync(template)) return template
+  console.error('Building the template; this takes a few minutes …')
+  const unfinished = join(root, 'dist/unfinished.tar.zst')
   // PVE writes the network's settings for ifupdown, and ifupdown needs a client for DHCP.
   const programs = ['systemd-sysv', 'dbus', 'ifupdown', 'dhcpcd-base', 'iproute2', 'ca-certificates', 'openssh-client']
   const hooks = [
-    `copy-in "${deb}" /root`,
-    'chroot "$1" sh -c "dpkg --install /root/*.deb > /dev/null && rm /root/*.deb"',
+    // install.sh moves the package to the node, as the way back from the first update.
+    `upload "${deb}" /root/steward.deb`,
+    'chroot "$1" sh -c "dpkg --install /root/steward.deb > /dev/null"',
     // PVE leaves the network to ifupdown; without this, each start waits two minutes for the other service.
     'chroot "$1" systemctl --quiet mask systemd-networkd-wait-online.service',
     // Each container gets its own.
     'rm -f "$1/etc/hostname" "$1/etc/resolv.conf" && : > "$1/etc/machine-id"',
   ]
   const options = ['--variant=minbase', `--include=${programs.join(',')}`]
-  const command = ['mmdebstrap', ...options, ...hooks.map((hook) => `--customize-hook=${hook}`), 'trixie', template]
+  const command = ['mmdebstrap', ...options, ...hooks.map((hook) => `--customize-hook=${hook}`), 'trixie', unfinished]
   const [program = '', ...args] = isRoot ? command : ['sudo', ...command]
+  process.umask(0o022)
   const { status } = spawnSync(program, args, { stdio: ['inherit', 'ignore', 'inherit'] })
   // mmdebstrap has said why.
   if (status !== 0) process.exit(1)
+  renameSync(unfinished, template)
+  writeChecksums(dirname(template))
   return template
 }
 
-/** Sends the file with the scripts into a folder of the node, and runs one there: one connection, one password. */
-function runOnNode(address: string, script: string) {
-  const files = [file, ...['install.sh', 'update.sh'].map((name) => join(root, 'deploy/lxc', name))]
-  const chosen = choices
-    .flatMap((name) => (process.env[name] ? [`${name}=${quoted(process.env[name])} `] : []))
-    .join('')
-  const there = `mkdir -p steward && tar -xf - -C steward && ${chosen}sh steward/${script} 'steward/${basename(file)}'`
-  const send = 'node=$1 there=$2 && shift 2 && tar -cf - "$@" | ssh -- "$node" "$there"'
+/** Copies files into a temporary folder of the node, `$folder`, and runs a command there. Exits if that fails. */
+function runOnNode(address: string, files: readonly string[], command: string) {
+  const there = `folder=$(mktemp -d -p /var/tmp) && trap 'rm -rf "$folder"' EXIT && tar -xf - -C "$folder" && ${command}`
   const packed = files.flatMap((path) => ['-C', dirname(path), basename(path)])
-  const { status } = spawnSync('sh', ['-c', send, 'sh', address, there, ...packed], { stdio: 'inherit' })
-  process.exitCode = status ?? 1
+  const send = [
+    ['tar', '-cf', '-', ...packed],
+    [...ssh, '--', address, there],
+  ].map((words) => words.map(quoted).join(' '))
+  const { status } = spawnSync('sh', ['-c', send.join(' | ')], { stdio: 'inherit' })
+  if (status !== 0) process.exit(status ?? 1)
 }

@@ -17,13 +17,14 @@ function* filesIn(path: string): Generator<string> {
   }
 }
 
-function digest(sources: readonly string[]): string {
+/** `sources`: files and folders below `top`. Tests and build results are left out. */
+export const filesOf = (sources: readonly string[], top = root): string[] =>
+  sources.flatMap((source) => (/\.\w+$/.test(source) ? [join(top, source)] : [...filesIn(join(top, source))]))
+
+export function digest(sources: readonly string[], top = root): string {
   const hash = createHash('sha256')
-  for (const source of sources) {
-    const path = join(root, source)
-    const files = /\.\w+$/.test(source) ? [path] : filesIn(path)
-    for (const file of files) hash.update(relative(root, file)).update('\0').update(readFileSync(file)).update('\0')
-  }
+  for (const file of filesOf(sources, top))
+    hash.update(relative(top, file)).update('\0').update(readFileSync(file)).update('\0')
   return hash.digest('hex')
 }
 

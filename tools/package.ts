@@ -1,14 +1,19 @@
 import { execFileSync } from 'node:child_process'
-import { createHash } from 'node:crypto'
-import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { gzipSync } from 'node:zlib'
+import { writeChecksums } from './checksums.ts'
+import { normalizeModes } from './file-modes.ts'
+import { fetchOfficialNode } from './official-node.ts'
 import { writeProgram } from './program-folder.ts'
 import { readRelease } from './release.ts'
 
 /**
  * Builds the Debian package and the archive in dist/, each with everything in it, including Node, and their checksums. The
- * version ends with the time of the commit, so that a later one is an upgrade.
+ * version ends with the stamp of the build, so that a later one is an upgrade. Node is the copy from npm that builds
+ * Steward; with `--official-node`, as in releases, it is downloaded from the Node project or from `NODEJS_ORG_MIRROR`.
  */
 const root = join(import.meta.dirname, '..')
 const architectures: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' }
@@ -18,24 +23,33 @@ if (process.platform !== 'linux' || !architecture) {
   process.exit(1)
 }
 
-const { version: release, stamp, epoch } = readRelease()
+const { values } = parseArgs({ options: { 'official-node': { type: 'boolean' } } })
+const { version: release, stamp, epoch, repository, nodeVersion } = readRelease()
 const version = `${release}+${stamp}`
-const env = { ...process.env, SOURCE_DATE_EPOCH: epoch }
+const env = { ...process.env, SOURCE_DATE_EPOCH: String(epoch) }
+/** Debian requires an email address. The project has none, and `.invalid` says so. */
+const maintainer = 'Steward maintainers <maintainers@steward.invalid>'
 
-const folder = mkdtempSync(join(tmpdir(), 'steward-package-'))
+const work = mkdtempSync(join(tmpdir(), 'steward-package-'))
+const folder = join(work, 'package')
 try {
   const app = join(folder, 'usr/lib/steward')
-  writeProgram(app, { withNode: true })
+  writeProgram(app, { node: await findNode() })
   const files = [makeArchive(app), makePackage()]
-  const sums = files.map(
-    (file) => `${createHash('sha256').update(readFileSync(file)).digest('hex')}  ${basename(file)}\n`,
-  )
-  writeFileSync(join(root, 'dist/SHA256SUMS'), sums.join(''))
+  writeChecksums(join(root, 'dist'))
   // The newest ones also have a name that a command can tell in advance; earlier ones stay, as the way back.
   for (const file of files) nameNewest(file, file.endsWith('.deb') ? 'steward.deb' : 'steward.tar.gz')
   for (const file of files) console.log(file)
 } finally {
-  rmSync(folder, { recursive: true, force: true })
+  rmSync(work, { recursive: true, force: true })
+}
+
+async function findNode(): Promise<string> {
+  if (!values['official-node']) return join(root, `node_modules/node-linux-${process.arch}`)
+  const to = join(work, 'node')
+  const mirror = process.env['NODEJS_ORG_MIRROR']
+  await fetchOfficialNode({ version: nodeVersion, architecture: process.arch, to, mirror })
+  return to
 }
 
 function nameNewest(file: string, name: string) {
@@ -53,12 +67,19 @@ function makeArchive(app: string): string {
 }
 
 function makePackage(): string {
-  const put = (from: string, to: string, mode = 0o644) => {
+  const write = (content: Buffer, to: string, mode = 0o644) => {
     const path = join(folder, to)
     mkdirSync(dirname(path), { recursive: true })
-    cpSync(join(root, from), path)
+    writeFileSync(path, content)
     chmodSync(path, mode)
   }
+  const put = (from: string, to: string, mode?: number) => write(readFileSync(join(root, from)), to, mode)
+  const compress = (content: Buffer | string, to: string) => write(gzipSync(content, { level: 9 }), `${to}.gz`)
+  compress(changelog(), 'usr/share/doc/steward/changelog')
+  compress(readFileSync(join(root, 'tools/debian/steward.1')), 'usr/share/man/man1/steward.1')
+  put('tools/debian/lintian-overrides', 'usr/share/lintian/overrides/steward')
+  // install.sh and update.sh copy it to the node.
+  put('deploy/lxc/update.sh', 'usr/share/steward/update.sh', 0o755)
   put('tools/debian/steward', 'usr/bin/steward', 0o755)
   put('tools/debian/steward.service', 'usr/lib/systemd/system/steward.service')
   put('tools/debian/default', 'etc/default/steward')
@@ -67,6 +88,7 @@ function makePackage(): string {
   for (const script of ['postinst', 'prerm', 'postrm']) put(`tools/debian/${script}`, `DEBIAN/${script}`, 0o755)
   writeFileSync(join(folder, 'DEBIAN/conffiles'), '/etc/default/steward\n')
   writeFileSync(join(folder, 'DEBIAN/control'), control(sizeOf(folder)))
+  normalizeModes(folder)
   const file = join(root, `dist/steward_${version}_${architecture}.deb`)
   const options = ['--root-owner-group', '-Zxz', '-z1', '--build', folder, file]
   execFileSync('dpkg-deb', options, { stdio: ['ignore', 'ignore', 'inherit'], env })
@@ -77,12 +99,22 @@ function sizeOf(path: string): number {
   return Number(execFileSync('du', ['-sk', path], { encoding: 'utf8' }).split('\t')[0])
 }
 
+/** Debian requires this file. */
+function changelog(): string {
+  return `steward (${version}) stable; urgency=medium
+
+  * The page "About Steward" lists what is new.
+
+ -- ${maintainer}  ${new Date(epoch * 1000).toUTCString().replace('GMT', '+0000')}
+`
+}
+
 function control(kibibytes: number): string {
   return `Package: steward
 Version: ${version}
 Architecture: ${architecture}
-Maintainer: Steward <steward@localhost>
-Installed-Size: ${kibibytes}
+Maintainer: ${maintainer}
+${repository === null ? '' : `Homepage: ${repository}\n`}Installed-Size: ${kibibytes}
 Depends: libc6 (>= 2.34), libstdc++6 (>= 11), passwd, init-system-helpers (>= 1.54)
 Recommends: ca-certificates, openssh-client
 Section: admin

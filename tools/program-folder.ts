@@ -1,6 +1,7 @@
 import { chmodSync, cpSync, globSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import './bundle.ts'
+import { normalizeModes } from './file-modes.ts'
 
 /**
  * A folder that runs anywhere on Linux: the bundle with SQLite, and with a Node of its own if wanted. The Debian package,
@@ -16,17 +17,24 @@ const earlier = {
   'tools/health-check.mjs': "import '../health-check.mjs'",
 }
 
-export function writeProgram(to: string, { withNode = false, architectures = [process.arch] as string[] } = {}): void {
+/** `node`: a folder with `bin/node` and `LICENSE`, which are included. */
+type Options = { node?: string; architectures?: readonly string[] }
+
+export function writeProgram(to: string, { node, architectures = [process.arch] }: Options = {}): void {
   cpSync(join(root, 'dist/steward'), to, { recursive: true, filter: (path) => !path.endsWith('.made-of') })
   copySqlite(join(to, 'node_modules/better-sqlite3'), architectures)
   for (const [name, text] of Object.entries(earlier)) {
     mkdirSync(dirname(join(to, name)), { recursive: true })
     writeFileSync(join(to, name), `${text}\n`)
   }
-  if (!withNode) return
-  const manifestFolder = join(root, `node_modules/node-linux-${process.arch}`)
-  cpSync(join(manifestFolder, 'bin/node'), join(to, 'node'), { dereference: true })
-  cpSync(join(manifestFolder, 'LICENSE'), join(to, 'lib/licence-node.txt'), { dereference: true })
+  if (node !== undefined) copyNode(node, to)
+  chmodSync(join(to, 'steward.mjs'), 0o755)
+  normalizeModes(to)
+}
+
+function copyNode(from: string, to: string) {
+  cpSync(join(from, 'bin/node'), join(to, 'node'), { dereference: true })
+  cpSync(join(from, 'LICENSE'), join(to, 'lib/licence-node.txt'), { dereference: true })
   writeFileSync(join(to, 'steward'), command)
   chmodSync(join(to, 'steward'), 0o755)
 }
@@ -48,6 +56,7 @@ function copySqlite(to: string, architectures: readonly string[]) {
   for (const name of globSync(wanted, { cwd: from })) {
     mkdirSync(dirname(join(to, name)), { recursive: true })
     cpSync(join(from, name), join(to, name))
+    chmodSync(join(to, name), 0o644)
   }
 }
 

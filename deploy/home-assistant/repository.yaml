@@ -1,2 +1,1 @@
 name: Steward
-maintainer: Steward <steward@localhost>

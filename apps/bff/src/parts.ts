@@ -25,7 +25,7 @@ import { createUploads } from './pass-through/uploads.ts'
 import { cookies } from './plugins/cookies.ts'
 import type { WebFiles } from './plugins/web-files.ts'
 import { createRequestAuth } from './routes/auth.ts'
-import { version } from './version.ts'
+import { build, version } from './version.ts'
 import { createRuns, type Runs } from './runs/area.ts'
 import { refreshAfter } from './runs/refresh-after.ts'
 import { readRenumbered } from './runs/renumbered.ts'
@@ -104,6 +104,7 @@ export async function createParts(deps: AppDeps) {
     clock,
     note,
     version,
+    repository: build?.repository ?? null,
     store: releaseStore(database),
     proxy: config.playedOutside,
   })

@@ -1,9 +1,15 @@
-import manifest from '../package.json' with { type: 'json' }
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import manifest from '../../../package.json' with { type: 'json' }
 
 export const { version } = manifest
 
 /** The bundler writes this into the code; each build has its own `hash`. */
-declare const STEWARD_BUILD: { hash: string; committedAt: number | null; stamp: string | null } | undefined
+declare const STEWARD_BUILD: { hash: string } | undefined
+
+/** tools/bundle.ts writes this file beside the code. `repository` is null while none is published. */
+const readRelease = (): { stamp: string; committedAt: number; repository: string | null } =>
+  JSON.parse(readFileSync(join(import.meta.dirname, 'release.json'), 'utf8'))
 
 /** Null: the sources run without a build. */
-export const build = typeof STEWARD_BUILD === 'undefined' ? null : STEWARD_BUILD
+export const build = typeof STEWARD_BUILD === 'undefined' ? null : { ...STEWARD_BUILD, ...readRelease() }

@@ -1,7 +1,7 @@
 /** Steward's own resources and settings. */
 export type AboutFacts = {
   version: string
-  /** Distinguishes builds of the same version, as in package names: `0.1.0+BUILD`. null: unknown. */
+  /** Distinguishes builds of the same version, as in package names: `VERSION+BUILD`. null: unknown. */
   build: string | null
   /** The time of the last change in this version; null: unknown. */
   committedAt: number | null

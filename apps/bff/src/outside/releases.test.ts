@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
 import { listen } from '../testing/listen.ts'
 import { eventually } from '../testing/steward.ts'
+import { feedOf } from './releases.ts'
 
 let world: RunWorld
 let server: Server
@@ -99,4 +100,12 @@ test('the private network is blocked until a person who may change settings allo
   await auditor.signIn(cluster, 'auditor@pve')
   const body = { isOn: true, url: 'https://git.example.org/', isPrivate: false }
   expect((await auditor.refusal('saveReleaseFeed', { body })).code).toBe('forbidden')
+})
+
+test.each([
+  ['https://github.com/owner/name', 'https://api.github.com/repos/owner/name/releases/latest'],
+  ['https://git.example.org/owner/name', 'https://git.example.org/api/v1/repos/owner/name/releases/latest'],
+  ['owner/name', ''],
+])('for the repository %s, the proposed address of releases is "%s"', (repository, feed) => {
+  expect(feedOf(repository)).toBe(feed)
 })

@@ -18,7 +18,15 @@ export type Releases = {
   newer(): OwnInput['newerVersions']
 }
 
-type Deps = { clock: Clock; store: ReleaseStore; note: SettingsNotes; proxy: string | null; version: string }
+type Deps = {
+  clock: Clock
+  store: ReleaseStore
+  note: SettingsNotes
+  proxy: string | null
+  version: string
+  /** Web address of Steward's repository, whose releases are proposed; null: none is known. */
+  repository: string | null
+}
 
 const everySec = 86_400
 
@@ -33,10 +41,10 @@ const Latest = z.object({
   published_at: z.iso.datetime({ offset: true }).nullable().catch(null),
 })
 
-export async function createReleases({ clock, store, note, proxy, version }: Deps): Promise<Releases> {
+export async function createReleases({ clock, store, note, proxy, version, repository }: Deps): Promise<Releases> {
   let kept = (await store.read()) ?? {
     isOn: false,
-    url: '',
+    url: repository === null ? '' : feedOf(repository),
     isPrivate: false,
     askedAt: null,
     newest: null,
@@ -88,6 +96,14 @@ export async function createReleases({ clock, store, note, proxy, version }: Dep
     },
     newer: () => shown,
   }
+}
+
+/** GitHub has a host for its API; Gitea and Forgejo have a path. */
+export function feedOf(repository: string): string {
+  const url = URL.parse(repository)
+  if (url?.protocol !== 'https:') return ''
+  const api = url.host === 'github.com' ? 'https://api.github.com' : `${url.origin}/api/v1`
+  return `${api}/repos${url.pathname}/releases/latest`
 }
 
 function releaseIn(text: string): { newest: Release } | { trouble: { answer: null } } {

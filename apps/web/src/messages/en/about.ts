@@ -13,19 +13,25 @@ export const about = {
   updates: 'Version and updates',
   updatesSmall: 'what is new, and the commands for updates',
   versionOf: 'Steward {{version}}',
-  news1: 'One command installs Steward: in a container on Proxmox VE, with Docker, as a package or with npm',
-  news2: 'The first problems of a cluster are shown within seconds',
-  news3: 'Any number of tabs can be open at the same time',
-  news4: 'After an update you can go back, with the data from before',
-  news5: 'A problem names the settings that were changed before it, and puts them back',
-  news6: 'A save point takes snapshots of several guests, and removes them after some days',
+  newIn: 'What is new in {{version}}',
+  newInstall: 'Steward is installed from the shell of a node, and set up with a code and one password',
+  newOwnBackup: 'Steward backs itself up every night, encrypted with your password',
+  newResilience: 'Steward keeps working after a clock jump, with a full disk and without its key',
+  newOwnGuest: 'The guest that Steward runs in is marked, and protected from changes that could not finish',
+  newSooner: 'Problems, such as an offline node, are noticed sooner',
+  newPackages: 'One command installs Steward: in a container on Proxmox VE, with Docker, as a package or with npm',
+  newFirstProblems: 'The first problems of a cluster are shown within seconds',
+  newTabs: 'Any number of tabs can be open at the same time',
+  newGoBack: 'After an update you can go back, with the data from before',
+  newRevert: 'A problem names the settings that were changed before it, and puts them back',
+  newSavePoints: 'A save point takes snapshots of several guests, and removes them after some days',
   updateHow: 'Update',
   'updateWith-clone':
     'In the directory of the repository. Steward copies its data first, and continues running changes after the restart.',
   'updateWith-debian':
     'With the new package, as root. Steward copies its data first, and continues running changes after the restart.',
   'updateWith-lxc':
-    'On the Proxmox VE node, with the new package. Steward copies its data first, and continues running changes after the restart.',
+    'On the Proxmox VE node, with the path or URL of the new package, or the directory of the new sources. Steward copies its data first, and continues running changes after the restart.',
   'updateWith-container':
     'In the directory of the compose file. Steward copies its data first, and continues running changes after the restart.',
   'updateWith-home-assistant':
@@ -36,7 +42,7 @@ export const about = {
     'With the new archive. Steward copies its data first, and continues running changes after the restart.',
   updateDemo: 'This is a demo. An installed Steward shows the commands for its updates here.',
   endFirst: 'Stop Steward first, then run:',
-  onNode: 'On the Proxmox VE node, with the previous package:',
+  onNode: 'On the Proxmox VE node, which keeps the previous package:',
   backHow: 'Go back',
   'backWith-home-assistant': 'Restore the backup that Home Assistant made of Steward before the update',
   backWhat:

@@ -2,10 +2,8 @@ import type { AboutFacts } from '@steward/contracts'
 import { formatDay } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
 import { useNow } from '../../api/index.ts'
-import { CodeLine, Section } from '../../ui/index.ts'
-
-/** The changes of this release that users notice. */
-const news = ['about:news5', 'about:news6', 'about:news1', 'about:news2', 'about:news3', 'about:news4'] as const
+import { CodeLine, Disclosure, Section } from '../../ui/index.ts'
+import { news } from './news.ts'
 
 /** The version, what is new in it, and the commands of this installation for the next one and the one before. */
 export function UpdateSection({ facts }: { facts: AboutFacts }) {
@@ -29,11 +27,15 @@ export function UpdateSection({ facts }: { facts: AboutFacts }) {
             {t('about:versionOf', { version: build === null ? version : `${version}+${build}` })}
             {committedAt !== null && <span className="text-ink-2"> {formatDay(committedAt, locale, now)}</span>}
           </p>
-          <ul className="grid list-disc gap-1 ps-5">
-            {news.map((key) => (
-              <li key={key}>{t(key)}</li>
-            ))}
-          </ul>
+          {news.map((entry, index) => (
+            <Disclosure key={entry.version} summary={t('about:newIn', { version: entry.version })} open={index === 0}>
+              <ul className="grid list-disc gap-1 ps-5">
+                {entry.keys.map((key) => (
+                  <li key={key}>{t(`about:${key}`)}</li>
+                ))}
+              </ul>
+            </Disclosure>
+          ))}
         </div>
         {isDemo ? (
           <p>{t('about:updateDemo')}</p>

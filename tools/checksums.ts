@@ -1,0 +1,14 @@
+import { createHash } from 'node:crypto'
+import { globSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+export const sha256 = (content: Buffer): string => createHash('sha256').update(content).digest('hex')
+
+/** Lists all packages, archives, templates and scripts of a folder in its SHA256SUMS, which install.sh and update.sh read. */
+export function writeChecksums(folder: string): void {
+  const names = globSync(['steward_*.deb', 'steward-*-linux-*.tar.gz', 'steward-lxc_*.tar.zst', '*.sh'], {
+    cwd: folder,
+  })
+  const lines = names.toSorted().map((name) => `${sha256(readFileSync(join(folder, name)))}  ${name}\n`)
+  writeFileSync(join(folder, 'SHA256SUMS'), lines.join(''))
+}

@@ -1,0 +1,34 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { about as english } from '../apps/web/src/messages/en/about.ts'
+import { about as chinese } from '../apps/web/src/messages/zh-CN/about.ts'
+import { news } from '../apps/web/src/pages/about/news.ts'
+import { writeChecksums } from './checksums.ts'
+import { readRelease, type Release } from './release.ts'
+
+/**
+ * Completes a folder of built packages for publishing: adds the node's scripts and the checksums, and prints the release
+ * notes. `node tools/release-files.ts FOLDER`
+ */
+const scripts = join(import.meta.dirname, '../deploy/lxc')
+
+/** Returns the release notes. Without a repository, install.sh has no default download and needs a file or URL. */
+export function writeReleaseFiles(folder: string, { version, stamp, repository }: Release): string {
+  const downloads = repository === null ? null : `${repository}/releases/download/v${version}`
+  const template = downloads === null ? '' : `'${downloads}/steward-lxc_${version}%2B${stamp}'`
+  for (const name of ['install.sh', 'update.sh']) {
+    const text = readFileSync(join(scripts, name), 'utf8').replace(/^release=$/m, `release=${template}`)
+    writeFileSync(join(folder, name), text)
+  }
+  writeChecksums(folder)
+  const keys = news.find((entry) => entry.version === version)?.keys ?? []
+  const lists = [english, chinese].map((texts) => keys.map((key) => `- ${texts[key]}`).join('\n'))
+  const install = `In the shell of a Proxmox VE node:\n\n\`\`\`sh\ncurl -fLO ${downloads}/install.sh && sh install.sh\n\`\`\``
+  return [...lists, ...(downloads === null ? [] : [install])].join('\n\n---\n\n')
+}
+
+if (import.meta.main) {
+  const [, , folder] = process.argv
+  if (folder === undefined) throw new Error('Name the folder with the packages.')
+  console.log(writeReleaseFiles(folder, readRelease()))
+}
