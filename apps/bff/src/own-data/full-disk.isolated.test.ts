@@ -1,9 +1,10 @@
+import type * as fs from 'node:fs'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import SQLite from 'better-sqlite3'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { openBoardWorld } from '../boards/testing.ts'
-import { saveTarget } from '../notifications/testing.ts'
+import { forwardIn, saveTarget } from '../notifications/testing.ts'
 import { connectionOf, openDatabase } from '../store/database.ts'
 import { databasePath } from '../store/files.ts'
 import { testFolder } from '../store/testing.ts'
@@ -12,8 +13,8 @@ import { eventually } from '../testing/steward.ts'
 
 const disk = vi.hoisted(() => ({ isFull: false }))
 vi.mock('node:fs', async (original) => {
-  const real = await original<typeof import('node:fs')>()
-  const statfsSync = (path: string) => ({ ...real.statfsSync(path), ...(disk.isFull && { bavail: 0, bfree: 0 }) })
+  const real = await original<typeof fs>()
+  const statfsSync = (path: string) => Object.assign(real.statfsSync(path), disk.isFull ? { bavail: 0, bfree: 0 } : {})
   return { ...real, statfsSync }
 })
 
@@ -56,10 +57,15 @@ test('with a full disk users sign in and look, writes name the cause, and one no
   })
   expect(await browser.get('/readyz')).toEqual({ status: 503, text: expect.stringContaining('is full') })
   const alerts = () => received.filter((body) => body.includes('has no free space'))
-  await eventually(() => alerts().length > 0, 'the notification')
+  const later = (isDone: () => boolean | Promise<boolean>, what: string) =>
+    eventually(async () => {
+      await forwardIn(world, 1)
+      return isDone()
+    }, what)
+  await later(() => alerts().length > 0, 'the notification')
 
   disk.isFull = false
-  await eventually(async () => (await browser.call('listNotifications')).length > 0, 'its record')
+  await later(async () => (await browser.call('listNotifications')).length > 0, 'its record')
   expect(alerts()).toHaveLength(1)
   const sqlite = new SQLite(databasePath(world.steward), { readonly: true })
   expect(sqlite.prepare('select count(*) from sessions').pluck().get()).toBe(

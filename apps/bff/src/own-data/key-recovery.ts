@@ -24,7 +24,7 @@ export type KeyRecovery = {
   /** Printed in the terminal: it proves access to the machine. */
   code: string
   /** Resolves when the key is back or has been replaced. */
-  resolved(): Promise<void>
+  resolved: () => Promise<void>
 }
 
 const checkEveryMs = 2000

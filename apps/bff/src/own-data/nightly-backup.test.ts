@@ -82,6 +82,16 @@ test('a share that is not mounted is reported, also after a restart, and tried a
   expect(readFileSync(join(folder, files()[0] ?? ''))).toEqual(first)
 })
 
+test('a backup that does not end within an hour counts as failed', async () => {
+  const { start, pass } = await setUp()
+  const nightly = await start()
+  const writing = nightly.setPassword(password)
+  pass(1)
+  expect(nightly.failure()?.message).toContain('does not respond')
+  await writing
+  expect(nightly.failure()).toBeNull()
+})
+
 test.each([
   ['stays right', 0, [24, 48, 72]],
   ['jumps ten days ahead', 240, [24, 48, 72]],

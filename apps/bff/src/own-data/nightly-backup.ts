@@ -34,6 +34,9 @@ type State = { id: string; failure: NightlyBackup['failure'] }
 
 const passwordKey = 'backup-password'
 const retryMs = 3_600_000
+/** After this long, the folder counts as hanging: for a backup, and for the page. */
+const writeLimitMs = 3_600_000
+const readLimitMs = 10_000
 
 /** Steward's backup of itself. Only asynchronous calls touch the folder, which may be a share that hangs. */
 export async function createNightlyBackups({ clock, log, database, seal, config }: Deps): Promise<NightlyBackups> {
@@ -46,6 +49,32 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
   /** Null until the folder has been read. */
   let last: { atMs: number; monotonicMs: number | null } | 'none' | null = null
   let failedMs: number | null = null
+  let busySince: { at: number; monotonicMs: number } | null = null
+  let reading: Promise<Pick<NightlyBackup, 'copies' | 'isOnDataDisk'>> | null = null
+
+  const inTurn = (work: () => Promise<void>) =>
+    turns.add(() => {
+      busySince = { at: seconds(clock), monotonicMs: clock.monotonic() }
+      return work().finally(() => (busySince = null))
+    })
+
+  function currentFailure(): State['failure'] {
+    if (busySince === null || clock.monotonic() - busySince.monotonicMs < writeLimitMs) return state.failure
+    return {
+      at: busySince.at,
+      problem: 'other',
+      message: `The folder ${folder.path} does not respond. Check its mount.`,
+    }
+  }
+
+  /** One read at a time: each call that hangs takes one of Node's few threads. */
+  async function readFolder() {
+    const read = async () => ({ copies: await copies(), isOnDataDisk: await isOnDataDisk() })
+    reading ??= read().finally(() => (reading = null))
+    const done = new AbortController()
+    const late = clock.sleep(readLimitMs, done.signal).then(() => ({ copies: [], isOnDataDisk: false }))
+    return Promise.race([reading, late]).finally(() => done.abort())
+  }
 
   async function setFailure(failure: State['failure']) {
     if (failure === null && state.failure === null) return
@@ -93,21 +122,20 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
     read: async () => ({
       isOn: password !== null,
       folder: folder.path,
-      isOnDataDisk: await isOnDataDisk(),
-      copies: await copies(),
-      failure: state.failure,
+      ...(await readFolder()),
+      failure: currentFailure(),
     }),
-    failure: () => state.failure,
+    failure: currentFailure,
     setPassword: (next) =>
-      turns.add(async () => {
+      inTurn(async () => {
         await stored.save(state)
         await saveText(database, passwordKey, next === null ? null : seal.seal(next, passwordKey))
         password = next
         await (next === null ? setFailure(null) : run())
       }),
-    runNow: () => turns.add(run),
+    runNow: () => inTurn(run),
     runIfDue: () =>
-      turns.add(async () => {
+      inTurn(async () => {
         if (password !== null && (await isDue())) await run()
       }),
   }

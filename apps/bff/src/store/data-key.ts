@@ -1,10 +1,9 @@
-import { existsSync } from 'node:fs'
-import { chmod, copyFile } from 'node:fs/promises'
+import { chmod } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { MissingKey } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
 import { inFolder } from './file-errors.ts'
-import { databasePath, keyPath, replaceContent, unusedName, type Place } from './files.ts'
+import { databasePath, keyPath, replaceContent, setAside, unusedName, type Place } from './files.ts'
 import { discardUnreadable } from './lost-secrets.ts'
 import { keyText, newKey, readKey, sealWith } from './seal.ts'
 import { opensSecrets, sealedValues, unreadableValues } from './sealed-values.ts'
@@ -34,7 +33,7 @@ export async function startWithNewKey(place: Place, sqlite: SQLite.Database): Pr
   const key = isKept ? present : newKey()
   if (!isKept)
     await inFolder(dirname(file), async () => {
-      if (existsSync(file)) await copyFile(file, unusedName(`${file}.replaced`))
+      await setAside(file, '.replaced')
       await replaceContent(file, keyText(key))
     })
   await inFolder(place.dataDir, async () => {

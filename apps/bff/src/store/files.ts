@@ -22,7 +22,8 @@ export async function moveFile(from: string, to: string): Promise<void> {
 export async function syncFolder(folder: string): Promise<void> {
   try {
     const handle = await open(folder)
-    await handle.sync().finally(() => handle.close())
+    await handle.sync().catch(() => undefined)
+    await handle.close()
   } catch {
     // Windows and some network file systems cannot do this.
   }
@@ -56,6 +57,11 @@ export function unusedName(name: string): string {
     const candidate = count === 1 ? name : `${name}-${count}`
     if (!existsSync(candidate)) return candidate
   }
+}
+
+/** Renames a file, if it exists, to an unused name with this ending. */
+export async function setAside(file: string, ending: string): Promise<void> {
+  if (existsSync(file)) await rename(file, unusedName(file + ending))
 }
 
 /** An administrator runs commands as root, and a service with its own user must be able to use the files. */

@@ -1,4 +1,6 @@
+import type * as crypto from 'node:crypto'
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import type * as files from 'node:fs/promises'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { expect, test, vi } from 'vitest'
@@ -16,7 +18,7 @@ import { writeBackup } from './write-backup.ts'
 const hook = vi.hoisted(() => ({ onStep: (): void => {} }))
 
 vi.mock('node:fs/promises', async (original) => {
-  const real = await original<typeof import('node:fs/promises')>()
+  const real = await original<typeof files>()
   async function* halting(chunks: AsyncIterable<Buffer>) {
     let isFirst = true
     for await (const chunk of chunks) {
@@ -43,7 +45,7 @@ vi.mock('node:fs/promises', async (original) => {
 
 // Deriving the key is slow on purpose, and would be most of these tests.
 vi.mock('node:crypto', async (original) => {
-  const real = await original<typeof import('node:crypto')>()
+  const real = await original<typeof crypto>()
   const scrypt = (password: string, salt: Buffer, length: number, done: (error: Error | null, key: Buffer) => void) =>
     real.scrypt(password, salt, length, { N: 2 }, done)
   return { ...real, scrypt }

@@ -1,5 +1,4 @@
-import { existsSync } from 'node:fs'
-import { copyFile, rm } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { DataRollback } from '@steward/contracts'
 import SQLite from 'better-sqlite3'
@@ -11,8 +10,8 @@ import {
   keyPath,
   moveFile,
   removeQuietly,
+  setAside,
   syncFolder,
-  unusedName,
   writePrivate,
   type Place,
 } from './files.ts'
@@ -90,12 +89,14 @@ async function stageKey(place: Place, key: Buffer) {
   await rm(staged, { force: true })
   await writePrivate(staged, keyText(key))
   await giveToOwner(staged, place.dataDir)
+  // If a file without a usable key cannot be moved, as a mounted one, this shows before the database is replaced.
+  if (typeof readKey(keyPath(place)) === 'string') await setAside(keyPath(place), '.before-restore')
   await syncFolder(dirname(staged))
 }
 
 async function useStagedKey(place: Place) {
   const file = keyPath(place)
-  if (existsSync(file)) await copyFile(file, unusedName(`${file}.before-restore`))
+  await setAside(file, '.before-restore')
   await moveFile(stagedKeyPath(place), file)
 }
 
@@ -104,6 +105,7 @@ export async function finishRestore(place: Place, sqlite: SQLite.Database): Prom
   const staged = readKey(stagedKeyPath(place))
   if (staged === 'missing') return
   const opens = (key: Buffer | string) => typeof key !== 'string' && opensSecrets(sqlite, sealWith(key))
-  if (opens(staged) && !opens(readKey(keyPath(place)))) await useStagedKey(place)
+  if (opens(staged) && !opens(readKey(keyPath(place))))
+    await inFolder(dirname(keyPath(place)), () => useStagedKey(place))
   else await removeQuietly(stagedKeyPath(place))
 }

@@ -47,7 +47,7 @@ export const ownData = {
   'how-docker': 'Run these in the directory of the compose file. Copy a file from outside the container there first.',
   'where-service': 'On Debian or Ubuntu',
   'how-service': 'Run these as root on the server, in the directory that holds the file',
-  'where-shell': 'Elsewhere',
+  'where-shell': 'With npm, an archive or a clone',
   'how-shell':
     'Stop Steward, run this in the directory that holds the file, and start Steward again. Home Assistant restores only its own backups of Steward.',
   rollback: 'Data rolled back',

@@ -45,7 +45,7 @@ export const ownData = {
   'how-docker': '在 compose 文件所在的目录中运行。如果文件在容器之外，请先将其复制到该目录。',
   'where-service': '在 Debian 或 Ubuntu 上',
   'how-service': '在服务器上以 root 身份，在文件所在的目录中运行',
-  'where-shell': '其他环境',
+  'where-shell': '使用 npm、压缩包或克隆的仓库',
   'how-shell':
     '停止 Steward，在文件所在的目录中运行此命令，然后重新启动 Steward。Home Assistant 只能还原其自身创建的 Steward 备份。',
   rollback: '数据已回滚',
