@@ -52,13 +52,11 @@ export async function createOwnData(deps: Deps) {
 
   async function checkTasks(cluster: Cluster) {
     const poller = cluster.sharedPoller()
-    // A list from before the start says nothing about the rollback that caused it.
-    if (!poller || poller.facts().connection.state !== 'connected' || poller.picture().tasks.size === 0) return
+    if (!poller?.facts().parts.some(({ part, readAt }) => part === 'tasks' && readAt !== null)) return
     await rollbacks.checkTasks({
       id: cluster.record.id,
       tasks: [...poller.picture().tasks.values()],
-      isOwnGuest: (vmid) =>
-        poller.gathered().facts.guestConfigs.read.has(vmid) ? String(findSelf(poller).vmid) === vmid : null,
+      ownVmid: findSelf(poller).vmid,
     })
   }
 

@@ -49,13 +49,12 @@ async function start(dataDir: string, at: number) {
 const tasksOf = (...tasks: [subject: string, startedAt: number, state?: 'failed'][]): ClusterTasks => ({
   id: 'home',
   tasks: tasks.map(([subject, startedAt, state = 'ok' as const]) => ({
-    id: `${subject}:${startedAt}`,
     type: 'vzrollback',
     subject,
     startedAt,
     state,
   })),
-  isOwnGuest: (vmid) => vmid === '120',
+  ownVmid: 120,
 })
 
 test('after a snapshot rollback a tablet is asked to pair again, without a warning about its key', async () => {

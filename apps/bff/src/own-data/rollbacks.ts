@@ -9,9 +9,9 @@ import { jsonSetting } from '../store/settings.ts'
 /** The recent tasks of one cluster. */
 export type ClusterTasks = {
   id: string
-  tasks: readonly Pick<TaskRow, 'id' | 'type' | 'subject' | 'state' | 'startedAt'>[]
-  /** Whether Steward runs in this guest; null while its configuration has not been read. */
-  isOwnGuest(vmid: string): boolean | null
+  tasks: readonly Pick<TaskRow, 'type' | 'subject' | 'state' | 'startedAt'>[]
+  /** The guest in which Steward runs; null if none is known yet. */
+  ownVmid: number | null
 }
 
 /** Notices that Steward's data has gone back in time. A snapshot reverts every file, so the evidence is outside. */
@@ -44,7 +44,6 @@ export async function createRollbacks({ clock, log, database, note, unpairDevice
   const storedAtStart = lastStoredAt(connectionOf(database))
   /** A rollback that a device has revealed to this process, and no task has explained yet. */
   let unexplained: DataRollback | null = null
-  const otherGuestsTasks = new Set<string>()
 
   async function record(rollback: DataRollback) {
     last = rollback
@@ -81,13 +80,12 @@ export async function createRollbacks({ clock, log, database, note, unpairDevice
       const seenAt = await seen.read()
       const tasks = cluster.tasks.filter(({ type }) => taskTypes.has(type))
       if (seenAt === null) return seen.save(Math.max(0, ...tasks.map((task) => task.startedAt)))
-      const own = tasks.filter((task) => {
-        const hasSucceeded = task.state === 'ok' || task.state === 'warnings'
-        if (!hasSucceeded || task.startedAt <= seenAt || otherGuestsTasks.has(task.id)) return false
-        const isOwn = cluster.isOwnGuest(task.subject)
-        if (isOwn === false) otherGuestsTasks.add(task.id)
-        return isOwn === true
-      })
+      const own = tasks.filter(
+        (task) =>
+          task.subject === cluster.ownVmid?.toString() &&
+          task.startedAt > seenAt &&
+          (task.state === 'ok' || task.state === 'warnings'),
+      )
       if (own.length === 0) return
       const taskAt = Math.max(...own.map((task) => task.startedAt))
       await noteTask(taskAt)
