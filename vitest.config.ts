@@ -41,6 +41,7 @@ export default defineConfig(({ mode }) => ({
     // No test measures time; this only ends one that hangs.
     testTimeout: 300_000,
     hookTimeout: 300_000,
+    expect: { poll: { timeout: 60_000, interval: 20 } },
     // A process of its own for each file would take longer to start than most of them to run.
     isolate: false,
     projects: [

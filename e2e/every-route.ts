@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test'
+import type { Page, Request } from '@playwright/test'
 import axe, { type RunOptions } from 'axe-core'
 import { fill, homeLab, routes } from './routes.ts'
 import { expect } from './world.ts'
@@ -10,6 +10,7 @@ export async function onEveryRoute(
   { place = homeLab, only = routes }: { place?: typeof homeLab; only?: readonly string[] } = {},
 ) {
   const values = { ...place, task: await latestTask(page, place.cluster) }
+  const loaded = followRequests(page)
   let before = ''
   for (const route of only) {
     const path = fill(route, values)
@@ -19,10 +20,38 @@ export async function onEveryRoute(
     if (isNear) await page.evaluate(leaveFor, path)
     else await page.goto(path)
     await expect(page.locator('h1:not([data-left])'), path).toBeVisible()
-    // Until the page's first requests have succeeded or failed.
-    await page.waitForTimeout(700)
+    await loaded()
     await check(path)
   }
+}
+
+/** Returns a function that waits until the page's requests have ended and their answers have led to no further ones. */
+function followRequests(page: Page): () => Promise<void> {
+  const pending = new Set<Request>()
+  let started = 0
+  page.on('request', (request) => {
+    if (request.resourceType() === 'eventsource') return
+    if (request.isNavigationRequest()) pending.clear()
+    started += 1
+    pending.add(request)
+  })
+  page.on('requestfinished', (request) => pending.delete(request))
+  page.on('requestfailed', (request) => pending.delete(request))
+  return () =>
+    expect
+      .poll(
+        async () => {
+          if (pending.size > 0) return [...pending].map((request) => request.url())
+          const before = started
+          const isBusy = await page.evaluate(async () => {
+            await new Promise((done) => requestIdleCallback(() => requestAnimationFrame(done)))
+            return document.querySelector('[aria-busy=true]') !== null
+          })
+          return isBusy || started > before ? ['a section that is loading'] : []
+        },
+        { intervals: [30] },
+      )
+      .toEqual([])
 }
 
 async function latestTask(page: Page, cluster: string): Promise<string> {

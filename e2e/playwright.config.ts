@@ -18,15 +18,13 @@ export default defineConfig({
   fullyParallel: true,
   // Some workers are always waiting for a simulated cluster.
   workers: 5,
-  // Tests that fail only beside others are listed as flaky, and do not hide other effects of a change.
-  retries: process.env['CI'] ? 1 : 0,
+  retries: 0,
   forbidOnly: Boolean(process.env['CI']),
   timeout: 180_000,
   expect: { timeout: 20_000 },
   reporter: [['list']],
   outputDir: 'test-results',
   use: {
-    trace: 'on-first-retry',
     locale: 'en-GB',
     timezoneId: zoneAtNoon,
     reducedMotion: 'reduce',

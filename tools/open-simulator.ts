@@ -1,4 +1,4 @@
-import { type Ready, type Simulator, startSimulator } from './start-simulator.ts'
+import { type Ready, type Simulator, simulatorsInUse, startSimulator } from './start-simulator.ts'
 
 /** Stopped simulators, by the options that only a new process can change. */
 const idle = new Map<string, Simulator[]>()
@@ -15,6 +15,7 @@ export async function openSimulator(args: readonly string[] = []): Promise<Simul
     ? { ...free, ...(await free.ask<Ready>('/scenario', { name: scenario, speed: Number(speed), quiet })) }
     : await startSimulator(args)
   if (free) await simulator.ask('/requests/reset', {})
+  simulatorsInUse.set(simulator.control, simulator)
   let isStopped = false
   return {
     ...simulator,
@@ -22,6 +23,9 @@ export async function openSimulator(args: readonly string[] = []): Promise<Simul
       // If it were released twice, two tests would get it at once.
       if (isStopped) return
       isStopped = true
+      simulatorsInUse.delete(simulator.control)
+      // Its world would go on using the processor.
+      await simulator.ask('/time/stop', {})
       idle.set(kind, [...(idle.get(kind) ?? []), simulator])
     },
   }

@@ -20,6 +20,9 @@ export type Simulator = Ready & {
   stop(): Promise<void>
 }
 
+/** By control address. Tests advance their time together with the server's. */
+export const simulatorsInUse = new Map<string, Simulator>()
+
 /** Starts the simulator as a process, for tests, benchmarks and the demo. */
 export async function startSimulator(args: readonly string[] = []): Promise<Simulator> {
   const script = join(import.meta.dirname, '../packages/pve-simulator/src/main.ts')
@@ -53,17 +56,20 @@ export async function startSimulator(args: readonly string[] = []): Promise<Simu
     if (!response.ok) throw new Error(`${path}: ${response.status} ${text}`)
     return parseAs<T>(text)
   }
-  return {
+  const simulator: Simulator = {
     ...ready,
     ask,
     event: (type, values) => ask('/event', { type, ...values }),
     advance: (seconds) => ask('/time/advance', { seconds }),
     async stop() {
+      simulatorsInUse.delete(control)
       isWanted = false
       child.kill('SIGTERM')
       await ended
     },
   }
+  simulatorsInUse.set(control, simulator)
+  return simulator
 }
 
 /** The control port belongs to the simulator; callers name the type that they expect. */

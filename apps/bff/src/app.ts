@@ -16,6 +16,8 @@ export type Steward = {
   terminal: TerminalCode
   /** The work of each minute: renews tickets and rights, ends sessions. */
   keepAlive(): Promise<void>
+  /** A chore or a notification is in progress. */
+  isBusy(): boolean
   close(): Promise<void>
 }
 
@@ -39,6 +41,7 @@ export async function buildApp(deps: AppDeps): Promise<Steward> {
     door: parts.door,
     terminal: parts.terminal,
     keepAlive: () => signIn.keepAlive(),
+    isBusy: () => chores.isBusy() || notifications.notifier.isBusy(),
     async close() {
       chores.stop()
       await app.close()

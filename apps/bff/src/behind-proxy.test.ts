@@ -13,7 +13,7 @@ import { openSimulator } from '../../../tools/open-simulator.ts'
 import type { Simulator } from '../../../tools/start-simulator.ts'
 import { issue, makeRoot } from './certificate/authority.ts'
 import { freePort } from './testing/listen.ts'
-import { environmentOf, eventually, startSteward, type TestSteward } from './testing/steward.ts'
+import { environmentOf, startSteward, waitForProgram, type TestSteward } from './testing/steward.ts'
 
 const required = (process.env['STEWARD_REQUIRE'] ?? '').split(',')
 const manual = readFileSync(join(import.meta.dirname, '../../../docs/running.md'), 'utf8')
@@ -98,7 +98,7 @@ describe.each(proxies)('behind $program', ({ program, file, start }) => {
       const proxy = await freePort()
       const server: ChildProcess = start(file ?? program, own, { steward: port, proxy })
       onTestFinished(() => void server.kill())
-      await eventually(() => answers(proxy), program)
+      await waitForProgram(() => answers(proxy), program)
       const cookies: string[] = []
       const encodings = new Map<string, string | undefined>()
       const headers = () => ({

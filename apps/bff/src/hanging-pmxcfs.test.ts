@@ -9,10 +9,12 @@ import {
   eventually,
   factsOf,
   guestsOf,
+  idle,
   startSteward,
   type Browser,
   type TestSteward,
 } from './testing/steward.ts'
+import { step } from './testing/time.ts'
 
 type World = { simulator: Simulator; steward: TestSteward; cluster: string; node: string; browsers: readonly Browser[] }
 
@@ -30,7 +32,7 @@ async function look(world: World, vmid: number) {
     // Requests of a page that was left are cancelled.
     for (const browser of browsers)
       for (const path of paths) void browser.get(`/api/clusters/${cluster}/pve/nodes/${node}/${path}`)
-    await new Promise((done) => setTimeout(done, 500))
+    for (let steps = 0; steps < 10; steps += 1) await step()
     steward.clock.jump(4.5)
     for (const [name, count] of Object.entries(await blockedOn(world))) most[name] = Math.max(most[name] ?? 0, count)
   }
@@ -69,7 +71,7 @@ test.each([
     const { hash } = await root.call('planRun', { params, body: { runbook: 'guest-power', input } })
 
     // Cluster-wide readings are sent together, a moment after one of them was answered.
-    await new Promise((done) => setTimeout(done, 300))
+    await idle()
     // People are using their pages.
     for (const browser of [root, auditor])
       for (const path of ['status', 'services', 'storage'])

@@ -22,7 +22,12 @@ function run(
   env: Record<string, string>,
 ): Promise<{ code: number | null; output: string; stop(): Promise<number | null> }> {
   const child = spawn(process.execPath, [join(import.meta.dirname, 'main.ts')], {
-    env: { PATH: process.env['PATH'] ?? '', STEWARD_LOG_LEVEL: 'warn', ...env },
+    env: {
+      PATH: process.env['PATH'] ?? '',
+      NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
+      STEWARD_LOG_LEVEL: 'warn',
+      ...env,
+    },
   })
   let output = ''
   const ended = new Promise<number | null>((done) => child.once('exit', done))

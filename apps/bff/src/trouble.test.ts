@@ -9,6 +9,7 @@ import {
   eventually,
   factsOf,
   guestsOf,
+  passTime,
   startSteward,
   type Browser,
   type TestSteward,
@@ -19,21 +20,14 @@ let steward: TestSteward
 let root: Browser
 const cluster = 'cluster'
 
-/** Advances PVE's and Steward's time together. */
-async function pass(seconds: number) {
-  await simulator.advance(seconds)
-  steward.clock.jump(seconds)
-}
-/** Advances the time in steps, each long enough for pending requests on a busy machine. */
+const pass = (seconds: number) => passTime({ simulator, steward }, seconds)
+/** Lets up to two minutes pass. Calls that hang need seconds of real time between the jumps. */
 async function inTime(isSo: () => Promise<boolean>, what: string) {
-  for (let step = 0; step < 12; step += 1) {
+  for (let jumps = 0; jumps < 12; jumps += 1) {
     await pass(10)
-    for (let tries = 0; tries < 40; tries += 1) {
-      if (await isSo()) return
-      await new Promise((done) => setTimeout(done, 100))
-    }
+    if (await eventually(isSo, what, 80).catch(() => false)) return
   }
-  throw new Error(`waited in vain for ${what}`)
+  throw new Error(`timed out waiting for ${what}`)
 }
 const requests = async () => (await simulator.ask<{ total: number }>('/requests')).total
 const nodeRow = async (name: string) =>
@@ -89,7 +83,6 @@ describe('when PVE does not answer', () => {
     const before = await requests()
     for (let minute = 0; minute < 10; minute += 1) {
       await pass(60)
-      await new Promise((done) => setTimeout(done, 150))
     }
     expect((await requests()) - before).toBeLessThan(40)
     expect(steward.log().split('\n').length - lines).toBeLessThan(20)
@@ -151,7 +144,6 @@ describe('when PVE does not answer', () => {
     await simulator.event('pvestatd-stop', { node: 'birch' })
     for (let step = 0; step < 7; step += 1) {
       await pass(10)
-      await new Promise((done) => setTimeout(done, 200))
     }
     await eventually(async () => (await nodeRow('birch'))?.stalledSince, 'birch to be stalled')
     expect((await nodeRow('birch'))?.state).toBe('online')
@@ -171,7 +163,6 @@ test('a changed certificate stops the reading until it is confirmed', async () =
   expect(facts.connection.seen).not.toBe(facts.connection.pinned)
   const before = await requests()
   await pass(60)
-  await new Promise((done) => setTimeout(done, 300))
   expect(await requests()).toBe(before)
   const node = simulator.nodes[0]
   const wanted = { host: node?.host ?? '', port: node?.port ?? 0, fingerprint: facts.connection.seen }
@@ -252,7 +243,6 @@ test('a revoked token causes one clear message and few attempts', async () => {
   const before = await requests()
   for (let minute = 0; minute < 5; minute += 1) {
     await pass(60)
-    await new Promise((done) => setTimeout(done, 150))
   }
   expect((await requests()) - before).toBeLessThan(12)
 })

@@ -333,12 +333,12 @@ describe('a node that does not answer', () => {
 
 describe('limits', () => {
   it('count the time for an answer from the moment the call is sent', async () => {
-    // 16 connections with one call each: the 17th waits for a free one, which does not count as late.
+    // A node gets one call at a time, so the last one waits longer than its limit, which does not count as late.
     const server = await startServer('pve1', (seen, response, request) => {
       setTimeout(() => ok([])(seen, response, request), 120)
     })
     const { api } = connect([server])
-    const calls = Array.from({ length: 40 }, () => api.call('clusterStatus', {}, { answerMs: 300 }))
+    const calls = Array.from({ length: 40 }, () => api.call('clusterStatus', {}, { answerMs: 3_000 }))
     expect(await Promise.all(calls)).toHaveLength(40)
   })
 

@@ -209,7 +209,7 @@ export class Simulator {
       return listener
     } catch (error) {
       const isTaken = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE'
-      // Another simulator took it while this node was off.
+      // Another program took it while this node was off.
       if (isTaken && known && this.#firstPort === 0) return this.#openNode(world, node, { known: undefined, index })
       if (isTaken)
         throw new UsageError(

@@ -6,6 +6,7 @@ import { openWorld, type RunWorld } from '../runs/testing.ts'
 import { listen } from '../testing/listen.ts'
 import type { TypedTarget } from './targets.ts'
 import { choices, saveTarget } from './testing.ts'
+import { passTime } from '../testing/steward.ts'
 
 let world: RunWorld
 let server: Server
@@ -61,11 +62,7 @@ async function inTime(isSo: () => boolean, what: string) {
   for (let step = 0; step < 60 && !isSo(); step += 1) await pass(10)
   if (!isSo()) throw new Error(`waited in vain for ${what}`)
 }
-async function pass(seconds: number) {
-  await world.simulator.advance(seconds)
-  world.steward.clock.jump(seconds)
-  await new Promise((done) => setTimeout(done, 300))
-}
+const pass = (seconds: number) => passTime(world, seconds)
 
 test('a message links to Steward after a person has used an address that other devices can open', async () => {
   const linkNow = async () => {

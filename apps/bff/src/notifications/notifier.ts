@@ -24,6 +24,7 @@ export type Notifier = {
   fates(): Promise<ProblemGroup[]>
   /** Resolves when all messages under way have ended. */
   settled(): Promise<void>
+  isBusy(): boolean
   stop(): Promise<void>
 }
 
@@ -305,6 +306,7 @@ export async function createNotifier({
     },
     fates,
     settled,
+    isBusy: () => atWork.size > 0,
     async stop() {
       recipients = []
       // Messages that are accepted within this time are not sent again after the start.

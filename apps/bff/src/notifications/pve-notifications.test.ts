@@ -2,7 +2,7 @@ import type { AddressInfo } from 'node:net'
 import { pveNotificationsPath } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
-import { callAsRoot, eventually } from '../testing/steward.ts'
+import { callAsRoot, eventually, passTime } from '../testing/steward.ts'
 
 let world: RunWorld
 let url: string
@@ -23,11 +23,7 @@ const rowsOf = async (rule: string) =>
     (row) => row.rule === rule && row.state !== 'resolved',
   )
 const sources = () => world.root.call('listPveSources')
-async function pass(seconds: number) {
-  await world.simulator.advance(seconds)
-  world.steward.clock.jump(seconds)
-  await new Promise((done) => setTimeout(done, 300))
-}
+const pass = (seconds: number) => passTime(world, seconds)
 
 const mail = {
   title: 'SMART error (Health) detected on host: ash',

@@ -65,7 +65,8 @@ async function setUp({ watched = true } = {}) {
     onHistory() {},
     restored: null,
   })
-  const settled = () => new Promise((done) => setTimeout(done, 5))
+  // PVE's answers are resolved promises, so one turn of the event loop finishes all work.
+  const settled = () => new Promise((done) => setImmediate(done))
   /** How often the status of the cluster is read while this many seconds pass. */
   async function readIn(seconds: number) {
     asked.length = 0

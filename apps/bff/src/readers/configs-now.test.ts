@@ -21,7 +21,7 @@ test('a slow answer from before a change does not replace a newer one', async ()
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- as above
   } as unknown as Parameters<typeof createConfigsNow>[0])
   const before = configs.read()
-  await new Promise((done) => setTimeout(done, 10))
+  await new Promise((done) => setImmediate(done))
   configs.noteWritten('101')
   await configs.read()
   slow.resolve(line('ip=dhcp'))

@@ -2,7 +2,7 @@ import { newStep, type RunRecord } from '@steward/runbooks'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDatabase } from '../store/database.ts'
 import { runStore } from '../store/runs.ts'
-import { eventually, guestsOf, testClock } from '../testing/steward.ts'
+import { eventually, guestsOf, passTime, testClock } from '../testing/steward.ts'
 import { createRootTickets } from './root-tickets.ts'
 import { cluster, openWorld, params, pressKey, type RunWorld } from './testing.ts'
 
@@ -71,12 +71,14 @@ test('taking over a run that waits for a person sends nothing', async () => {
   const lena = world.steward.browser()
   await lena.signIn(cluster, 'lena@pve')
   await decide(id, 'take-over', lena)
-  for (let round = 0; round < 3; round += 1) {
-    world.steward.clock.jump(10)
-    await new Promise((done) => setTimeout(done, 150))
-  }
+  // The executor looks at waiting runs every few seconds.
+  for (let round = 0; round < 3; round += 1) await passTime(world, 10)
   expect(await world.read(id)).toMatchObject({ state: 'needs-attention', user: 'lena@pve' })
   expect(await stopsOf(vmid)).toBe(0)
+  // The same run does send the stop once she asks for it, so the executor was able to.
+  await decide(id, 'retry', lena)
+  await world.settled(id)
+  expect(await stopsOf(vmid)).toBe(1)
 })
 
 test('a run that waits for a person blocks no other, and continues only when the guest is free', async () => {

@@ -103,7 +103,7 @@ export async function openRig(simulator: Simulator, one: Case): Promise<Rig> {
   if (one.prepare) await simulator.advance(5)
   const { nodes: all } = await simulator.ask<Simulator>('/state')
   const nodes = one.joins === undefined ? all : all.slice(0, 1)
-  const clock = hurriedClock()
+  const clock = hurriedClock(simulator)
   const connection = await connectTo(simulator, JSON.stringify([one.scenario, one.pve, nodes]), nodes)
   connection.clock = clock
   const { transport, auth } = connection
@@ -146,16 +146,19 @@ export function wayFor({ user, api, nodes: [first], clock, source, rights }: Way
   }
 }
 
-/** Shortens waits, so that time passes as fast as in the simulated world. */
-export function hurriedClock(): Clock {
+/** A sleep lasts at most this long in the simulator, whose durations are shortened too. */
+const longestSleepMs = 40
+
+/** A clock whose sleeps advance the simulated world instead of waiting for it. */
+export function hurriedClock(simulator: Simulator): Clock {
   let ahead = 0
   return {
     now: () => systemClock.now() + ahead,
     monotonic: () => systemClock.monotonic() + ahead,
     async sleep(ms, signal) {
-      const real = Math.min(ms, 40)
-      await systemClock.sleep(real, signal)
-      ahead += Math.max(0, ms - real)
+      if (signal?.aborted) return
+      await simulator.advance(Math.min(ms, longestSleepMs) / 1000)
+      ahead += ms
     },
   }
 }

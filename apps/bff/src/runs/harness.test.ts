@@ -16,12 +16,10 @@ const dispatcher = join(import.meta.dirname, '../channel/steward-dispatch.sh')
 const simulators: Simulator[] = []
 const free: Simulator[] = []
 const waiting: ((simulator: Simulator) => void)[] = []
-// A trial mostly waits for its simulated world, so several run at the same time, each in its own world.
+// Each trial needs a world of its own. More processes would spend more on warming up than they save.
 beforeAll(async () => {
   simulators.push(
-    ...(await Promise.all(
-      [0, 1, 2, 3, 4, 5, 6, 7].map(() => startSimulator(['--scenario', 'healthy', '--dispatcher', dispatcher])),
-    )),
+    ...(await Promise.all([0, 1, 2].map(() => startSimulator(['--scenario', 'healthy', '--dispatcher', dispatcher])))),
   )
   free.push(...simulators)
 })

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { step } from '../testing/time.ts'
 import { openWorld, params, pressKey, type RunWorld } from './testing.ts'
 
 /** Many simultaneous runs on 32 nodes, counted where the requests arrive. */
@@ -20,23 +21,14 @@ const tasksOf = async (type: RegExp): Promise<Task[]> =>
 
 /** Advances Steward's time as fast as the simulated one, and calls `look` after each step until it returns a value. */
 async function passing<T>(pve: () => Promise<T | null>): Promise<T> {
-  const stepMs = 100
   for (let turn = 0; turn < 1200; turn += 1) {
-    await untilIdle(stepMs)
-    world.steward.clock.jump((stepMs / 1000) * (speed - 1))
+    await step()
+    await step()
+    world.steward.clock.jump((speed - 1) / 10)
     const found = await pve()
     if (found !== null) return found
   }
-  throw new Error('waited in vain')
-}
-
-/** Each jump makes Steward read the whole cluster. On a busy machine that alone would leave no time for the runs. */
-async function untilIdle(stepMs: number) {
-  for (let waits = 0; waits < 20; waits += 1) {
-    const before = performance.eventLoopUtilization()
-    await new Promise((done) => setTimeout(done, stepMs))
-    if (performance.eventLoopUtilization(before).utilization < 0.7) return
-  }
+  throw new Error('timed out')
 }
 
 async function setAll(ids: readonly number[], state: string) {

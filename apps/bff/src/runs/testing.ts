@@ -9,6 +9,7 @@ import {
   eventually,
   guestsOf,
   startSteward,
+  testClock,
   type Browser,
   type TestClock,
   type TestSteward,
@@ -25,7 +26,7 @@ export type RunWorld = {
   /** Waits until the run has ended or needs a person. */
   settled(id: number): Promise<RunReply>
   run(runbook: string, input: unknown, more?: object): Promise<RunReply>
-  /** Restarts Steward with the same data, without any signed-in person. The clock is reset unless one is given. */
+  /** Restarts Steward with the same data, without any signed-in person. Jumps of its clock are undone unless one is given. */
   restart(clock?: TestClock): Promise<void>
   end(): Promise<void>
 }
@@ -56,6 +57,7 @@ async function connectTo(simulator: Simulator): Promise<RunWorld> {
 
   const played = { playedOutside: simulator.control }
   const steward = await startSteward(env, undefined, played)
+  let skippedSec = 0
   const world: RunWorld = {
     simulator,
     steward,
@@ -79,8 +81,11 @@ async function connectTo(simulator: Simulator): Promise<RunWorld> {
       const { id } = await world.start(runbook, input, more)
       return world.settled(id)
     },
-    async restart(clock) {
+    async restart(given) {
       await world.steward.end(true)
+      const clock = given ?? testClock()
+      skippedSec += world.steward.skippedSec()
+      if (!given) clock.jump(skippedSec)
       world.steward = await startSteward(env, world.steward.dataDir, played, clock)
       world.root = world.steward.browser()
     },

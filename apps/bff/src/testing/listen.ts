@@ -1,4 +1,5 @@
 import { createServer, type Server } from 'node:net'
+import { listen as listenOnReservedPort } from '../../../../packages/pve-simulator/src/protocol/ports.ts'
 
 /** Opens a server on a free port of this machine, and returns the port. */
 export async function listen(server: Server): Promise<number> {
@@ -8,10 +9,10 @@ export async function listen(server: Server): Promise<number> {
   return address.port
 }
 
-/** A port on which nothing listens. */
+/** A port on which nothing listens, and which no other test or outgoing connection takes. */
 export async function freePort(): Promise<number> {
   const server = createServer()
-  const port = await listen(server)
+  const port = await listenOnReservedPort(server, 0)
   await new Promise((done) => server.close(done))
   return port
 }

@@ -9,52 +9,15 @@ import { createApi, createTransport, signIn, type RawCall } from '@steward/pve-c
 import type { Simulator } from '../../../../tools/start-simulator.ts'
 import { buildApp, type Steward } from '../app.ts'
 import { openCertificate } from '../certificate/service.ts'
-import { systemClock, type Clock } from '../clock.ts'
 import { readConfig, type Config } from '../config.ts'
 import { createLog } from '../log.ts'
 import { openDatabase } from '../store/database.ts'
 import { openSeal } from '../store/seal.ts'
+import { testClock, type TestClock } from './clock.ts'
+import { servers } from './time.ts'
 
-export type TestClock = Clock & {
-  /** Lets this much time pass at once. */
-  jump(seconds: number): void
-  /** Sets the wall clock forward or back, as NTP does. No time passes. */
-  setWallClock(bySeconds: number): void
-}
-
-/** Real time with an offset that a test can move. Short waits are shortened, so that loops run often. */
-/** Waits up to this length end after at most a tenth of a second; longer ones wait for their time. */
-const shortMs = 5000
-
-export function testClock(): TestClock {
-  let offset = 0
-  const sleepers = new Set<{ untilMs: number; wake: () => void }>()
-  let wallOffset = 0
-  const monotonic = () => systemClock.monotonic() + offset
-  return {
-    now: () => Date.now() + offset + wallOffset,
-    monotonic,
-    setWallClock: (bySeconds) => void (wallOffset += bySeconds * 1000),
-    jump(seconds) {
-      offset += seconds * 1000
-      for (const { untilMs, wake } of sleepers) if (untilMs <= monotonic()) wake()
-    },
-    sleep: (ms, signal) =>
-      new Promise((done) => {
-        if (signal?.aborted) return done()
-        const sleeper = { untilMs: monotonic() + ms, wake }
-        const timer = setTimeout(wake, ms <= shortMs ? Math.min(ms, 100) : ms)
-        function wake() {
-          clearTimeout(timer)
-          sleepers.delete(sleeper)
-          signal?.removeEventListener('abort', wake)
-          done()
-        }
-        sleepers.add(sleeper)
-        signal?.addEventListener('abort', wake, { once: true })
-      }),
-  }
-}
+export { testClock, type TestClock } from './clock.ts'
+export { eventually, idle, passTime, waitForProgram } from './time.ts'
 
 export type Browser = {
   /** Calls a route as a browser would; throws with the error's body if it is refused. */
@@ -68,6 +31,8 @@ export type Browser = {
 export type TestSteward = Steward & {
   dataDir: string
   clock: TestClock
+  /** By how much waiting has advanced its clock together with the simulators'. */
+  skippedSec(): number
   log: () => string
   browser(cookie?: string): Browser
   end(keepData?: boolean): Promise<void>
@@ -95,13 +60,18 @@ export async function startSteward(
     build: 'test',
   })
   await steward.app.ready()
+  let skippedSec = 0
+  const server = { clock, isBusy: () => steward.isBusy(), onSkip: (seconds: number) => void (skippedSec += seconds) }
+  servers.add(server)
   return {
     ...steward,
     dataDir,
     clock,
+    skippedSec: () => skippedSec,
     log: () => lines.join(''),
     browser: (cookie = '') => createBrowser(steward, cookie),
     async end(keepData = false) {
+      servers.delete(server)
       await steward.close()
       if (!keepData) rmSync(dataDir, { recursive: true, force: true })
     },
@@ -187,19 +157,6 @@ export async function callAsRoot({ nodes }: Simulator, call: RawCall): Promise<v
   if (ticket.kind !== 'ticket') throw new Error(ticket.kind)
   await createApi(transport, ticket.auth).callRaw(call)
   await transport.close()
-}
-
-/** Waits until `look` returns a value. The limit is generous because this does not measure time. */
-export async function eventually<T>(
-  look: () => Promise<T | null | undefined | false> | T | null | undefined | false,
-  what: string,
-): Promise<T> {
-  for (let tries = 0; tries < 400; tries += 1) {
-    const found = await look()
-    if (found) return found
-    await new Promise((done) => setTimeout(done, 50))
-  }
-  throw new Error(`waited in vain for ${what}`)
 }
 
 export const guestsOf = async (browser: Browser, cluster: string): Promise<GuestRow[]> =>

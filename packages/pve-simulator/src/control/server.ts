@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import { isPve } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
-import { listen } from '../protocol/listener.ts'
+import { listen } from '../protocol/ports.ts'
 import type { Simulator } from '../simulator.ts'
 import { applyEvent } from './events.ts'
 import { dumpWorld } from './dump.ts'
@@ -22,6 +22,10 @@ const routes: Readonly<Record<string, Route>> = {
   'POST /time/advance': async (simulator, body) => {
     await simulator.world.scheduler.advance(numberOf(body, 'seconds') ?? 0)
     return { now: simulator.world.now() / 1000 }
+  },
+  'POST /time/stop': (simulator) => {
+    simulator.world.scheduler.stop()
+    return { ok: true }
   },
   'POST /event': (simulator, body) => applyEvent(simulator, body),
   'POST /shell': runProgram,

@@ -1,7 +1,6 @@
-import { once } from 'node:events'
 import { createServer, type Server } from 'node:https'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { Server as NetServer, Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 import { WebSocketServer } from 'ws'
@@ -13,6 +12,7 @@ import type { Certificate } from '../world/certificates.ts'
 import type { RequestLog } from '../control/request-log.ts'
 import type { Disturbances } from '../control/disturbances.ts'
 import { answer, type Answer } from './pipeline.ts'
+import { listen } from './ports.ts'
 
 export interface Surroundings {
   readonly log: RequestLog
@@ -179,22 +179,4 @@ function send(request: IncomingMessage, response: ServerResponse, result: Answer
     .replace(/[^\t\x20-\x7e\x80-\xff]/g, '')
   response.writeHead(result.status, reason, headers)
   response.end(body)
-}
-
-/**
- * Listens on this port, or on a free one if it is 0. That is below the range for outgoing connections, which might
- * otherwise take the port while the node is off.
- */
-export async function listen(server: NetServer, port: number): Promise<number> {
-  for (;;) {
-    const tried = port === 0 ? 20_000 + Math.floor(Math.random() * 12_000) : port
-    try {
-      server.listen(tried, '127.0.0.1')
-      await once(server, 'listening')
-      return tried
-    } catch (error) {
-      const isTaken = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE'
-      if (port !== 0 || !isTaken) throw error
-    }
-  }
 }

@@ -49,10 +49,13 @@ export class NodeFolder {
   constructor({ node, control, text, hostKey }: FolderOptions) {
     const bin = join(this.#folder, 'bin')
     const standIn = join(import.meta.dirname, `stand-in${extname(import.meta.filename)}`)
+    // The dispatcher clears the environment.
+    const cacheFolder = process.env['NODE_COMPILE_CACHE']
+    const cache = cacheFolder ? `export NODE_COMPILE_CACHE='${cacheFolder}'\n` : ''
     for (const program of Object.keys(programs))
       write(
         join(bin, program),
-        `#!/bin/sh\n${program === 'systemctl' ? timerUnits : ''}exec '${process.execPath}' '${standIn}' '${control}' '${node}' '${program}' "$@"\n`,
+        `#!/bin/sh\n${program === 'systemctl' ? timerUnits : ''}${cache}exec '${process.execPath}' '${standIn}' '${control}' '${node}' '${program}' "$@"\n`,
         0o755,
       )
     write(join(bin, 'logger'), '#!/bin/sh\n', 0o755)

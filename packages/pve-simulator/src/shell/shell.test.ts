@@ -44,6 +44,12 @@ async function run(node: string, command: string, { input = '', config = {} as C
   })
 }
 
+const answers = (node: string) =>
+  run(node, 'id').then(
+    () => true,
+    () => false,
+  )
+
 describe('a simulated node’s shell', () => {
   test('unlocks as PVE’s tools do: qm is silent without a lock, pct fails', async () => {
     await open('stale-locks')
@@ -188,7 +194,7 @@ describe('a simulated node’s shell', () => {
   })
 
   test('takes an unconfirmed network back by itself, also while nobody reaches the node', async () => {
-    await open('healthy', 20)
+    await open('healthy', 1)
     const node = simulator.world.node('beech')
     const digestOf = async () => /^file (\w+)$/m.exec((await run('beech', 'interfaces held')).output)?.[1] ?? ''
     const former = await digestOf()
@@ -199,10 +205,10 @@ describe('a simulated node’s shell', () => {
     const before = node.network
     Object.assign(node, { network: before.slice(0, 1), cutOff: true })
     simulator.world.onNodeChange(node)
-    await new Promise((done) => setTimeout(done, 50))
-    await expect(run('beech', 'interfaces held')).rejects.toThrow()
-    await expect.poll(() => node.cutOff, { timeout: 10_000 }).toBe(false)
-    await new Promise((done) => setTimeout(done, 50))
+    await expect.poll(() => answers('beech')).toBe(false)
+    await simulator.world.scheduler.advance(60)
+    expect(node.cutOff).toBe(false)
+    await expect.poll(() => answers('beech')).toBe(true)
     expect((await run('beech', 'interfaces held')).output).toBe(`state returned ${former} 0\nfile ${former}\n`)
     expect(node.network).toEqual(before)
 
@@ -218,7 +224,6 @@ describe('a simulated node’s shell', () => {
     const node = simulator.world.node('attic')
     node.power = 'off'
     simulator.world.onNodeChange(node)
-    await new Promise((done) => setTimeout(done, 50))
-    await expect(run('attic', 'id')).rejects.toThrow()
+    await expect.poll(() => answers('attic')).toBe(false)
   })
 })

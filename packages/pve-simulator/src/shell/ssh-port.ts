@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { createServer, type Server as NetServer } from 'node:net'
 import ssh2, { type AuthContext, type Connection, type ServerChannel } from 'ssh2'
-import { listen } from '../protocol/listener.ts'
+import { listen } from '../protocol/ports.ts'
 import { isUp, runs, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { makeKey } from './keys.ts'

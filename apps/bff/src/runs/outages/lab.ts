@@ -1,5 +1,6 @@
 import type { RunPlan, RunReply } from '@steward/contracts'
 import type { Simulator } from '../../../../../tools/start-simulator.ts'
+import { step } from '../../testing/time.ts'
 import type { Truth } from '../promises/kept.ts'
 import { cluster, params, pressKey, type RunWorld } from '../testing.ts'
 
@@ -35,8 +36,6 @@ export type Lab = RunWorld & {
 }
 
 const password = 'steward-demo'
-/** One simulated second at the speed of the worlds. */
-const tickMs = 50
 
 export const hasStopped = ({ endedAt, state }: RunReply): boolean => endedAt !== null || state === 'needs-attention'
 
@@ -56,8 +55,8 @@ export async function openLab(world: RunWorld): Promise<Lab> {
         const found = await look()
         if (found) return found
         steward.clock.jump(1)
-        // The request slows the seconds down together with a simulator that is short of processor time.
-        await Promise.all([simulator.ask('/state'), new Promise((done) => setTimeout(done, tickMs))])
+        // A step is one simulated second at the speed of the worlds.
+        await step()
       }
       return null
     },

@@ -27,7 +27,7 @@ export async function visit(simulator: Simulator, { pve, user, world }: RandomWo
 /** Signs in to the world that the simulator plays. */
 export async function enter(simulator: Simulator, user: string): Promise<Visit> {
   const { nodes, readingToken } = await simulator.ask<Simulator>('/state')
-  const clock: Clock = hurriedClock()
+  const clock: Clock = hurriedClock(simulator)
   const open = () => createTransport({ endpoints: nodes, now: () => clock.now() })
   const reading = open()
   const reader: Signed = { transport: reading, api: createApi(reading, { kind: 'token', token: readingToken }) }
