@@ -1,5 +1,6 @@
-import type { Page, Request } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import axe, { type RunOptions } from 'axe-core'
+import { followRequests } from './follow-requests.ts'
 import { fill, homeLab, routes } from './routes.ts'
 import { expect } from './world.ts'
 
@@ -23,35 +24,6 @@ export async function onEveryRoute(
     await loaded()
     await check(path)
   }
-}
-
-/** Returns a function that waits until the page's requests have ended and their answers have led to no further ones. */
-function followRequests(page: Page): () => Promise<void> {
-  const pending = new Set<Request>()
-  let started = 0
-  page.on('request', (request) => {
-    if (request.resourceType() === 'eventsource') return
-    if (request.isNavigationRequest()) pending.clear()
-    started += 1
-    pending.add(request)
-  })
-  page.on('requestfinished', (request) => pending.delete(request))
-  page.on('requestfailed', (request) => pending.delete(request))
-  return () =>
-    expect
-      .poll(
-        async () => {
-          if (pending.size > 0) return [...pending].map((request) => request.url())
-          const before = started
-          const isBusy = await page.evaluate(async () => {
-            await new Promise((done) => requestIdleCallback(() => requestAnimationFrame(done)))
-            return document.querySelector('[aria-busy=true]') !== null
-          })
-          return isBusy || started > before ? ['a section that is loading'] : []
-        },
-        { intervals: [30] },
-      )
-      .toEqual([])
 }
 
 async function latestTask(page: Page, cluster: string): Promise<string> {

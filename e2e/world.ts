@@ -95,8 +95,11 @@ type World = {
   simulator: Simulator
   /** Steward in demo mode, connected to the simulator. */
   server: Pick<Server, 'url'>
-  /** Signs in through the page and waits for the overview. */
+  /** Signs in by the API and opens this page. Loading the app costs more than most of a journey, so it is done once. */
+  openSignedIn: (page: Page, path: string, username?: string) => Promise<void>
+  /** The same for the overview. */
   signIn: (page: Page, username?: string) => Promise<void>
+  signInByForm: (page: Page, username?: string) => Promise<void>
 }
 
 export const test = base.extend<World>({
@@ -118,7 +121,20 @@ export const test = base.extend<World>({
     rmSync(dataDir, { recursive: true, force: true })
   },
   baseURL: async ({ server }, use) => use(server.url),
-  signIn: async ({ simulator }, use) => {
+  openSignedIn: async ({ simulator, scenario }, use) => {
+    await use(async (page, path, user = 'root@pam') => {
+      const password = simulator.accounts.find((account) => account.username === user)?.password
+      const [username, realm] = user.split('@')
+      const response = await page.request.post('/api/session/sign-in', {
+        headers: { 'x-steward': '1' },
+        data: { cluster: scenario, username, realm, password },
+      })
+      base.expect(response.ok(), await response.text()).toBe(true)
+      await page.goto(path)
+    })
+  },
+  signIn: async ({ openSignedIn, scenario }, use) => use((page, user) => openSignedIn(page, `/c/${scenario}`, user)),
+  signInByForm: async ({ simulator }, use) => {
     await use(async (page, username = 'root@pam') => {
       const account = simulator.accounts.find((item) => item.username === username)
       const [user = '', realm = ''] = username.split('@')

@@ -1,9 +1,19 @@
 import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
-import { defineConfig } from 'vite'
+import { defineConfig, type Rolldown } from 'vite'
 import { serviceWorker } from './service-worker-plugin.ts'
 
+/** The household board is a page of its own. */
+const pages = ['index.html', 'board.html']
 const atFirst = new Set<string>()
+
+/** Whether a page loads this module at its start. */
+function isImportedBy(page: string, id: string, context: Rolldown.ChunkingContext): boolean {
+  const modules = new Set([id])
+  for (const module of modules)
+    for (const importer of context.getModuleInfo(module)?.importers ?? []) modules.add(importer)
+  return [...modules].some((module) => module.endsWith(page))
+}
 
 export default defineConfig({
   plugins: [react(), tailwindcss(), serviceWorker()],
@@ -29,37 +39,27 @@ export default defineConfig({
     // All forms come together, with the first that is opened.
     chunkSizeWarningLimit: 500,
     rolldownOptions: {
-      // The household board is a page of its own, without the console's code.
-      input: ['index.html', 'board.html'],
+      input: pages,
       output: {
         // The first page lists them all: names would be a third of what it says, and manifest.json has them.
         chunkFileNames: 'assets/[hash].js',
         codeSplitting: {
           includeDependenciesRecursively: false,
-          // Small files that every page needs compress better as one. Those that the board also needs are separate.
           groups: [
             { name: 'react', test: /[\\/]node_modules[\\/](react|react-dom|scheduler)[\\/]|rolldown[\\/]runtime/ },
+            // What a page needs at its start compresses better as one file. The board loads none of the console's code.
             {
-              name: 'client',
-              test: /[\\/]api[\\/](client|own-path|page-cache)\.ts$|contracts[\\/]src[\\/](routes|errors)\.ts$|packages[\\/]messages[\\/]src[\\/]index\.ts$|preload-helper/,
-            },
-            {
-              name: 'router',
-              // Lists of queries come with the pages that ask them.
-              test: /[\\/]node_modules[\\/](@tanstack[\\/](?!.*(virtual|[qQ]ueries|[iI]nfiniteQuery(?!Behavior)))|use-sync-external-store)/,
-            },
-            {
-              name: 'base',
-              test: /[\\/]src[\\/](ui|messages|routes|api|facts|shell)[\\/](Button|Icon|LocaleProvider|Mark|Quote|PageHead|Failed|cx|load-texts|clean-text|paths|query|use-session|clock|newest-facts|cluster-context|PageBroken|search|RootLayout|read-session|HatchPattern|last-place|KnownCluster|read-ahead)\.tsx?$|web[\\/]src[\\/]router\.tsx$/,
+              name: (id, context) =>
+                pages
+                  .filter((page) => isImportedBy(page, id, context))
+                  .join('+')
+                  .replaceAll('.html', ''),
+              tags: ['$initial'],
+              test: /\.(m?js|tsx?)$/,
             },
             // Modules of most pages are in one file: dozens of requests for half a KiB each would take longer.
             // A dialog would bring 21 KiB of its library to every page.
             { name: 'parts', test: /[\\/](apps[\\/]web[\\/]src|packages)[\\/](?!.*Dialog)/, minShareCount: 10 },
-            // Small modules that the overview shares with a few pages: each file's imports would be larger than its code.
-            {
-              name: 'lists',
-              test: /web[\\/]src[\\/].*[\\/](storage-room|guest-counts|task-guests|state-word|own-findings|problems|FindingMark|FindingFrame|OwnTasksNote|RunsNow|Readouts)\.tsx?$/,
-            },
           ],
         },
       },

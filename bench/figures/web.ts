@@ -1,81 +1,42 @@
-import { readFileSync } from 'node:fs'
-import { get } from 'node:http'
-import { join } from 'node:path'
 import { chromium, type Browser } from '@playwright/test'
 import { findBrowser } from '../../e2e/find-browser.ts'
+import { followRequests } from '../../e2e/follow-requests.ts'
+import { entryKib, pageKib, sizeBounds } from '../../e2e/page-sizes.ts'
 import { atMost, median, type Benchmark } from '../figure.ts'
-import { root, startSteward } from '../steward-process.ts'
+import { startSteward } from '../steward-process.ts'
 import { untilLookedAt } from '../until-looked-at.ts'
 import { withWorld } from '../world.ts'
 
-const dist = join(root, 'apps/web/dist')
-const kib = (bytes: number) => bytes / 1024
-
-/** Bytes of the body on the wire, for a browser without TLS: these accept gzip, but not brotli. */
-const transferred = (url: string) =>
-  new Promise<number>((done, failed) => {
-    get(url, { headers: { 'accept-encoding': 'gzip, deflate' } }, (response) => {
-      if (response.statusCode !== 200) failed(new Error(`${url}: ${response.statusCode}`))
-      let bytes = 0
-      response.on('data', (chunk: Buffer) => (bytes += chunk.length)).on('end', () => done(bytes))
-    }).on('error', failed)
-  })
-
-/**
- * The bytes that are transferred before the browser shows anything, and until the overview is complete: all files, as the server
- * sends them.
- */
+/** What is transferred before the browser shows anything, until the overview is complete, and for a board. */
 export const webSize: Benchmark = {
   figures: ['web.entry-gzip-kib', 'web.overview-gzip-kib', 'board.gzip-kib'],
-  async run() {
-    const html = readFileSync(join(dist, 'index.html'), 'utf8')
-    const entry = [...html.matchAll(/(?:src|href)="(\/[^"]+\.(?:js|css))"/g)].map((match) => match[1] ?? '')
-    return withWorld('home-lab', async (simulator) => {
+  run: () =>
+    withWorld('home-lab', async (simulator) => {
       const steward = await startSteward(simulator)
-      const files = new Set<string>()
       const browser = await launch()
-      const sum = async (names: Iterable<string>) => {
-        let bytes = 0
-        for (const name of names) bytes += await transferred(`${steward.url}${name}`)
-        return kib(bytes)
-      }
       try {
         const page = await signedIn(browser, steward.url, await steward.cookie())
-        page.on('response', (response) => {
-          const path = new URL(response.url()).pathname
-          if (/\.(js|css|svg|webmanifest|png)$/.test(path) || path === '/' || path.startsWith('/c/'))
-            files.add(/\.\w+$/.test(path) ? path : '/index.html')
+        const loaded = followRequests(page)
+        const overview = await pageKib(page, '/index.html', async () => {
+          await page.goto(`${steward.url}/c/cluster`)
+          await page.getByRole('heading', { level: 1 }).waitFor()
+          await loaded()
         })
-        await page.goto(`${steward.url}/c/cluster`)
-        await page.getByRole('heading', { level: 1 }).waitFor()
-        await page.waitForLoadState('networkidle').catch(() => undefined)
-        await page.waitForTimeout(1500)
-        const overview = [...files].filter((file) => !file.endsWith('sw.js'))
+        // A board loads the same whether it waits or is paired: it has no parts that come later.
+        const board = await pageKib(page, '/board.html', async () => {
+          await page.goto(`${steward.url}/board`)
+          await page.getByRole('heading').waitFor()
+        })
         return [
-          atMost('web.entry-gzip-kib', await sum(entry), 130, 'KiB'),
-          atMost('web.overview-gzip-kib', await sum(overview), 200, 'KiB'),
-          atMost('board.gzip-kib', await sum(await filesOfBoard(browser, steward.url)), 100, 'KiB'),
+          atMost('web.entry-gzip-kib', await entryKib(steward.url), sizeBounds.entry, 'KiB'),
+          atMost('web.overview-gzip-kib', overview, sizeBounds.overview, 'KiB'),
+          atMost('board.gzip-kib', board, sizeBounds.board, 'KiB'),
         ]
       } finally {
         await browser.close()
         await steward.stop()
       }
-    })
-  },
-}
-
-/** A board loads the same whether it waits or is paired: it has no parts that come later. */
-async function filesOfBoard(browser: Browser, url: string): Promise<string[]> {
-  const page = await browser.newPage()
-  const files = new Set(['/board.html'])
-  page.on('response', (response) => {
-    const path = new URL(response.url()).pathname
-    if (/\.(js|css|svg|webmanifest|png)$/.test(path)) files.add(path)
-  })
-  await page.goto(`${url}/board`)
-  await page.getByRole('heading').waitFor()
-  await page.close()
-  return [...files]
+    }),
 }
 
 /** Opening the list and filtering it: 5,000 guests against 50. */

@@ -1,10 +1,8 @@
 import { isNotTooWide } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
-test('a guest gets its backup back in its place, after its name was typed', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests/105')
+test('a guest gets its backup back in its place, after its name was typed', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests/105')
   const backups = page.getByRole('region', { name: 'Backups' })
   await expect(backups.getByRole('listitem').first()).toContainText('nas')
   expect(await isNotTooWide(page)).toBe(true)
@@ -21,7 +19,6 @@ test('a guest that was deleted comes back from its backup, on another node and w
   simulator,
 }) => {
   await signIn(page)
-  await page.waitForURL('**/c/**')
   await simulator.event('guest-power-off-inside', { vmid: 110 })
   const input = encodeURIComponent(JSON.stringify({ vmid: 110 }))
   await expect(async () => {

@@ -11,7 +11,6 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
   simulator,
 }) => {
   await signIn(page)
-  await page.waitForURL('**/c/**')
   const home = new URL(page.url()).origin
   await page.goto('/settings')
   await page.getByRole('link', { name: 'Household boards' }).click()

@@ -20,10 +20,11 @@ async function proveAttic(page: Page) {
   await expect(attic.getByRole('heading', { level: 3 })).toHaveText(/Steward runs the listed commands/)
 }
 
-test('a node is set up, and a left-over lock of a container goes by SSH without a person', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/settings/clusters/stale-locks')
+test('a node is set up, and a left-over lock of a container goes by SSH without a person', async ({
+  page,
+  openSignedIn,
+}) => {
+  await openSignedIn(page, '/settings/clusters/stale-locks')
   await page.getByRole('link', { name: 'Set up SSH access' }).click()
   await expect(headline(page)).toHaveText('SSH access to nodes')
   await expect(page.getByText('Processes are never killed')).toBeVisible()
@@ -73,7 +74,6 @@ test('a key that changed is refused with what to check, and a run waits for a pe
   simulator,
 }) => {
   await signIn(page)
-  await page.waitForURL('**/c/**')
   await proveAttic(page)
   await simulator.event('ssh-host-key-renew', { node: 'attic' })
   const attic = node(page, 'attic')
@@ -102,10 +102,11 @@ test('a key that changed is refused with what to check, and a run waits for a pe
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a server that does not answer says so, and nothing is wider than the window', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto(channel)
+  test('a server that does not answer says so, and nothing is wider than the window', async ({
+    page,
+    openSignedIn,
+  }) => {
+    await openSignedIn(page, channel)
     const attic = node(page, 'attic')
     await attic.getByLabel('Port').fill('1')
     await attic.getByRole('button', { name: 'Show host key' }).tap()
@@ -116,17 +117,14 @@ test.describe('on a phone', () => {
   })
 })
 
-test('whoever may not change the cluster reads which right is missing', async ({ page, signIn }) => {
-  await signIn(page, 'mia@pve')
-  await page.waitForURL('**/c/**')
-  await page.goto(channel)
+test('whoever may not change the cluster reads which right is missing', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, channel, 'mia@pve')
   await expect(page.getByText('requires Sys.Modify on / of this cluster', { exact: false })).toBeVisible()
   await expect(node(page, 'attic')).toHaveCount(0)
 })
 
 test('a QDevice is set up by SSH, votes, and is removed before another node joins', async ({ page, signIn }) => {
   await signIn(page)
-  await page.waitForURL('**/c/**')
   await proveAttic(page)
   await page.goto('/c/stale-locks/quorum')
   await page.getByRole('link', { name: 'Set up QDevice' }).click()

@@ -6,11 +6,9 @@ const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTt
 
 test('a template becomes three running guests, each with a name and an address of its own', async ({
   page,
-  signIn,
+  openSignedIn,
 }) => {
-  await signIn(page)
-  await page.waitForURL(/\/c\//)
-  await page.goto('/c/home-lab/guests/900')
+  await openSignedIn(page, '/c/home-lab/guests/900')
   await page.getByRole('button', { name: 'Clone' }).click()
   await page.getByLabel('Name', { exact: true }).fill('web-#')
   await page.getByLabel('Number of clones').fill('3')

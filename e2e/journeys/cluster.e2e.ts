@@ -10,12 +10,10 @@ const password = 'steward-demo'
 
 test('a standalone node becomes a cluster, and another one joins it with its guest', async ({
   page,
-  signIn,
+  openSignedIn,
   simulator,
 }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/joinable/cluster')
+  await openSignedIn(page, '/c/joinable/cluster')
   await page.getByRole('link', { name: 'Create cluster' }).click()
   await page.getByLabel('Cluster name').fill('home')
   await expect(page.getByLabel('Address for link 0')).toHaveValue('192.168.1.11')

@@ -3,10 +3,8 @@ import { expect, test } from '../world.ts'
 
 test.use({ speed: 1 })
 
-test('the screen of a guest is shown, and what is typed arrives there', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests/105')
+test('the screen of a guest is shown, and what is typed arrives there', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests/105')
   await page.getByRole('link', { name: 'Console' }).click()
   await expect(page.getByRole('status').filter({ hasText: 'connected' })).toBeVisible()
   const screen = page.locator('canvas').first()

@@ -33,20 +33,8 @@ test('axe finds nothing serious on any route in either theme, and none is wider 
 
 test.describe('in Chinese', () => {
   test.use({ locale: 'zh-CN' })
-  test('axe finds nothing serious on any route, and none is wider than the window', async ({
-    page,
-    server,
-    simulator,
-  }) => {
-    await signInByApi(page, server.url, simulator.accounts[0]?.password ?? '')
+  test('axe finds nothing serious on any route, and none is wider than the window', async ({ page, signIn }) => {
+    await signIn(page)
     await onEveryRoute(page, (route) => look(page, route, ['dark']))
   })
 })
-
-async function signInByApi(page: Page, url: string, password: string) {
-  const response = await page.request.post(`${url}/api/session/sign-in`, {
-    headers: { 'x-steward': '1' },
-    data: { cluster: 'home-lab', username: 'root', realm: 'pam', password },
-  })
-  expect(response.ok()).toBe(true)
-}

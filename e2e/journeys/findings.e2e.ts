@@ -35,10 +35,8 @@ test.describe('a shutdown that nobody hears', () => {
   })
 })
 
-test('every rule is listed with what it needs, and a threshold can be changed', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/rules')
+test('every rule is listed with what it needs, and a threshold can be changed', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/rules')
   // An area is open while something in it is not checked yet, and folded when all is fine.
   const fold = page.getByRole('region', { name: 'storage', exact: true }).getByRole('button', { name: /rules/ })
   if ((await fold.getAttribute('aria-expanded')) === 'false') await fold.click()
@@ -61,10 +59,8 @@ for (const [scenario, list] of [
   test.describe(`the list of ${list}`, () => {
     test.use({ scenario })
 
-    test('marks what has a problem, and the mark opens that very one, in view', async ({ page, signIn }) => {
-      await signIn(page)
-      await page.waitForURL('**/c/**')
-      await page.goto(`/c/${scenario}/${list}`)
+    test('marks what has a problem, and the mark opens that very one, in view', async ({ page, openSignedIn }) => {
+      await openSignedIn(page, `/c/${scenario}/${list}`)
       const mark = page.getByRole('link', { name: /^\d+ problems?$/ }).last()
       await expect(mark).toBeVisible({ timeout: 60_000 })
       await mark.click()

@@ -7,11 +7,10 @@ test('a form keeps what was typed, over a reload and on another device, until it
   page,
   browser,
   baseURL,
+  openSignedIn,
   signIn,
 }) => {
-  await signIn(page)
-  await page.waitForURL(/\/c\//)
-  await page.goto('/c/healthy/guests/101')
+  await openSignedIn(page, '/c/healthy/guests/101')
   await page.getByLabel('More actions', { exact: true }).click()
   await page.getByRole('menuitem', { name: 'Edit' }).click()
   const cores = page.getByLabel('Cores')
@@ -59,10 +58,8 @@ test('a form keeps what was typed, over a reload and on another device, until it
   await expect(page.getByRole('button', { name: 'Continue' })).toHaveCount(0)
 })
 
-test('a file is uploaded to a storage, and compared with its checksum', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL(/\/c\//)
-  await page.goto('/c/healthy/storage/ash/local')
+test('a file is uploaded to a storage, and compared with its checksum', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/healthy/storage/ash/local')
   await page.getByRole('button', { name: 'Upload file' }).click()
   const buffer = Buffer.alloc(3_000_000, 'steward')
   const name = 'my image.iso'

@@ -34,10 +34,8 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await expect(page.getByRole('table', { name: 'Networks' })).toContainText('VLAN tag 20')
 })
 
-test('a USB device is handed to a VM, with what that costs said before', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL(/\/c\//)
-  await page.goto('/c/home-lab/guests/105')
+test('a USB device is handed to a VM, with what that costs said before', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests/105')
   await page.getByRole('link', { name: 'Add USB or PCI device' }).click()
   await page.getByRole('combobox', { name: 'Device' }).selectOption('USB · zigbee · mapping')
   await page.getByRole('button', { name: 'Show plan' }).click()

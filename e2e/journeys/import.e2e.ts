@@ -16,7 +16,6 @@ function image(): Buffer {
 
 test('a disk image becomes a VM, and a disk of another one, without a shell', async ({ page, signIn, simulator }) => {
   await signIn(page)
-  await page.waitForURL('**/c/**')
   await simulator.event('storage-set', { storage: 'local', content: 'iso,vztmpl,backup' })
   await page.goto('/c/home-lab/guests')
   await page.getByRole('button', { name: 'More ways to a new guest' }).click()
@@ -70,10 +69,8 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
   })
 })
 
-test('an ISO image is fetched by its address, from the page of the storage', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/storage/alder/nas')
+test('an ISO image is fetched by its address, from the page of the storage', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/storage/alder/nas')
   await page.getByRole('link', { name: 'Download from URL' }).click()
   await page.getByLabel('URL', { exact: true }).fill('https://downloads.example.org/redirect/rescue.iso')
   await expect(page.getByLabel('Content')).toHaveValue('iso')

@@ -52,10 +52,8 @@ test.describe('a user of Active Directory', () => {
 
 test.describe('a node with hard disks', () => {
   test.use({ scenario: 'first-installation' })
-  test('is asked for SMART values only on request', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/first-installation')
-    await page.goto('/c/first-installation/nodes/pve')
+  test('is asked for SMART values only on request', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/first-installation/nodes/pve')
     const read = page.getByRole('button', { name: 'Read SMART values' })
     await expect(read).toBeVisible()
     await expect(page.getByText('PASSED')).toHaveCount(0)

@@ -39,7 +39,6 @@ test.describe('with SSH access', () => {
   test('a change of the network stays only if a person keeps it', async ({ page, signIn, simulator }) => {
     await simulator.event('network-stage', { node: 'birch', iface: 'vmbr0', set: { mtu: '1492' } })
     await signIn(page)
-    await page.waitForURL('**/c/**')
     const [, cluster] = /\/c\/([^/]+)/.exec(page.url()) ?? []
     await page.goto(`/settings/clusters/${cluster}/shell`)
     const birch = page.getByRole('region', { name: /^birch/ })

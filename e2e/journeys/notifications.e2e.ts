@@ -4,10 +4,8 @@ import { expect, test } from '../world.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
-test('an admin says where problems are reported, tries it, and takes it back', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/settings')
+test('an admin says where problems are reported, tries it, and takes it back', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/settings')
   await page.getByRole('link', { name: 'Notifications', exact: true }).click()
   await expect(page.getByText('No notification target')).toBeVisible()
   await page.getByRole('link', { name: 'Add target' }).click()
@@ -38,10 +36,8 @@ test('an admin says where problems are reported, tries it, and takes it back', a
   await expect(page.getByText('No notification target')).toBeVisible()
 })
 
-test('an address is called while Steward works', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/settings/notifications/new')
+test('an address is called while Steward works', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/settings/notifications/new')
   await page.getByLabel('Service', { exact: true }).selectOption('heartbeat')
   await expect(page.getByLabel('Quiet hours')).toBeHidden()
   await page.getByLabel('URL').fill('https://hc-ping.com/3f0c2a7e')
@@ -53,10 +49,8 @@ test('an address is called while Steward works', async ({ page, signIn }) => {
   await expect(row).toContainText('200 OK', { timeout: 20_000 })
 })
 
-test('PVE sends its own notifications to Steward after one run', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/settings/notifications')
+test('PVE sends its own notifications to Steward after one run', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/settings/notifications')
   await page.getByRole('link', { name: 'Set up' }).click()
   await expect(page.getByLabel('URL of Steward')).toHaveValue(/\/api\/clusters\/home-lab\/pve-notifications$/)
   await page.getByRole('button', { name: 'Show plan' }).click()
@@ -69,7 +63,7 @@ test('PVE sends its own notifications to Steward after one run', async ({ page, 
   expect(await seriousFindings(page)).toEqual([])
 })
 
-test('a browser is set up, and shows what is pushed to it', async ({ page, signIn, server }) => {
+test('a browser is set up, and shows what is pushed to it', async ({ page, openSignedIn, server }) => {
   const context = page.context()
   await context.grantPermissions(['notifications'])
   // Where this runs no push service can be reached: what it would answer is played, all else is the browser's own.
@@ -84,9 +78,7 @@ test('a browser is set up, and shows what is pushed to it', async ({ page, signI
     const own: PushSubscription = Object.create(PushSubscription.prototype)
     PushManager.prototype.subscribe = async () => Object.assign(own, { toJSON: () => made })
   }, subscription)
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/settings/notifications/new')
+  await openSignedIn(page, '/settings/notifications/new')
   await page.getByLabel('Service', { exact: true }).selectOption('push')
   await page.getByRole('button', { name: 'Allow in this browser' }).click()
   await expect(page.getByText('Allowed in this browser')).toBeVisible()
@@ -123,11 +115,9 @@ test.describe('a cluster that had problems before it was connected', () => {
 
   test('says what is held back and until when, why the rest was not sent, and sends it on wish', async ({
     page,
-    signIn,
+    openSignedIn,
   }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/settings/notifications/new')
+    await openSignedIn(page, '/settings/notifications/new')
     await page.getByLabel('Service', { exact: true }).selectOption('ntfy')
     await page.getByLabel('Topic').fill('home-lab')
     // At night only the critical problem would be sent.

@@ -41,7 +41,6 @@ test.describe('a hung shutdown', () => {
 
   test('from opening the app to a rescued guest in three taps', async ({ page, signIn }) => {
     await signIn(page)
-    await page.waitForURL('**/c/**')
     await page.getByRole('link', { name: 'web (101)' }).first().tap()
     await page.getByRole('button', { name: 'Force stop', exact: true }).tap()
     await page.getByRole('button', { name: 'Force stop web' }).tap()

@@ -114,10 +114,8 @@ test.describe('a removed node has left guests', () => {
 test.describe('a node is to be opened', () => {
   test.use({ scenario: 'maintenance' })
 
-  test('its guests go, each its own way, and come back', async ({ page, signIn, simulator }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/maintenance/nodes/alder')
+  test('its guests go, each its own way, and come back', async ({ page, openSignedIn, simulator }) => {
+    await openSignedIn(page, '/c/maintenance/nodes/alder')
     await page.getByRole('link', { name: 'Migrate all guests' }).click()
     await expect(headline(page)).toHaveText('Migrate all guests off alder')
     await expect(page.getByText('hostpci0 is a local device of this node')).toBeVisible()
@@ -143,12 +141,10 @@ test.describe('corosync.conf', () => {
 
   test('votes and links are changed by their fields, with what changes in the plan', async ({
     page,
-    signIn,
+    openSignedIn,
     simulator,
   }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/maintenance/quorum')
+    await openSignedIn(page, '/c/maintenance/quorum')
     await page.getByRole('button', { name: 'Edit links and votes' }).click()
     const alder = page.getByRole('group', { name: 'alder' })
     await alder.getByLabel('Votes').fill('2')
@@ -169,12 +165,10 @@ test.describe('corosync.conf', () => {
 test.describe('corosync does not start', () => {
   test.use({ scenario: 'maintenance' })
 
-  test('its journal says why, and the node gets the file of its cluster', async ({ page, signIn, simulator }) => {
+  test('its journal says why, and the node gets the file of its cluster', async ({ page, openSignedIn, simulator }) => {
     await simulator.event('corosync-file-set', { node: 'hazel', text: 'totem {\n' })
     await simulator.event('corosync-stop', { node: 'hazel' })
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/maintenance/nodes/hazel')
+    await openSignedIn(page, '/c/maintenance/nodes/hazel')
     await page.getByRole('link', { name: 'Start corosync on hazel' }).first().click()
     await expect(headline(page)).toHaveText('Start corosync on hazel')
     await page.getByRole('button', { name: 'Start corosync on hazel' }).click()
@@ -192,10 +186,8 @@ test.describe('corosync does not start', () => {
 test.describe('a node dies during a migration, on a phone', () => {
   test.use({ scenario: 'healthy', viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('the change asks, says where the guest is, and leads to the node', async ({ page, signIn, simulator }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/healthy/nodes/beech')
+  test('the change asks, says where the guest is, and leads to the node', async ({ page, openSignedIn, simulator }) => {
+    await openSignedIn(page, '/c/healthy/nodes/beech')
     await page.getByRole('link', { name: 'Migrate all guests' }).tap()
     await page.getByRole('button', { name: /^Migrate all guests/ }).tap()
     await expect(page).toHaveURL(/runs\/\d+$/)

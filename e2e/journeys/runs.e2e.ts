@@ -12,7 +12,6 @@ test.describe('a hung shutdown, on a phone', () => {
 
   test('a guest that ignores the power button is found stuck and rescued in three taps', async ({ page, signIn }) => {
     await signIn(page, 'lena@pve')
-    await page.waitForURL('**/c/**')
     await inMainMenu(page, 'Guests').tap()
     await page.waitForURL('**/guests')
     await page.getByRole('link', { name: 'web', exact: true }).first().tap()
@@ -44,7 +43,6 @@ test.describe('a hung shutdown, on a phone', () => {
 
   test('a shutdown that is asked for here and not obeyed leads on from there', async ({ page, signIn }) => {
     await signIn(page, 'lena@pve')
-    await page.waitForURL('**/c/**')
     await inMainMenu(page, 'Guests').tap()
     await page.waitForURL('**/guests')
     await page.getByRole('link', { name: 'web', exact: true }).first().tap()
@@ -68,10 +66,12 @@ test.describe('a hung shutdown, on a phone', () => {
 test.describe('locks', () => {
   test.use({ scenario: 'stale-locks' })
 
-  test('a left-over lock is proven, and cleared by root@pam for just this run', async ({ page, signIn, simulator }) => {
-    await signIn(page, 'lena@pve')
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/stale-locks/guests/101')
+  test('a left-over lock is proven, and cleared by root@pam for just this run', async ({
+    page,
+    openSignedIn,
+    simulator,
+  }) => {
+    await openSignedIn(page, '/c/stale-locks/guests/101', 'lena@pve')
     await page.getByRole('link', { name: 'Unlock' }).click()
     await expect(page.getByText('Stale lock (backup): no running task on this node owns it')).toBeVisible()
     await expect(page.getByText('Some steps need root@pam.', { exact: false })).toBeVisible()
@@ -87,10 +87,8 @@ test.describe('locks', () => {
     await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
   })
 
-  test("a living backup's lock is refused, and its owner named", async ({ page, signIn }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/stale-locks/guests/102')
+  test("a living backup's lock is refused, and its owner named", async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/stale-locks/guests/102')
     await page.getByLabel('More actions', { exact: true }).click()
     await page.getByRole('menuitem', { name: 'Unlock' }).click()
     await expect(page.getByText(/Task vzdump of \S+ is running and holds the lock \(backup\)/)).toBeVisible()
@@ -101,10 +99,8 @@ test.describe('locks', () => {
     await expect(page.getByText('No changes yet')).toBeVisible()
   })
 
-  test('what only a shell can do waits for a person, and can be called off', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/stale-locks/guests/108')
+  test('what only a shell can do waits for a person, and can be called off', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/stale-locks/guests/108')
     await page.getByRole('link', { name: 'Unlock' }).click()
     await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
     await expect(headline(page)).toHaveText('Run one command on attic to continue')
@@ -117,7 +113,6 @@ test.describe('locks', () => {
 
   test('a freeze is shown on every page and stops every start until it is lifted', async ({ page, signIn }) => {
     await signIn(page)
-    await page.waitForURL('**/c/**')
     await page.getByRole('button', { name: /^Cluster:/ }).click()
     await page.getByRole('link', { name: 'Pause all changes' }).click()
     await page.getByLabel('Reason').fill('disks are being swapped')
@@ -140,7 +135,6 @@ test.describe('locks', () => {
 test.describe('several guests', () => {
   test('are shut down and started as one run, also after a double click', async ({ page, signIn }) => {
     await signIn(page)
-    await page.waitForURL('**/c/**')
     for (const [act, title] of [
       ['Shutdown', 'Shut down 2 guests'],
       ['Start', 'Start 2 guests'],
@@ -159,10 +153,8 @@ test.describe('several guests', () => {
     await expect(page.getByRole('link', { name: /guests$/ })).toHaveText(['Start 2 guests', 'Shut down 2 guests'])
   })
 
-  test('get a snapshot each, as one change', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/home-lab/guests')
+  test('get a snapshot each, as one change', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/guests')
     await page.getByLabel('Select jellyfin').check()
     await page.getByLabel('Select nextcloud').check()
     const bar = page.getByRole('group', { name: 'Actions' })
@@ -174,10 +166,8 @@ test.describe('several guests', () => {
     await expect(headline(page)).toHaveText('Take snapshots of 2 guests: done', { timeout: 60_000 })
   })
 
-  test('take a snapshot by its form, and Back does not call it a failure', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/home-lab/runs/ask?runbook=guest-snapshot&vmid=105')
+  test('take a snapshot by its form, and Back does not call it a failure', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/runs/ask?runbook=guest-snapshot&vmid=105')
     await page.getByLabel('Name').fill('before-update')
     await page.getByRole('button', { name: 'Show plan' }).click()
     await page.getByRole('button', { name: /^Take snapshot/ }).click()
@@ -193,7 +183,6 @@ test.describe('several guests', () => {
 
   test('are backed up and migrated together', async ({ page, signIn }) => {
     await signIn(page)
-    await page.waitForURL('**/c/**')
     for (const act of [/^Backup to /, /^Migrate to alder/]) {
       await page.goto('/c/home-lab/guests')
       await page.getByLabel('Select jellyfin').check()
@@ -206,10 +195,8 @@ test.describe('several guests', () => {
     }
   })
 
-  test('are chosen by range with the keyboard', async ({ page, signIn }) => {
-    await signIn(page)
-    await page.waitForURL('**/c/**')
-    await page.goto('/c/home-lab/guests')
+  test('are chosen by range with the keyboard', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/home-lab/guests')
     const ticks = page.getByRole('checkbox', { name: /^Select (?!all)/ })
     await ticks.nth(0).focus()
     await page.keyboard.press('Space')
@@ -223,11 +210,9 @@ test.describe('several guests', () => {
   })
 })
 
-test('a task that runs is stopped beside its name', async ({ page, signIn, simulator }) => {
+test('a task that runs is stopped beside its name', async ({ page, openSignedIn, simulator }) => {
   await simulator.event('task-start', { node: simulator.nodes[0]?.name, taskType: 'zfscreate' })
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/activity')
+  await openSignedIn(page, '/c/home-lab/activity')
   const row = page.getByRole('row').filter({ hasText: 'zfscreate' }).first()
   await row.getByRole('button', { name: 'Stop' }).click()
   await page.getByRole('button', { name: /^Stop task zfscreate/ }).click()
@@ -235,10 +220,8 @@ test('a task that runs is stopped beside its name', async ({ page, signIn, simul
   await expect(row.getByText('received interrupt')).toBeVisible()
 })
 
-test('a harmless change stays where it was pressed, and has its way back there', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests')
+test('a harmless change stays where it was pressed, and has its way back there', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests')
   await expect(page.getByRole('link', { name: 'jellyfin' })).toBeVisible()
   await page.keyboard.press('Control+k')
   await page.getByRole('combobox', { name: 'Search' }).fill('shut down jellyfin')
@@ -261,7 +244,6 @@ test('a harmless change stays where it was pressed, and has its way back there',
 
 test('a plan that is not the one that was read starts nothing, and the new one is shown', async ({ page, signIn }) => {
   await signIn(page)
-  await page.waitForURL('**/c/**')
   // The first plan comes with another name than the server gives it, as after a change in between.
   await page.route(
     '**/runs/plan',
@@ -279,10 +261,8 @@ test('a plan that is not the one that was read starts nothing, and the new one i
   await expect(page.getByText('No changes yet')).toBeVisible()
 })
 
-test('a change is planned for the night, and started as soon as somebody says so', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/runs/new?runbook=many&action=reboot&guests=102.107')
+test('a change is planned for the night, and started as soon as somebody says so', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/runs/new?runbook=many&action=reboot&guests=102.107')
   await page.getByRole('button', { name: 'Schedule' }).click()
   await expect(page.getByLabel('Start', { exact: true })).toHaveValue(/T02:00$/)
   await expect(page.getByLabel('Latest start')).toHaveValue(/T05:00$/)
@@ -307,7 +287,6 @@ for (const [name, width] of [
 
     test('shows what it would overwrite, and is decided by keyboard', async ({ page, signIn, simulator }) => {
       await signIn(page)
-      await page.waitForURL('**/c/**')
       const input = encodeURIComponent(JSON.stringify({ vmid: 101, set: { description: 'by Steward' } }))
       await page.goto(`/c/home-lab/runs/new?runbook=guest-config&input=${input}`)
       await page.getByRole('button', { name: 'Edit home-assistant' }).click()

@@ -3,10 +3,8 @@ import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'upgraded' })
 
-test('a major upgrade is refused with its checklist, and cannot be overridden', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/upgraded')
-  await page.goto(`/c/upgraded/runs/new?runbook=node-update&input=${encodeURIComponent('{"node":"px2"}')}`)
+test('a major upgrade is refused with its checklist, and cannot be overridden', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, `/c/upgraded/runs/new?runbook=node-update&input=${encodeURIComponent('{"node":"px2"}')}`)
   await expect(page.getByText('This would upgrade px2 from PVE 8 to PVE 9')).toBeVisible()
   await expect(page.getByText('pve8to9 --full')).toBeVisible()
   await expect(page.getByRole('button', { name: 'Override…' })).toHaveCount(0)
@@ -21,7 +19,6 @@ test.describe('two nodes with HA whose QDevice is gone', () => {
     simulator,
   }) => {
     await signIn(page)
-    await page.waitForURL('**/c/two-nodes')
     await simulator.event('qdevice-disconnect', {})
     await page.goto(
       `/c/two-nodes/runs/new?runbook=node-power&input=${encodeURIComponent('{"node":"pve2","command":"reboot"}')}`,

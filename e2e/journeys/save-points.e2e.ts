@@ -1,10 +1,8 @@
 import { isNotTooWide, seriousFindings } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
-test('one press before tinkering, one press back', async ({ page, signIn, simulator }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests?tag=network')
+test('one press before tinkering, one press back', async ({ page, openSignedIn, simulator }) => {
+  await openSignedIn(page, '/c/home-lab/guests?tag=network')
   await page.getByRole('link', { name: 'Create save point', exact: true }).click()
   await page.getByLabel('Name', { exact: true }).fill('before the new router')
   // All guests that the list has shown are chosen; the templates are not offered.
@@ -45,7 +43,6 @@ test('one press before tinkering, one press back', async ({ page, signIn, simula
 
 test('the plan of a larger change offers a save point, which then waits for its removal', async ({ page, signIn }) => {
   await signIn(page)
-  await page.waitForURL('**/c/**')
   const input = JSON.stringify({ guests: { 101: { onboot: false }, 102: { onboot: false } } })
   await page.goto(`/c/home-lab/runs/new?runbook=guests-wanted&input=${encodeURIComponent(input)}`)
   await page.getByRole('button', { name: 'Create a save point for 2 guests first' }).click()

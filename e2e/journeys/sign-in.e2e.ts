@@ -4,18 +4,18 @@ import { join } from 'node:path'
 import { calm, expect, startServer, test } from '../world.ts'
 import { totp } from '../totp.ts'
 
-test('a wrong password is told in PVE’s words, the right one opens the overview', async ({ page, signIn }) => {
+test('a wrong password is told in PVE’s words, the right one opens the overview', async ({ page, signInByForm }) => {
   await page.goto('/sign-in')
   await page.getByLabel('User name').fill('root')
   await page.getByLabel('Password').fill('not this')
   await page.getByRole('button', { name: 'Sign in', exact: true }).click()
   await expect(page.getByText('authentication failure')).toBeVisible()
-  await signIn(page)
+  await signInByForm(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
 })
 
-test('a second factor by TOTP', async ({ page, signIn, simulator }) => {
-  await signIn(page, 'otto@pve')
+test('a second factor by TOTP', async ({ page, signInByForm, simulator }) => {
+  await signInByForm(page, 'otto@pve')
   const secret = simulator.accounts.find((account) => account.username === 'otto@pve')?.totpSecret ?? ''
   const { now } = await simulator.ask<{ now: number }>('/state')
   await page.getByLabel('TOTP app').fill(totp(secret, now))
@@ -41,15 +41,15 @@ test('an OpenID realm signs in at its provider and comes back to the page that w
   await expect(page.getByRole('button', { name: 'Account of lena@sso' })).toBeVisible()
 })
 
-test('a user with two guests sees two guests and no quorum', async ({ page, signIn }) => {
-  await signIn(page, 'mia@pve')
+test('a user with two guests sees two guests and no quorum', async ({ page, signInByForm }) => {
+  await signInByForm(page, 'mia@pve')
   await page.getByRole('navigation').getByRole('link', { name: 'Guests' }).first().click()
   await expect(page.getByText('home-assistant')).toBeVisible()
   await expect(page.getByText('jellyfin')).toHaveCount(0)
 })
 
-test('signing out ends what an open page sees', async ({ page, signIn }) => {
-  await signIn(page)
+test('signing out ends what an open page sees', async ({ page, signInByForm }) => {
+  await signInByForm(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   await page.getByRole('button', { name: 'Account of root@pam' }).click()
   await page.getByRole('button', { name: 'Sign out', exact: true }).click()
@@ -60,9 +60,9 @@ test('signing out ends what an open page sees', async ({ page, signIn }) => {
 
 test('a form survives a reload and the end of its session, which hides it until the next sign-in', async ({
   page,
-  signIn,
+  signInByForm,
 }) => {
-  await signIn(page)
+  await signInByForm(page)
   await page.waitForURL('**/c/**')
   await page.goto('/c/home-lab/runs/ask?runbook=save-point&vmid=101')
   const name = page.getByLabel('Name', { exact: true })
@@ -114,10 +114,10 @@ test('when PVE can sign nobody in, the code from the terminal opens the last kno
 
 test('the address of a cluster that is not there keeps the bar, and a sign-out that fails says so', async ({
   page,
-  signIn,
+  signInByForm,
   context,
 }) => {
-  await signIn(page)
+  await signInByForm(page)
   await expect(page).toHaveURL(/\/c\/home-lab/)
   await page.goto('/c/nowhere/guests')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Page not found')

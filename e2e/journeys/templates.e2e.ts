@@ -3,10 +3,8 @@ import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
 
-test('from a cloud image to a template that has proved to work, without a shell', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests')
+test('from a cloud image to a template that has proved to work, without a shell', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests')
   await page.getByRole('button', { name: 'More ways to a new guest' }).click()
   await page.getByRole('menuitem', { name: 'New template' }).click()
   await expect(page.getByRole('radio', { name: /^Debian 13/ })).toBeChecked()
@@ -47,11 +45,9 @@ test('from a cloud image to a template that has proved to work, without a shell'
 
 test('the library names what is outdated, who blocks a removal, and rebuilds beside the old one', async ({
   page,
-  signIn,
+  openSignedIn,
 }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests')
+  await openSignedIn(page, '/c/home-lab/guests')
   await page.getByRole('button', { name: 'More ways to a new guest' }).click()
   await page.getByRole('menuitem', { name: 'Templates' }).click()
   const old = page.getByRole('row', { name: /debian-13-template/ })
@@ -83,10 +79,8 @@ test('the library names what is outdated, who blocks a removal, and rebuilds bes
   await expect(page.getByRole('row', { name: /debian-13-template 900/ })).toBeVisible()
 })
 
-test('a copy of a running guest becomes a template, and the guest goes on', async ({ page, signIn }) => {
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests/105')
+test('a copy of a running guest becomes a template, and the guest goes on', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests/105')
   await page.getByRole('button', { name: 'More actions', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Convert to template' }).click()
   await expect(page.getByLabel('Template name')).toHaveValue('nextcloud-template')

@@ -4,13 +4,11 @@ import { expect, test } from '../world.ts'
 
 test('a network card that was changed by hand is named with its versions and with the problem, and put back', async ({
   page,
-  signIn,
+  openSignedIn,
   simulator,
 }) => {
   test.slow()
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/guests/103')
+  await openSignedIn(page, '/c/home-lab/guests/103')
   await page.getByRole('link', { name: 'Versions' }).click()
   await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText('No changes yet')).toBeVisible()
@@ -46,13 +44,11 @@ test('a network card that was changed by hand is named with its versions and wit
 
 test('a backup job that was disabled by hand is found among the versions of the cluster, and put back', async ({
   page,
-  signIn,
+  openSignedIn,
   simulator,
 }) => {
   test.slow()
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/versions/job?id=backup-5f1c2a90-3d1e')
+  await openSignedIn(page, '/c/home-lab/versions/job?id=backup-5f1c2a90-3d1e')
   await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
   await changeByHand(simulator, { method: 'PUT', path: '/cluster/backup/backup-5f1c2a90-3d1e', args: { enabled: '0' } })
   await expect(page.getByRole('region', { name: 'Changes' })).toContainText(/enabled\s*1 → 0/, { timeout: 60_000 })
@@ -71,13 +67,11 @@ test('a backup job that was disabled by hand is found among the versions of the 
 
 test('of a container’s change only the chosen settings are put back, and its raw lines are shown', async ({
   page,
-  signIn,
+  openSignedIn,
   simulator,
 }) => {
   test.slow()
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/versions/guest?id=102')
+  await openSignedIn(page, '/c/home-lab/versions/guest?id=102')
   await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
   const config = { memory: '768', features: 'keyctl=1,nesting=1', lxc: 'lxc.cap.drop: sys_time' }
   await simulator.event('guest-set', { vmid: 102, config })
@@ -95,11 +89,9 @@ test('of a container’s change only the chosen settings are put back, and its r
   await expect(page.getByRole('main')).not.toContainText('768')
 })
 
-test('a form says that its guest was removed meanwhile', async ({ page, signIn, simulator }) => {
+test('a form says that its guest was removed meanwhile', async ({ page, openSignedIn, simulator }) => {
   test.slow()
-  await signIn(page)
-  await page.waitForURL('**/c/**')
-  await page.goto('/c/home-lab/runs/ask?runbook=guest-config&vmid=103')
+  await openSignedIn(page, '/c/home-lab/runs/ask?runbook=guest-config&vmid=103')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Edit jellyfin')
   await simulator.ask('/world', { remove: { guests: [103] } })
   await expect(page.getByText('jellyfin (103) was removed')).toBeVisible({ timeout: 60_000 })

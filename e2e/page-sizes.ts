@@ -1,0 +1,38 @@
+import { get } from 'node:http'
+import type { Page } from '@playwright/test'
+
+/** The most that each page may transfer, in KiB. */
+export const sizeBounds = { entry: 150, overview: 240, board: 115 }
+
+/** Bytes of the body on the wire, for a browser without TLS: these accept gzip, but not brotli. */
+const transferred = (url: string) =>
+  new Promise<number>((done, failed) => {
+    get(url, { headers: { 'accept-encoding': 'gzip, deflate' } }, (response) => {
+      if (response.statusCode !== 200) failed(new Error(`${url}: ${response.statusCode}`))
+      let bytes = 0
+      response.on('data', (chunk: Buffer) => (bytes += chunk.length)).on('end', () => done(bytes))
+    }).on('error', failed)
+  })
+
+async function kibOf(origin: string, paths: Iterable<string>): Promise<number> {
+  const sizes = await Promise.all([...paths].map((path) => transferred(`${origin}${path}`)))
+  return sizes.reduce((sum, bytes) => sum + bytes, 0) / 1024
+}
+
+/** The scripts and styles that are needed before the browser shows anything. */
+export async function entryKib(origin: string): Promise<number> {
+  const html = await (await fetch(`${origin}/index.html`)).text()
+  const paths = [...html.matchAll(/(?:src|href)="(\/[^"]+\.(?:js|css))"/g)].map((match) => match[1] ?? '')
+  return kibOf(origin, paths)
+}
+
+/** All static files that the page loads until `open` resolves, with its own `html` file. */
+export async function pageKib(page: Page, html: string, open: () => Promise<unknown>): Promise<number> {
+  const paths = new Set([html])
+  page.on('request', (request) => {
+    const { pathname } = new URL(request.url())
+    if (/\.(js|css|svg|webmanifest|png)$/.test(pathname) && !pathname.endsWith('/sw.js')) paths.add(pathname)
+  })
+  await open()
+  return kibOf(new URL(page.url()).origin, paths)
+}
