@@ -50,6 +50,7 @@ export default defineConfig(({ mode }) => ({
         test: {
           name: basename(root),
           root,
+          ...(root === 'apps/web' && { setupFiles: ['src/test-setup.ts'] }),
           include: mode === 'attack' ? [attacks] : ['**/*.test.ts', '**/*.test.tsx'],
           exclude: [...configDefaults.exclude, isolated, ...(mode === 'attack' ? [] : [attacks])],
         },

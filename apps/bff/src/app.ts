@@ -68,7 +68,7 @@ function choresOf(parts: Parts): Chore[] {
   async function followClock() {
     const jumpSec = clockWatch.takeJump()
     if (jumpSec === null) return
-    log.warn({ seconds: jumpSec }, 'the clock was set, so reading starts anew')
+    log.warn({ seconds: jumpSec }, 'the clock was set, so the readers restart')
     await Promise.all(registry.all().map((cluster) => cluster.restartReading()))
   }
   return [

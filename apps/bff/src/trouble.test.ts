@@ -25,7 +25,7 @@ const pass = (seconds: number) => passTime({ simulator, steward }, seconds)
 async function inTime(isSo: () => Promise<boolean>, what: string) {
   for (let jumps = 0; jumps < 12; jumps += 1) {
     await pass(10)
-    if (await eventually(isSo, what, 80).catch(() => false)) return
+    if (await eventually(isSo, what, { withinSec: 4 }).catch(() => false)) return
   }
   throw new Error(`timed out waiting for ${what}`)
 }

@@ -86,7 +86,7 @@ export type Cluster = {
   isStalled(): boolean
   /** Tells open pages when reading has stalled or resumed; a stalled poller sends nothing by itself. */
   reportStall(): void
-  /** Starts reading anew, as after a restart. What the readers remember has times of a wall clock that was since set. */
+  /** Replaces the readers, whose remembered times are wrong after the wall clock was set. */
   restartReading(): Promise<void>
   /** The nodes that the cluster lists, as far as it has been read. */
   members(): string[]
@@ -222,7 +222,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
   let freeze = await deps.freezes.read(id)
   let news = await deps.facts.news(id)
   let savedAtMs = clock.monotonic()
-  let wasStalled = false
+  let stalledLooks = 0
   /** Restarts of the pollers run one after the other. */
   const restarts = new PQueue({ concurrency: 1 })
   const cluster: Cluster = {
@@ -254,9 +254,11 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     isStalled: () => pollers.all().some((poller) => poller.isStalled()),
     reportStall() {
-      if (wasStalled === cluster.isStalled()) return
-      wasStalled = !wasStalled
-      if (wasStalled) log.error({ cluster: id }, 'reading has stalled')
+      const before = stalledLooks
+      stalledLooks = cluster.isStalled() ? before + 1 : 0
+      // After the whole process was suspended, reading is late for a moment and then catches up by itself.
+      if (stalledLooks === 3) log.error({ cluster: id }, 'reading has stalled')
+      else if (stalledLooks > 0 || before === 0) return
       for (const poller of pollers.all()) views.update(poller)
     },
     restartReading: () =>

@@ -2,7 +2,7 @@ import { createServer } from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../runs/testing.ts'
 import { listen } from '../testing/listen.ts'
-import { callAsRoot, eventually } from '../testing/steward.ts'
+import { callAsRoot, eventually, idle } from '../testing/steward.ts'
 import { forwardIn, passIn, saveTarget } from './testing.ts'
 
 /** A day on which everything fails once, with the messages that an administrator would want. */
@@ -46,7 +46,7 @@ async function told(...messages: string[]) {
   for (let step = 0; step < 150 && received.length < before + messages.length; step += 1) {
     await pass(15)
     // A call hangs in real time and blocks others meanwhile.
-    if (step > 20) await new Promise((done) => setTimeout(done, 250))
+    if (step > 20) await idle()
   }
   for (let step = 0; step < 3; step += 1) await pass(100)
   expect(received.slice(before).toSorted()).toEqual(messages.toSorted())
@@ -84,8 +84,8 @@ test('a day of faults sends each message once to the right people, and then "res
   await simulator.event('storage-hang', { storage: 'nas' })
   await forward(26)
   const before = received.length
-  // Steward tests in real time whether a storage answers.
-  await eventually(() => received.length === before + 2, 'the storage to be named')
+  // The figures must stand still for half a minute, and the problem then needs as long to be confirmed.
+  await eventually(() => received.length === before + 2, 'the storage to be named', { withinSec: 120 })
   expect(received.splice(before).toSorted()).toEqual(both('Storage nas unavailable on ash'))
   await told()
   await told()

@@ -82,11 +82,13 @@ export async function createNotifier({
   let recipients: Recipient[] = []
   let failing: OwnInput['failingTargets'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
   const atWork = new Set<Promise<void>>()
+  const removed = new WeakSet<Recipient>()
   let isStopped = false
   const report = createReporter({ clock, store, reports, hand, linkOf })
 
   async function reload() {
     const targets = await store.targets()
+    for (const one of recipients) if (!targets.some(({ id }) => id === one.id)) removed.add(one)
     recipients = await Promise.all(
       targets.map(async (target) => {
         const before = recipients.find(({ id }) => id === target.id)
@@ -232,7 +234,8 @@ export async function createNotifier({
     const entry = before?.notification ?? (isForPrograms(choices.kind) ? recipient.entry : null)
     const attempt = { id: entry, target, title: message.title, tries: (before?.tries ?? 0) + 1 }
     const answer = await hand(recipient, message)
-    if (isStopped) return
+    // The log of a removed target has been deleted.
+    if (isStopped || removed.has(recipient)) return
     const at = seconds(clock)
     if (answer instanceof NotDelivered) {
       const { tries } = attempt

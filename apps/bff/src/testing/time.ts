@@ -15,7 +15,6 @@ export const servers = new Set<Server>()
 const stepMs = 50
 /** A request that is pending this long is taken to hang, as at a frozen node. Its time-outs run in real time. */
 const hangsAfterMs = 250
-const maxSteps = 400
 
 let busySince: number | null = null
 
@@ -48,9 +47,9 @@ export async function step(): Promise<void> {
   }
 }
 
-/** Lets time pass until `look` returns a value, for at most 20 s of simulated time. */
-export async function eventually<T>(look: Look<T>, what: string, steps = maxSteps): Promise<T> {
-  for (let taken = 0; taken < steps; taken += 1) {
+/** Lets time pass until `look` returns a value. The limit is in simulated time. */
+export async function eventually<T>(look: Look<T>, what: string, { withinSec = 20 } = {}): Promise<T> {
+  for (let taken = 0; taken < (withinSec * 1000) / stepMs; taken += 1) {
     const found = await look()
     if (found) return found
     await step()

@@ -6,14 +6,15 @@ const isTaken = (error: unknown) => error instanceof Error && 'code' in error &&
 
 /**
  * Picks a port that stays this process's while it is closed, as it is while a node is off. It is below the range for
- * outgoing connections, and a UDP socket with the same number tells other simulators that it is in use.
+ * outgoing connections, and a UDP socket tells other simulators that it is in use.
  */
 async function reservePort(): Promise<number> {
   for (;;) {
     const port = 20_000 + Math.floor(Math.random() * 12_000)
     const marker = createSocket('udp4').unref()
     try {
-      await once(marker.bind(port, '127.0.0.1'), 'listening')
+      // Not the same number, which a server with HTTP/3 needs for itself.
+      await once(marker.bind(port + 20_000, '127.0.0.1'), 'listening')
       return port
     } catch (error) {
       marker.close()

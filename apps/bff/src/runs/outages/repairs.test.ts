@@ -244,7 +244,8 @@ test('a container that does not start after its migration is offered the way bac
     await lab.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'give-up' } })
   const offer = (runbook: string) =>
     lab.until(runbook, async () => (await lab.read(id)).next.find((one) => one.runbook === runbook))
-  expect((await lab.carryOut(await offer('guest-power'))).state).not.toBe('succeeded')
+  const start = await lab.carryOut(await offer('guest-power'))
+  expect(start.state, JSON.stringify(start)).not.toBe('succeeded')
   await lab.carryOut(await offer('guest-migrate'))
   await lab.carryOut(await offer('guest-power'))
   expect(await truthOf(104)).toMatchObject({ node: 'beech', state: 'running' })
