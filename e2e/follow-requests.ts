@@ -1,3 +1,4 @@
+/// <reference lib="dom" />
 import { expect, type Page, type Request } from '@playwright/test'
 
 /** Returns a function that waits until the page's requests have ended and their answers have led to no further ones. */

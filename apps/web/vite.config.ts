@@ -47,7 +47,7 @@ export default defineConfig({
           includeDependenciesRecursively: false,
           groups: [
             { name: 'react', test: /[\\/]node_modules[\\/](react|react-dom|scheduler)[\\/]|rolldown[\\/]runtime/ },
-            // What a page needs at its start compresses better as one file. The board loads none of the console's code.
+            // A page's first modules compress better as one file. The board loads none of the console's code.
             {
               name: (id, context) =>
                 pages

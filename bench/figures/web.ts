@@ -7,7 +7,7 @@ import { startSteward } from '../steward-process.ts'
 import { untilLookedAt } from '../until-looked-at.ts'
 import { withWorld } from '../world.ts'
 
-/** What is transferred before the browser shows anything, until the overview is complete, and for a board. */
+/** The bytes that are transferred before the browser shows anything, until the overview is complete, and for a board. */
 export const webSize: Benchmark = {
   figures: ['web.entry-gzip-kib', 'web.overview-gzip-kib', 'board.gzip-kib'],
   run: () =>
