@@ -1,5 +1,8 @@
-/// <reference lib="dom" />
 import { expect, type Page, type Request } from '@playwright/test'
+
+/** A string, because the benchmarks that import this file are checked without the browser's types. */
+const isLoadingAfterRender = `new Promise((done) => requestIdleCallback(() => requestAnimationFrame(done)))
+  .then(() => document.querySelector('[aria-busy=true]') !== null)`
 
 /** Returns a function that waits until the page's requests have ended and their answers have led to no further ones. */
 export function followRequests(page: Page): () => Promise<void> {
@@ -19,10 +22,7 @@ export function followRequests(page: Page): () => Promise<void> {
         async () => {
           if (pending.size > 0) return [...pending].map((request) => request.url())
           const before = started
-          const isBusy = await page.evaluate(async () => {
-            await new Promise((done) => requestIdleCallback(() => requestAnimationFrame(done)))
-            return document.querySelector('[aria-busy=true]') !== null
-          })
+          const isBusy = await page.evaluate<boolean>(isLoadingAfterRender)
           return isBusy || started > before ? ['a section that is loading'] : []
         },
         { intervals: [30] },

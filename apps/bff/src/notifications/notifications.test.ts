@@ -60,7 +60,7 @@ const titles = () => received.map(({ body }) => String(body['title']))
 /** Advances PVE's and Steward's time together until the condition holds. */
 async function inTime(isSo: () => boolean, what: string) {
   for (let step = 0; step < 60 && !isSo(); step += 1) await pass(10)
-  if (!isSo()) throw new Error(`waited in vain for ${what}`)
+  if (!isSo()) throw new Error(`timed out waiting for ${what}`)
 }
 const pass = (seconds: number) => passTime(world, seconds)
 

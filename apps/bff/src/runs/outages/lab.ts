@@ -62,7 +62,7 @@ export async function openLab(world: RunWorld): Promise<Lab> {
     },
     async until(what, look) {
       const found = await lab.within(600, look)
-      if (found === null) throw new Error(`waited in vain for ${what}`)
+      if (found === null) throw new Error(`timed out waiting for ${what}`)
       return found
     },
     async begin({ runbook, input, hash, confirm }) {
