@@ -167,7 +167,7 @@ describe.skipIf(findProgram('dpkg-deb') === null)('on a Proxmox VE node', () => 
     expect(calls).toMatch(/systemctl stop steward[^]*steward restore[^]*--install [^]*systemctl start steward/)
   })
 
-  test('another build with the same version does not overwrite the way back', () => {
+  test('another build with the same version does not overwrite the package kept for a rollback', () => {
     run('install.sh', [template])
     expect(run('update.sh', ['151', 'rebuilt_1.deb']).status).toBe(0)
     expect(readFileSync(join(kept, 'previous-151.deb'))).toEqual(readFileSync(join(folder, 'steward_1.deb')))

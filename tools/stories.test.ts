@@ -78,7 +78,7 @@ describe('what a real cluster answered', () => {
     )
   })
 
-  test('minority: the quorum is lost', () => {
+  test('in the minority, the quorum is lost', () => {
     const picture = look({
       resources: 'cl-minority-from-pve2-resources',
       prefix: 'cl-minority-from-pve2',

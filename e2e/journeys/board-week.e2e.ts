@@ -40,7 +40,7 @@ async function weight(page: Page) {
 // Its clock is its own.
 test.use({ timezoneId: 'Europe/Zurich' })
 
-test('a tablet shows its board for a week, tells each change, and grows no heavier', async ({ page }) => {
+test('a tablet shows its board for a week and each change on it, without a memory leak', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await page.clock.install({ time: new Date('2026-12-01T00:00:00') })
   let now: (typeof steps)[number] = steps[0]

@@ -20,7 +20,7 @@ async function proveAttic(page: Page) {
   await expect(attic.getByRole('heading', { level: 3 })).toHaveText(/Steward runs the listed commands/)
 }
 
-test('a node is set up, and a left-over lock of a container goes by SSH without a person', async ({
+test('a node is set up, and a left-over lock of a container goes by SSH without a user', async ({
   page,
   openSignedIn,
 }) => {
@@ -68,7 +68,7 @@ test('a node is set up, and a left-over lock of a container goes by SSH without 
   await expect(headline(page)).toHaveText('Unlock ct-backup: done')
 })
 
-test('a key that changed is refused with what to check, and a run waits for a person again', async ({
+test('a key that changed is refused with what to check, and a run waits for a user again', async ({
   page,
   signIn,
   simulator,
@@ -117,7 +117,7 @@ test.describe('on a phone', () => {
   })
 })
 
-test('whoever may not change the cluster reads which right is missing', async ({ page, openSignedIn }) => {
+test('a user who may not change the cluster sees which permission is missing', async ({ page, openSignedIn }) => {
   await openSignedIn(page, channel, 'mia@pve')
   await expect(page.getByText('requires Sys.Modify on / of this cluster', { exact: false })).toBeVisible()
   await expect(node(page, 'attic')).toHaveCount(0)

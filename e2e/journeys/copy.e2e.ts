@@ -3,7 +3,7 @@ import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'ghost-node' })
 
-test('a copy of the cluster is downloaded, and names nobody', async ({ page, signIn }) => {
+test('a downloaded copy of the cluster contains no names', async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('main').getByText('walnut was removed').first()).toBeVisible()
 

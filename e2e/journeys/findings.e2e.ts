@@ -3,7 +3,7 @@ import { calm, expect, test } from '../world.ts'
 test.describe('a shutdown that nobody hears', () => {
   test.use({ scenario: 'hung-shutdown', speed: 4 })
 
-  test('is told on the overview, explained on the guest, and can be left alone with a reason', async ({
+  test('is shown on the overview, explained on the guest, and can be ignored with a reason', async ({
     page,
     signIn,
   }) => {

@@ -57,7 +57,7 @@ test('eight tabs share one live stream, which another tab takes over when its ow
   expect(held()).not.toEqual([second])
 })
 
-test('the stream ends for all tabs when one signs out, and nobody hears what another account may see', async ({
+test('the stream ends for all tabs when one signs out, and no tab receives another account’s data', async ({
   context,
   page,
   signIn,

@@ -1,7 +1,7 @@
 import { isNotTooWide, seriousFindings } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
-test('a USB network card is brought into the bridge, and the way back is shown before it is applied', async ({
+test('a USB network card is added to the bridge, and the rollback is shown before it is applied', async ({
   page,
   signIn,
   simulator,
@@ -36,7 +36,7 @@ test.describe('with SSH access', () => {
   // The node waits 90 s for the person.
   test.use({ speed: 2 })
 
-  test('a change of the network stays only if a person keeps it', async ({ page, signIn, simulator }) => {
+  test('a change of the network stays only if a user keeps it', async ({ page, signIn, simulator }) => {
     await simulator.event('network-stage', { node: 'birch', iface: 'vmbr0', set: { mtu: '1492' } })
     await signIn(page)
     const [, cluster] = /\/c\/([^/]+)/.exec(page.url()) ?? []

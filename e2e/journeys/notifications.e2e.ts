@@ -113,7 +113,7 @@ test('a browser is set up, and shows what is pushed to it', async ({ page, openS
 test.describe('a cluster that had problems before it was connected', () => {
   test.use({ scenario: 'neglected' })
 
-  test('says what is held back and until when, why the rest was not sent, and sends it on wish', async ({
+  test('says what is held back and until when, why the rest was not sent, and sends it on request', async ({
     page,
     openSignedIn,
   }) => {

@@ -9,7 +9,7 @@ test('a healthy cluster says so in one sentence, with the age of the facts', asy
   await expect(page.getByRole('table').first().getByRole('link', { name: 'birch' })).toBeVisible()
 })
 
-test('a node that dies while the page is open is told without a reload', async ({ page, signIn, simulator }) => {
+test('a node that dies while the page is open is shown without a reload', async ({ page, signIn, simulator }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   await simulator.event('node-power-off', { node: 'cedar' })

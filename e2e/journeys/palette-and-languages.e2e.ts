@@ -12,7 +12,7 @@ test('Ctrl-K finds a guest and opens it', async ({ page, signIn }) => {
   await expect(page.getByRole('heading', { level: 1 })).toContainText('jellyfin')
 })
 
-test('the whole app speaks Chinese after one choice, and remembers it', async ({ page, signIn }) => {
+test('the whole app switches to Chinese, and remembers the choice', async ({ page, signIn }) => {
   await page.goto('/sign-in')
   await page.getByText('简体中文').click()
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')

@@ -57,7 +57,7 @@ test.describe('one of two is off', () => {
 
 test.describe('a network that is cut', () => {
   test.use({ scenario: 'split' })
-  test('shows what each node believes, and calls nobody off who answers', async ({ page, signIn }) => {
+  test('shows each node’s own view, and calls no node offline that answers', async ({ page, signIn }) => {
     await signIn(page)
     await page.getByRole('link', { name: 'Quorum' }).first().click()
     await expect(page.getByText('Check the network between left, middle ↔ right')).toBeVisible()
@@ -81,7 +81,7 @@ test.describe('a single node', () => {
 
 test.describe('an account without rights', () => {
   test.use({ scenario: 'poor-token' })
-  test('is told which right is missing, never that all is well', async ({ page, signIn }) => {
+  test('sees which permission is missing, and never that all is well', async ({ page, signIn }) => {
     await signIn(page)
     await page.getByRole('link', { name: 'Quorum' }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum unknown')

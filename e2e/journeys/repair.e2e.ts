@@ -114,7 +114,7 @@ test.describe('a removed node has left guests', () => {
 test.describe('a node is to be opened', () => {
   test.use({ scenario: 'maintenance' })
 
-  test('its guests go, each its own way, and come back', async ({ page, openSignedIn, simulator }) => {
+  test('its guests are moved or shut down, and come back afterwards', async ({ page, openSignedIn, simulator }) => {
     await openSignedIn(page, '/c/maintenance/nodes/alder')
     await page.getByRole('link', { name: 'Migrate all guests' }).click()
     await expect(headline(page)).toHaveText('Migrate all guests off alder')

@@ -99,7 +99,7 @@ test.describe('locks', () => {
     await expect(page.getByText('No changes yet')).toBeVisible()
   })
 
-  test('what only a shell can do waits for a person, and can be called off', async ({ page, openSignedIn }) => {
+  test('a step that needs a shell waits for the user, and can be cancelled', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/stale-locks/guests/108')
     await page.getByRole('link', { name: 'Unlock' }).click()
     await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
@@ -220,7 +220,7 @@ test('a task that runs is stopped beside its name', async ({ page, openSignedIn,
   await expect(row.getByText('received interrupt')).toBeVisible()
 })
 
-test('a harmless change stays where it was pressed, and has its way back there', async ({ page, openSignedIn }) => {
+test('a harmless change stays on its page, and can be undone there', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests')
   await expect(page.getByRole('link', { name: 'jellyfin' })).toBeVisible()
   await page.keyboard.press('Control+k')
@@ -261,7 +261,7 @@ test('a plan that is not the one that was read starts nothing, and the new one i
   await expect(page.getByText('No changes yet')).toBeVisible()
 })
 
-test('a change is planned for the night, and started as soon as somebody says so', async ({ page, openSignedIn }) => {
+test('a change is scheduled for the night, and can be started early', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/runs/new?runbook=many&action=reboot&guests=102.107')
   await page.getByRole('button', { name: 'Schedule' }).click()
   await expect(page.getByLabel('Start', { exact: true })).toHaveValue(/T02:00$/)

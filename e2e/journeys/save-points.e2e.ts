@@ -1,7 +1,7 @@
 import { isNotTooWide, seriousFindings } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
-test('one press before tinkering, one press back', async ({ page, openSignedIn, simulator }) => {
+test('a save point is created and rolled back with one press each', async ({ page, openSignedIn, simulator }) => {
   await openSignedIn(page, '/c/home-lab/guests?tag=network')
   await page.getByRole('link', { name: 'Create save point', exact: true }).click()
   await page.getByLabel('Name', { exact: true }).fill('before the new router')

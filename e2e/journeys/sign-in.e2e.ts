@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { calm, expect, startServer, test } from '../world.ts'
 import { totp } from '../totp.ts'
 
-test('a wrong password is told in PVE’s words, the right one opens the overview', async ({ page, signInByForm }) => {
+test('a wrong password shows PVE’s message, and the right one opens the overview', async ({ page, signInByForm }) => {
   await page.goto('/sign-in')
   await page.getByLabel('User name').fill('root')
   await page.getByLabel('Password').fill('not this')
@@ -88,7 +88,7 @@ test('a form survives a reload and the end of its session, which hides it until 
   await expect(page.getByText('jellyfin')).toBeVisible()
 })
 
-test('when PVE can sign nobody in, the code from the terminal opens the last known facts', async ({
+test('when PVE’s sign-in is down, the code from the terminal opens the last known state', async ({
   page,
   simulator,
 }) => {

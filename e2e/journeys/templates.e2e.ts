@@ -79,7 +79,7 @@ test('the library names what is outdated, who blocks a removal, and rebuilds bes
   await expect(page.getByRole('row', { name: /debian-13-template 900/ })).toBeVisible()
 })
 
-test('a copy of a running guest becomes a template, and the guest goes on', async ({ page, openSignedIn }) => {
+test('a copy of a running guest becomes a template, and the guest keeps running', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests/105')
   await page.getByRole('button', { name: 'More actions', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Convert to template' }).click()

@@ -27,7 +27,7 @@ test('security fixes come first, and all nodes are updated one after another', a
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(/command/)
 })
 
-test('package mirrors are measured when somebody asks, the fastest first', async ({ page, openSignedIn }) => {
+test('package mirrors are measured on request, and the fastest comes first', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/nodes/alder')
   await page.getByText('Mirrors', { exact: true }).click()
   const speeds = page.getByRole('list', { name: 'Mirrors by response time' })

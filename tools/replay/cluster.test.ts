@@ -39,7 +39,7 @@ describe('a cluster of three', () => {
     expect(reply).toMatchObject({ verdict: 'node-away', params: { node: 'pve2' }, forecast: { will: 'unknown' } })
   })
 
-  test('minority: the lost quorum is the one finding, the absent nodes lie under it', () => {
+  test('in the minority, the lost quorum is the only finding, with the absent nodes as its consequences', () => {
     const world = createWorld()
     world.look(of('cl-minority-from-pve2', 'pve2'))
     const { findings, picture } = world.look(of('cl-minority2-from-pve2', 'pve2'))
@@ -51,7 +51,7 @@ describe('a cluster of three', () => {
     expect(picture.quorum).toMatchObject({ present: 1, needed: 2, expected: 3 })
   })
 
-  test('minority: a stopped guest cannot start for want of quorum, and a shutdown of a running one would work', async () => {
+  test('in the minority, a stopped guest cannot start without quorum, but a running one could be shut down', async () => {
     const world = createWorld()
     const look = world.look(of('cl-minority-from-pve2', 'pve2'))
     // The configuration and the active tasks of this node were not recorded, so these are a plain configuration and no
@@ -145,7 +145,7 @@ describe('a cluster of two, one of which dies', () => {
     expect(reply).toMatchObject({ verdict: 'task-unconfirmed', params: { type: 'qmshutdown', node: 'pve3' } })
   })
 
-  test('expected 1: quorate although the status call goes on to say no', () => {
+  test('with expected votes set to 1 the node is quorate, although the status call still says no', () => {
     const world = createWorld()
     for (const step of ['before', 't360', 'expected1-t01']) world.look(dying(step))
     const { findings, picture } = world.look(dying('expected1-t40'))

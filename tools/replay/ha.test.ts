@@ -34,7 +34,7 @@ const running = (vmid: number) => ({
 })
 
 describe('guests under HA', () => {
-  test('no resource yet: "standby" is no alarm', () => {
+  test('without resources, "standby" is not reported', () => {
     expect(confirmed(look('ha-before').findings).filter(({ rule }) => rule.startsWith('ha-'))).toEqual([])
   })
 
@@ -64,7 +64,7 @@ describe('guests under HA', () => {
     }
   })
 
-  test('a start that was asked for and has not come about is HA at work', async () => {
+  test('a requested start that has not happened yet is shown as HA being active', async () => {
     const queued = look('ha-add-first-w0')
     const reply = await ask(queued, '510', { inferred: stopped(510) })
     expect(reply).toMatchObject({ verdict: 'ha-waits', params: { request: 'started' } })
@@ -89,7 +89,7 @@ describe('guests under HA', () => {
     expect(reply).toMatchObject({ verdict: 'not-stuck', forecast: { will: 'likely', why: 'acpi' } })
   })
 
-  test('the manager of the node is dead: its guests’ open requests lie under that, and nothing would happen', async () => {
+  test('with a dead node manager, its guests’ open requests are consequences, and no action would work', async () => {
     const dead = look('ha-lrm-dead', 'ha-lrm-dead-after-stop')
     expect(ofHa(dead)).toEqual([
       'warning ha-manager-of-node-dead node/pve5/lrm',
@@ -101,7 +101,7 @@ describe('guests under HA', () => {
     expect(reply.stations.find(({ name }) => name === 'ha')).toMatchObject({ say: 'manager-dead' })
   })
 
-  test('its own shutdown of a deaf guest is a task of root, and names its owner', async () => {
+  test('HA’s shutdown of a guest that ignores it is a task of root, and its owner is named', async () => {
     const waiting = look('ha-shutdown-dead-w0', 'ha-shutdown-dead-during')
     const reply = await askWhyStuck(waiting, {
       vmid: '512',

@@ -52,7 +52,7 @@ const named = ['clone', 'import', 'suspending'] as const
 const making = new Set(['create', 'clone', 'import'])
 
 describe('a config lock without an owner', () => {
-  test('the recorded words arrive in the row', () => {
+  test('the recorded status values appear in the row', () => {
     for (const { lock, status } of recorded.filter((one) => one.lock !== 'migrate'))
       expect(rowOf(status).lock, status).toBe(lock)
   })
@@ -224,7 +224,7 @@ describe('a shutdown that the guest ignores', () => {
     expect(reply.stations.find(({ name }) => name === 'agent')).toMatchObject({ state: 'cause', say: 'off' })
   })
 
-  test('QEMU that leaves its own words out, but at once, is not frozen', async () => {
+  test('a QEMU that answers at once without its own fields is not frozen', async () => {
     // The recorded answer has no QMP fields and took 47 ms. With a frozen QEMU, PVE waits three seconds.
     const look = createWorld().look(waiting(0))
     const reply = await askWhyStuck(look, {
@@ -280,7 +280,7 @@ describe('containers', () => {
     expect(reply).toMatchObject({ verdict: 'mounted-container', fix: 'unmount-container' })
   })
 
-  test('a shutdown that its init does not hear is waited for, with its owner', async () => {
+  test('a shutdown that init ignores is waited for, and its owner is named', async () => {
     const from = createWorld().look(at('lxc-status-current', undefined))
     // This node's list was not recorded while the task ran. The task is that of the recorded log.
     const reply = await ask(from, '851', {

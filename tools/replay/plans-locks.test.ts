@@ -73,7 +73,7 @@ describe('a config lock', () => {
     },
   )
 
-  test('"suspended" is no lock to clear: resumed, or discarded with the name typed', async () => {
+  test('"suspended" is not cleared as a lock: the guest is resumed, or its state discarded after typing its name', async () => {
     const look = standing(locked('suspend-todisk-status', 'suspended'))
     const config = dataOf('qemuConfig', recordingOf('suspend-todisk-config'))
     const inferred = { qemuConfig: config, qemuPending: [] }

@@ -204,7 +204,7 @@ describe('a guest that was stopped by a full storage', () => {
       },
     )
 
-  test('hears no shutdown, would lose by a reset, and may be switched off', async () => {
+  test('ignores a shutdown, would lose data in a reset, and may be stopped', async () => {
     expect(ended('io-error-reboot')).toMatch(/got timeout/)
     for (const action of ['shutdown', 'reboot', 'reset', 'pause', 'start'])
       expect((await of('', 800, action)).blockedBy, action).toEqual(['state'])

@@ -17,7 +17,7 @@ describe('a storage that hangs', () => {
     expect(createWorld().look(hanging('before')).findings.map(line)).toEqual(['notice guest-agent-off guest/900'])
   })
 
-  test('while PVE still calls all of it running, the figures that stand still are the finding', () => {
+  test('metrics that stand still are reported while PVE still calls everything running', () => {
     const world = createWorld()
     for (const step of ['before', 't003', 't030']) {
       const { findings } = world.look(hanging(step))
@@ -87,7 +87,7 @@ const full = (step: string): Moment => ({
 })
 
 describe('a guest whose storage is full', () => {
-  test('the full storage is the finding, and the paused guest lies under it', () => {
+  test('the full storage is the finding, with the paused guest as its consequence', () => {
     const { findings } = createWorld().look(full(''))
     expect(findings.filter(({ severity }) => severity === 'critical').map(line)).toEqual([
       'critical storage-filling storage/pve8/small',

@@ -45,7 +45,7 @@ test("one person's plans for fifty guests and calls to agents do not stop the mo
 
 const guestsReadAt = async () => (await world.root.call('listGuests', { params })).readAt
 
-test('a person with many addresses has the same limit as with one', async () => {
+test('a user with many addresses has the same limit as with one', async () => {
   const greedy = world.steward.browser()
   await greedy.signIn(cluster, 'lena@pve')
   const ask = (cookie: string, at: number) =>

@@ -50,7 +50,7 @@ test('a lost quorum is found, confirmed, reported with its evidence, and kept ac
   expect(again.firstSeenAt).toBe(finding.firstSeenAt)
 })
 
-test('people who may change settings can snooze or ignore a finding, and both are audited', async () => {
+test('users who may change settings can snooze or ignore a finding, and both are audited', async () => {
   const { id } = await lost()
   const auditor = steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
@@ -79,7 +79,7 @@ test('people who may change settings can snooze or ignore a finding, and both ar
   ])
 })
 
-test('people without the right see neither the finding nor names in the list of rules', async () => {
+test('users without the right see neither the finding nor names in the list of rules', async () => {
   await lost()
   const mia = steward.browser()
   await mia.signIn(cluster, 'mia@pve')

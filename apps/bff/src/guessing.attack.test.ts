@@ -169,7 +169,7 @@ test('after too many sign-ins, the oldest session ends with the reason', async (
   expect(await steward.browser().call('readSession')).toMatchObject({ session: null, replaced: false })
 })
 
-test('people can list and end their own sessions, but not those of others', async () => {
+test('users can list and end their own sessions, but not those of others', async () => {
   const [here, there, stranger] = [steward.browser(), steward.browser(), steward.browser()]
   await here.signIn(cluster, 'lena@pve')
   await there.signIn(cluster, 'lena@pve')

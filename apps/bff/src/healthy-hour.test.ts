@@ -72,7 +72,7 @@ async function pass(seconds: number) {
 
 const post = (path: string, args: Record<string, string | number> = {}) => pve.callRaw({ method: 'POST', path, args })
 
-test('people start, stop, move, back up and reboot for an hour without a single false problem', async () => {
+test('users start, stop, move, back up and reboot for an hour without a single false problem', async () => {
   await begin('healthy')
   const at = async (vmid: number) => (await guestsOf(root, cluster)).find((guest) => guest.vmid === vmid)?.node ?? ''
   const power = async (vmid: number, act: string) => post(`/nodes/${await at(vmid)}/qemu/${vmid}/status/${act}`)

@@ -171,7 +171,7 @@ describe('tickets', () => {
 })
 
 describe('whose rights', () => {
-  test('people see what their own PVE rights let them see', async () => {
+  test('users see what their own PVE rights let them see', async () => {
     const [root, mia, nobody] = [steward.browser(), steward.browser(), steward.browser()]
     await root.signIn(cluster)
     await mia.signIn(cluster, 'mia@pve')
@@ -216,7 +216,7 @@ describe('whose rights', () => {
     ).toBe('forbidden')
   })
 
-  test('people can see their own rights and the commands that extend them', async () => {
+  test('users can see their own rights and the commands that extend them', async () => {
     const mia = steward.browser()
     await mia.signIn(cluster, 'mia@pve')
     const check = await mia.call('checkPermissions', { params: { cluster }, query: { of: 'me' } })
@@ -232,7 +232,7 @@ describe('scripts', () => {
   const ask = (token: string, path = `/api/clusters/${cluster}/guests`) =>
     steward.app.inject({ method: 'GET', url: path, headers: { authorization: `PVEAPIToken=${token}` } })
 
-  test('read the picture with a PVE token, and see what the token may see', async () => {
+  test('read the cluster with a PVE token, and see what the token may see', async () => {
     const reply = await ask(simulator.readingToken)
     expect(reply.statusCode).toBe(200)
     expect(reply.json().rows.length).toBeGreaterThan(10)

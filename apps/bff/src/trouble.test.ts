@@ -272,7 +272,7 @@ describe('a storage that hangs', () => {
     }, 'the storage to be named')
   })
 
-  test('is asked once; after that the node gets no slow calls until its figures move again', async () => {
+  test('is asked once; after that the node gets no slow calls until its metrics change again', async () => {
     const storages = (await root.call('listStorages', { params: { cluster } })).rows
     const storage = storages.find((row) => row.node === 'alder' && row.shared)
     await simulator.event('storage-hang', { storage: storage?.storage })

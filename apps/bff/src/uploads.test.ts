@@ -129,7 +129,7 @@ test.each([
   expect(refusal.says).toHaveProperty(field)
 })
 
-test('people without the right, and uploads that were not announced, are refused', async () => {
+test('users without the right, and uploads that were not announced, are refused', async () => {
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
   expect((await auditor.refusal('announceUpload', wish('new.iso', 1))).code).toBe('forbidden')

@@ -184,7 +184,7 @@ describe('what changes', () => {
     await grant('/vms', 'auditor@pve', 'NoAccess', { delete: 1 })
   })
 
-  test('a single guest or storage that is closed to a person is hidden within a minute', async () => {
+  test('a single guest or storage that is closed to a user is hidden within a minute', async () => {
     const auditor = world.steward.browser()
     await auditor.signIn(cluster, 'auditor@pve')
     const later = async () => {
@@ -211,7 +211,7 @@ describe('what changes', () => {
     await grant(`/storage/${first}`, 'auditor@pve', 'NoAccess', { delete: 1 })
   })
 
-  test('while no right changes, PVE is asked for nobody’s list', async () => {
+  test('no user’s list is requested from PVE while no permission changes', async () => {
     const auditor = world.steward.browser()
     await auditor.signIn(cluster, 'auditor@pve')
     const asked = async () =>
@@ -229,7 +229,7 @@ describe('what changes', () => {
     expect(await asked()).toBe(before)
   })
 
-  test('the reading token checks the rights of a person without a ticket', async () => {
+  test('the reading token checks the rights of a user without a ticket', async () => {
     const lena = world.steward.browser()
     await lena.signIn(cluster, 'lena@pve')
     await world.restart()

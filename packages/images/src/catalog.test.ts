@@ -89,7 +89,7 @@ const notes: TemplateNotes = {
   created: '2026-12-17',
 }
 
-test('notes can be read back, whatever people write around them', () => {
+test('notes can be read back, whatever users write around them', () => {
   expect(readNotes(writeNotes(notes))).toEqual(notes)
   expect(readNotes(`# Ours\r\n\r\n${writeNotes(notes).replaceAll('\n', '\r\n')}\r\n- ask Mia first\n`)).toEqual(notes)
   const own: TemplateNotes = {

@@ -49,7 +49,7 @@ test('the number before the word decides, whatever its name is', () => {
   expect(say('every', { count: 5 })).toBe('every 5 minutes')
 })
 
-test('a context chooses its own text, with its own forms, and a text for none comes before both', () => {
+test('a context selects its own text and plurals, and a text for zero takes precedence', () => {
   const i18n = createI18n((area, key) => expect.fail(`${area}:${key}`))
   const texts = {
     quorum: 'The nodes report quorum',

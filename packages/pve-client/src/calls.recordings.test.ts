@@ -46,7 +46,7 @@ describe('recordings of a real PVE', () => {
     expect(used.size).toBeGreaterThan(55)
   })
 
-  it('every error becomes a PveError with PVE’s words', () => {
+  it('every error becomes a PveError with PVE’s message', () => {
     let failures = 0
     for (const { name, status, reason, body } of recordings) {
       if (status === undefined || status === 200) continue

@@ -10,7 +10,7 @@ import {
   settingsIn,
 } from './kept-settings.ts'
 
-test('the order in which PVE happens to print a list is no difference', () => {
+test('the order in which PVE prints a list does not count as a difference', () => {
   const one = { storage: 'nas', content: 'iso,backup,images', nodes: 'pve2,pve1', digest: 'a' }
   const other = { nodes: 'pve1,pve2', content: 'images,iso,backup', storage: 'nas', digest: 'b' }
   const settings = { content: 'backup,images,iso', nodes: 'pve1,pve2' }

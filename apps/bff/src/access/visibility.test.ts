@@ -30,7 +30,7 @@ describe('rights', () => {
     })
   })
 
-  test('people who may see everything share a view, and so do people with equal rights', () => {
+  test('users who may see everything share a view, and so do users with equal rights', () => {
     expect(accessFilterOf('a@pve', auditor, new Set())).toBe(fullAccess)
     expect(accessFilterOf('b@pve', auditor, new Set())).toBe(fullAccess)
     const some: Rights = { '/vms/100': { 'VM.Audit': 1 } }
@@ -39,7 +39,7 @@ describe('rights', () => {
     expect(accessFilterOf('a@pve', some, new Set()).key).not.toBe(accessFilterOf('b@pve', some, new Set()).key)
   })
 
-  test('objects that PVE leaves out of a person’s own list stay hidden, even if the rights would allow them', () => {
+  test('objects that PVE leaves out of a user’s own list stay hidden, even if the rights would allow them', () => {
     const access = accessFilterOf('a@pve', auditor, new Set(['guest/100']))
     expect(access.row.guests(guest('100'))).toBeNull()
     expect(access.row.guests(guest('101'))).not.toBeNull()
@@ -60,7 +60,7 @@ describe('rights', () => {
     expect(access.row.guests(guest('101', 'work'))).toBeNull()
   })
 
-  test('everybody sees whether there is quorum, and only people with the right see who votes', () => {
+  test('everybody sees whether there is quorum, and only users with the right see who votes', () => {
     const quorum = { state: 'quorate', votes: [{ node: 'a', votes: 1, present: true }], views: [] }
     const facts = { quorum, judgement: { unchecked: [] }, parts: [] } as never
     expect(accessFilterOf('a@pve', {}, new Set()).cluster(facts).quorum).toMatchObject({

@@ -66,7 +66,7 @@ test('a copied key locks both devices, while a lost answer does no harm', async 
   }, 'the problem')
 })
 
-test('a code is valid for fifteen minutes, and only people who may change settings can use it', async () => {
+test('a code is valid for fifteen minutes, and only users who may change settings can use it', async () => {
   const tablet = world.steward.browser()
   const reply = await tablet.call('openBoard')
   const body = { code: reply.state === 'waiting' ? reply.code : '', name: 'Garage', board }

@@ -26,7 +26,7 @@ test("only the owner can read the certificate's files", async () => {
   expect(modes).toEqual(['600', '600'])
 })
 
-test('people without a session can neither add a name to the certificate nor replace the root', async () => {
+test('users without a session can neither add a name to the certificate nor replace the root', async () => {
   const steward = await startSteward({ STEWARD_TLS: 'own' })
   try {
     const headers = { host: '192.168.99.1:8088', 'x-steward': '1' }

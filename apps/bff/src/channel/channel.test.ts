@@ -96,7 +96,7 @@ describe('setting it up', () => {
     })
   })
 
-  test('a changed host key blocks everything until a person has confirmed it and the channel was proven again', async () => {
+  test('a changed host key blocks everything until a user has confirmed it and the channel was proven again', async () => {
     await prove('attic')
     await world.simulator.event('ssh-host-key-renew', { node: 'attic' })
     expect((await world.root.refusal('proveChannel', at('attic'))).code).toBe('host-key-changed')
@@ -109,7 +109,7 @@ describe('setting it up', () => {
   })
 })
 
-test('“why is it stuck?” names the process that holds the lock file, to people who may use the channel', async () => {
+test('“why is it stuck?” names the process that holds the lock file, to users who may use the channel', async () => {
   const why = (browser = world.root) => browser.call('readStuck', { params: { cluster, vmid: '111' } })
   await world.simulator.event('guest-cleanup-wait', { vmid: 111, seconds: 3000 })
   expect(await why()).toMatchObject({ verdict: 'not-stuck' })
@@ -143,7 +143,7 @@ describe('a service that has stopped', () => {
     expect((await world.settled(id)).state).toBe('succeeded')
   })
 
-  test('waits for a person if there is no channel, and notices the effect', async () => {
+  test('waits for a user if there is no channel, and notices the effect', async () => {
     await world.simulator.event('pvedaemon-stop', { node: 'attic' })
     const { id } = await world.start('node-start-service', input)
     await eventually(async () => (await world.read(id)).pausedFor === 'person', 'the run to wait for a person')
@@ -175,7 +175,7 @@ describe('a run', () => {
     expect((await world.run('guest-clear-lock', { vmid: 109 })).state).toBe('succeeded')
   })
 
-  test('asks a person on a node without a channel, and for users other than root@pam', async () => {
+  test('asks a user on a node without a channel, and for users other than root@pam', async () => {
     await prove('cellar')
     expect((await world.plan('guest-clear-lock', input)).steps[0]?.act).toMatchObject({ by: 'hand' })
     await prove('attic')
@@ -185,7 +185,7 @@ describe('a run', () => {
     expect(plan.steps[0]?.act).toMatchObject({ by: 'hand' })
   })
 
-  test('uses the dispatcher of an earlier release, and asks a person if that does not know the command', async () => {
+  test('uses the dispatcher of an earlier release, and asks a user if that does not know the command', async () => {
     const earlier = join(mkdtempSync(join(tmpdir(), 'steward-earlier-')), 'steward-dispatch')
     const present = readFileSync(join(import.meta.dirname, 'steward-dispatch.sh'), 'utf8')
     writeFileSync(earlier, present.replace(/^ {2}'pct unmount '.*\n/m, ''), { mode: 0o755 })
@@ -208,7 +208,7 @@ describe('a run', () => {
     expect(plan.steps[0]?.act).toMatchObject({ by: 'hand', command: 'pct unlock 108' })
   })
 
-  test('sends nothing and asks a person if the node shows another host key, and continues when the work is done', async () => {
+  test('sends nothing and asks a user if the node shows another host key, and continues when the work is done', async () => {
     await world.end()
     world = await openWorld('maintenance')
     await prove('alder')
@@ -233,7 +233,7 @@ describe('a run', () => {
     expect(refused.steps[0]?.words).toContain("can't lock file '/run/lock/lxc/pve-config-108.lock' - got timeout")
   })
 
-  test('still asks a person if its plan was made before the channel was proven', async () => {
+  test('still asks a user if its plan was made before the channel was proven', async () => {
     const { id } = await world.start('guest-clear-lock', input)
     await eventually(async () => (await world.read(id)).pausedFor === 'person', 'the run to wait for a person')
     await prove('attic')

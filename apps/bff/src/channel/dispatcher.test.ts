@@ -64,7 +64,7 @@ describe('the list', () => {
     expect(new Set(inScript.match(/[a-z-]+/g))).toEqual(new Set(pveServices))
   })
 
-  test('contains only words that a person can type in a shell', () => {
+  test('contains only words that a user can type in a shell', () => {
     for (const command of all)
       expect(spawnSync('sh', ['-n'], { input: commandText(command) }).stderr.toString(), commandText(command)).toBe('')
   })
@@ -185,7 +185,7 @@ describe('the folder of a removed node', () => {
     expect(send({ name: 'ghost-list', node: 'gone' }).err).toContain('members of the cluster cannot be read')
   })
 
-  test('is listed with the same digest by the command that a person types', () => {
+  test('is listed with the same digest by the command that a user types', () => {
     node.write(config, 'cores: 2\n')
     const typed = commandText({ name: 'ghost-list', node: 'gone' }).replace('/etc/pve', `${node.root}/etc/pve`)
     const { stdout } = spawnSync('sh', ['-c', `${typed} | sed "s|${node.root}||"`])

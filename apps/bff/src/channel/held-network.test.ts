@@ -32,7 +32,7 @@ beforeEach(() => {
 })
 afterEach(() => node.remove())
 
-test('a change that nobody confirms is taken back once, with the files that belong to it', () => {
+test('an unconfirmed change is rolled back once, with its files', () => {
   expect(state()).toEqual({ state: 'none', digest: null, leftSec: 0, reloaded: false, file: digest })
   expect(hold()).toEqual({ status: 0, out: '', err: '' })
   expect(node.calls()).toEqual([

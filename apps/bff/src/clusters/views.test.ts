@@ -7,7 +7,7 @@ import type { Hub } from '../live/hub.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import { createClusterViews } from './views.ts'
 
-test('a view without an open page takes a new picture at the next request, and the next change is sent from there', () => {
+test('a view without an open page is updated at the next request, and later patches start from there', () => {
   let cpu = 0.1
   let watching = 0
   const sent: LiveMessage[] = []

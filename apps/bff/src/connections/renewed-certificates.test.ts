@@ -13,7 +13,7 @@ test('a new certificate is accepted if the system trusts it for the name', async
   expect(await renewed({}, true)).toEqual(['BB'])
 })
 
-test('an untrusted certificate, an IP address and a removed node still need a person', async () => {
+test('an untrusted certificate, an IP address and a removed node still need a user', async () => {
   expect(await renewed({}, false)).toEqual([])
   expect(await renewed({ host: '192.0.2.1' }, true)).toEqual([])
   expect(await renewed({ removedAt: 1 }, true)).toEqual([])

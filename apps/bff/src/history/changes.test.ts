@@ -67,7 +67,7 @@ test('a node that the cluster lost for a second had no outage', () => {
   expect(changeOf(subject, states, { since: 50, arrived: 60 })).toMatchObject([{ what: 'away', times: 1 }])
 })
 
-test('a time without readings is no change, and does not repeat an earlier restart', () => {
+test('a gap in the readings is not a change, and does not repeat an earlier restart', () => {
   const states = ['stopped', 'running', 'unknown', 'node-offline', 'running'].map((state, index, all) => ({
     subject: 1,
     node: 'alder',

@@ -68,7 +68,7 @@ test('records how full storages and file systems are, and the temperature of dis
   )
 })
 
-test('a person who may see one guest sees its history, but no names of others', async () => {
+test('a user who may see one guest sees its history, but no names of others', async () => {
   const other = world.steward.browser()
   await other.signIn(cluster, 'mia@pve')
   const ask = (id: string) => other.refusal('readPast', { params: { cluster, kind: 'guest' }, query: { id, days: 30 } })

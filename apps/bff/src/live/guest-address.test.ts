@@ -11,7 +11,7 @@ afterAll(() => world.end())
 const addressOf = async (vmid: number) =>
   (await guestsOf(world.root, params.cluster)).find((guest) => guest.vmid === vmid)?.address ?? null
 
-test('a list shows an address that a person has read from the agent, and never asks the agent itself', async () => {
+test('a list shows an address that a user has read from the agent, and never asks the agent itself', async () => {
   expect(await addressOf(101)).toBeNull()
   await world.simulator.ask('/requests/reset', {})
   await eventually(async () => {

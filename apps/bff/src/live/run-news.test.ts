@@ -18,7 +18,7 @@ const record = (change: Partial<RunRecord>) =>
     ...change,
   }) as RunRecord
 
-test('many saves become one message, with the runs and whether the list looks different', () => {
+test('many saves become one message, with the runs and whether the list has changed', () => {
   const sent: LiveMessage[] = []
   const tell = createRunNews((message) => void sent.push(message))
   tell(record({}))

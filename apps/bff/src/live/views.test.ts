@@ -55,7 +55,7 @@ test('patches turn the last sent list into the next one', () => {
   expect(rows?.toSorted((a, b) => a.vmid - b.vmid)).toEqual(sent.rows.toSorted((a, b) => a.vmid - b.vmid))
 })
 
-test('a list is serialised once, and people who see less get their own patches', () => {
+test('a list is serialised once, and users who see less get their own patches', () => {
   const first = picture(1000, [guest(100, 0.1), guest(101, 0.2)])
   const mia = createView(accessFilterOf('mia@pve', { '/vms/101': { 'VM.Audit': 1 } }, new Set()), shown(first), 1000, 1)
   expect(mia.bytes('guests')).toBe(mia.bytes('guests'))
@@ -67,7 +67,7 @@ test('a list is serialised once, and people who see less get their own patches',
   ).not.toMatch(/"(100|103)"/)
 })
 
-test('without changes there is no patch, only the same list with the time of the newest reading', () => {
+test('without changes no patch is sent, only the time of the newest reading', () => {
   const first = picture(1000, [guest(100, 0.1)])
   const view = createView(fullAccess, shown(first), 1000, 1)
   const before = listOf(view.bytes('guests'))

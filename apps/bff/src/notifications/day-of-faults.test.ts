@@ -54,7 +54,7 @@ async function told(...messages: string[]) {
 const both = (title: string) => [`admin: ${title}`, `family: ${title}`]
 const post = (path: string) => callAsRoot(world.simulator, { method: 'POST', path })
 
-test('a day of faults sends each message once to the right people, and then "resolved"', async () => {
+test('a day of faults sends each message once to the right users, and then "resolved"', async () => {
   const { simulator } = world
   await simulator.event('node-power-off', { node: 'chestnut' })
   await told(...both('chestnut is offline'))

@@ -80,7 +80,7 @@ test('a VM that fails to start is reported at once; existing problems are listed
   expect(await waiting()).toEqual([])
 })
 
-test('only people who may change settings see or send the messages', async () => {
+test('only users who may change settings see or send the messages', async () => {
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')
   expect((await auditor.refusal('listProblemFates')).code).toBe('forbidden')

@@ -64,7 +64,7 @@ async function inTime(isSo: () => boolean, what: string) {
 }
 const pass = (seconds: number) => passTime(world, seconds)
 
-test('a message links to Steward after a person has used an address that other devices can open', async () => {
+test('a message links to Steward after a user has used an address that other devices can open', async () => {
   const linkNow = async () => {
     const body = { ...plain, ...ntfy() }
     await world.root.call('testTarget', { params: { target: ids.phone }, body })
@@ -209,7 +209,7 @@ test('a mail arrives unchanged, whatever a name contains', async () => {
   smtp.close()
 })
 
-test('only people who may change settings see or change targets', async () => {
+test('only users who may change settings see or change targets', async () => {
   const auditor = world.steward.browser()
   await auditor.signIn('cluster', 'auditor@pve')
   for (const name of ['listTargets', 'listNotifications'] as const)

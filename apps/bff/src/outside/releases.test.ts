@@ -94,7 +94,7 @@ test('an address that is not a web page is not shown as a link', async () => {
   expect(await save()).toMatchObject({ newest: { version: '99.1.0', url: null, publishedAt: null }, trouble: null })
 })
 
-test('the private network is blocked until a person who may change settings allows it', async () => {
+test('the private network is blocked until a user who may change settings allows it', async () => {
   expect(await save({ isPrivate: false })).toMatchObject({ trouble: { answer: expect.stringContaining('https') } })
   const auditor = world.steward.browser()
   await auditor.signIn(cluster, 'auditor@pve')

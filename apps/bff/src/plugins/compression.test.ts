@@ -57,7 +57,7 @@ test('small and huge replies, pictures, and files with a tag are sent as they ar
     expect((await get(url, { 'accept-encoding': 'gzip' })).headers['content-encoding'], url).toBeUndefined()
 })
 
-test('replies that another site has asked for are not compressed: their length would tell what is in them', async () => {
+test('replies to another site are not compressed, because their length would reveal their content', async () => {
   const encodingFor = async (site: string) =>
     (await get('/list', { 'accept-encoding': 'gzip', 'sec-fetch-site': site })).headers['content-encoding']
   expect(await encodingFor('same-origin')).toBe('gzip')

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest'
 import { AppError, TooManyAttempts } from '../app-error.ts'
 import { createRefusalNotes } from './refusals.ts'
 
-test('fail2ban is told who asks too often, not whose page waits for a slow node', () => {
+test('the log for fail2ban names clients that send too many requests, not pages that wait for a slow node', () => {
   const log = { info: vi.fn(), warn: vi.fn(), error: vi.fn(), debug: vi.fn() }
   const append = vi.fn(async () => {})
   const note = createRefusalNotes({

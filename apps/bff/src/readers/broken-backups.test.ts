@@ -8,7 +8,7 @@ import { environmentOf, eventually, startSteward, type Browser } from '../testin
 const cluster = 'cluster'
 const rule = 'backup-verification-failed'
 
-test('damaged backups are found once a person signs in who may see them', async () => {
+test('damaged backups are found once a user signs in who may see them', async () => {
   const simulator = await openSimulator(['--scenario', 'neglected'])
   const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
   writeFileSync(tokenFile, simulator.readingToken)

@@ -141,7 +141,7 @@ test('a guest shows its confirmed change until PVE’s list has caught up', asyn
   await poller.stop()
 })
 
-test('while nobody looks, what is read node by node and guest by guest waits for the next lists', async () => {
+test('with no page open, readings of single nodes and guests are published with the next lists', async () => {
   const quiet = await setUp({ watched: false })
   await quiet.readIn(30)
   expect(await quiet.picturesIn(60)).toBeLessThanOrEqual(10)
@@ -177,7 +177,7 @@ describe('while nobody looks', () => {
     await poller.stop()
   })
 
-  test('figures of guests are taken in every 42 s, and always for programs that ask', async () => {
+  test('guest metrics are updated every 42 s, and at each reading while a program asks for them', async () => {
     const { poller, said, readIn, ask } = await setUp({ watched: false })
     said.guest = 'running'
     await readIn(60)
@@ -197,7 +197,7 @@ describe('while nobody looks', () => {
     await poller.stop()
   })
 
-  test('lists that only confirm that all is well are read rarely, until a person comes', async () => {
+  test('lists that only confirm a healthy state are read rarely until a page is opened', async () => {
     const { poller, asked, readIn, look } = await setUp({ watched: false })
     await readIn(120)
     await readIn(300)

@@ -28,14 +28,14 @@ test('what is due comes in its order, and is looked up once', () => {
   expect(world.looks).toBe(1)
 })
 
-test('while nobody looks, the questions to one node follow each other', () => {
+test('with no page open, the requests to one node are sent together', () => {
   const { take } = setUp([11, 22, 31, 42])
   expect([take(), take(), take(), take()]).toEqual([11, 31, 22, 42])
   const seen = setUp([11, 22, 31, 42], true)
   expect([seen.take(), seen.take()]).toEqual([11, 22])
 })
 
-test('a new picture or a minute brings what has become due since', () => {
+test('due readings are looked up again after a new cluster state or a minute', () => {
   const { world, take } = setUp([])
   expect(take()).toBeNull()
   world.due.add(4)
@@ -47,7 +47,7 @@ test('a new picture or a minute brings what has become due since', () => {
   expect(take()).toBe(5)
 })
 
-test('while nobody looks, a new picture waits until the list is done', () => {
+test('with no page open, a new cluster state is ignored until the queue is empty', () => {
   const { world, take } = setUp([1, 2])
   expect(take()).toBe(1)
   world.picture = {}

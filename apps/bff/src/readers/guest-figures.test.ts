@@ -32,7 +32,7 @@ function rest(guests: ReturnType<typeof createRestingGuests>, row: PveResource):
   return rests
 }
 
-test('a guest rests while only its figures move', () => {
+test('a guest counts as unchanged while only its metrics change', () => {
   expect(restingAfter({ uptime: 110, cpu: 0.9, mem: 5, disk: 55, diskread: 9 })).toBe(true)
 })
 

@@ -40,7 +40,7 @@ test('after a call hung, no slow call is sent to that node until something shows
   expect(await ask({ slow: false })).toBe('x')
 })
 
-test('figures that move again after a standstill show that the hang is over', async () => {
+test('metrics that change again after a standstill end the hang', async () => {
   const { ask, hang, pass } = setUp()
   pass(20_000)
   await hang()

@@ -18,7 +18,7 @@ function clocks(answers: { waitSec: number; ahead: number }[]) {
   return { context, calls: () => calls }
 }
 
-test('a late answer is no difference', async () => {
+test('a late answer does not count as a clock difference', async () => {
   for (const ahead of [0, 70, 140]) {
     const { context, calls } = clocks([{ waitSec: 140, ahead }])
     const { time, askedAt } = await readNodeTime('ash', context)

@@ -46,7 +46,7 @@ test('a node that has long been silent is still checked every ten seconds, so th
   expect(await pass(60)).toBe(6)
 })
 
-test('the first look reads everything at once, apart from what nobody waits for, and leaves the budget alone', async () => {
+test('the first check reads everything that users wait for at once, without using the budget', async () => {
   const asked: string[] = []
   const resources = [
     { id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online', uptime: 9000, maxcpu: 4, maxmem: 8 },

@@ -75,7 +75,7 @@ test('cancelling finishes the clones that have begun, and creates no more', asyn
   })
 })
 
-test('a clone that a person stops before it is configured is named, and can be finished or removed', async () => {
+test('a clone that a user stops before it is configured is named, and can be finished or removed', async () => {
   const input = { vmid: 900, name: 'half', count: 2, first: 450, copy: 'full', keys: [key], start: false }
   const { id } = await world.start('guest-clones', { ...input, user: 'lena' })
   const parts = await eventually(async () => {

@@ -160,7 +160,7 @@ test('after a failure the other clones remain, and the failed one continues from
   expect(names).toEqual(['part-1', 'part-2', 'part-3'])
 })
 
-test('a clone that a person fixes counts for the whole run', async () => {
+test('a clone that a user fixes counts for the whole run', async () => {
   const input = {
     vmid: template,
     name: 'fails-to-start',

@@ -17,7 +17,7 @@ function editOf(steps: Steps | undefined): string {
   return lines.find((line) => line.startsWith('sed '))?.replace(/ \/etc\/pve\/corosync\.conf > .*/, '') ?? ''
 }
 
-test('without quorum, the command for a person changes only one address and the version', () => {
+test('without quorum, the command for a user changes only one address and the version', () => {
   const members = [member('pve1', '10.0.0.1'), ...others]
   const alone = { reached: ['pve1', 'pve10'], version: 8, files: null, addresses: members }
   const facts = { members, quorate: false, version: 7, file: null, foreign: [], alone }

@@ -65,7 +65,7 @@ async function leaveInDoubt(vmid: number, more: Partial<RunRecord> = {}): Promis
   }
 }
 
-test('taking over a run that waits for a person sends nothing', async () => {
+test('taking over a run that waits for a user sends nothing', async () => {
   const vmid = await runningGuest()
   const id = await leaveInDoubt(vmid)
   const lena = world.steward.browser()
@@ -81,7 +81,7 @@ test('taking over a run that waits for a person sends nothing', async () => {
   expect(await stopsOf(vmid)).toBe(1)
 })
 
-test('a run that waits for a person blocks no other, and continues only when the guest is free', async () => {
+test('a run that waits for a user blocks no other, and continues only when the guest is free', async () => {
   const vmid = await runningGuest()
   const id = await leaveInDoubt(vmid)
   const plan = await world.plan('guest-power', { vmid, action: 'stop' })

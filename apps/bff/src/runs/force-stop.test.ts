@@ -49,7 +49,7 @@ describe('a shutdown that hangs', () => {
     expect(plan).toMatchObject({ blocked: true, steps: [] })
   })
 
-  test('is only called one after a while: before, a second press is told to wait', async () => {
+  test('is called hanging only after a while; before that, a second request is refused', async () => {
     world = await openWorld('hung-shutdown')
     const hanging = await world.plan('guest-power', { vmid: 101, action: 'reboot' })
     expect(hanging.checks.find(({ id }) => id === 'task')).toMatchObject({
@@ -134,7 +134,7 @@ describe('a left-over lock', () => {
     expect(plan.checks.filter(({ level }) => level === 'block').map(({ id }) => id)).toContain(check)
   })
 
-  test('of a container waits for a person to run a command, and continues when the lock is gone', async () => {
+  test('of a container waits for a user to run a command, and continues when the lock is gone', async () => {
     world = await openWorld('stale-locks')
     const { id, plan } = await world.start('guest-clear-lock', { vmid: 108 })
     expect(plan.steps[0]?.act).toEqual({ kind: 'shell', node: 'attic', command: 'pct unlock 108', by: 'hand' })

@@ -115,7 +115,7 @@ test.each([
   for (const [key, value] of Object.entries(expected)) expect(String(made[key]), key).toMatch(value)
 })
 
-test('an image that the vendor offers only in an archive must be uploaded by a person', async () => {
+test('an image that the vendor offers only in an archive must be uploaded by a user', async () => {
   const body = { runbook: 'disk-import', input: { ...vm, from: 'system', appliance: 'openwrt', source: 'local' } }
   const refusal = await world.root.refusal('planRun', { params: { cluster }, body })
   expect(refusal.says).toHaveProperty('file')
@@ -157,7 +157,7 @@ test('a storage that becomes full keeps only the file, which one run removes', a
   await fetchFile('disk.qcow2')
 })
 
-test('a VMID that is taken between plan and start is no problem: the run then finds a free one', async () => {
+test('the run finds a free VMID if its own was taken between plan and start', async () => {
   const input = { ...vm, file: 'local:import/disk.qcow2', name: 'late' }
   const plan = await world.plan('disk-import', input)
   expect((await world.run('disk-import', { ...input, name: 'earlier' })).state).toBe('succeeded')

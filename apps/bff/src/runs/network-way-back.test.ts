@@ -39,7 +39,7 @@ const asked = (id: number) =>
 const timerEnds = () => world.simulator.advance(90)
 const stepsOf = ({ steps }: { steps: { id: string; state: string }[] }) => steps.map(({ id, state }) => [id, state])
 
-test('a change of the network stays once a person has confirmed it', async () => {
+test('a change of the network stays once a user has confirmed it', async () => {
   await stage({ comments: 'house' })
   const { id } = await start()
   const run = await asked(id)
@@ -86,7 +86,7 @@ test('who cancels the change gets the former settings at once', async () => {
   expect(await network()).toEqual(before)
 })
 
-test('a reload that fails is taken back at once', async () => {
+test('a reload that fails is rolled back at once', async () => {
   await stage({ comments: 'broken' })
   await world.simulator.event('network-reload-fail', { node })
   const { id } = await start()

@@ -13,7 +13,7 @@ afterAll(() => world.end())
 
 const read = (id: number) => world.read(id)
 
-test('the sign-in for a planned run is sealed on disk, and useless to other people', async () => {
+test('the sign-in for a planned run is sealed on disk, and useless to other users', async () => {
   const [one, two] = (await guestsOf(world.root, cluster)).filter(
     ({ kind, state, lock, ha }) => kind === 'qemu' && state === 'running' && lock === null && ha === null,
   )

@@ -101,7 +101,7 @@ test('ending the kept sign-in, or cancelling, also removes the planned time', as
   expect((await world.root.call('listSessions')).map(({ run }) => run)).toEqual([null])
 })
 
-test('after a missed time the run does not begin by itself, but a person may start it', async () => {
+test('after a missed time the run does not begin by itself, but a user may start it', async () => {
   const { id } = await planStop(await running())
   world.steward.clock.jump(6 * hour)
   await reads(id, { state: 'needs-attention', problem: { key: 'planned.missed' } })
@@ -156,7 +156,7 @@ test('a planned run waits for an active one on the same object, and reserves not
   await reads(id, { state: 'succeeded' })
 })
 
-test('invalid times, and changes that need a person, are refused', async () => {
+test('invalid times, and changes that need a user, are refused', async () => {
   const wanted = { runbook: 'guest-power', input: { vmid: await running(), action: 'stop' } }
   const { hash } = await world.plan(wanted.runbook, wanted.input)
   const ask = (planned: { from: number; until: number }) =>

@@ -85,7 +85,7 @@ test('a guest that was stopped since is started, and notes by hand are not ascri
   expect(version.by).toBeNull()
 })
 
-test('a snapshot that a person has given such a name is never rolled back to or removed', async () => {
+test('a snapshot that a user has given such a name is never rolled back to or removed', async () => {
   const name = 'steward-20260101-120000'
   await world.run('guest-snapshot', { vmid: 103, name, description: 'mine' })
   for (const runbook of ['save-point-return', 'save-point-remove']) {
@@ -109,7 +109,7 @@ test('if the snapshot of one guest fails in the middle, the change names it, and
   expect(run.next.map(({ runbook }) => runbook)).toEqual(['save-point-return', 'save-point-remove'])
 })
 
-test('ZFS only rolls back to the newest snapshot: later save points go first, those of people stay', async () => {
+test('ZFS only rolls back to the newest snapshot: later save points go first, those of users stay', async () => {
   const disk = (vmid: number) => ({ scsi0: `tank:vm-${vmid}-disk-0,size=8G` })
   await world.simulator.ask('/world', {
     storages: [{ id: 'tank', type: 'zfspool', content: 'images,rootdir', total: 1e12, used: 1e11 }],
@@ -168,7 +168,7 @@ test('a save point is not planned for later', async () => {
   await expect(start).rejects.toThrow(/cannot be scheduled/)
 })
 
-test('guests on a nearly full storage are refused with the figures', async () => {
+test('guests on a nearly full storage are refused, with the sizes', async () => {
   await world.simulator.event('storage-fill', { storage: 'nas', percent: 93 })
   await eventually(async () => {
     world.steward.clock.jump(5)

@@ -9,7 +9,7 @@ test.each([
   { count: 4, endsAt: 700, knownAfter: 500 },
   { count: 4, endsAt: 2500, knownAfter: 1000 },
 ])(
-  'the ends of $count tasks after $endsAt ms are known within $knownAfter ms, in one request a look',
+  'the ends of $count tasks after $endsAt ms are known within $knownAfter ms, with one request per poll',
   async ({ count, endsAt, knownAfter }) => {
     let now = 0
     let requests = 0

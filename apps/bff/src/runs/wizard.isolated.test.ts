@@ -100,7 +100,7 @@ test('a wizard for two clusters uses the values that it finds, and its password 
   expect(again).toMatchObject({ code: 'bad-input', fields: { password: 'type it again' } })
 })
 
-test('a reference to a secret is useless to other people', async () => {
+test('a reference to a secret is useless to other users', async () => {
   const plan = await world.plan('toy-copy', { vmid: 101, password: typed, there: { cluster: second }, note: 101 })
   const lena = world.steward.browser()
   await lena.signIn(cluster, 'lena@pve')
@@ -144,7 +144,7 @@ test('rights are checked where they are needed, also in the other cluster', asyn
   expect(plan).toMatchObject({ blocked: true, missing: [{ on: 'second', path: '/vms/101' }] })
 })
 
-test('a run that uses another cluster in a person’s name cannot be taken over', async () => {
+test('a run that uses another cluster in a user’s name cannot be taken over', async () => {
   await world.root.signIn(second)
   const there = { params: { cluster: second } }
   await world.root.call('changeFreeze', { ...there, body: { frozen: true, reason: 'swapping disks' } })

@@ -61,7 +61,7 @@ async function succeeds(runbook: string, input: object, more?: object) {
   return run
 }
 
-test('raw lines that an earlier release has not kept are no change', async () => {
+test('raw lines that an earlier release did not store do not count as a change', async () => {
   const sqlite = new SQLite(join(world.steward.dataDir, 'steward.db'))
   sqlite.exec(
     `update version_subjects set lacks_raw_lines = 1, settings = json_remove(settings, '$."lxc.mount.entry"') where subject = '210'`,

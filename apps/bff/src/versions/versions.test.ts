@@ -62,7 +62,7 @@ test('versions survive a restart', async () => {
   expect(await read('103')).toEqual(before)
 })
 
-test('networks, storages and packages are kept too; people see only their own objects', async () => {
+test('networks, storages and packages are kept too; users see only their own objects', async () => {
   expect((await until('alder', () => true, 'network')).settings).toHaveProperty(['vmbr0.type'], 'bridge')
   expect((await until('nas', () => true, 'storage')).settings).toHaveProperty('type')
   expect((await until('alder', () => true, 'packages')).settings).toHaveProperty('pve-manager')

@@ -37,7 +37,7 @@ test('the log names the last person who has set the changed settings of this VM'
   expect(whoInLog(log, '101', change('cores'))).toBeUndefined()
 })
 
-test('a person is not named for a setting that was edited in the file', () => {
+test('a user is not named for a setting that was edited in the file', () => {
   const log = [entry('pool@pve', 1100, 'update VM 101: -onboot 1')]
   for (const key of ['net0', 'boot'])
     expect(whoInLog(log, '101', change(key, 'onboot'))).toEqual({

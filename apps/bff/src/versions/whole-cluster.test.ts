@@ -47,7 +47,7 @@ test('reading the same settings again and again makes no version', async () => {
   for (let times = 0; times < 4; times += 1) expect(await list()).toEqual([])
 })
 
-test('a change without a task is found when a person looks, with its name from the log', async () => {
+test('a change without a task is found when a user looks, with its name from the log', async () => {
   await byHand('PUT', '/nodes/birch/qemu/103/config', { onboot: '0' })
   // Steward's own change of something else is not taken for the cause.
   await succeeds('guest-snapshot', { vmid: 103, name: 'unrelated' })
@@ -223,7 +223,7 @@ test('a save point names a network that has changed, and it is put back with a r
   expect((await newest('network', 'alder')).settings).toEqual(before)
 })
 
-test('a person sees the changes of their own guests only', async () => {
+test('a user sees the changes of their own guests only', async () => {
   const mia = world.steward.browser()
   await mia.signIn(cluster, 'mia@pve')
   const [own] = await guestsOf(mia, cluster)

@@ -21,7 +21,7 @@ afterAll(async () => {
   await simulator.stop()
 })
 
-test('only people who may see the whole cluster get a copy of it', async () => {
+test('only users who may see the whole cluster get a copy of it', async () => {
   const auditor = steward.browser()
   await auditor.signIn(params.cluster, 'auditor@pve')
   await eventually(async () => (await guestsOf(auditor, params.cluster)).length > 0, 'the first reading')

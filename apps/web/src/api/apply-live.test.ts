@@ -95,7 +95,7 @@ test('after a pause the quorum and the connection are read again', () => {
   expect(client.getQueryState(facts)?.isInvalidated).toBe(true)
 })
 
-test('an answer that was under way for long does not replace what the stream told meanwhile', async () => {
+test('a slow response does not replace newer data from the stream', async () => {
   const client = new QueryClient()
   keepNewestFacts(client)
   const queryKey = ['readCluster', { params: { cluster: 'home' } }]

@@ -48,7 +48,7 @@ test('without a connection it shows what was seen last, until the session would 
   expect(kept.size).toBe(0)
 })
 
-test('when the server says that nobody is signed in, nothing is left for who opens the browser next', async () => {
+test('after the server reports no session, the browser keeps no data for the next user', async () => {
   vi.stubGlobal('navigator', { onLine: true })
   vi.stubGlobal('fetch', async () => Response.json({ session: null } satisfies Partial<SessionState>))
   left(now() + 3600)

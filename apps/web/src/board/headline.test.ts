@@ -27,7 +27,7 @@ test('the sentence agrees with the tiles below it', () => {
   expect(headline([films, photos], wordsOf('zh-CN'))).toBe('Films已关闭，其他一切正常')
 })
 
-test('what somebody has just started is named while it starts', () => {
+test('a guest that was just started is named while it starts', () => {
   const pressed = { action: 'start', at: 0, state: 'running' } as const
   expect(says(tile('Films', 'off', { pressed }), tile('Photos', 'works'))).toBe('Films is starting, about a minute')
 })

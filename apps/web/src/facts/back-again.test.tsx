@@ -18,7 +18,7 @@ function Page() {
   return <FormError error={new ApiError('steward-away', 'POST /x')} />
 }
 
-test('that Steward may be off is not said any more when it is back', async () => {
+test('the warning that Steward may be off disappears when it is back', async () => {
   const stream = Object.assign(new EventTarget(), { close() {} })
   vi.stubGlobal('EventSource', function EventSource() {
     return stream

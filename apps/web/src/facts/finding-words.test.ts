@@ -34,7 +34,7 @@ test('a snooze ends by itself, a mark does not', () => {
   expect(shownState(row({ onPurpose: { at: 1, reason: 'x', by: 'a' } }), 1e9)).toBe('on-purpose')
 })
 
-test('what is told is confirmed, not ignored and not a consequence; the worst comes first', () => {
+test('only confirmed problems that are neither ignored nor consequences are listed, the worst first', () => {
   const rows = [
     row({ id: '1', rule: 'a', severity: 'notice' }),
     row({ id: '2', rule: 'b', severity: 'critical' }),
@@ -65,7 +65,7 @@ test('two dead services of one node name it once', () => {
   expect(namesOf([row({ subject: { kind: 'node', id: 'pve/101/vzdump' } })])).toEqual(['101 (pve)'])
 })
 
-test('one is one, whatever a text counts, and Chinese parts names in its own way', async () => {
+test('counts use the right plural, and Chinese lists use their own separator', async () => {
   const [en, zh] = [await loadTexts('en'), await loadTexts('zh-CN')]
   await Promise.all([loadRuleTexts('en'), loadRuleTexts('zh-CN')])
   const expired = (days: number) => sayRule(en, 'certificate-expired', 'detail', { file: 'a.pem', node: 'alder', days })

@@ -63,7 +63,7 @@ test('what is not known is never shown as fine', () => {
   expect(nodeState({ ...node, state: 'unknown', unknown: 'not-read-yet' }, t('en')).mark).toBe('unknown')
 })
 
-test('a state that Steward does not know is told in PVE’s own word', () => {
+test('an unknown state is shown with PVE’s name for it', () => {
   expect(guestState({ ...guest, state: 'other', rawState: 'watchdog' }, t('en'))).toMatchObject({
     mark: 'unknown',
     word: 'watchdog',

@@ -17,7 +17,7 @@ test('a packed file is unpacked by what it is, not by what it is called', async 
   expect(await examine('disk.qcow2', gzip)).toMatchObject({ unpack: "gunzip -c 'disk.qcow2' > disk.img" })
 })
 
-test('the description of an appliance is told from other texts', async () => {
+test('an OVF descriptor is distinguished from other text files', async () => {
   const xml = '<?xml version="1.0"?><Envelope>'
   expect((await examine('tiny.ovf', xml)).problem).toBe('ovf')
   expect((await examine('tiny.qcow2', xml)).problem).toBe('text')

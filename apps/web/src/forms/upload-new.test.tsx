@@ -50,7 +50,7 @@ test('what PVE said of one file is gone once another one was chosen', async () =
   expect(screen.queryByRole('alert')).toBeNull()
 })
 
-test('a file that takes long to look into does not replace the one that was chosen after it', async () => {
+test('a file that is slow to examine does not replace the one that was chosen after it', async () => {
   vi.stubGlobal('fetch', async () => Response.json({ code: 'not-found', message: '', requestId: 'r' }, { status: 404 }))
   await show('import')
   const read = Promise.withResolvers<ArrayBuffer>()

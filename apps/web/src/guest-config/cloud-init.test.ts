@@ -15,7 +15,7 @@ const said = (config: Record<string, string>) =>
     describeCloudInit({ ...drive, ...config }, '101', t)?.map(({ label, value }) => [label, value]) ?? [],
   )
 
-test('what a VM is told, and what it will call itself', () => {
+test('shows a VM’s cloud-init settings and its future host name', () => {
   const config = {
     name: 'web.01',
     searchdomain: 'home',
@@ -34,7 +34,7 @@ test('what a VM is told, and what it will call itself', () => {
   })
 })
 
-test('that nobody can sign in is said, and nothing is said without a drive', () => {
+test('warns if no sign-in is possible, and shows nothing without a cloud-init drive', () => {
   expect(said({ name: 'db', searchdomain: 'home' })).toMatchObject({
     Hostname: 'db (db.home)',
     'Sign-in': 'no SSH key, no password: no one can sign in',

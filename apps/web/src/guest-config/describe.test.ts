@@ -38,7 +38,7 @@ const windows = {
 const lineOf = (config: Record<string, string>, label: string, t: T, kind: 'qemu' | 'lxc' = 'qemu') =>
   plain(describeConfig(config, kind, t).lines.find((line) => line.label === label)?.value)
 
-test('a virtual machine in words, in both languages', () => {
+test('describes a virtual machine in both languages', () => {
   expect(lineOf(windows, 'CPU', en)).toBe('6 cores, type host')
   expect(lineOf(windows, 'Memory', en)).toBe('16 GiB, no ballooning')
   expect(lineOf(windows, 'Firmware', en)).toBe('UEFI, Secure Boot keys enrolled, TPM 2.0, machine pc-q35-9.2')
@@ -49,7 +49,7 @@ test('a virtual machine in words, in both languages', () => {
   expect(describeConfig(windows, 'qemu', en).lines[0]?.raw).toBe('cores: 6 · cpu: host')
 })
 
-test('keys without words are listed as they are', () => {
+test('keys without a translation are listed as they are', () => {
   expect(describeConfig(windows, 'qemu', en).others).toEqual([{ key: 'xyz', value: 'something new' }])
 })
 
@@ -99,7 +99,7 @@ test('networks of both kinds', () => {
   expect(net).toMatchObject({ name: 'eth0', mac: 'AA:BB:CC:DD:EE:FF', addresses: ['dhcp'] })
 })
 
-test('a container in words', () => {
+test('describes a container', () => {
   const config = { memory: '64', swap: '0', unprivileged: '1', features: 'nesting=1,mount=nfs;cifs', ostype: 'debian' }
   expect(lineOf(config, 'Memory', en, 'lxc')).toBe('64 MiB, no swap')
   expect(lineOf(config, 'Features', en, 'lxc')).toBe('nesting, mount nfs/cifs')

@@ -26,7 +26,7 @@ test('all words must be found, in the name or beside it', () => {
   expect(names('office prod')).toEqual(['win11-office'])
   expect(names('office nowhere')).toEqual([])
 })
-test('a node stands before the guests on it', () => {
+test('a node is ranked before its guests', () => {
   expect(names('alder')[0]).toBe('alder')
 })
 test('nothing typed offers pages and nodes', () => {

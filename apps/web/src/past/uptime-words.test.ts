@@ -5,7 +5,7 @@ import { uptimeWords } from './uptime-words.ts'
 
 const now = 1_800_000_000
 
-test('a share of the time is told after an hour, and before that since when', async () => {
+test('availability is shown as a percentage after an hour, and as a start time before that', async () => {
   const t = await loadTexts('en')
   await loadHistoryTexts('en')
   const say = (upSec: number, downSec: number) =>

@@ -4,7 +4,7 @@ import { groupChecks } from './group-checks.ts'
 
 const check = (id: string, level: RunCheck['level'], key: string): RunCheck => ({ id, level, says: { key } })
 
-test('what stands against it comes first, and the same said of many is one line', () => {
+test('blocking checks come first, and equal checks of many guests become one line', () => {
   const lines = groupChecks([
     check('many', 'ok', 'many.can'),
     check('101/listens', 'warning', 'power.acpi-only'),
@@ -24,7 +24,7 @@ test('checks of one run stay apart, also where they say the same', () => {
   expect(groupChecks([check('task-a', 'block', 'x'), check('task-b', 'block', 'x')])).toHaveLength(2)
 })
 
-test('what is left out of a run of many says so, also where others only get a warning of the same words', () => {
+test('a guest that is left out of a batch is marked so, even if others get the same text as a warning', () => {
   const lines = groupChecks(
     [check('101/lock', 'warning', 'check.lock'), check('104/lock', 'warning', 'check.lock')],
     new Set(['101']),

@@ -18,14 +18,14 @@ const run = (id: number, about: Partial<RunRow> = {}) =>
 const step = (state: RunStepView['state'], upid: string | null = null, kind: 'pve' | 'look' = 'pve') =>
   ({ state, upid, act: { kind, path: '/nodes/cellar/qemu/101/status/stop' } }) as RunStepView
 
-test('a pause that goes on by itself needs nobody', () => {
+test('a pause that ends by itself needs no attention', () => {
   expect(needsPerson({ state: 'paused', pausedFor: 'pve' })).toBe(false)
   expect(needsPerson({ state: 'paused', pausedFor: 'freeze' })).toBe(false)
   expect(needsPerson({ state: 'paused', pausedFor: 'root-sign-in' })).toBe(true)
   expect(needsPerson({ state: 'needs-attention', pausedFor: null })).toBe(true)
 })
 
-test('parts of a bigger run are listed only while they need somebody', () => {
+test('child runs are listed only while they need attention', () => {
   const piles = toPiles([
     run(1),
     run(2, { parent: 1 }),
@@ -45,7 +45,7 @@ test('only a proved success is drawn as one', () => {
   expect(pileOf({ state: 'partly', pausedFor: null })).toBe('finished')
 })
 
-test('the line is broken where the run waits for a person, and runs on where it does not', () => {
+test('the line is broken where the run waits for a user, and runs on where it does not', () => {
   const steps = [step('done', null, 'look'), step('doing'), step('waiting')]
   expect(railOf({ state: 'running', pausedFor: null, steps })).toEqual(['done', 'now', 'wait'])
   expect(railOf({ state: 'paused', pausedFor: 'person', steps })).toEqual(['done', 'stop', 'wait'])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { manySearch, newKey, toSearch, toWanted } from './wanted.ts'
 
-test('a wish survives its way through the address', () => {
+test('a requested change survives the round trip through the URL', () => {
   const wanted = { runbook: 'guest-rescue', input: { vmid: 101, after: 'start' } }
   expect(toWanted(toSearch(wanted))).toEqual(wanted)
 })
@@ -35,14 +35,14 @@ test('a storage, a node or a name is the same for all', () => {
   })
 })
 
-test('an address that says nothing is no wish', () => {
+test('an empty URL requests no change', () => {
   expect(toWanted({})).toBeNull()
   expect(toWanted({ runbook: 'guest-power' })).toBeNull()
   expect(toWanted({ runbook: 'guest-power', input: '{"vmid":' })).toBeNull()
   expect(toWanted({ runbook: 'many', action: 'start', guests: '101.x' })).toBeNull()
 })
 
-test('each press has a key of its own, of the form that the server takes', () => {
+test('each request gets its own idempotency key, in the form that the server accepts', () => {
   expect(newKey()).toMatch(/^[A-Za-z0-9-]{8,64}$/)
   expect(newKey()).not.toBe(newKey())
 })

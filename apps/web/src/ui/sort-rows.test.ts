@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { sortRows } from './sort-rows.ts'
 
-test('figures and names sort as people expect, and what is not known stands last', () => {
+test('numbers and names sort naturally, and unknown values come last', () => {
   const self = (value: string | number | null) => value
   expect(sortRows([3, null, 1], self, false)).toEqual([1, 3, null])
   expect(sortRows([3, null, 1], self, true)).toEqual([3, 1, null])

@@ -48,7 +48,7 @@ test('an interface’s address is shown once', () => {
   expect(shownChanges(changes).map(({ what }) => what)).toEqual(['vmbr0.cidr'])
 })
 
-test('a change is told with its moment, or between two readings', async () => {
+test('a change is shown with its time, or with the two readings between which it happened', async () => {
   const t = await loadTexts('en')
   await loadVersionTexts('en')
   const say = (given: Partial<SettingsVersion>, now: number) => sayWhen(version(given), { t, locale: 'en', now })

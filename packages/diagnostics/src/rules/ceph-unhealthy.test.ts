@@ -18,7 +18,7 @@ test('accepts a healthy Ceph, and none at all', () => {
   expect(found(null)).toEqual([])
 })
 
-test('reports an OSD that is down as a warning, with Ceph’s words', () => {
+test('reports an OSD that is down as a warning, with Ceph’s message', () => {
   const down = status({ health: 'HEALTH_WARN', osdsUp: 5, checks: [check('OSD_DOWN', '1 osds down')] })
   expect(found(down)).toMatchObject([{ severity: 'warning', params: { up: 5, osds: 6, checks: '1 osds down' } }])
 })

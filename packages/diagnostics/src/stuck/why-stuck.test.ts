@@ -190,7 +190,7 @@ test('if the node has named the holder of the lock file, that counts more than a
   })
 })
 
-test('with HA, an error waits for a person, and a dead manager for its node', () => {
+test('with HA, an error waits for a user, and a dead manager for its node', () => {
   const service = { id: 'service:vm:100', type: 'service', crm_state: 'error', status: 'vm:100 (alder, error)' }
   expect(whyStuck(facts({ ha: { service, manager: null } })).verdict).toBe('ha-error')
   expect(

@@ -193,7 +193,7 @@ describe('a simulated node’s shell', () => {
     expect((await run('attic', 'id')).status).toBe(126)
   })
 
-  test('takes an unconfirmed network back by itself, also while nobody reaches the node', async () => {
+  test('rolls back an unconfirmed network change by itself, even while the node is unreachable', async () => {
     await open('healthy', 1)
     const node = simulator.world.node('beech')
     const digestOf = async () => /^file (\w+)$/m.exec((await run('beech', 'interfaces held')).output)?.[1] ?? ''

@@ -79,7 +79,7 @@ test('a link that is named by `ringnumber` is kept once, and removed with its ad
   expect(linksAfter({ 0: '10.0.0.1' })).toEqual(['ringnumber: 0'])
 })
 
-test('a file with a line that may not be written over SSH is left to a person', () => {
+test('a file with a line that may not be written over SSH is left to a user', () => {
   expect(needsEditByHand(before)).toBe(false)
   expect(needsEditByHand(before.replace('totem {\n', 'totem {\n  rrp_mode: passive\n'))).toBe(false)
   expect(needsEditByHand(before.replace('totem {\n', 'totem {\n  keyfile: /root/key\n'))).toBe(true)

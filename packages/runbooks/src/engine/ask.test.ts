@@ -17,7 +17,7 @@ function openAsking(more: Partial<Step> = {}) {
 }
 const waits = { state: 'paused', pausedFor: 'confirmation' }
 
-test('a step that asks first is only sent after a person has confirmed it, also over a restart', async () => {
+test('a step that asks first is only sent after a user has confirmed it, also over a restart', async () => {
   openAsking()
   expect(await toy.go()).toMatchObject(waits)
   expect(isActive(toy.run)).toBe(true)
@@ -36,7 +36,7 @@ test('without an answer, what was done before is undone', async () => {
   expect(toy.value).toBe(0)
 })
 
-test('if the end is not known, a person decides, and is asked again after a retry', async () => {
+test('if the end is not known, a user decides, and is asked again after a retry', async () => {
   openAsking()
   await toy.go()
   chooseConfirm(toy.run)
@@ -46,7 +46,7 @@ test('if the end is not known, a person decides, and is asked again after a retr
   expect(await toy.go()).toMatchObject(waits)
 })
 
-test('nobody is asked if it is already done, or if the run was scheduled', async () => {
+test('no confirmation is asked if the step is already done or the run was scheduled', async () => {
   openAsking({ already: async () => true })
   expect(await toy.go()).toMatchObject({ state: 'succeeded', steps: [{}, { state: 'skipped' }] })
   openAsking()

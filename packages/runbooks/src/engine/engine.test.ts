@@ -104,7 +104,7 @@ describe('cancelling a run that creates something', () => {
   const undo = { says: toySays('gone'), act: () => setTo(0), verify: async () => null, untilDone: true }
   const making = (more = {}) => step(1, { undo: { ...undo, ...more }, makes: { vmid: 1, name: 'web' } })
 
-  test('leaves an incomplete result to a person, who completes or removes it', async () => {
+  test('leaves an incomplete result to a user, who completes or removes it', async () => {
     const cut = step(2, { guard: async () => ((toy.run.cancelling = true), null) })
     open(making(), cut)
     expect(await toy.go()).toMatchObject({
@@ -221,7 +221,7 @@ describe('the last moment before a write', () => {
 })
 
 describe('a refusal', () => {
-  test('ends the run with PVE’s words, and changes nothing', async () => {
+  test('ends the run with PVE’s message, and changes nothing', async () => {
     open(step(1))
     toy.answers = [() => ({ kind: 'refused', words: 'no' })]
     expect(await toy.go()).toMatchObject({
@@ -245,7 +245,7 @@ describe('a refusal', () => {
     expect(toy.value).toBe(5)
   })
 
-  test('after half of the work was done needs a person, who can undo it', async () => {
+  test('after half of the work was done needs a user, who can undo it', async () => {
     open(undoable(5))
     toy.answers = [() => ((toy.value = 3), { kind: 'refused', words: 'halfway' })]
     expect(await toy.go()).toMatchObject({ state: 'needs-attention', steps: [{ untouched: false }] })
@@ -254,7 +254,7 @@ describe('a refusal', () => {
     expect(toy.value).toBe(0)
   })
 
-  test('after an earlier step has changed something needs a person', async () => {
+  test('after an earlier step has changed something needs a user', async () => {
     open(step(1), step(2))
     toy.answers = [asTask('a'), () => ({ kind: 'refused', words: 'no' })]
     expect((await toy.go()).state).toBe('needs-attention')
@@ -282,7 +282,7 @@ describe('a write without an answer', () => {
     expect(toy.sent).toHaveLength(2)
   })
 
-  test('needs a person if it must not be sent twice, and resuming the run sends nothing', async () => {
+  test('needs a user if it must not be sent twice, and resuming the run sends nothing', async () => {
     open(step(1, { once: toySays('once') }))
     toy.answers = [() => lost]
     expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: toySays('once') })
@@ -344,7 +344,7 @@ describe('a task', () => {
     expect(toy.notes.length).toBe(before)
   })
 
-  test('that failed needs a person, unless it leaves nothing behind', async () => {
+  test('that failed needs a user, unless it leaves nothing behind', async () => {
     open(step(1, task))
     toy.answers = [() => ({ kind: 'task', upid: 'a' })]
     toy.ends = [taskFailed]
@@ -359,7 +359,7 @@ describe('a task', () => {
     expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: { key: 'engine.task-lost' } })
   })
 
-  test('that failed and changed nothing does not need a person', async () => {
+  test('that failed and changed nothing does not need a user', async () => {
     const failing = async (more: Partial<Step>) => {
       open(step(1, { ...task, ...more }))
       toy.answers = [() => ({ kind: 'task', upid: 'a' })]
@@ -563,7 +563,7 @@ describe('undoing', () => {
     expect(toy.sent).toHaveLength(2)
   })
 
-  test('that fails needs a person', async () => {
+  test('that fails needs a user', async () => {
     await stuck(() => ({ kind: 'refused', words: 'no' }))
     expect(await toy.go()).toMatchObject({
       state: 'needs-attention',
@@ -634,7 +634,7 @@ test('a bug in Steward is reported, and causes no second write', async () => {
   expect(toy.run.endedAt).not.toBeNull()
 })
 
-test('a runbook whose steps have changed since the start of the run needs a person', async () => {
+test('a runbook whose steps have changed since the start of the run needs a user', async () => {
   open(step(1))
   toy.run.steps = []
   expect(await toy.go()).toMatchObject({ state: 'failed', problem: { key: 'engine.look-refused' } })

@@ -6,7 +6,7 @@ const warns = (now: Record<string, string>, lines: Record<string, string | null>
     .checks({ path: '/', lines, replaced: {} }, { now, quorate: true, user: 'mia@pve', gone: [] })
     .some(({ id }) => id === 'own')
 
-test('a role of their own can cost a person the roles of their groups', () => {
+test('a role of their own can cost a user the roles of their groups', () => {
   expect(warns({ '@admins': 'Administrator' }, { 'mia@pve': 'PVEAuditor' })).toBe(true)
   expect(warns({ 'mia@pve': 'Administrator' }, { 'mia@pve': null })).toBe(true)
   expect(warns({ 'mia@pve': 'Administrator' }, { 'mia@pve': 'Administrator, PVEAuditor' })).toBe(false)

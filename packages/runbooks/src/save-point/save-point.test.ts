@@ -48,7 +48,7 @@ test('the disks of all guests on a storage are added up, on each node by itself 
   ])
 })
 
-test('the network is not marked for a person from whom PVE hides bridges', async () => {
+test('the network is not marked for a user from whom PVE hides bridges', async () => {
   const pve = readerWith({ may: (_, privilege) => privilege === 'Sys.Modify' })
   expect(await markNetworks(['alder'], pve)).toEqual({})
 })

@@ -73,7 +73,7 @@ test('an installation reports its result', () => {
   expect(end()).toEqual({ failed: true, words: 'E: Unable to locate package' })
 })
 
-test('a person gets the same commands, as lines for their system', () => {
+test('a user gets the same commands, as lines for their system', () => {
   const lines = byHandCommands({ ostype: 'l26', packages: { names: ['qemu-guest-agent'], docker: false } })
   expect(lines.map(({ on }) => on)).toEqual([
     'Debian, Ubuntu',

@@ -174,7 +174,7 @@ test('only settings that PVE cannot change in a running guest wait for its next 
   expect(waits('lxc', { cores: '2', memory: '64', mp0: null })).toEqual(['mp0'])
 })
 
-test('a different spelling by PVE or a person is no difference', () => {
+test('a different spelling by PVE or a user does not count as a difference', () => {
   const odd: ConfigValues = {
     ...vm,
     net0: 'virtio=00:15:5d:00:09:03,bridge=vmbr0',

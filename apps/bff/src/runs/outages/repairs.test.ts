@@ -231,7 +231,7 @@ test('a migration whose node has died offers no start from the disk that it was 
   expect(run.next).toEqual([])
 })
 
-test('a container that does not start after its migration is offered the way back', async () => {
+test('a container that does not start after its migration can be migrated back', async () => {
   await open()
   await event('guest-set', { vmid: 104, config: { mp0: '/srv/media,mp=/media,shared=1' } })
   await event('directory-remove', { node: 'ash', path: '/srv/media' })

@@ -31,7 +31,7 @@ test.each([
   expect(meaningOf(exit)).toBe(meaning)
 })
 
-test('a good end and words that nobody knows have no explanation', () => {
+test('a successful or unknown exit status has no explanation', () => {
   expect(meaningOf('OK')).toBeNull()
   expect(meaningOf('the moon was in the wrong house')).toBeNull()
 })

@@ -19,7 +19,7 @@ const task = (given: Partial<TaskRow>): TaskRow => ({
 })
 const words = () => 'start VM'
 
-test('what runs stands first, then the newest', () => {
+test('running tasks come first, then the newest', () => {
   const rows = [
     task({ id: 'old' }),
     task({ id: 'new', startedAt: 300 }),
@@ -34,7 +34,7 @@ test('a running task of a node that is away is not counted as running', () => {
   expect(filterTasks([row], { state: 'running' }, words)).toEqual([])
 })
 
-test('filters and words go together', () => {
+test('filters and search terms are combined', () => {
   const rows = [
     task({ id: 'a' }),
     task({ id: 'b', state: 'failed', exit: "can't lock file" }),

@@ -3,7 +3,7 @@ import { downloadSize, lineTone, parseProgress } from './progress.ts'
 
 const fractionOf = (...lines: string[]) => parseProgress(lines)?.fraction ?? null
 
-test('a backup tells its per cent, and of which guest', () => {
+test('reads the percentage and the guest from a backup’s log', () => {
   const log = [
     'INFO: starting new backup job: vzdump 120 121 --storage local',
     'INFO: Starting Backup of VM 120 (qemu)',
@@ -15,18 +15,18 @@ test('a backup tells its per cent, and of which guest', () => {
   expect(parseProgress(log)).toEqual({ fraction: 0.11, copied: null, guest: '121' })
 })
 
-test('clones, imports and moves tell what was transferred', () => {
+test('reads the transferred size from the logs of clones, imports and moves', () => {
   expect(fractionOf('transferred 0.0 B of 4.0 MiB (0.00%)', 'transferred 1.7 MiB of 4.0 MiB (42.00%)')).toBe(0.42)
   expect(fractionOf('mirror-scsi0: transferred 3.9 MiB of 4.0 MiB (98.44%) in 0s')).toBeCloseTo(0.9844)
   expect(fractionOf('progress 42% (read 450971566 bytes, duration 4 sec)')).toBe(0.42)
 })
 
-test('a download tells it in the dots of wget', () => {
+test('reads the progress of a download from wget’s dots', () => {
   expect(fractionOf('     0K ........ ........ ........ ....    100% 1.12G=0.02s')).toBe(1)
   expect(fractionOf('  3072K ........ ........ ........ ........ 37%  768M 3s')).toBe(0.37)
 })
 
-test('a download tells how large it is', () => {
+test('reads the size of a download', () => {
   expect(downloadSize(['--2026-12-17--', 'Length: 439000000 (419M) [application/octet-stream]'])).toBe(439_000_000)
   expect(downloadSize(['Length: unspecified [text/html]'])).toBeNull()
 })
@@ -39,7 +39,7 @@ test('a migration counts bytes; with the size of the disk they become per cent',
   expect(fractionOf('migration active, transferred 1.0 GiB of 4.0 GiB VM-state, 110.1 MiB/s')).toBe(0.25)
 })
 
-test('a log without figures has no progress', () => {
+test('a log without numbers has no progress', () => {
   expect(parseProgress([])).toBeNull()
   expect(
     parseProgress(['trying to acquire lock...', 'INFO: backup is sparse: 297 MiB (99%) total zero data']),

@@ -31,6 +31,6 @@ test('names, accounts and hosts go, and the same one is always the same', () => 
   expect(new Set(hosts).size).toBe(1)
 })
 
-test('what people wrote does not go out', () => {
+test('text that users wrote is masked', () => {
   expect(JSON.stringify(withoutWords(row))).not.toMatch(/Anna|lena/)
 })

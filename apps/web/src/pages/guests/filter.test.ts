@@ -12,7 +12,7 @@ const guests = [
 ]
 const ids = (found: readonly GuestRow[]) => found.map(({ id }) => id)
 
-test('words are looked for in names, numbers, tags, nodes and locks', () => {
+test('search terms match names, IDs, tags, nodes and locks', () => {
   expect(ids(filterGuests(guests, { q: 'DATA' }))).toEqual(['101'])
   expect(ids(filterGuests(guests, { q: '10 prod' }))).toEqual(['100', '101'])
   expect(ids(filterGuests(guests, { q: 'backup' }))).toEqual(['101'])
@@ -34,7 +34,7 @@ test('complete key words become tokens', () => {
   })
 })
 
-test('groups keep their order whatever the sort, and guests without one stand last', () => {
+test('groups keep their order in every sort, and guests without a group come last', () => {
   expect(ids(arrangeGuests(guests, toSort('-id'), 'node'))).toEqual(['103', '102', '100', '101'])
   expect(ids(arrangeGuests(guests, toSort(undefined), 'tag'))).toEqual(['101', '100', '102', '103'])
   expect(ids(arrangeGuests(guests, toSort('nonsense'), 'none'))).toEqual(['101', '102', '103', '100'])

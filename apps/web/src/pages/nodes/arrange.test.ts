@@ -11,13 +11,13 @@ test('each node is of one state, and only a sound one counts as online', () => {
   expect(stateOf(node('a', { state: 'unknown', unknown: 'no-right' }))).toBe('unknown')
 })
 
-test('with a guest of unknown state nobody can say how many run; templates are not counted', () => {
+test('a guest of unknown state makes the running count unknown, and templates are not counted', () => {
   const guests = [guest(1), guest(2, { unknown: 'node-offline' }), guest(3, { template: true, state: 'stopped' })]
   expect(toLines([node('alder')], guests, [])[0]).toMatchObject({ running: null, all: 2 })
   expect(toLines([node('alder')], guests.slice(0, 1), [])[0]).toMatchObject({ running: 1, all: 1 })
 })
 
-test('what is not known stands last in both directions', () => {
+test('unknown values sort last in both directions', () => {
   const lines = toLines([node('a', { cpu: null }), node('b', { cpu: 0.5 }), node('c', { cpu: 0.2 })], [], [])
   const names = (descending: boolean) =>
     arrangeLines(lines, { column: 'cpu', descending }).map((line) => line.node.name)

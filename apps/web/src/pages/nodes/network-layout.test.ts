@@ -10,7 +10,7 @@ const rows = [
   { iface: 'vmbr0.20', type: 'vlan' },
 ]
 
-test('ports stand below their bridge, and a card that nothing uses is offered to it', () => {
+test('ports are listed below their bridge, and an unused card is offered for it', () => {
   const layout = layoutOf(rows)
   expect(layout.roots.map(({ name }) => name)).toEqual(['vmbr1', 'vmbr0', 'vmbr0.20', 'enx00e04c680001', 'wlp3s0'])
   expect(layout.bridge?.name).toBe('vmbr0')

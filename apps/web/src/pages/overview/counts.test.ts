@@ -16,7 +16,7 @@ test('each guest is counted once, and only what PVE calls an error is one', () =
   expect(countGuests(guests)).toMatchObject({ running: 1, off: 2, templates: 1, stopped: 0, trouble: 1, unknown: 1 })
 })
 
-test('guests that PVE tells nothing of are not said to be off', () => {
+test('guests that PVE has no data for are not counted as stopped', () => {
   const silent = testGuest(100, { state: 'unknown', unknown: 'not-read-yet' })
   expect(runningOf(countGuests([silent, testGuest(101, { state: 'stopped' })]))).toBeNull()
   expect(runningOf(countGuests([silent, testGuest(101)]))).toBe(1)

@@ -30,7 +30,7 @@ const row = (rule: string, more: Partial<FindingRow> = {}): FindingRow => ({
 const headline = (cluster: ClusterFacts, findings: FindingRow[] | null, now: number, isStale = false) =>
   headlineOf(cluster, { findings, now, isStale })
 
-test('what nobody has renewed for a while is not called fine, and what was wrong is still told', () => {
+test('stale data is not called healthy, and earlier problems are still shown', () => {
   expect(headline(facts(), [], 10, true)).toMatchObject({ key: 'stale', worst: 'unknown' })
   expect(headline(facts(), [row('a', { severity: 'notice' })], 10, true).key).toBe('stale')
   expect(headline(facts(), [row('node-offline')], 10, true)).toMatchObject({ key: 'one', worst: 'warn' })
@@ -75,14 +75,14 @@ test('a single problem is the headline, and so is the only critical one', () => 
   expect(headline(facts(), [row('a'), row('b')], 10)).toMatchObject({ key: 'mixed', params: { count: 2 } })
 })
 
-test('what people have ignored or snoozed is no problem', () => {
+test('ignored and snoozed findings do not count as problems', () => {
   const ignored = row('a', { onPurpose: { at: 1, reason: 'lab', by: 'root@pam' } })
   const snoozed = row('b', { snooze: { until: 100, reason: 'Monday', by: 'root@pam' } })
   expect(headline(facts(), [ignored, snoozed], 10).key).toBe('well')
   expect(headline(facts(), [ignored, snoozed], 101).key).toBe('one')
 })
 
-test('what could not be looked at is unknown, and notices are no error', () => {
+test('checks that could not run are unknown, and notices do not count as errors', () => {
   const unchecked = [{ part: 'nodeServices', reason: 'no-right', message: '', rules: 2 }]
   expect(headline(facts({ judgement: { complete: true, unchecked, saveFailed: false } }), [], 10)).toMatchObject({
     key: 'partly',

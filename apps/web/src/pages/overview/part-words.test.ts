@@ -2,7 +2,7 @@ import { rules } from '@steward/diagnostics'
 import { expect, test } from 'vitest'
 import { findings } from '../../messages/en/findings.ts'
 
-test('each reading that a rule may miss has its words', () => {
+test('each reading that a rule may lack has a translation', () => {
   const said: Record<string, string> = { ...findings }
   const needed = new Set<string>(rules.flatMap((rule) => rule.needs))
   expect([...needed].filter((part) => !said[`part-${part}`])).toEqual([])

@@ -19,7 +19,7 @@ describe('the sentence', () => {
     expect(headOf(factsWith({ ifFails: [...ifFails] }))).toEqual({ key, level })
   })
 
-  test('a count that rests on something unread is never fine', () => {
+  test('a count that depends on unread data is never shown as healthy', () => {
     const parts = readParts.map((part) => (part.part === 'qdevice' ? { ...part, readAt: null } : part))
     const facts = factsWith({ ifFails: fails(true, true, true) }, { parts })
     expect(unreadOf(facts).map(({ name }) => name)).toEqual(['qdevice'])
@@ -54,7 +54,7 @@ describe('the steps', () => {
   const votes = (present: Record<string, boolean>) =>
     Object.entries(present).map(([node, here]) => ({ node, votes: 1, present: here }))
 
-  test('who hears each other stands on one side; who only sees the others stands alone', () => {
+  test('nodes that see each other form one partition, and a node that is not seen back is alone', () => {
     const cut = [view('c', ['c']), view('a', ['a', 'b']), view('b', ['a', 'b']), view('d', null)]
     expect(sidesOf(cut)).toEqual([['a', 'b'], ['c']])
     const stopped = [view('a', ['a', 'b']), view('b', ['a', 'b']), view('c', ['a', 'b', 'c'])]
@@ -65,7 +65,7 @@ describe('the steps', () => {
     expect(stepsOf(testQuorum())).toEqual([])
   })
 
-  test('lost: the network first, then who is silent, and what is up is no candidate for the last resort', () => {
+  test('after a lost quorum the network is checked first, then silent nodes, and running nodes are not offered for removal', () => {
     const steps = stepsOf(
       testQuorum({
         state: 'lost',

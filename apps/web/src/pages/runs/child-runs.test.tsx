@@ -85,7 +85,7 @@ async function show(component: () => ReactNode) {
   )
 }
 
-test('what was left out on request did not fail, and an ended run is not cancelled any more', async () => {
+test('a part that was skipped on request has not failed, and a finished run cannot be cancelled', async () => {
   const run = { ...cancelled, may: { cancel: false } } as RunReply
   await show(() => (
     <>

@@ -18,7 +18,7 @@ const run = {
   cancelling: false,
 }
 
-test('what a part of many waits for is the headline, and how many are done stands below', () => {
+test('the headline says what a child run waits for, with the number of finished ones below', () => {
   const said = ((key: string, params: object) => `${key} ${JSON.stringify(params)}`) as unknown as T
   const part = { state: 'paused', pausedFor: 'person', waitsOn: 'attic', user: 'lena@pve', told: null } as RunRow
   const many = {
@@ -45,7 +45,7 @@ test('of a single part that has failed the reason is the headline', () => {
   expect(headOf({ ...partly, children: { total: 2, ended: 0, failed: 2 } }, t, 'en')).toBe('runs:many.all-failed')
 })
 
-test('that a guest is gone is the headline, and why it is so stands below', () => {
+test('the headline says that a guest is gone, with the reason below', () => {
   for (const state of ['needs-attention', 'given-up', 'cancelled'] as const) {
     expect(headOf({ ...run, state }, t, 'en')).toBe('runs:engine.left-gone')
     expect(leadsOf({ ...run, state }, t, 'en')).toContain('runs:engine.task-failed')

@@ -3,7 +3,7 @@ import { readDocument } from './yaml-document.ts'
 
 const keysOf = (text: string) => readDocument(text).wrong.map(({ says }) => says.key)
 
-test('references that stand for more than is written are refused and never followed', () => {
+test('aliases that expand beyond the document are refused and never followed', () => {
   const bomb = [
     'a: &a [x, x]',
     ...Array.from(

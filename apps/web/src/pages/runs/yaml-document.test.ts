@@ -15,7 +15,7 @@ const text = writeDocument([{ vmid: 101, state: stateOf('qemu', config, 'alder')
 const wrongIn = (given: string) =>
   readDocument(given).wrong.map(({ line, column, says }) => `${line}:${column} ${says.key}`)
 
-test('what is written is read as it was, whatever stands in notes and names', () => {
+test('a written document is read back unchanged, whatever notes and names contain', () => {
   expect(text).toMatch(/^# First\.\n# Second\.\n\nguests:\n {2}101:\n {4}name: no\n/)
   expect(text).toContain('tags: [a, "010"]')
   const { guests, wrong } = readDocument(text)
@@ -28,7 +28,7 @@ test('what is written is read as it was, whatever stands in notes and names', ()
   })
 })
 
-test('what is wrong is told by line and column', () => {
+test('errors are reported with line and column', () => {
   expect(wrongIn('guests:\n  101:\n    cores: many\n    colour: red\n')).toEqual([
     '3:5 rule.number',
     '4:5 wanted.unknown',

@@ -20,4 +20,4 @@ test.each([
   'a'.repeat(200),
   textOf({ ...told, ipAddress: 7 }),
   textOf(null),
-])('%j is no join information', (text) => expect(readJoinText(text)).toBeNull())
+])('%j is not accepted as join information', (text) => expect(readJoinText(text)).toBeNull())

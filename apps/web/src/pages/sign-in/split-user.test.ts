@@ -9,7 +9,7 @@ test('a realm typed after the name counts', () => {
   expect(split('lena@example.com@ldap')).toEqual({ username: 'lena@example.com', realm: 'ldap' })
 })
 
-test('an ending that is no realm belongs to the name', () => {
+test('a suffix that is not a realm is part of the user name', () => {
   expect(split('lena@example.com')).toEqual({ username: 'lena@example.com', realm: 'pve' })
   expect(split('lena@')).toEqual({ username: 'lena@', realm: 'pve' })
 })

@@ -10,7 +10,7 @@ const failed = (message: string) =>
     pve: { status: 500, path: '', message },
   })
 
-test('each refusal is told apart', () => {
+test('each kind of refusal is recognised', () => {
   expect(refusalOf(failed('No QEMU guest agent configured'))).toBe('notConfigured')
   expect(refusalOf(failed('QEMU guest agent is not running'))).toBe('notRunning')
   expect(refusalOf(failed('VM 100 is not running'))).toBe('guestOff')

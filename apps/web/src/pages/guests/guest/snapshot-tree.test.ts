@@ -3,7 +3,7 @@ import { toTree } from './snapshot-tree.ts'
 
 const shape = (lines: ReturnType<typeof toTree>) => lines.map(({ snapshot, depth }) => `${depth} ${snapshot.name}`)
 
-test('snapshots stand under their parents', () => {
+test('snapshots are listed under their parents', () => {
   const tree = toTree([
     { name: 'current', parent: 'b' },
     { name: 'b', parent: 'a', snaptime: 20 },
@@ -14,7 +14,7 @@ test('snapshots stand under their parents', () => {
   expect(tree[2]?.isNow).toBe(true)
 })
 
-test('lost parents and circles lose no snapshot', () => {
+test('missing parents and cycles lose no snapshot', () => {
   expect(shape(toTree([{ name: 'a', parent: 'gone' }]))).toEqual(['0 a'])
   expect(
     shape(

@@ -4,7 +4,7 @@ import { suggestTiles } from './suggest.ts'
 const running = (...names: (string | null)[]) =>
   names.map((name, at) => ({ row: { id: String(100 + at), name }, cluster: 'home' }))
 
-test('a new board begins with what a household uses, and has room for no more than a tablet shows', () => {
+test('a new board starts with the household’s services, and no more than fit on a tablet', () => {
   const names = [
     'postgres',
     'grafana',

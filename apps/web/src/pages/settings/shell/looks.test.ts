@@ -21,7 +21,7 @@ test('a try without an answer does not take a proof away, nor hide a changed key
   expect(problemOf(changed)).toBeNull()
 })
 
-test('words of a kind that is not known are kept as they are', () => {
+test('values of an unknown kind are shown unchanged', () => {
   expect(problemOf({ ...node, problem: 'unreachable: EHOSTUNREACH' })).toEqual({
     kind: 'unreachable',
     words: 'EHOSTUNREACH',
