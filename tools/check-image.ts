@@ -60,11 +60,10 @@ async function checkImage() {
   )
   const isHealthy = () => inside(...Docker.config.Healthcheck.Test.slice(1)).status === 0
   const wasHealthy = isHealthy()
-  const server = spawn('buildah', [...run, '--env', 'STEWARD_HOST=127.0.0.1', container, '--', ...Docker.config.Cmd], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
+  const server = spawn('buildah', [...run, '--env', 'STEWARD_HOST=127.0.0.1', container, '--', ...Docker.config.Cmd])
   const ended = new Promise((done) => server.once('exit', done))
   let output = ''
+  server.stderr.on('data', (part: Buffer) => (output += part.toString()))
   const greeted = new Promise((done) =>
     server.stdout.on('data', (part: Buffer) => {
       output += part.toString()
@@ -78,6 +77,7 @@ async function checkImage() {
     'it runs as the user node': inside('id', '-un').stdout === 'node\n',
     'it has this version': inside('steward', 'version').stdout === `${readRelease().version}\n`,
   })
+  if (process.exitCode) console.log(output)
   server.kill('SIGTERM')
   await ended
 }
