@@ -29,3 +29,11 @@ test('an address gets twelve guesses a minute, also in parallel or between succe
   await times(50, guess)
   expect(guesses).toBe(24)
 })
+
+test('the addresses of one IPv6 network share their guesses', async () => {
+  const limit = createAddressLimit({ monotonic: () => 0 })
+  const guess = (address: string) => limit(address, () => Promise.reject(new Error('refused')))
+  for (let host = 1; host <= 12; host += 1) await expect(guess(`2001:db8:0:1::${host}`)).rejects.toThrow('refused')
+  await expect(guess('2001:db8:0:1::99')).rejects.toMatchObject({ code: 'too-many-requests' })
+  await expect(guess('2001:db8:0:2::1')).rejects.toThrow('refused')
+})

@@ -1,3 +1,4 @@
+import { normalizeIP } from '@fastify/rate-limit'
 import { TooManyAttempts } from '../app-error.ts'
 import type { Clock } from '../clock.ts'
 
@@ -28,7 +29,9 @@ export function createAddressLimit(clock: Pick<Clock, 'monotonic'>): AddressLimi
     return state
   }
 
-  return async (address, attempt) => {
+  return async (ip, attempt) => {
+    // With IPv6, one computer can choose any address of its /64 network.
+    const address = normalizeIP(ip)
     let state = stateOf(address)
     while (state.failures.length + state.pending.size >= maxFailures) {
       if (state.failures.length >= maxFailures) throw new TooManyAttempts()
