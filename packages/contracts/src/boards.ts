@@ -22,7 +22,15 @@ export type TilePicture = (typeof tilePictures)[number]
  * only requested after an admin has allowed it.
  */
 export type TileSubject =
-  | { cluster: string; kind: 'guest' | 'node' | 'storage' | 'backup'; id: string }
+  | {
+      cluster: string
+      kind: 'guest' | 'node' | 'storage' | 'backup'
+      id: string
+      /** Tells the guest from others that have had its VMID. If it is left out when saving, the present one is meant. */
+      guestSince?: number | undefined
+      /** The guest was removed, and another one has its VMID. Ignored when saving. */
+      isReplaced?: true
+    }
   | { cluster: ''; kind: 'url'; id: string; isOpened: boolean }
 
 /** The actions that a tile may offer for its guests. PVE's permission for them would allow more; Steward does not. */

@@ -12,6 +12,7 @@ import { tokenOf } from '../connections/reading.ts'
 import { runSteps } from '../connections/reader-account.ts'
 import type { BoardStore, StoredAccess, StoredBoard } from '../store/boards.ts'
 import { compare, isBoardToken, removeToken, tokenSteps } from './account.ts'
+import { isReplaced } from './replaced-guests.ts'
 
 /** The tokens with which boards act: one for each board and cluster, with rights on exactly its guests. */
 export type BoardTokens = {
@@ -147,7 +148,7 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
 function guestsOf({ tiles }: Pick<StoredBoard, 'tiles'>): ReadonlyMap<string, string[]> {
   const found = new Map<string, Set<string>>()
   for (const { watches, actions } of tiles)
-    for (const { cluster, kind, id } of watches)
+    for (const { cluster, kind, id } of watches.filter((subject) => !isReplaced(subject)))
       if (kind === 'guest' && actions.length > 0) found.set(cluster, (found.get(cluster) ?? new Set()).add(id))
   return new Map([...found].map(([cluster, guests]) => [cluster, [...guests].toSorted()]))
 }

@@ -33,8 +33,11 @@ type Deps = {
 export function createHousehold(deps: Deps) {
   const { clock, log, config, build, store, note, registry, runs, devices, tokens } = deps
   const seen = (id: string): Seen | null => {
-    const poller = registry.find(id)?.sharedPoller()
-    return poller ? { ...poller.picture(), readAt: poller.readAt() } : null
+    const cluster = registry.find(id)
+    const poller = cluster?.sharedPoller()
+    if (!cluster || !poller) return null
+    const isSuspect = (vmid: string) => cluster.identities.isSuspect(poller, vmid)
+    return { ...poller.picture(), readAt: poller.readAt(), isSuspect }
   }
   const embeds = createEmbeds({ clock, note, store })
   const boards = createBoards({
@@ -46,6 +49,7 @@ export function createHousehold(deps: Deps) {
     devices,
     embeds,
     tokens,
+    guestSince: (cluster, vmid) => registry.find(cluster)?.identities.originOf(vmid).since ?? 0,
     urls: createUrlChecks({ clock, proxy: config.playedOutside }),
     backups: createBackupWatch({
       clock,

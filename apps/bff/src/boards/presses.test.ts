@@ -1,5 +1,5 @@
 import type { GuestRow, TileAction } from '@steward/contracts'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { createPresses } from './presses.ts'
 import { board, tile } from './testing.ts'
 
@@ -18,4 +18,19 @@ test('the permission to restart includes starting a guest that is off', () => {
   expect(offered('stopped', ['restart'])).toEqual(['start'])
   expect(offered('stopped', ['start', 'restart', 'shutdown'])).toEqual(['start'])
   expect(offered('stopped', ['shutdown'])).toEqual([])
+})
+
+test('a tile neither offers nor accepts turning off the guest in which Steward runs', async () => {
+  const row = { id: '101', vmid: 101, state: 'running', unknown: null, template: false, runsSteward: true }
+  const seen = () => ({ guests: new Map([['101', row]]) })
+  const start = vi.fn(async () => ({ id: 1 }))
+  const service = { start, plan: async () => ({ impact: { data: 'none' } }) }
+  const tokens = { has: () => true, personOf: async () => ({}) }
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- what a press looks at, and nothing else
+  const presses = createPresses({ clock: { now: () => 0 }, seen, tokens, service } as never)
+  const asked = { board, tile: tile('1', 'Steward', '101', { actions: ['restart', 'shutdown'] }), key: '', address: '' }
+  expect(presses.possible(board, asked.tile)).toEqual(['restart'])
+  expect(await presses.press({ ...asked, action: 'shutdown' })).toEqual({ result: 'not-now', runs: [] })
+  expect(await presses.press({ ...asked, action: 'restart' })).toEqual({ result: 'started', runs: [1] })
+  expect(start).toHaveBeenCalledOnce()
 })

@@ -6,6 +6,7 @@ import type { Log } from '../log.ts'
 import type { RunService } from '../runs/service.ts'
 import type { RunStore } from '../store/runs.ts'
 import type { BoardTokens } from './access.ts'
+import { isReplaced } from './replaced-guests.ts'
 import type { Seen } from './seen.ts'
 
 /** A failure is shown for this long; after that the tile's own state says enough. */
@@ -52,9 +53,11 @@ export function createPresses({ clock, log, tokens, service, runs, live, seen }:
   const presses = new Map<string, Press>()
 
   const guestsOf = (tile: BoardTile) =>
-    tile.watches.flatMap(({ cluster, kind, id }) => {
-      const row = kind === 'guest' ? seen(cluster)?.guests.get(id) : undefined
-      return row ? [{ cluster, row }] : []
+    tile.watches.flatMap((subject) => {
+      const { cluster, kind, id } = subject
+      const known = kind === 'guest' && !isReplaced(subject) ? seen(cluster) : null
+      const row = known?.guests.get(id)
+      return row && !known?.isSuspect?.(id) ? [{ cluster, row }] : []
     })
 
   async function startOne({ board, key, address }: Asked, cluster: string, input: { vmid: number; action: string }) {

@@ -6,6 +6,8 @@ export type Seen = {
   nodes: ReadonlyMap<string, NodeRow>
   storages: ReadonlyMap<string, StorageRow>
   quorum?: Pick<QuorumFacts, 'views'>
+  /** Whether there are signs that the VMID has just passed to another guest. */
+  isSuspect?: (vmid: string) => boolean
   /** Unix seconds; null: never. */
   readAt: number | null
 }

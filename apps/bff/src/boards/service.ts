@@ -28,6 +28,7 @@ import type { Devices } from './devices.ts'
 import type { Embeds } from './embeds.ts'
 import { hashPin, isPin } from './pin.ts'
 import type { Presses } from './presses.ts'
+import { bindGuests, markReplaced, type GuestSince } from './replaced-guests.ts'
 import { backupOf, stateOf } from './tiles.ts'
 import type { UrlChecks } from './url-checks.ts'
 import type { Seen } from './seen.ts'
@@ -66,6 +67,7 @@ type Deps = {
   devices: Devices
   build: string
   seen: (cluster: string) => Seen | null
+  guestSince: GuestSince
   urls: UrlChecks
   backups: BackupWatch
   /** Whether a running change has rebooted or shut down the node. */
@@ -91,6 +93,9 @@ export function createBoards(deps: Deps): BoardService {
   const { clock, note, store, devices, build, seen, urls, backups, downtimeOf, tokens, presses, embeds } = deps
   /** Since when each tile has its state; null if it had it at the first reading. */
   const since = new Map<string, { state: TileState; at: number | null }>()
+
+  const { guestSince } = deps
+  const readBoards = async () => (await store.list()).map((board) => markReplaced(board, guestSince))
 
   function sinceOf(tile: string, state: TileState): number | null {
     const before = since.get(tile)
@@ -157,14 +162,14 @@ export function createBoards(deps: Deps): BoardService {
   }
 
   async function find(id: string | null): Promise<StoredBoard> {
-    const board = (await store.list()).find((one) => one.id === id)
+    const board = (await readBoards()).find((one) => one.id === id)
     if (!board) throw new AppError('not-found', 'There is no such board.')
     return board
   }
 
   async function replyTo(device: StoredDevice, photos?: number): Promise<BoardReply> {
     if (device.isLocked) return { build, state: 'locked' }
-    const board = (await store.list()).find(({ id }) => id === device.board)
+    const board = (await readBoards()).find(({ id }) => id === device.board)
     return board
       ? { build, state: 'shown', board: await view(board, board, photos) }
       : { build, state: 'waiting', code: device.code }
@@ -186,7 +191,7 @@ export function createBoards(deps: Deps): BoardService {
   })
 
   return {
-    view: (board) => view(board, null),
+    view: (board) => view(markReplaced(bindGuests(board, guestSince), guestSince), null),
     async open(key, address) {
       const opened = await devices.open(key, address)
       return { key: opened.key, reply: await replyTo(opened.device) }
@@ -212,7 +217,7 @@ export function createBoards(deps: Deps): BoardService {
       await note('board-pressed', by, detail, { outcome: result === 'started' ? 'done' : 'refused' })
       return { result }
     },
-    list: async () => (await store.list()).map(shown),
+    list: async () => (await readBoards()).map(shown),
     async save({ pin, ...board }, actor) {
       const all = await store.list()
       const before = all.find(({ id }) => id === board.id)
@@ -222,7 +227,9 @@ export function createBoards(deps: Deps): BoardService {
         })
       const pinHash = pin === undefined ? (before?.pinHash ?? null) : await hashPin(pin)
       // Saving an open editor must not bring back a board that was removed meanwhile.
-      const isSaved = (before !== undefined || board.version === 0) && (await store.save({ ...board, pinHash }))
+      const isSaved =
+        (before !== undefined || board.version === 0) &&
+        (await store.save({ ...bindGuests(board, guestSince), pinHash }))
       if (!isSaved) throw new AppError('board-changed', 'Somebody else has changed this board in the meantime.')
       await note('board-saved', actor, board.name)
       return shown(await find(board.id))

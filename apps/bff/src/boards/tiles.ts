@@ -1,5 +1,6 @@
 import type { BoardTile, GuestRow, RunImpact, TileState, TileSubject } from '@steward/contracts'
 import { oldestOf, type BackupWatch } from './backups.ts'
+import { isReplaced } from './replaced-guests.ts'
 import type { Seen } from './seen.ts'
 
 type Question = {
@@ -30,8 +31,9 @@ export function stateOf({ watches, isCaredFor }: Pick<BoardTile, 'watches' | 'is
 export function backupOf({ watches }: Pick<BoardTile, 'watches'>, backups: BackupWatch): number | null {
   const saved = watches.filter(({ kind }) => kind === 'guest' || kind === 'backup')
   return oldestOf(
-    saved.map(({ cluster, kind, id }) => {
-      const known = backups(cluster)
+    saved.map((subject) => {
+      const { cluster, kind, id } = subject
+      const known = isReplaced(subject) ? null : backups(cluster)
       return (kind === 'guest' ? known?.guests.get(id) : known?.jobs.get(id)) ?? { okAt: null }
     }),
   )
@@ -45,7 +47,7 @@ function stateOfOne(subject: TileSubject, question: Question): TileState {
   }
   if (subject.kind === 'backup') return backups(subject.cluster)?.jobs.get(subject.id)?.state ?? 'unknown'
   const cluster = seen(subject.cluster)
-  if (!cluster || cluster.readAt === null || now - cluster.readAt > freshSec) return 'unknown'
+  if (!cluster || isReplaced(subject) || cluster.readAt === null || now - cluster.readAt > freshSec) return 'unknown'
   const works = worksOf(subject, cluster)
   const work = workOn(subject)
   // No change brings back what has failed with its node, unless the change has switched that node off.
@@ -76,6 +78,7 @@ function worksOf({ kind, id }: Pick<TileSubject, 'kind' | 'id'>, cluster: Seen):
     const guest = guests.get(id)
     // The guest went off with its node, whatever PVE still reports.
     if (guest?.lostWithNode) return mayRun(guest, cluster) ? null : false
+    if (cluster.isSuspect?.(id)) return null
     return guest && guest.unknown === null && guest.state !== 'unknown' ? guest.state === 'running' : null
   }
   if (kind === 'node') {

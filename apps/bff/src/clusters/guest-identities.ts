@@ -25,6 +25,8 @@ type Poller = Pick<ClusterPoller, 'picture' | 'readings' | 'gathered'>
 export type GuestIdentities<Source extends Poller = ClusterPoller> = {
   /** Compares the poller's readings with the known guests. Returns those that may be new: their configuration will tell. */
   unconfirmed(poller: Source): Pick<ReadonlySet<string>, 'has'>
+  /** Whether the lists suggest that the guest is new. Unlike `unconfirmed`, a start of Steward is no reason. */
+  isSuspect(poller: Source, vmid: string): boolean
   originOf(vmid: string): GuestOrigin
   /** The VMIDs that have passed to another guest, with the time. The same object until that happens again. */
   reused(): ReadonlyMap<string, number>
@@ -35,7 +37,7 @@ export type GuestIdentities<Source extends Poller = ClusterPoller> = {
 type Cause = 'changed' | 'unobserved' | 'removed'
 type Config = { value: { values: ConfigValues }; readAt: number }
 /** `stale`: the configuration that was known when the doubt arose. */
-type Doubt = { at: number; cause: Cause; removedAt: number; stale: Config | undefined }
+type Doubt = { at: number; cause: Cause; removedAt: number; stale: Config | undefined; isSuspect?: true }
 type Watch = {
   guests: Picture['guests'] | null
   basis: readonly unknown[]
@@ -107,6 +109,7 @@ export async function createGuestIdentities<Source extends Poller>(
       cause: isRemoved || open?.cause === 'removed' ? 'removed' : isUnobserved ? 'unobserved' : 'changed',
       removedAt: Math.max(removedAt, last.removedAt),
       stale: facts.guestConfigs.read.get(id),
+      isSuspect: true,
     })
     outdatedAt.set(id, Math.max(seconds(clock), (outdatedAt.get(id) ?? 0) + 1))
     agentAddresses.delete(id)
@@ -169,6 +172,7 @@ export async function createGuestIdentities<Source extends Poller>(
       if (unsaved.size > 0) void save()
       return watch.doubts
     },
+    isSuspect: (poller, vmid) => watches.get(poller)?.doubts.get(vmid)?.isSuspect ?? false,
     originOf(vmid) {
       const { since = 0, lastRun = 0 } = known.get(vmid) ?? {}
       return { since, lastRun: lastRun ?? Infinity }

@@ -53,6 +53,7 @@ const typedBoard = z.object({
                 cluster: clusterId,
                 kind: z.enum(['guest', 'node', 'storage', 'backup']),
                 id: z.string().min(1).max(200),
+                guestSince: moment.optional(),
               }),
               z.object({ cluster: z.literal(''), kind: z.literal('url'), id: webAddress, isOpened: z.boolean() }),
             ]),

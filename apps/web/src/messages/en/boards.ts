@@ -44,6 +44,7 @@ export const boards = {
   nodes: 'Nodes',
   storages: 'Storages',
   backups: 'Backup jobs',
+  replacedGuest: 'Deleted guest (ID {{vmid}} has been reused)',
   unwatch: 'Remove {{name}}',
   help: 'What to do when it does not work',
   caredFor: 'Being worked on',

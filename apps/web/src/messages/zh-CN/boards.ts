@@ -46,6 +46,7 @@ export const boards = translationOf<typeof en>()({
   nodes: '节点',
   storages: '存储',
   backups: '备份作业',
+  replacedGuest: '已删除的客户机（ID {{vmid}} 已被重新使用）',
   unwatch: '移除 {{name}}',
   help: '无法使用时该怎么做',
   caredFor: '正在处理',

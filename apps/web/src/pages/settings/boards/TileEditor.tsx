@@ -13,7 +13,7 @@ import {
 } from '../../../ui/index.ts'
 import { PhotoField } from './PhotoField.tsx'
 import { type Choices, Watches } from './Watches.tsx'
-import { keyOf } from './use-subjects.ts'
+import { offeredActions } from './offered-actions.ts'
 
 type Props = {
   tile: BoardTile
@@ -86,11 +86,6 @@ function TileDetails({ tile, choices, change }: DetailsProps) {
   const t = useT()
   const toggle = (action: TileAction, isAllowed: boolean) =>
     change({ actions: tileActions.filter((one) => (one === action ? isAllowed : tile.actions.includes(one))) })
-  const own = new Set(choices.guests.filter(({ runsSteward }) => runsSteward).map(keyOf))
-  // Nothing on the board could start Steward again.
-  const offered = tileActions.filter(
-    (action) => action !== 'shutdown' || tile.watches.some((one) => one.kind === 'guest' && !own.has(keyOf(one))),
-  )
   const hasGuests = tile.watches.some(({ kind }) => kind === 'guest')
   return (
     <div className="grid content-start gap-3">
@@ -105,7 +100,7 @@ function TileDetails({ tile, choices, change }: DetailsProps) {
         <fieldset>
           <legend className="text-sm font-medium">{t('boards:actions')}</legend>
           <div className="flex flex-wrap gap-x-5">
-            {offered.map((action) => (
+            {offeredActions(tile, choices.guests).map((action) => (
               <CheckField
                 key={action}
                 label={t(`boards:action-${action}`)}

@@ -13,7 +13,10 @@ export function Watches({ watches, choices, onChange }: Props) {
   const t = useT()
   const all = groups.flatMap((group) => choices[group])
   const taken = new Set(watches.map(keyOf))
-  const nameOf = (subject: TileSubject) => all.find((one) => keyOf(one) === keyOf(subject))?.name ?? subject.id
+  const nameOf = (subject: TileSubject) =>
+    subject.kind === 'guest' && subject.isReplaced
+      ? t('boards:replacedGuest', { vmid: subject.id })
+      : (all.find((one) => keyOf(one) === keyOf(subject))?.name ?? subject.id)
   const add = (key: string) => {
     const chosen = all.find((one) => keyOf(one) === key)
     if (chosen) onChange([...watches, { cluster: chosen.cluster, kind: chosen.kind, id: chosen.id }])

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { suggestTiles } from './suggest.ts'
+import { isSuggested, suggestTiles } from './suggest.ts'
 
 const running = (...names: (string | null)[]) =>
   names.map((name, at) => ({ row: { id: String(100 + at), name }, cluster: 'home' }))
@@ -35,4 +35,10 @@ test('a new board starts with the household’s services, and no more than fit o
 
 test('without running guests, a new board is empty', () => {
   expect(suggestTiles([], () => '')).toEqual([])
+})
+
+test('running guests are suggested, except the one in which Steward runs', () => {
+  expect(isSuggested({ state: 'running' })).toBe(true)
+  expect(isSuggested({ state: 'stopped' })).toBe(false)
+  expect(isSuggested({ state: 'running', runsSteward: true })).toBe(false)
 })

@@ -39,6 +39,10 @@ const usefulFirst: readonly TilePicture[] = [
 /** As many as a tablet shows in large letters. */
 const firstTiles = 8
 
+/** A board that can be seen at all shows that Steward works, so its own guest needs no tile. */
+export const isSuggested = ({ state, runsSteward }: Pick<GuestRow, 'state' | 'runsSteward'>): boolean =>
+  state === 'running' && !runsSteward
+
 type Running = { row: Pick<GuestRow, 'id' | 'name'>; cluster: string }
 
 /** The tiles of a new board: running guests, the most useful first. */

@@ -2,6 +2,7 @@ import type { GuestRow, TileSubject } from '@steward/contracts'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { pve, q } from '../../../api/index.ts'
 import { cleanText } from '../../../ui/index.ts'
+import { isSuggested } from './suggest.ts'
 
 /** A possible subject of a tile, with its name in the console. */
 export type Choice = Exclude<TileSubject, { kind: 'url' }> & { name: string; runsSteward?: boolean }
@@ -50,7 +51,7 @@ export function useSubjects() {
   }
   return {
     choices,
-    running: owned.filter(({ row }) => row.state === 'running' && !row.runsSteward),
+    running: owned.filter(({ row }) => isSuggested(row)),
     isLoading: isPending || guests.some((query) => query.isPending),
   }
 }
