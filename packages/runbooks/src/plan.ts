@@ -51,7 +51,13 @@ export async function makePlan(
     ...(await ownGuestChecks({ steps, effects: book.effects?.(input, facts) ?? [], hasSiblings }, pve)),
   )
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
-  return withSafety(isBlocked ? planOf(book, input, facts, { wayOf, isBlocked }) : own, safety)
+  return withSafety(isBlocked ? planOf(book, input, facts, { wayOf, isBlocked }) : withoutOwnSave(own, pve), safety)
+}
+
+/** Returning to a save point that includes Steward's guest would also take back Steward's own data. */
+function withoutOwnSave({ saves = [], ...plan }: Planned, pve: PveReader): Planned {
+  const others = saves.filter((vmid) => vmid !== pve.self.vmid)
+  return others.length > 0 ? { ...plan, saves: others } : plan
 }
 
 const effectsOf = (

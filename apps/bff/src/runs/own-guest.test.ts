@@ -63,6 +63,11 @@ test('a shutdown of many guests leaves it out, and a reboot of many does not', a
   expect((await planMany('reboot')).steps).toHaveLength(2)
 })
 
+test('the save point that a plan offers first leaves it out', async () => {
+  const guests = { [vmid]: { onboot: true }, [other]: { onboot: true } }
+  expect(await world.plan('guests-wanted', { guests })).toMatchObject({ blocked: false, saves: [other] })
+})
+
 test('a rollback says that Steward’s own data goes back too', async () => {
   const plan = await world.plan('guest-rollback', { vmid, name: 'before', start: true })
   expect(plan.blocked).toBe(false)

@@ -12,6 +12,7 @@ import { GroupHead, type GroupHeadProps } from './GroupHead.tsx'
 import { BulkBar } from './BulkBar.tsx'
 import { actsColumn, guestColumns, nameLinks, pickColumn, pickInputs } from './guest-columns.tsx'
 import { GuestSearch } from './GuestSearch.tsx'
+import { savePointGuests } from './save-point-guests.ts'
 import { type GuestView, useGuestView } from './use-guest-view.ts'
 import { type Picks, usePicks } from './use-picks.ts'
 import { formatCount } from '../../format/index.ts'
@@ -44,16 +45,10 @@ function NewGuest() {
   )
 }
 
-/** More would not fit into an address; the form then offers all guests. */
-const savedAtMost = 200
-
-/** For the selected guests, or else all that the list shows now: one tag, one node, or everything but Steward. */
 function SavePointLink({ shown, picked }: { shown: readonly GuestRow[]; picked: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()
-  const ids =
-    picked.length > 0 ? picked : shown.flatMap(({ id, template, runsSteward }) => (template || runsSteward ? [] : [id]))
-  const chosen = ids.length > 0 && ids.length <= savedAtMost ? { vmid: ids.join(',') } : {}
+  const chosen = savePointGuests(shown, picked)
   return (
     <ButtonLink icon="clock" {...paths.askRun(cluster, { runbook: 'save-point', ...chosen })}>
       {t('guests:savePoint')}
