@@ -14,7 +14,7 @@ export type FoldedStorage = {
   max: number | null
   /** Bytes that PVE counts in its size although they cannot be used. */
   reserved: number
-  /** Until the reserved space has been read, `max` may be too large. */
+  /** Until the reserved space has been read, `max` may be too large and `fraction` too small. */
   isExact: boolean
   fraction: number | null
   unknown: UnknownReason | null
@@ -25,7 +25,8 @@ export function foldStorages(rows: readonly StorageRow[]): FoldedStorage[] {
   const folded = [...groups].map(([id, views]) => {
     // Any node that sees it is good enough: the others look at the same disks.
     const filled = views.filter((view) => view.used !== null && view.max !== null && view.max > 0)
-    const seen = filled.find((view) => view.unknown === null) ?? filled[0] ?? views[0]
+    const current = filled.filter((view) => view.unknown === null)
+    const seen = current.find((view) => view.free !== null) ?? current[0] ?? filled[0] ?? views[0]
     return seen ? fold(id, seen, views) : null
   })
   return sortRows(
@@ -66,6 +67,7 @@ export function foldByName(storages: readonly FoldedStorage[]): StorageLine[] {
       {
         ...fullest,
         parts,
+        isExact: parts.every((part) => part.isExact),
         nodes: parts.flatMap((part) => part.nodes),
         reserved: known.reduce((sum, part) => sum + part.reserved, 0),
         used: known.length === 0 ? null : known.reduce((sum, part) => sum + (part.used ?? 0), 0),

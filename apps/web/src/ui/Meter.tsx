@@ -9,16 +9,28 @@ type Props = {
   /** A tick at a threshold, 0..1. */
   mark?: number
   label: string
+  /** The real value may be higher. */
+  isMinimum?: boolean
 }
 
 const fills = { warn: 'bg-warn', critical: 'bg-critical' }
 const track = 'relative inline-block h-1 w-full rounded-[1px] align-middle forced-color-adjust-none'
 const percentOf = (fraction: number) => `${Math.max(0, Math.min(100, fraction * 100))}%`
 
-export function Meter({ fraction, tone, mark, label }: Props) {
+/** A percentage, with "≥" if the real one may be higher. */
+export function meterFigure(fraction: number, isMinimum: boolean): ReturnType<typeof percentFigure> {
+  const figure = percentFigure(fraction)
+  return isMinimum ? { ...figure, value: `≥${figure.value}` } : figure
+}
+
+export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props) {
   if (fraction === null) return <span className={cx(track, 'bg-unread')} role="img" aria-label={`${label}: ?`} />
   return (
-    <span className={cx(track, 'bg-line')} role="img" aria-label={`${label}: ${join(percentFigure(fraction))}`}>
+    <span
+      className={cx(track, 'bg-line')}
+      role="img"
+      aria-label={`${label}: ${join(meterFigure(fraction, isMinimum))}`}
+    >
       <span
         className={cx('absolute inset-y-0 left-0 rounded-[1px]', tone ? fills[tone] : 'bg-ink-2')}
         style={{ width: percentOf(fraction) }}
@@ -52,7 +64,7 @@ export function MeterPair(props: Props) {
           props.tone && `font-semibold ${toneText[props.tone]}`,
         )}
       >
-        <FigureText figure={props.fraction === null ? null : percentFigure(props.fraction)} />
+        <FigureText figure={props.fraction === null ? null : meterFigure(props.fraction, props.isMinimum ?? false)} />
       </span>
     </span>
   )

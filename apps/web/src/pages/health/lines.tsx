@@ -135,6 +135,7 @@ export function StorageLines() {
         >
           <MeterPair
             fraction={storage.fraction}
+            isMinimum={!storage.isExact}
             tone={toneOf(findings.storage(storage))}
             label={t('health:used', { storage: inSentence(storage.storage) })}
           />

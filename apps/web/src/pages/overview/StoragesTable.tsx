@@ -97,6 +97,7 @@ function toColumns(t: T, cluster: string, findings: OwnFindings): Column<Storage
       cell: (line) => (
         <MeterPair
           fraction={line.fraction}
+          isMinimum={!line.isExact}
           tone={fillTone(findings, line)}
           mark={fullMark}
           label={t('overview:filledOf', { storage: inSentence(line.storage) })}

@@ -41,3 +41,17 @@ test('a shared storage is counted once, and one of each node is one line', () =>
   expect(folded[2]).toMatchObject({ used: 50, unknown: null })
   expect(foldByName(folded)[0]).toMatchObject({ fraction: 0.3, used: 40, max: 200 })
 })
+
+test('a storage’s size is exact once the reserved space of all its disks is known', () => {
+  const read = { used: 30, max: 250, free: 70 }
+  const unread = { used: 30, max: 250, free: null }
+  const lineOf = (shared: boolean) =>
+    foldByName(
+      foldStorages([
+        testStorage('alder', 'data', { ...unread, shared }),
+        testStorage('birch', 'data', { ...read, shared }),
+      ]),
+    )[0]
+  expect(lineOf(true)).toMatchObject({ isExact: true, fraction: 0.3, max: 100 })
+  expect(lineOf(false)).toMatchObject({ isExact: false, max: 350 })
+})

@@ -12,7 +12,7 @@ import {
   useStorages,
   whyUnknown,
 } from '../../facts/index.ts'
-import { formatPercent, formatSize, percentFigure } from '../../format/index.ts'
+import { formatPercent, formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import {
@@ -25,6 +25,7 @@ import {
   inSentence,
   Level,
   Meter,
+  meterFigure,
   PageHead,
   Quote,
   Section,
@@ -152,10 +153,16 @@ function Fill({ row, fraction, tone }: FillProps) {
         )}
       >
         <p className={cx('text-3xl leading-[1.1] tracking-[-0.03em]', tone && toneText[tone])}>
-          <FigureText figure={fraction === null ? null : percentFigure(fraction)} />
+          <FigureText figure={fraction === null ? null : meterFigure(fraction, free === null)} />
         </p>
         <div className="grid content-start gap-2">
-          <Meter fraction={fraction} tone={tone} mark={fullMark} label={t('storage:filled')} />
+          <Meter
+            fraction={fraction}
+            isMinimum={free === null}
+            tone={tone}
+            mark={fullMark}
+            label={t('storage:filled')}
+          />
           {used !== null && max !== null ? (
             <p className="text-sm">
               {t(row.free === null ? 'storage:usedOfAtMost' : 'storage:usedOf', {

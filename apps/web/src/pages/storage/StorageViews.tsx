@@ -82,6 +82,7 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
       return (
         <MeterPair
           fraction={filledPart(row)}
+          isMinimum={row.free === null}
           tone={unknown === null ? toneOf(findings.storage(row), ...aboutFill) : undefined}
           mark={fullMark}
           label={t('overview:filledOf', { storage: inSentence(storage) })}

@@ -43,9 +43,10 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
       head: t('storage:filled'),
       onPhone: 'below',
       width: '17rem',
-      cell: ({ fraction, storage, fill }) => (
+      cell: ({ fraction, isExact, storage, fill }) => (
         <MeterPair
           fraction={fraction}
+          isMinimum={!isExact}
           tone={fill}
           mark={fullMark}
           label={t('overview:filledOf', { storage: inSentence(storage) })}
