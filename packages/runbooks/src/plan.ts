@@ -54,7 +54,7 @@ export async function makePlan(
   return withSafety(isBlocked ? planOf(book, input, facts, { wayOf, isBlocked }) : withoutOwnSave(own, pve), safety)
 }
 
-/** Returning to a save point that includes Steward's guest would also take back Steward's own data. */
+/** Returning to a save point that includes Steward's guest would also roll back Steward's own data. */
 function withoutOwnSave({ saves = [], ...plan }: Planned, pve: PveReader): Planned {
   const others = saves.filter((vmid) => vmid !== pve.self.vmid)
   return others.length > 0 ? { ...plan, saves: others } : plan
