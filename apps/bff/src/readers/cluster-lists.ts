@@ -1,7 +1,8 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { PartName } from '@steward/contracts'
 import { PveError, type PveApi, type PveTransport } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import type { Picture } from '@steward/snapshot'
+import type { Picture, Readings } from '@steward/snapshot'
 import { AppError, codeOf, messageOf } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Log } from '../log.ts'
@@ -14,7 +15,7 @@ import { createRestingGuests } from './guest-figures.ts'
 import { createLivePicture } from './live-picture.ts'
 import { emptyReadings, mainAnswer, notingVia } from './main-answer.ts'
 import { outdatedLists } from './outdated-lists.ts'
-import { createPace } from './pace.ts'
+import { createPace, isCalm } from './pace.ts'
 import type { PartState, PartStates } from './part-states.ts'
 import type { createConfirmedGuests } from './confirmed-guests.ts'
 import { noticedBeforeSec, brokenServiceOf } from './view-rounds.ts'
@@ -44,7 +45,10 @@ export type ListDeps = {
   restored: { picture: Picture; readAt: number } | null
 }
 
-const earlyMs = 1000
+/** A list that is due this soon is read now, because the next look would be later still. */
+const earlyMs = { awaited: 250, idle: 1000 }
+/** Both the resources and the status show the members. While a page is open, one of them is read this often. */
+const membersEveryMs = 2500
 /** While no page is open, a list that is due this soon is read together with another one. */
 const togetherMs = 4000
 /** While no page is open, the figures of guests are taken into the picture only this often. */
@@ -97,11 +101,17 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       const before = readings.resources
       const done = await readAll(due)
       await readAll(outdatedSince(before).filter((reader) => !due.includes(reader)))
+      if (readings.resources !== before) takeTurnsWithResources()
       if (signal.aborted) return
       followMembership()
-      publish(done.some(Boolean))
+      publish(done.some(Boolean) || news.some((one) => one.of === 'picture'))
     } else if (news.some(({ canWait }) => !canWait || (deps.awaited() && performance.now() >= restsUntilMs)))
       publish(news.some((one) => one.of === 'picture'))
+  }
+
+  function takeTurnsWithResources() {
+    const status = parts.of('status')
+    if (deps.watched() && status.error === null) parts.readBy('status', clock.monotonic() + membersEveryMs)
   }
 
   /** Lists that no longer fit the resources that were just read, or that came from another node than these. */
@@ -166,8 +176,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       // Since the last reading, a person may have come or a node may have left.
       return Math.min(nextAtMs, (doneAtMs ?? Infinity) + everyMs(reader.everySec)) <= clock.monotonic() + ms
     }
-    // While no page is open, the next look may be seconds away.
-    const isDue = isDueIn(deps.awaited() ? 0 : earlyMs)
+    const isDue = isDueIn(deps.awaited() ? earlyMs.awaited : earlyMs.idle)
     if (!connection.isUp()) return readers.filter((reader) => reader.part === 'resources' && isDue(reader))
     const isNeeded = (reader: Reader) =>
       isDue(reader) || isWanted(reader.part) || (reader.part === 'status' && awaitsLoss())
@@ -185,8 +194,16 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   /** A node has just stopped accepting connections: whether the cluster has lost it too is read each second. */
   const awaitsLoss = () =>
     parts.of('status').error === null &&
+    clock.monotonic() - (parts.of('status').doneAtMs ?? 0) >= 1000 - earlyMs.awaited &&
     [...gathered.unreached.values(), ...gathered.hung.values()].some((at) => nowSec() - at <= noticedBeforeSec)
 
+  /** While all is well, the same members or tasks as before need no new picture, which is costly with many guests. */
+  const isSameAgain = ({ status, tasks }: Partial<Readings>) =>
+    isCalm(picture.latest()) &&
+    !picture.isUndecided() &&
+    (status ? isDeepStrictEqual(status, readings.status) : Boolean(tasks) && isDeepStrictEqual(tasks, readings.tasks))
+
+  /** Returns whether a new picture is needed. */
   async function readPart(reader: Reader): Promise<boolean> {
     const state = parts.of(reader.part)
     const noting = notingVia({ ...api, call: callPreferred }, (via) => {
@@ -195,6 +212,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
     try {
       const keepRow = reader.part === 'resources' && mayHoldFigures() ? restingGuests.begin() : undefined
       const brought = await reader.read({ api: noting, signal, nowSec, keepRow })
+      const isSame = state.error === null && isSameAgain(brought)
       readings = { ...readings, ...brought }
       if (brought.resources) {
         confirmedGuests.caughtUp(brought.resources)
@@ -207,7 +225,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       const nextAtMs = doneAtMs + everyMs(reader.everySec)
       Object.assign(state, { readAt: nowSec(), error: null, failures: 0, nextAtMs, doneAtMs })
       if (reader.part === 'resources') connected()
-      return true
+      return !isSame
     } catch (error) {
       if (!signal.aborted) failed(state, error, everyMs(reader.everySec))
       return false

@@ -5,14 +5,33 @@ import { createBudget } from './budget.ts'
 import { createClusterPoller } from './cluster-poller.ts'
 
 /** PVE's answers about a guest, a second node, and the quorum. */
-type Said = { guest: string; birch: 'online' | 'offline'; quorate: boolean; memory?: number }
+type Said = {
+  guest: string
+  birch: 'online' | 'offline'
+  quorate: boolean
+  memory?: number
+  tasks?: unknown[]
+  more?: unknown[]
+}
 
-const answersOf = ({ guest, birch, quorate, memory = 0 }: Said): Record<string, unknown[]> => ({
+const answersOf = ({ guest, birch, quorate, memory = 0, tasks = [], more = [] }: Said): Record<string, unknown[]> => ({
   clusterResources: [
     { id: 'node/alder', type: 'node', node: 'alder', status: 'online' },
     { id: 'node/birch', type: 'node', node: 'birch', status: birch },
-    { id: 'qemu/101', type: 'qemu', node: 'alder', vmid: 101, status: guest, uptime: 100, mem: memory, maxmem: 100 },
+    {
+      id: 'qemu/101',
+      type: 'qemu',
+      node: 'alder',
+      vmid: 101,
+      status: guest,
+      uptime: 100,
+      mem: memory,
+      maxmem: 100,
+      diskread: 1,
+    },
+    ...more,
   ],
+  clusterTasks: tasks,
   // PVE renews this only when the membership changes.
   clusterStatus: [
     { id: 'cluster', type: 'cluster', name: 'home', quorate: 1 },
@@ -35,6 +54,7 @@ async function setUp({ watched = true } = {}) {
   const api = {
     async call(name: string, _: unknown, { keepRow = (row: unknown) => row } = {}) {
       asked.push(name)
+      if (name === 'qemuStatus') return { data: { status: 'running', qmpstatus: 'running' }, via: 'alder' }
       return { data: (answersOf(said)[name] ?? []).map((row) => keepRow(row)), via: 'alder' }
     },
   }
@@ -102,11 +122,12 @@ async function setUp({ watched = true } = {}) {
 
 test('when a node no longer accepts connections, the cluster is asked each second whether it has lost the node', async () => {
   const { poller, readIn, nowSec } = await setUp()
-  expect(await readIn(12)).toBe(4)
+  await readIn(5)
+  expect(await readIn(15)).toBe(3)
   poller.gathered().unreached.set('birch', nowSec())
   expect(await readIn(10)).toBe(10)
   await readIn(10)
-  expect(await readIn(12)).toBe(4)
+  expect(await readIn(15)).toBe(3)
   await poller.stop()
 })
 
@@ -209,6 +230,105 @@ describe('while nobody looks', () => {
     look()
     await readIn(5)
     expect(asked).toEqual(expect.arrayContaining(['clusterStatus', 'clusterTasks']))
+    await poller.stop()
+  })
+})
+
+describe('while a page is open', () => {
+  test('a node that PVE shows offline is known within three seconds, at any moment', async () => {
+    const { poller, said, readIn } = await setUp()
+    for (let moment = 0; moment < 5; moment += 1) {
+      said.birch = 'online'
+      await readIn(10 + moment)
+      expect(poller.picture().nodes.get('birch')?.state).not.toBe('offline')
+      said.birch = 'offline'
+      await readIn(3)
+      expect(poller.picture().nodes.get('birch')?.state).toBe('offline')
+    }
+    await poller.stop()
+  })
+
+  test('the lists of a healthy cluster take at most 46 requests a minute', async () => {
+    const { poller, asked, readIn } = await setUp()
+    await readIn(10)
+    await readIn(60)
+    const lists = asked.filter((name) => /^cluster(Resources|Status|Tasks|HaStatus)$/.test(name))
+    expect(new Set(lists).size).toBe(4)
+    expect(lists.length).toBeLessThanOrEqual(46)
+    await poller.stop()
+  })
+})
+
+describe('a start task that has ended', () => {
+  const task = (vmid: number, status = 'OK') => ({
+    upid: `UPID:alder:${vmid}:${status}`,
+    node: 'alder',
+    type: 'qmstart',
+    id: String(vmid),
+    user: 'root@pam',
+    starttime: 1000,
+    endtime: 1001,
+    status,
+  })
+  const statesAsked = (asked: string[]) => asked.filter((name) => name === 'qemuStatus').length
+
+  test('shows its guest running before PVE’s list does, with one call', async () => {
+    const { poller, said, asked, readIn } = await setUp()
+    await readIn(6)
+    said.tasks = [task(101)]
+    await readIn(4)
+    expect(poller.picture().guests.get('101')?.state).toBe('running')
+    expect(statesAsked(asked)).toBe(1)
+    await readIn(40)
+    expect(statesAsked(asked)).toBe(0)
+    await poller.stop()
+  })
+
+  test('costs no call if it failed, or if the list shows its result', async () => {
+    const { poller, said, asked, readIn } = await setUp()
+    await readIn(6)
+    said.tasks = [task(101, 'start failed')]
+    await readIn(6)
+    expect([poller.picture().tasks.size, statesAsked(asked)]).toEqual([1, 0])
+    said.guest = 'running'
+    await readIn(6)
+    said.tasks = [task(101, 'start failed'), task(101)]
+    await readIn(6)
+    expect([poller.picture().tasks.size, statesAsked(asked)]).toEqual([2, 0])
+    await poller.stop()
+  })
+
+  test('leads to at most 20 calls when hundreds end at once', async () => {
+    const { poller, said, asked, readIn } = await setUp()
+    const vmids = Array.from({ length: 300 }, (_, index) => 200 + index)
+    said.more = vmids.map((vmid) => ({ id: `qemu/${vmid}`, type: 'qemu', node: 'alder', vmid, status: 'stopped' }))
+    await readIn(6)
+    said.tasks = vmids.map((vmid) => task(vmid))
+    await readIn(10)
+    expect(statesAsked(asked)).toBe(20)
+    await poller.stop()
+  })
+})
+
+describe('a scrape while no page is open', () => {
+  test('shows a node that PVE has just lost', async () => {
+    const { poller, said, readIn } = await setUp({ watched: false })
+    await readIn(20)
+    said.birch = 'offline'
+    await poller.membersNow()
+    expect(poller.picture().nodes.get('birch')?.state).toBe('offline')
+    await poller.stop()
+  })
+
+  test('costs one call however many programs ask, and makes no new picture', async () => {
+    const { poller, asked, readIn } = await setUp({ watched: false })
+    await readIn(20)
+    asked.length = 0
+    const before = poller.picture()
+    await Promise.all(Array.from({ length: 50 }, () => poller.membersNow()))
+    await poller.membersNow()
+    expect(asked).toEqual(['clusterStatus'])
+    expect(poller.picture()).toBe(before)
     await poller.stop()
   })
 })

@@ -7,20 +7,22 @@ import { createConnection } from './connection.ts'
 import { readers } from './definitions.ts'
 import { nothingGathered, type Gathered } from './gathered.ts'
 import { localNode, reachable } from './main-answer.ts'
+import { createMembersNow } from './members-now.ts'
 import { createPace } from './pace.ts'
 import { createPartStates } from './part-states.ts'
+import { createPowerTasks } from './power-tasks.ts'
 import { createRoundSchedule, type RoundSchedule } from './round-schedule.ts'
 import type { RoundContext } from './round.ts'
 import { rounds } from './rounds.ts'
 import { createConfirmedGuests } from './confirmed-guests.ts'
-import { lostViewRound } from './view-rounds.ts'
+import { connectionRound, lostViewRound } from './view-rounds.ts'
 import { forgetGuestFacts } from './fact-store.ts'
 
 /** Seconds between two looks for something that is due. */
 const roundPauseSec = { watched: 0.4, idle: 1, calm: quietMs / 1000 }
 const hurriedPauseMs = 50
 /** How often to look for a list that is due, or for news that a user waits for. */
-const lookSec = { watched: 1, idle: 1, calm: quietMs / 1000 }
+const lookSec = { watched: 0.5, idle: 1, calm: quietMs / 1000 }
 /** People wait for the result of the first look. */
 const hurriedLookMs = 200
 /** Far longer than one turn of the reading loop takes, with all its time-outs and pauses. */
@@ -53,6 +55,8 @@ export type ClusterPoller = {
   noteGuest(guest: { vmid: number; status: string }): void
   /** The guests' configurations at this moment. */
   configsNow(): Promise<GuestConfigs>
+  /** For a scrape: resolves when the picture shows which nodes are online now, or after a few seconds. */
+  membersNow(): Promise<void>
   readNow: RoundSchedule['readNow']
   /** A run has just written to this guest. */
   noteWritten(vmid: string): void
@@ -119,18 +123,43 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       gathered,
       ...reachable(transport),
       mainEndpoint: parts.of('status').via,
-      showNow() {
-        lists.noteNews({ of: 'picture', canWait: false })
-        endPauses()
-      },
+      showNow,
     }),
     onRead({ id, part }) {
       Object.assign(parts.of(part), { readAt: nowSec(), error: null, failures: 0 })
       if (part === 'history') deps.onHistory()
-      else lists.noteNews({ of: part === 'diagnosis' ? 'rules' : 'picture', canWait: id !== lostViewRound.id })
+      else if (id === lostViewRound.id) showNow()
+      else lists.noteNews({ of: part === 'diagnosis' ? 'rules' : 'picture', canWait: true })
     },
     onMostFailed: (part, error) => noteError(parts.of(part), error, nowSec()),
   })
+  const powerTasks = createPowerTasks({
+    api: deps.api,
+    clock,
+    signal: stop.signal,
+    picture: picture.latest,
+    onState(vmid, status) {
+      if (picture.latest().guests.get(String(vmid))?.rawState === status) return
+      confirmedGuests.note(vmid, status)
+      showNow()
+    },
+  })
+  const members = createMembersNow({
+    clock,
+    signal: stop.signal,
+    readAtMs: () => (connection.isUp() ? membersShownAtMs : null),
+    isUndecided: picture.isUndecided,
+    requestReading() {
+      parts.readBy('status', clock.monotonic())
+      // A node that is known not to answer need not be asked again when the cluster has lost it.
+      void schedule.readNow([{ round: connectionRound.id, withinMs: connectionRound.everySec.watched * 1000 }])
+      lookNow()
+    },
+  })
+  /** When the members in the picture were read; null if they could not be. */
+  let membersShownAtMs: number | null = null
+  /** Something was asked for while the lists were being read, so the loop must not pause. */
+  let isLookWanted = false
   const work: Promise<void>[] = []
   let loopedAtMs = clock.monotonic()
 
@@ -158,16 +187,34 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     pauseEnds = endOfPause()
   }
 
+  function lookNow() {
+    isLookWanted = true
+    endPauses()
+  }
+
+  function showNow() {
+    lists.noteNews({ of: 'picture', canWait: false })
+    lookNow()
+  }
+
   async function readDue() {
     const wasConnected = connection.isUp()
+    const wasUndecided = picture.isUndecided()
     const lookedMs = everyMs(lookSec)
+    const tasksBefore = lists.readings().tasks
+    isLookWanted = false
     await lists.readDue()
     loopedAtMs = clock.monotonic()
     if (stop.signal.aborted) return
+    const { tasks } = lists.readings()
+    if (tasks !== null && tasks !== tasksBefore) powerTasks.follow(tasks)
+    membersShownAtMs = parts.of('status').doneAtMs
+    members.check()
     // Something has happened in the cluster: the other loops must not wait for the end of a long pause.
-    if (everyMs(lookSec) < lookedMs) endPauses()
+    if (everyMs(lookSec) < lookedMs || (picture.isUndecided() && !wasUndecided)) endPauses()
     // After the first answer all other parts can be read at once.
     if (!wasConnected && connection.isUp()) return schedule.hurry()
+    if (isLookWanted) return
     const untilWanted = deps.wantedAt() * 1000 - clock.now()
     const lookAgainMs = schedule.isHurried() ? hurriedLookMs : everyMs(lookSec)
     await pause(untilWanted > 0 ? Math.min(lookAgainMs, untilWanted) : lookAgainMs)
@@ -207,6 +254,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       parts.readBy('tasks', clock.monotonic())
     },
     configsNow: () => configs.read(),
+    membersNow: () => members.read(),
     readNow: schedule.readNow,
     noteWritten: (vmid) => configs.noteWritten(vmid),
     forgetGuest(vmid) {
@@ -222,7 +270,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     },
     async stop() {
       stop.abort()
-      await Promise.all(work)
+      await Promise.all([...work, powerTasks.idle()])
     },
   }
   return poller

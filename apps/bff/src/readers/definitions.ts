@@ -36,30 +36,31 @@ export const readers: readonly Reader[] = [
   {
     part: 'status',
     // PVE answers this from memory, and nothing can be shown before the members are known. A node that leaves or returns
-    // is also seen in the resources, and a lost quorum in HA's status.
-    everySec: { watched: 3, idle: 14, calm: 56 },
+    // is also seen in the resources, and a lost quorum in HA's status. While a page is open, it takes turns with the
+    // resources.
+    everySec: { watched: 3, watchedCalm: 5, idle: 14, calm: 56 },
     read: async ({ api, signal }) => ({ status: (await api.call('clusterStatus', {}, { signal })).data }),
   },
   {
     part: 'tasks',
-    // A task that has changed a guest is read at once.
-    everySec: { watched: 5, idle: 14, calm: 28 },
+    // The end of a task is the first sign that a guest was started or stopped.
+    everySec: { watched: 3.5, idle: 14, calm: 28 },
     read: async ({ api, signal }) => ({ tasks: (await api.call('clusterTasks', {}, { signal })).data }),
   },
   {
     part: 'ha',
     // The only list that always shows at once whether there is quorum (docs/pve-behaviour.md §6.4).
-    everySec: { watched: 10, idle: 14 },
+    everySec: { watched: 10, watchedCalm: 15, idle: 14 },
     read: async ({ api, signal }) => ({ ha: (await api.call('clusterHaStatus', {}, { signal })).data }),
   },
   {
     part: 'configNodes',
-    everySec: { watched: 120, idle: 300, calm: 900 },
+    everySec: { watched: 120, watchedCalm: 300, idle: 300, calm: 900 },
     read: async ({ api, signal }) => ({ configNodes: (await api.call('clusterConfigNodes', {}, { signal })).data }),
   },
   {
     part: 'qdevice',
-    everySec: { watched: 60, idle: 140, calm: 300 },
+    everySec: { watched: 60, watchedCalm: 140, idle: 140, calm: 300 },
     read: async ({ api, signal }) => ({ qdevice: (await api.call('clusterConfigQdevice', {}, { signal })).data }),
   },
 ]

@@ -106,8 +106,10 @@ export function createLivePicture({ clock, transport, parts, gathered, main, bef
         (shown.nodes.get(node)?.state ?? 'offline') !== 'offline',
     )
 
+  const isUndecided = () => undecidedSince !== null && clock.monotonic() - undecidedSince <= undecidedMs
+
   function show() {
-    if (undecidedSince !== null && clock.monotonic() - undecidedSince <= undecidedMs) return
+    if (isUndecided()) return
     shown = picture
     onPicture()
   }
@@ -117,6 +119,7 @@ export function createLivePicture({ clock, transport, parts, gathered, main, bef
     shown: () => shown,
     /** When the shown resources were read. */
     resourcesReadAt: () => resourcesReadAt,
+    isUndecided,
     rebuild,
     show,
     preferred: () => preferred,

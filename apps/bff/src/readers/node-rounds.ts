@@ -14,7 +14,7 @@ const nodesThere = (context: RoundContext) =>
 export const detailsRound: Round = {
   id: 'nodeDetails',
   part: 'nodeDetails',
-  everySec: { ...intervalsOf(facts.nodeStatus), watched: 30 },
+  everySec: { ...intervalsOf(facts.nodeStatus), watched: 30, watchedCalm: 45 },
   refusedRetryMs: noRightRetryMs * 5,
   targets: (context) => targetsOf(nodesThere(context)),
   read: readDetails,

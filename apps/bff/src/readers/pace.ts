@@ -1,25 +1,26 @@
 import type { Picture } from '@steward/snapshot'
 
 /**
- * Seconds between two readings: `watched` while a person has a page open, `idle` otherwise. `calm`: no page is open, every
- * node is online and has quorum, so that the reading would only confirm it. Without it, `idle` counts.
+ * Seconds between two readings: `watched` while a person has a page open, `idle` otherwise. `watchedCalm` and `calm`
+ * replace them while every node is online and has quorum, so that the reading would only confirm it.
  */
-export type Intervals = { watched: number; idle: number; calm?: number }
-
-type Pace = keyof Intervals
+export type Intervals = { watched: number; watchedCalm?: number; idle: number; calm?: number }
 
 /** Thousands of guests ask for it. Weak, because an old picture of so many guests is megabytes. */
 const calm = new WeakMap<Picture, boolean>()
 
 /** How often to read at this moment. */
 export function createPace(watched: () => boolean, picture: () => Picture): (intervals: Intervals) => number {
-  function pace(): Pace {
-    if (watched()) return 'watched'
-    const now = picture()
-    if (!calm.has(now)) calm.set(now, isWell(now))
-    return calm.get(now) ? 'calm' : 'idle'
+  return (intervals) => {
+    const [usual, whenCalm] = watched() ? [intervals.watched, intervals.watchedCalm] : [intervals.idle, intervals.calm]
+    return (whenCalm !== undefined && isCalm(picture()) ? whenCalm : usual) * 1000
   }
-  return (intervals) => (intervals[pace()] ?? intervals.idle) * 1000
+}
+
+/** Every node is online and has quorum. */
+export function isCalm(picture: Picture): boolean {
+  if (!calm.has(picture)) calm.set(picture, isWell(picture))
+  return calm.get(picture) === true
 }
 
 const isWell = ({ quorum, nodes }: Picture) =>

@@ -52,7 +52,7 @@ function viewTargets(context: RoundContext, isUrgent: boolean): Target[] {
 export const ownViewRound: Round = {
   id: 'views',
   part: 'views',
-  everySec: { watched: 10, idle: 30, calm: 56 },
+  everySec: { watched: 10, watchedCalm: 30, idle: 30, calm: 56 },
   refusedRetryMs: noRightRetryMs,
   targets: (context) => viewTargets(context, false),
   read: ({ id }, context) => readView(id, false, context),
@@ -73,7 +73,8 @@ export const lostViewRound: Round = {
 export const connectionRound: Round = {
   id: 'knocks',
   part: 'views',
-  everySec: { watched: 5, idle: 15, calm: 35 },
+  // With the three seconds that a connection may take, this is over before the cluster has lost the node.
+  everySec: { watched: 3, idle: 15, calm: 35 },
   urgent: true,
   refusedRetryMs: noRightRetryMs,
   targets: (context) => viewTargets(context, false).map(({ id }) => ({ id })),
@@ -152,6 +153,7 @@ async function readView(node: string, isUrgent: boolean, context: RoundContext) 
       brokenServiceOf(error) ?? (lost || (again && !isCertificateDoubted(error)) ? 'silent' : 'failed'),
       connectionErrorOf(error),
     )
+    if (lost) context.showNow?.()
     throw error
   } finally {
     clearTimeout(silent)
