@@ -1,7 +1,7 @@
 import { isEnabled } from '@steward/pve-format'
 import { whole } from '../readers/fact-store.ts'
 import { clusterId, guestId, type Measured } from './measured.ts'
-import { oneOf, type Metric, type Sample } from './text.ts'
+import { oneOf, samplesOf, type Metric, type Sample } from './text.ts'
 
 const guestStates =
   'stopped request_stop request_start request_start_balance started fence recovery migrate relocate freeze error'
@@ -74,8 +74,16 @@ function ofCluster(measured: Measured): Metric[] {
   ]
 }
 
+function* haStates({ guests, nodes }: Measured): Generator<Sample> {
+  for (const guest of guests)
+    if (guest.ha !== null) yield* oneOf({ id: guestId(guest) }, 'state', guestStates.split(' '), guest.ha)
+  for (const { name, state, maintenance } of nodes)
+    if (state === 'online')
+      yield* oneOf({ id: `node/${name}` }, 'state', nodeStates.split(' '), maintenance ? 'maintenance' : 'online')
+}
+
 function ofGuests(measured: Measured): Metric[] {
-  const { guests, nodes, known } = measured
+  const { guests, known } = measured
   const left = known.facts.notBackedUp.read.get(whole)?.value
   const unsaved = new Set(left?.map(({ vmid }) => String(vmid)))
   const seen = guests.filter(({ id }) => unsaved.has(id))
@@ -83,21 +91,12 @@ function ofGuests(measured: Measured): Metric[] {
     {
       name: 'pve_ha_state',
       help: 'HA state of a guest that HA manages, and of a node',
-      samples: [
-        ...guests.flatMap((guest) =>
-          guest.ha === null ? [] : oneOf({ id: guestId(guest) }, 'state', guestStates.split(' '), guest.ha),
-        ),
-        ...nodes.flatMap(({ name, state, maintenance }) =>
-          state === 'online'
-            ? oneOf({ id: `node/${name}` }, 'state', nodeStates.split(' '), maintenance ? 'maintenance' : 'online')
-            : [],
-        ),
-      ],
+      samples: haStates(measured),
     },
     {
       name: 'pve_onboot_status',
       help: 'Whether the guest starts with its node',
-      samples: guests.map((guest) => {
+      samples: samplesOf(guests, (guest) => {
         const config = known.facts.guestConfigs.read.get(guest.id)?.value.values
         return [
           { id: guestId(guest), node: guest.node, type: guest.kind },
@@ -113,7 +112,7 @@ function ofGuests(measured: Measured): Metric[] {
     {
       name: 'pve_not_backed_up_info',
       help: 'Present for a guest without a backup job',
-      samples: seen.map((guest) => [{ id: guestId(guest) }, 1]),
+      samples: samplesOf(seen, (guest) => [{ id: guestId(guest) }, 1]),
     },
   ]
 }

@@ -1,14 +1,14 @@
 import { furtherMetrics } from './further.ts'
 import { quorate, type Measured } from './measured.ts'
 import { metricsOfResources } from './resources.ts'
-import { textOf, type Metric } from './text.ts'
+import { piecesOf, type Metric } from './text.ts'
 
 /**
  * Uses the names and labels of prometheus-pve-exporter, so that people's dashboards and alerts keep working. Metrics
  * with `steward_` exist only here.
  */
-export const metricsOf = (measured: Measured, now: number): string =>
-  textOf([...metricsOfResources(measured, now), ...furtherMetrics(measured), ...ownMetrics(measured, now)])
+export const metricsOf = (measured: Measured, now: number): Iterable<string> =>
+  piecesOf([...metricsOfResources(measured, now), ...furtherMetrics(measured), ...ownMetrics(measured, now)])
 
 function ownMetrics(measured: Measured, now: number): Metric[] {
   const { facts, findings, readAt } = measured

@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { clusterId, guestId, quorate, type Measured } from './measured.ts'
-import type { Metric, Sample } from './text.ts'
+import { samplesOf, type Metric, type Sample } from './text.ts'
 
 /** The metrics that prometheus-pve-exporter makes from `/cluster/resources`, with its names and labels. */
 export function metricsOfResources(measured: Measured, now: number): Metric[] {
@@ -9,16 +9,14 @@ export function metricsOfResources(measured: Measured, now: number): Metric[] {
   const things = [...guests.map(ofGuest), ...nodes.map(ofNode), ...storages.map(ofStorage)].map((thing) =>
     exactly(thing, read.get(thing.id)),
   )
-  const each = (value: (thing: Thing) => number | null): Sample[] =>
-    things.map((thing) => [{ id: thing.id }, value(thing)])
+  const cluster = facts.singleNode ? [] : [{ id: clusterId(measured), up: quorate(measured) }]
+  const each = (value: (thing: Thing) => number | null): Iterable<Sample> =>
+    samplesOf(things, (thing) => [{ id: thing.id }, value(thing)])
   return [
     {
       name: 'pve_up',
       help: 'Node online, guest running, storage available, cluster quorate',
-      samples: [
-        ...each(({ up }) => up),
-        ...(facts.singleNode ? [] : [[{ id: clusterId(measured) }, quorate(measured)] as const]),
-      ],
+      samples: samplesOf([...things, ...cluster], ({ id, up }) => [{ id }, up]),
     },
     {
       name: 'pve_disk_size_bytes',
@@ -46,7 +44,7 @@ export function metricsOfResources(measured: Measured, now: number): Metric[] {
     {
       name: 'pve_guest_info',
       help: 'Name and place of a guest',
-      samples: guests.map((guest) => [
+      samples: samplesOf(guests, (guest) => [
         {
           id: guestId(guest),
           node: guest.node,
@@ -91,7 +89,7 @@ function totals({ guests, known }: Measured): Metric[] {
     ['diskWrite', 'pve_disk_write_bytes', 'pve_disk_written_bytes_total', 'Written'],
   ] as const
   return counted.flatMap(([what, older, name, did]): Metric[] => {
-    const samples = guests.map((guest): Sample => {
+    const samples = samplesOf(guests, (guest) => {
       const counters = guest.unknown === null ? known.totals.get(guest.id)?.counters : undefined
       return [{ id: guestId(guest) }, counters?.[what] ?? (guest.state === 'stopped' ? 0 : null)]
     })

@@ -4,23 +4,35 @@ export type Sample = readonly [Labels, number | null]
 export type Metric = {
   readonly name: string
   readonly help: string
-  readonly samples: readonly Sample[]
+  readonly samples: Iterable<Sample>
   readonly kind?: 'gauge' | 'counter'
 }
 
-/**
- * Prometheus' text format, version 0.0.4. Thousands of guests make 80,000 lines, so the text is built without
- * intermediate lists.
- */
-export function textOf(metrics: readonly Metric[]): string {
+/** Large enough that sending costs little, and small enough to be freed young. */
+const pieceLength = 32 * 1024
+
+/** Prometheus' text format, version 0.0.4, in pieces: 20,000 guests make 350,000 lines. */
+export function* piecesOf(metrics: readonly Metric[]): Generator<string> {
   let text = ''
   for (const { name, help, samples, kind = 'gauge' } of metrics) {
     text += `# HELP ${name} ${help}\n# TYPE ${name} ${kind}\n`
-    for (const [labels, value] of samples) if (value !== null) text += `${name}${inBraces(labels)} ${value}\n`
+    for (const [labels, value] of samples) {
+      if (value !== null) text += `${name}${inBraces(labels)} ${value}\n`
+      if (text.length < pieceLength) continue
+      yield text
+      text = ''
+    }
     text += '\n'
   }
-  return text
+  yield text
 }
+
+/** Samples that are made while they are sent, so that those of all guests are never in memory together. */
+export const samplesOf = <Row>(rows: readonly Row[], sampleOf: (row: Row) => Sample): Iterable<Sample> => ({
+  *[Symbol.iterator]() {
+    for (const row of rows) yield sampleOf(row)
+  },
+})
 
 function inBraces(labels: Labels): string {
   let parts = ''

@@ -1,7 +1,8 @@
+import { pipeline, Readable } from 'node:stream'
 import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
+import { createGzip, gzip } from 'node:zlib'
 import { negotiate } from '@fastify/accept-negotiator'
-import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 
 const compress = promisify<Buffer | string, Buffer>(gzip)
 
@@ -29,13 +30,26 @@ export function installCompression(app: FastifyInstance) {
     // The tag of a file stands for exactly these bytes.
     if (reply.hasHeader('etag')) return payload
     if (!compressible.test(String(reply.getHeader('content-type') ?? ''))) return payload
-    const vary = reply.getHeader('vary')
-    reply.header('vary', vary === undefined ? 'accept-encoding' : `${String(vary)}, accept-encoding`)
+    varyByEncoding(reply)
     if (!mayCompress(request)) return payload
     reply.removeHeader('content-length')
     reply.header('content-encoding', 'gzip')
     return Buffer.isBuffer(payload) ? compressOnce(payload) : compress(payload)
   })
+}
+
+function varyByEncoding(reply: FastifyReply) {
+  const vary = reply.getHeader('vary')
+  reply.header('vary', vary === undefined ? 'accept-encoding' : `${String(vary)}, accept-encoding`)
+}
+
+/** Sends a text that is too large to be held at once. The next piece is made when the client has room for it. */
+export function sendPieces(reply: FastifyReply, pieces: Iterable<string>): FastifyReply {
+  const text = Readable.from(pieces, { objectMode: false })
+  varyByEncoding(reply)
+  if (!mayCompress(reply.request)) return reply.send(text)
+  // An error destroys both streams, and Fastify reports that of the second.
+  return reply.header('content-encoding', 'gzip').send(pipeline(text, createGzip(), () => {}))
 }
 
 /**

@@ -2,6 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import { seconds, type Clock } from '../clock.ts'
 import { metricsOf } from '../metrics/metrics.ts'
 import { createTotals } from '../metrics/totals.ts'
+import { sendPieces } from '../plugins/compression.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
 import type { RequestAuth } from './auth.ts'
 
@@ -15,6 +16,7 @@ export function installMetricsRoute(
   app.get<{ Params: { cluster: string } }>('/api/clusters/:cluster/metrics', async (request, reply) => {
     const clusterView = await requestAuth.readingView(request, request.params.cluster)
     const { view, poller } = clusterView
+    await poller.membersNow()
     const totalsOf = totals.get(poller) ?? createTotals()
     totals.set(poller, totalsOf)
     const measured = {
@@ -30,6 +32,6 @@ export function installMetricsRoute(
         totals: totalsOf(poller.picture().memory.guests),
       },
     }
-    return reply.type('text/plain; version=0.0.4; charset=utf-8').send(metricsOf(measured, seconds(clock)))
+    return sendPieces(reply.type('text/plain; version=0.0.4; charset=utf-8'), metricsOf(measured, seconds(clock)))
   })
 }
