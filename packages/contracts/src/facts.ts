@@ -162,10 +162,12 @@ export type TaskRow = {
 }
 
 /**
- * Guests that react to a shutdown are off by then. Only after it does Steward say that one hangs, and offer to force it;
- * an admin can set another time for the problem.
+ * Guests that react to a shutdown are off by then. Only after it does Steward say that one hangs; an admin can set
+ * another time for the problem.
  */
 export const shutdownPatienceSec = 30
+/** A user who watches a shutdown may force it sooner, while a slow guest is not yet a problem. */
+export const forceStopOfferSec = 10
 
 /** One node's own view of the cluster. */
 export type QuorumView = {

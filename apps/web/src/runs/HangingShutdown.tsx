@@ -1,4 +1,4 @@
-import { shutdownPatienceSec, type GuestRow, type TaskRow } from '@steward/contracts'
+import { forceStopOfferSec, type GuestRow, type TaskRow } from '@steward/contracts'
 import { useAsTimeGoes, useNow } from '../api/index.ts'
 import { useTasks } from '../facts/index.ts'
 import { formatDuration } from '../format/index.ts'
@@ -14,7 +14,7 @@ export function HangingShutdown({ guest, onAsk }: { guest: GuestRow; onAsk: (wan
   const task = useTasks().rows.find(
     ({ subject, state, type }) => subject === guest.id && state === 'running' && waits.test(type),
   )
-  const hangs = useAsTimeGoes((now) => task !== undefined && now - task.startedAt >= shutdownPatienceSec)
+  const hangs = useAsTimeGoes((now) => task !== undefined && now - task.startedAt >= forceStopOfferSec)
   if (!task || !hangs) return null
   const press = (after: 'off' | 'start') => () => onAsk({ runbook: 'guest-rescue', input: { vmid: guest.vmid, after } })
   return (

@@ -14,7 +14,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-test('a forced stop is offered when the shutdown counts as a problem, not while the guest may still obey', async () => {
+test('a forced stop is offered after ten seconds of a shutdown, not while most guests still obey', async () => {
   vi.stubGlobal('fetch', () => new Promise(() => {}))
   await loadRunTexts('en')
   const t = await loadTexts('en')
@@ -40,6 +40,6 @@ test('a forced stop is offered when the shutdown counts as a problem, not while 
     )
     return screen.queryByRole('button', { name: 'Force stop' }) !== null
   }
-  expect(isOfferedAfter(20)).toBe(false)
-  expect(isOfferedAfter(40)).toBe(true)
+  expect(isOfferedAfter(5)).toBe(false)
+  expect(isOfferedAfter(11)).toBe(true)
 })
