@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs'
 
-export function residentMib(pid: number): number {
-  const found = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))
+/** The highest resident memory since the start of the process. */
+export const peakMib = (pid: number): number => statusMib(pid, 'VmHWM')
+export const residentMib = (pid: number): number => statusMib(pid, 'VmRSS')
+
+function statusMib(pid: number, field: string): number {
+  const found = new RegExp(`^${field}:\\s+(\\d+) kB$`, 'm').exec(readFileSync(`/proc/${pid}/status`, 'utf8'))
   return Number(found?.[1] ?? 0) / 1024
 }
 

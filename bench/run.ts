@@ -5,11 +5,13 @@ import { fanout } from './figures/fanout.ts'
 import { firstLooks } from './figures/first-look.ts'
 import { guests } from './figures/guests.ts'
 import { history } from './figures/history.ts'
+import { notices } from './figures/notice.ts'
 import { notificationDelay } from './figures/notifications.ts'
 import { memory, requests, startTime } from './figures/process.ts'
 import { memorySmall, quietLarge, quietSmall } from './figures/quiet.ts'
 import { packageFiles } from './figures/package.ts'
 import { cloning, runs, savePoints } from './figures/runs.ts'
+import { manyClusters, memoryGrowth, scrapeRatio } from './figures/scale.ts'
 import { scenarioChange } from './figures/scenario.ts'
 import { liveBytes, snapshotBuild } from './figures/snapshot.ts'
 import { uploads } from './figures/uploads.ts'
@@ -44,6 +46,10 @@ const all = [
   history,
   versions,
   notificationDelay,
+  ...notices,
+  scrapeRatio,
+  memoryGrowth,
+  manyClusters,
   memory,
   memorySmall,
   quietSmall,

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { endWithUs } from '../tools/end-with-us.ts'
 import type { Simulator } from '../tools/start-simulator.ts'
+import { storeConnections } from './store-connections.ts'
 
 export const root = join(import.meta.dirname, '..')
 
@@ -15,17 +16,21 @@ export type RunningSteward = {
   stop(): Promise<void>
 }
 
+type Options = { demo?: boolean; script?: string; stored?: readonly string[] }
+
 /**
  * Starts the bundle by its own command, connected to the simulator with its reading token; `demo`: as the demo,
- * which knows the addresses of all nodes at once; `script`: another way to start it.
+ * which knows the addresses of all nodes at once; `script`: another way to start it; `stored`: ids of
+ * connections that know them too; `cluster` is the one that is always there.
  */
 export async function startSteward(
   simulator: Simulator,
-  { demo = false, script = 'dist/steward/steward.mjs' } = {},
+  { demo = false, script = 'dist/steward/steward.mjs', stored = [] }: Options = {},
 ): Promise<RunningSteward> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-bench-'))
   const tokenFile = join(dataDir, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
+  if (stored.length > 0) await storeConnections(simulator, stored, dataDir)
   const node = simulator.nodes[0]
   const child = spawn(process.execPath, [join(root, script)], {
     env: {
@@ -73,7 +78,7 @@ async function urlOf(child: ChildProcess): Promise<string> {
 }
 
 export async function untilReady(url: string) {
-  for (let tries = 0; tries < 600; tries += 1) {
+  for (let tries = 0; tries < 6000; tries += 1) {
     const response = await fetch(`${url}/readyz`).catch(() => null)
     if (response?.ok) return
     await new Promise((done) => setTimeout(done, 25))

@@ -1,4 +1,4 @@
-import { createApi, createTransport } from '@steward/pve-client'
+import { createApi, createTransport, signIn } from '@steward/pve-client'
 import { startSimulator, type Simulator } from '../tools/start-simulator.ts'
 
 /** Runs a benchmark against a simulated world and ends the simulator whatever happens. */
@@ -27,4 +27,11 @@ export async function resourcesText(simulator: Simulator): Promise<string> {
   } finally {
     await transport.close()
   }
+}
+
+export async function asRoot(simulator: Simulator) {
+  const transport = createTransport({ endpoints: simulator.nodes })
+  const ticket = await signIn(transport, { username: 'root', realm: 'pam', password: 'steward-demo' })
+  if (ticket.kind !== 'ticket') throw new Error('root has a second factor')
+  return { api: createApi(transport, ticket.auth), transport }
 }

@@ -7,13 +7,19 @@ import { withWorld } from '../world.ts'
 const answerMs = 20
 const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 
-/** From the first request to PVE to the first headline that no longer says that Steward is still checking. */
-async function firstLook(scenario: string, args: readonly string[] = []): Promise<number> {
+type Read = <T>(path: string) => Promise<T>
+
+/** Seconds from the first request to PVE to the moment that `until` returns. */
+async function firstLook(
+  scenario: string,
+  until: (read: Read) => Promise<number>,
+  args: readonly string[] = [],
+): Promise<number> {
   return withWorld(
     scenario,
     async (simulator) => {
       await simulator.event('latency', { ms: answerMs })
-      const starting = startSteward(simulator)
+      const starting = startSteward(simulator, { stored: ['cluster'] })
       while ((await simulator.ask<{ total: number }>('/requests')).total === 0) await wait(20)
       const from = performance.now()
       const steward = await starting
@@ -21,8 +27,7 @@ async function firstLook(scenario: string, args: readonly string[] = []): Promis
       const read = async <T>(path: string): Promise<T> =>
         // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the product's own routes
         (await (await fetch(`${steward.url}/api/clusters/cluster${path}`, { headers: { cookie } })).json()) as T
-      while (!(await isKnown(read))) await wait(100)
-      const seconds = (performance.now() - from) / 1000
+      const seconds = ((await until(read)) - from) / 1000
       await steward.stop()
       return seconds
     },
@@ -30,8 +35,32 @@ async function firstLook(scenario: string, args: readonly string[] = []): Promis
   )
 }
 
+/** The first headline that no longer says that Steward is still checking. */
+async function knownAt(read: Read): Promise<number> {
+  while (!(await isKnown(read))) await wait(100)
+  return performance.now()
+}
+
+/** Longer than the usual confirmation of a problem. */
+const watchedMs = 45_000
+
+/** The last moment at which the list of problems changed, had an unconfirmed one, or was not complete. */
+async function settledAt(read: Read): Promise<number> {
+  const endAt = performance.now() + watchedMs
+  let last = { list: '', at: 0 }
+  while (performance.now() < endAt) {
+    const { judgement } = await read<ClusterFacts>('')
+    const { rows } = await read<{ rows: FindingRow[] }>('/findings')
+    const list = JSON.stringify(rows.map(({ id, state }) => `${id} ${state}`).toSorted())
+    if (list !== last.list || !judgement.complete || rows.some(({ state }) => state === 'pending'))
+      last = { list, at: performance.now() }
+    await wait(200)
+  }
+  return last.at
+}
+
 /** As the overview judges it: all that may warn was read, and no problem waits for its confirmation. */
-async function isKnown(read: <T>(path: string) => Promise<T>): Promise<boolean> {
+async function isKnown(read: Read): Promise<boolean> {
   const { judgement } = await read<ClusterFacts>('')
   if (!judgement.complete) return false
   const { rows } = await read<{ rows: FindingRow[] }>('/findings')
@@ -47,13 +76,23 @@ const firstLookAt = ({ guests, bound, rounds, world, args }: Size): Benchmark =>
     figures: [figure],
     async run() {
       const seconds: number[] = []
-      for (let round = 0; round < rounds; round += 1) seconds.push(await firstLook(world, args))
+      for (let round = 0; round < rounds; round += 1) seconds.push(await firstLook(world, knownAt, args))
       return [atMost(figure, median(seconds), bound, 's')]
     },
   }
 }
 
+const settled: Benchmark = {
+  figures: ['first-look.settled-seconds'],
+  async run() {
+    const seconds: number[] = []
+    for (let round = 0; round < 5; round += 1) seconds.push(await firstLook('home-lab', settledAt))
+    return [atMost('first-look.settled-seconds', median(seconds), 6, 's')]
+  },
+}
+
 export const firstLooks: readonly Benchmark[] = [
+  settled,
   firstLookAt({ guests: 15, bound: 5, rounds: 5, world: 'home-lab' }),
   firstLookAt({ guests: 100, bound: 15, rounds: 5, world: 'large', args: ['--guests', '100'] }),
   firstLookAt({ guests: 5000, bound: 120, rounds: 1, world: 'large' }),

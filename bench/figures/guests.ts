@@ -1,11 +1,9 @@
-import { execFile, spawn } from 'node:child_process'
-import { mkdtempSync, writeFileSync } from 'node:fs'
+import { execFile } from 'node:child_process'
 import { createRequire } from 'node:module'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { startSimulator } from '../../tools/start-simulator.ts'
 import { atLeast, atMost, median, type Benchmark } from '../figure.ts'
+import { startBare } from '../start-bare.ts'
 import { startSteward } from '../steward-process.ts'
 
 const run = promisify(execFile)
@@ -62,16 +60,4 @@ async function load(url: string, cookie: string): Promise<Load> {
   const report: { latency: { average: number; p99: number }; non2xx: number } = JSON.parse(stdout)
   if (report.non2xx > 0) throw new Error(`${url}: ${report.non2xx} answers were refused`)
   return { perSecond: (connections * 1000) / report.latency.average, p99: report.latency.p99 }
-}
-
-async function startBare(body: Buffer): Promise<{ url: string; stop(): void }> {
-  const file = join(mkdtempSync(join(tmpdir(), 'steward-bare-')), 'body.json')
-  writeFileSync(file, body)
-  const child = spawn(process.execPath, [join(import.meta.dirname, '../bare-server.ts'), file], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  const url = await new Promise<string>((done) =>
-    child.stdout.once('data', (chunk: Buffer) => done(chunk.toString().trim())),
-  )
-  return { url, stop: () => child.kill('SIGTERM') }
 }

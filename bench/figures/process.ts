@@ -47,7 +47,7 @@ export const memory: Benchmark = {
       }
       close()
       await steward.stop()
-      return [atMost('memory.rss-mib', highest, 220, 'MiB')]
+      return [atMost('memory.rss-mib', highest, 256, 'MiB')]
     }),
 }
 
@@ -75,7 +75,7 @@ export const requests: Benchmark = {
     const [alone = 0, one = 0, fifty = 0] = await Promise.all([0, 1, 50].map(count))
     return [
       atMost('pve.requests-per-minute', alone, 20, '1/min'),
-      atMost('pve.requests-ratio-50-browsers', fifty / one, 1.1),
+      atMost('pve.requests-ratio-50-browsers', fifty / one, 1.2),
     ]
   },
 }

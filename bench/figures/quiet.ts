@@ -1,5 +1,5 @@
 import { atMost, type Benchmark } from '../figure.ts'
-import { processorSec, residentMib } from '../process-load.ts'
+import { peakMib, processorSec } from '../process-load.ts'
 import { startSteward } from '../steward-process.ts'
 import { untilLookedAt } from '../until-looked-at.ts'
 import { withWorld } from '../world.ts'
@@ -30,20 +30,32 @@ const quiet = (figure: string, scenario: string, bound: number): Benchmark => ({
 export const quietSmall = quiet('cpu.quiet-15', 'home-lab', 0.1)
 export const quietLarge = quiet('cpu.quiet-5000', 'large', 2)
 
-/** The memory of a small installation: one browser shows the overview of a home lab, a minute after the start. */
+/**
+ * One browser shows the overview of a home lab: the peak memory of the first five minutes, and the requests to PVE in
+ * five minutes after the first look.
+ */
 export const memorySmall: Benchmark = {
-  figures: ['memory.small-mib'],
+  figures: ['memory.small-mib', 'pve.requests-open-overview'],
   run: () =>
     withWorld('home-lab', async (simulator) => {
-      const steward = await startSteward(simulator)
+      const steward = await startSteward(simulator, { stored: ['cluster'] })
       const start = Date.now()
       const browser = await launch()
       try {
         const page = await signedIn(browser, steward.url, await steward.cookie())
         await page.goto(`${steward.url}/c/cluster`)
         await page.getByRole('heading', { level: 1 }).waitFor()
-        await wait(start + minute - Date.now())
-        return [atMost('memory.small-mib', residentMib(steward.pid), 120, 'MiB')]
+        const requestsAt = async (minutes: number) => {
+          await wait(start + minutes * minute - Date.now())
+          return (await simulator.ask<{ total: number }>('/requests')).total
+        }
+        const before = await requestsAt(2)
+        await wait(start + 5 * minute - Date.now())
+        const peak = peakMib(steward.pid)
+        return [
+          atMost('memory.small-mib', peak, 150, 'MiB'),
+          atMost('pve.requests-open-overview', ((await requestsAt(7)) - before) / 5, 60, '1/min'),
+        ]
       } finally {
         await browser.close()
         await steward.stop()

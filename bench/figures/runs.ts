@@ -1,10 +1,9 @@
 import { randomUUID } from 'node:crypto'
-import { createApi, createTransport, signIn, type PveApi } from '@steward/pve-client'
+import type { PveApi } from '@steward/pve-client'
 import type { RunPlan, RunReply } from '@steward/contracts'
 import { atMost, median, type Benchmark } from '../figure.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
-import type { Simulator } from '../../tools/start-simulator.ts'
-import { withWorld } from '../world.ts'
+import { asRoot, withWorld } from '../world.ts'
 
 /** At this speed of the simulated world the task that starts a virtual machine takes 3 s. */
 const speed = '0.4'
@@ -125,13 +124,6 @@ async function cloneByHand(api: PveApi, newid: number) {
   }
   await send(`/nodes/${node}/qemu/${source}/clone`, { newid, name: `bare-${newid}` })
   await send(`/nodes/${node}/qemu/${newid}/config`, ofClone)
-}
-
-async function asRoot(simulator: Simulator) {
-  const transport = createTransport({ endpoints: simulator.nodes })
-  const ticket = await signIn(transport, { username: 'root', realm: 'pam', password: 'steward-demo' })
-  if (ticket.kind !== 'ticket') throw new Error('root has a second factor')
-  return { api: createApi(transport, ticket.auth), transport }
 }
 
 /** From the POST that starts the run to the answer that says it is finished. */

@@ -1,0 +1,141 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import type { Page } from '@playwright/test'
+import type { PveApi } from '@steward/pve-client'
+import type { Simulator } from '../../tools/start-simulator.ts'
+import { atMost, type Benchmark } from '../figure.ts'
+import { scrape } from '../scrape.ts'
+import { startSteward, type RunningSteward } from '../steward-process.ts'
+import { untilLookedAt } from '../until-looked-at.ts'
+import { asRoot, withWorld } from '../world.ts'
+import { launch, signedIn } from './web.ts'
+
+/** Each round begins at another moment of Steward's rhythm. */
+const offsetsMs = [0, 700, 1400, 2100, 2800]
+
+type Lab = { simulator: Simulator; steward: RunningSteward; api: PveApi }
+
+const withLab = <T>(work: (lab: Lab) => Promise<T>): Promise<T> =>
+  withWorld('home-lab', async (simulator) => {
+    const steward = await startSteward(simulator, { stored: ['cluster'] })
+    const { api, transport } = await asRoot(simulator)
+    try {
+      await untilLookedAt(steward)
+      return await work({ simulator, steward, api })
+    } finally {
+      await transport.close()
+      await steward.stop()
+    }
+  })
+
+async function withPage<T>({ steward }: Lab, work: (page: Page) => Promise<T>): Promise<T> {
+  const browser = await launch()
+  try {
+    const page = await signedIn(browser, steward.url, await steward.cookie())
+    page.setDefaultTimeout(120_000)
+    await page.goto(`${steward.url}/c/cluster`)
+    await page.getByRole('heading', { level: 1 }).waitFor()
+    return await work(page)
+  } finally {
+    await browser.close()
+  }
+}
+
+/** The moment at which the condition is first seen to hold. */
+async function momentOf(holds: () => Promise<boolean>, everyMs = 100): Promise<number> {
+  const endAt = performance.now() + 120_000
+  while (!(await holds())) {
+    if (performance.now() > endAt) throw new Error(`not within two minutes: ${String(holds)}`)
+    await wait(everyMs)
+  }
+  return performance.now()
+}
+
+const secondsBetween = (from: number, to: number) => Math.max(0, to - from) / 1000
+const hasButton = (page: Page, name: string) => () =>
+  page.getByRole('button', { name, exact: true }).first().isVisible()
+
+/** Switches a node off, and returns the moment at which PVE's API shows that. */
+async function loseNode({ simulator, api }: Lab, afterMs: number): Promise<number> {
+  await wait(10_000 + afterMs)
+  await simulator.event('node-power-off', { node: 'cedar' })
+  return momentOf(async () =>
+    (await api.call('clusterStatus', {})).data.some(({ name, online }) => name === 'cedar' && !online),
+  )
+}
+
+/** The worst of five outages, each in a new cluster. `measure`: when PVE shows it, and when Steward does. */
+const outage = (figure: string, measure: (lab: Lab, afterMs: number) => Promise<[number, number]>): Benchmark => ({
+  figures: [figure],
+  async run() {
+    const seconds: number[] = []
+    for (const afterMs of offsetsMs) seconds.push(secondsBetween(...(await withLab((lab) => measure(lab, afterMs)))))
+    return [atMost(figure, Math.max(...seconds), 3, 's')]
+  },
+})
+
+const nodeOnPage = outage('notice.node-seconds', (lab, afterMs) =>
+  withPage(lab, async (page) => [
+    await loseNode(lab, afterMs),
+    await momentOf(() => page.getByText('cedar is offline').first().isVisible()),
+  ]),
+)
+
+const nodeInMetrics = outage('notice.scrape-seconds', (lab, afterMs) =>
+  Promise.all([
+    loseNode(lab, afterMs),
+    momentOf(async () => (await scrape(lab)).includes('pve_up{id="node/cedar"} 0'), 1000),
+  ]),
+)
+
+const pihole = { node: 'alder', vmid: 102 }
+
+/** A container is stopped and started in PVE, while its page is open. The worst of ten tasks. */
+const guestState: Benchmark = {
+  figures: ['notice.guest-seconds'],
+  run: () =>
+    withLab((lab) =>
+      withPage(lab, async (page) => {
+        const { api, steward } = lab
+        await page.goto(`${steward.url}/c/cluster/guests/${pihole.vmid}`)
+        await momentOf(hasButton(page, 'Shutdown'))
+        const seconds: number[] = []
+        for (const afterMs of offsetsMs)
+          for (const [call, button] of [
+            ['lxcStop', 'Start'],
+            ['lxcStart', 'Shutdown'],
+          ] as const) {
+            await wait(12_000 + afterMs)
+            const upid = (await api.call(call, pihole)).data
+            const endedAt = await momentOf(
+              async () => (await api.call('taskStatus', { node: pihole.node, upid })).data.status === 'stopped',
+            )
+            seconds.push(secondsBetween(endedAt, await momentOf(hasButton(page, button))))
+          }
+        return [atMost('notice.guest-seconds', Math.max(...seconds), 4, 's')]
+      }),
+    ),
+}
+
+const containers = [pihole, { node: 'cedar', vmid: 106 }, { node: 'alder', vmid: 107 }, { node: 'birch', vmid: 109 }]
+
+/** From a shutdown that the guest ignores to the button that forces it. The worst of four. */
+const hangingShutdown: Benchmark = {
+  figures: ['notice.hang-seconds'],
+  run: () =>
+    withLab((lab) =>
+      withPage(lab, async (page) => {
+        const seconds: number[] = []
+        for (const guest of containers) {
+          await lab.simulator.event('guest-set', { vmid: guest.vmid, behaviour: 'ignores-acpi' })
+          await page.goto(`${lab.steward.url}/c/cluster/guests/${guest.vmid}`)
+          await momentOf(hasButton(page, 'Shutdown'))
+          const from = performance.now()
+          await lab.api.call('lxcShutdown', guest)
+          seconds.push(secondsBetween(from, await momentOf(hasButton(page, 'Force stop'))))
+        }
+        return [atMost('notice.hang-seconds', Math.max(...seconds), 15, 's')]
+      }),
+    ),
+}
+
+export const notices: readonly Benchmark[] = [nodeOnPage, nodeInMetrics, guestState, hangingShutdown]

@@ -1,0 +1,92 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import { container } from '../../packages/pve-simulator/src/scenarios/parts.ts'
+import type { Simulator } from '../../tools/start-simulator.ts'
+import { atMost, median, type Benchmark } from '../figure.ts'
+import { peakMib } from '../process-load.ts'
+import { scrape } from '../scrape.ts'
+import { startBare } from '../start-bare.ts'
+import { startSteward } from '../steward-process.ts'
+import { untilLookedAt } from '../until-looked-at.ts'
+import { withWorld } from '../world.ts'
+
+/** The metrics of 5,000 guests against a bare route that sends the same bytes. */
+export const scrapeRatio: Benchmark = {
+  figures: ['metrics.scrape-ratio', 'metrics.scrape-ms'],
+  run: () =>
+    withWorld('large', async (simulator) => {
+      const steward = await startSteward(simulator)
+      await untilLookedAt(steward)
+      const read = () => scrape({ steward, simulator, encoding: 'identity' })
+      const bare = await startBare(await read())
+      const ours: number[] = []
+      const theirs: number[] = []
+      for (let round = 0; round < 21; round += 1) {
+        ours.push(await timed(read))
+        theirs.push(await timed(async () => (await fetch(bare.url)).arrayBuffer()))
+      }
+      bare.stop()
+      await steward.stop()
+      return [
+        atMost('metrics.scrape-ratio', median(ours) / median(theirs), null),
+        atMost('metrics.scrape-ms', median(ours), null, 'ms'),
+      ]
+    }),
+}
+
+async function timed(work: () => Promise<unknown>): Promise<number> {
+  const from = performance.now()
+  await work()
+  return performance.now() - from
+}
+
+const scrapeEveryMs = 15_000
+/** Scrapes that follow the first look. */
+const laterScrapes = 4
+
+/** The peak memory of a server that reads the simulated cluster this many times, with all of them scraped. */
+async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
+  const further = Array.from({ length: clusters - 1 }, (_, index) => `cluster-${index + 2}`)
+  const steward = await startSteward(simulator, { stored: further })
+  const look = { isOver: false }
+  const scrapeAll = async () => {
+    for (let left = laterScrapes; left > 0; left -= look.isOver ? 1 : 0) {
+      for (const cluster of ['cluster', ...further]) await scrape({ steward, simulator, cluster })
+      await wait(scrapeEveryMs)
+    }
+  }
+  try {
+    await Promise.all([scrapeAll(), untilLookedAt(steward).then(() => (look.isOver = true))])
+    return peakMib(steward.pid)
+  } finally {
+    await steward.stop()
+  }
+}
+
+/** Peak memory per guest above the same 32 nodes without guests: with 20,000 guests against 2,000. */
+export const memoryGrowth: Benchmark = {
+  figures: ['scale.memory-growth', 'scale.memory-mib-20000'],
+  async run() {
+    const peakWith = (guests: number) => withWorld('large', peakOf, ['--guests', String(guests)])
+    const [empty = 0, small = 0, large = 0] = await Promise.all([0, 2000, 20_000].map(peakWith))
+    return [
+      atMost('scale.memory-growth', (large - empty) / 20_000 / ((small - empty) / 2000), 1.2),
+      atMost('scale.memory-mib-0', empty, null, 'MiB'),
+      atMost('scale.memory-mib-2000', small, null, 'MiB'),
+      atMost('scale.memory-mib-20000', large, null, 'MiB'),
+    ]
+  },
+}
+
+/** Both limits at once: 50 clusters of three nodes and 400 guests. */
+export const manyClusters: Benchmark = {
+  figures: ['scale.memory-mib-50-clusters'],
+  run: () =>
+    withWorld('home-lab', async (simulator) => {
+      const { guests: present } = await simulator.ask<{ guests: unknown[] }>('/world')
+      const guests = Array.from({ length: 400 - present.length }, (_, index) =>
+        container([2000 + index, `app-${index}`, simulator.nodes[index % 3]?.name ?? ''], { memory: 64 }),
+      )
+      await simulator.ask('/world', { guests })
+      return [atMost('scale.memory-mib-50-clusters', await peakOf(simulator, 50), null, 'MiB')]
+    }),
+}

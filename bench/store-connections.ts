@@ -1,0 +1,28 @@
+import { connectionStore } from '../apps/bff/src/store/connections.ts'
+import { openDatabase } from '../apps/bff/src/store/database.ts'
+import { openSeal } from '../apps/bff/src/store/seal.ts'
+import type { Simulator } from '../tools/start-simulator.ts'
+
+/**
+ * Stores connections to the simulator with the addresses of all its nodes. Steward learns no addresses over loopback,
+ * and its set-up refuses to connect a cluster twice.
+ */
+export async function storeConnections(
+  { nodes, readingToken: token }: Simulator,
+  ids: readonly string[],
+  dataDir: string,
+) {
+  const seal = openSeal(dataDir, null)
+  const database = await openDatabase(dataDir)
+  const endpoints = nodes.map(({ name, host, port, fingerprint }) => ({
+    node: name,
+    host,
+    port,
+    fingerprint,
+    from: 'person' as const,
+  }))
+  const store = connectionStore(database, seal)
+  for (const id of ids)
+    await store.save({ id, name: id, createdAt: 0, reading: 'token', token, madeReader: false, endpoints })
+  await database.destroy()
+}
