@@ -4,7 +4,7 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { constants } from 'node:os'
+import { constants, totalmem } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -39,11 +39,26 @@ async function findBundle() {
   return buildOnce(node)
 }
 
+/** The heap may take half of the memory of the machine or its container, unless the owner has set a size. */
+function heapFlags() {
+  // A flag on the command line would win over NODE_OPTIONS.
+  if (/--max[-_](old[-_]space|heap)[-_]size/.test(process.env.NODE_OPTIONS ?? '')) return []
+  const given = process.env.STEWARD_HEAP_MIB?.trim() ?? ''
+  if (given !== '' && !(/^\d{1,6}$/.test(given) && Number(given) >= 128)) {
+    process.stderr.write(`STEWARD_HEAP_MIB is "${given}". It must be a number of MiB, at least 128, such as 1024.\n`)
+    process.exit(1)
+  }
+  // Without a cgroup limit this is 0, undefined or huge, depending on Node's version.
+  const availableMib = Math.min(totalmem(), process.constrainedMemory?.() || Infinity) / 1024 ** 2
+  const mib = given === '' ? Math.min(Math.max(Math.floor(availableMib / 2), 256), 4096) : Number(given)
+  return [`--max-old-space-size=${mib}`]
+}
+
 const [, , command = 'serve'] = process.argv
 const isServer = command === 'serve' || command.startsWith('-')
 // Garbage is collected more often, so that the server's memory stays small.
-const frugal = ['--max-semi-space-size=4', '--max-old-space-size=256', '--heap-growing-percent=25', '--no-sparkplug']
-const flags = isServer ? frugal : []
+const frugal = ['--max-semi-space-size=4', '--heap-growing-percent=25', '--no-sparkplug']
+const flags = isServer ? [...frugal, ...heapFlags()] : []
 // Otherwise glibc keeps freed memory for each thread, which is 7 MB here, and that of large replies from PVE.
 const env = isServer ? { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '131072', ...process.env } : process.env
 const bundle = await findBundle()

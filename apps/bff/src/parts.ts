@@ -252,7 +252,7 @@ type OwnSources = {
 /** Rule input from Steward itself. Some of it concerns no cluster and is reported with the first one. */
 const ownInput =
   ({ ownData, notifications, releases, devices, runs }: OwnSources) =>
-  (cluster: string, isHome: boolean): OwnInput => ({
+  (cluster: string, isHome: boolean): Omit<OwnInput, 'overload'> => ({
     failingTargets: isHome ? notifications.notifier.failing() : nothingOwn.failingTargets,
     newerVersions: isHome ? releases.newer() : nothingOwn.newerVersions,
     lockedDevices: isHome ? devices.locked() : nothingOwn.lockedDevices,

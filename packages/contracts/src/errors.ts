@@ -43,6 +43,7 @@ export const errorCodes = {
   'cluster-unknown': { status: 404, retry: false },
   'token-refused': { status: 400, retry: false },
   'token-malformed': { status: 400, retry: false },
+  'limit-reached': { status: 409, retry: false },
   'demo-keeps-cluster': { status: 409, retry: false },
   'scenario-unknown': { status: 404, retry: false },
   'pve-away': { status: 502, retry: true },
@@ -82,6 +83,9 @@ export type RefusalKey =
   | 'field-missing'
   | 'field-port'
   | 'field-url'
+  | 'limit-clusters'
+  | 'limit-guests'
+  | 'limit-heap'
   | 'nested-run'
   | 'no-address'
   | 'openid-answer'

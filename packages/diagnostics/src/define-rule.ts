@@ -73,6 +73,11 @@ export type Rule<N extends InputName = InputName, S extends Settings = Settings,
   /** Optional input that improves the result; the rule also runs without it. */
   wants?: readonly W[]
   settings?: S
+  /**
+   * Whether the problem stays until somebody acts, and so is shown without confirmation. Only needed where the kind of
+   * input does not decide it, or decides it wrongly (`confirmation.ts`).
+   */
+  lasting?: boolean
   /** How many seconds the problem has to last before it is reported, so that a short disturbance causes no alarm. */
   confirmSec?: number
   /**

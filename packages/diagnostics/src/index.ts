@@ -7,6 +7,7 @@ export {
   type Severity,
   type Subject,
 } from './define-rule.ts'
+export { confirmSecOf, isLasting, usualConfirmSec } from './confirmation.ts'
 export { isMissing } from './rule-input.ts'
 export type * from './rule-input.ts'
 export { agentEnabled, bootOrderOf, dataDisksOf, disksOf, netsOf, vcpusOf } from './guest-config.ts'

@@ -111,6 +111,9 @@ export type FailingTarget = {
   isExpired?: boolean
 }
 
+/** A limit of one server that is exceeded. For the heap, `value` is the need in MiB. */
+export type Overload = { of: 'clusters' | 'guests' | 'heap'; value: number; max: number }
+
 export type RemovedGuest = {
   run: number
   vmid: number
@@ -182,6 +185,8 @@ export type RuleInput = {
   lockedDevices: Read<readonly { id: string; name: string }[]>
   /** The state of Steward's own data; null where nothing is wrong. Like the targets, only in the first cluster. */
   ownData: Read<{ fullFolder: string | null; backupFailure: string | null; rolledBackAt: number | null }>
+  /** null within the limits. Like the targets, only in the first cluster. */
+  overload: Read<Overload | null>
   /** Scheduled changes that wait for a person or have failed. */
   plannedChanges: Read<readonly { id: number; state: string }[]>
   /** Guests that a change has removed for a restore, and that are not restored yet. `run`: its number. */
@@ -200,6 +205,7 @@ export type OwnInput = Pick<
   | 'newerVersions'
   | 'lockedDevices'
   | 'ownData'
+  | 'overload'
   | 'plannedChanges'
   | 'removedGuests'
   | 'stoppingNodes'

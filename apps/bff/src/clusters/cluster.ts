@@ -90,6 +90,8 @@ export type Cluster = {
   restartReading(): Promise<void>
   /** The nodes that the cluster lists, as far as it has been read. */
   members(): string[]
+  /** In sign-in mode, the most that any user sees. */
+  guestCount(): number
   /** PVE's API with the account that reads now: the token or a signed-in person. */
   reader(): PveApi | null
   /** Starts reading for a person in sign-in mode; ends when no session of that user is left. */
@@ -301,6 +303,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
         .filter(({ ghost }) => !ghost)
         .map(({ name }) => name)
         .toSorted(),
+    guestCount: () => Math.max(0, ...pollers.all().map((poller) => poller.picture().guests.size)),
     connection: () =>
       connectionOf(record, {
         transport,

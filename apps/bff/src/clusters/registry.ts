@@ -1,7 +1,11 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { ClusterChoice } from '@steward/contracts'
 import { AppError } from '../app-error.ts'
 import type { OwnInput } from '@steward/diagnostics'
+import { nothingOwn } from '../diagnosis/parts.ts'
 import type { ConnectionStore, StoredConnection } from '../store/connections.ts'
+import { seconds } from '../clock.ts'
+import { loadOf, overloadOf } from './capacity.ts'
 import { createCluster, type Cluster, type ClusterDeps } from './cluster.ts'
 import { createUserAccess } from './user-access.ts'
 
@@ -24,12 +28,21 @@ export type Registry = {
 export async function createRegistry(
   given: Omit<ClusterDeps, 'joined' | 'own'> & {
     connections: ConnectionStore
-    own(cluster: string, isHome: boolean): OwnInput
+    own(cluster: string, isHome: boolean): Omit<OwnInput, 'overload'>
   },
 ): Promise<Registry> {
   const clusters = new Map<string, Cluster>()
   const claimed = new Set<string>()
-  const deps = { ...given, joined, own: (cluster: string) => given.own(cluster, cluster === home()) }
+  const deps = { ...given, joined, own }
+  let overload = nothingOwn.overload
+
+  function own(cluster: string): OwnInput {
+    if (cluster !== home()) return { ...given.own(cluster, false), overload: nothingOwn.overload }
+    const value = overloadOf(loadOf([...clusters.values()]))
+    // Rules run again when their input is another object.
+    if (!isDeepStrictEqual(value, overload.value)) overload = { ...overload, value, readAt: seconds(given.clock) }
+    return { ...given.own(cluster, true), overload }
+  }
 
   /** Problems of Steward itself are reported once, with the first cluster that sends notifications. */
   const home = () => [...clusters.values()].find(({ record }) => record.reading === 'token')?.record.id

@@ -1,6 +1,7 @@
 import { probeCertificate } from '@steward/pve-client'
 import { AppError } from '../app-error.ts'
 import { seconds } from '../clock.ts'
+import { loadOf, refuseFurtherCluster } from '../clusters/capacity.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { StoredConnection, StoredEndpoint } from '../store/connections.ts'
 import { trustAddress, trustCertificate, type Trusted } from './address-trust.ts'
@@ -52,6 +53,7 @@ export function createAddresses(deps: ConnectionDeps, note: Note): AddressServic
       const host = hostOf(typed)
       if (trust !== 'system') refuseKnown(registry, trust)
       refuseNameTaken(registry, name ?? host)
+      refuseFurtherCluster(loadOf(registry.all()))
       const endpoint: StoredEndpoint = {
         node: null,
         host,

@@ -1,4 +1,4 @@
-import type { AnyRule, Judged, Outcome } from '@steward/diagnostics'
+import { rules, type AnyRule, type Judged, type Outcome } from '@steward/diagnostics'
 import { describe, expect, test } from 'vitest'
 import { live, nextTurn, type Life } from './life.ts'
 
@@ -203,4 +203,27 @@ test('an ignored problem stays ignored after days without it', () => {
   const over = step(step({ ...open, rows }, 1110, ok), 1141, ok)
   const later = step(over, 1141 + 5 * 86_400, ok)
   expect(only(step(later, 1141 + 6 * 86_400, found(judged())))).toMatchObject({ onPurpose })
+})
+
+describe('a problem that cannot pass by itself', () => {
+  const id = 'cloud-init-disk-tiny'
+  const ruleOf = () => rules.find((one) => one.id === id)
+  const there: Outcome[] = [{ rule: id, state: 'found', findings: [judged('alder', { rule: id })], unseen: [] }]
+  const gone: Outcome[] = [{ rule: id, state: 'ok', unseen: [] }]
+  const next = (before: Life, now: number, outcomes: Outcome[]) =>
+    live(before, { now, outcomes, under: new Map(), ruleOf })
+  const first = next(nothing, 1000, there)
+
+  test('is open at once, and looked at again when it is to be reported', () => {
+    expect(only(first)).toMatchObject({ state: 'open', confirmedAt: 1000 })
+    expect(nextTurn(first, 1000, ruleOf)).toBe(1030)
+  })
+
+  test('leaves no trace if the next step of a change ends it', () => {
+    expect(next(first, 1010, gone).rows.size).toBe(0)
+  })
+
+  test('is resolved like any other once it has lasted', () => {
+    expect(only(next(next(first, 1040, gone), 1070, gone))).toMatchObject({ state: 'resolved', resolvedAt: 1040 })
+  })
 })

@@ -1,5 +1,14 @@
 import type { FindingEvidence, FindingRow } from '@steward/contracts'
-import { type AnyRule, type Judged, type Outcome, subjectKey } from '@steward/diagnostics'
+import {
+  type AnyRule,
+  confirmSecOf,
+  isLasting,
+  type Judged,
+  type Outcome,
+  rules,
+  subjectKey,
+  usualConfirmSec,
+} from '@steward/diagnostics'
 import { withoutExpected } from './own-changes.ts'
 
 /** A finding that has been gone this long is resolved. The row counts returns in `flaps` instead of lasting longer. */
@@ -9,8 +18,15 @@ export const flapWindowSec = 30 * 60
 export const resolvedKeptSec = 24 * 3600
 /** A machine that is on for a few days a month stays ignored instead of being reported each time. */
 const ignoredKeptSec = 365 * 24 * 3600
-const defaultConfirmSec = 30
-const confirmSecOf = (rule: AnyRule | undefined) => rule?.confirmSec ?? (rule?.atOnce ? 0 : defaultConfirmSec)
+const waitSecOf = (rule: AnyRule | undefined) => (rule ? confirmSecOf(rule) : usualConfirmSec)
+const lastingRules = new Set(rules.filter(isLasting).map(({ id }) => id))
+
+/**
+ * A lasting problem is shown at once, but may be one step of a change that goes on, such as a clone whose disk is
+ * enlarged next. So at first it is not notified, and leaves no trace if it goes away.
+ */
+export const isProvisional = ({ rule, since }: Pick<FindingRow, 'rule' | 'since'>, now: number): boolean =>
+  lastingRules.has(rule) && now - since < usualConfirmSec
 
 type Lives = ReadonlyMap<string, FindingRow>
 /** Findings that were not found this time, and since when (Unix seconds). */
@@ -58,9 +74,10 @@ export function nextTurn({ rows, absences }: Life, now: number, ruleOf: Step['ru
   const consider = (at: number) => {
     if (at > now) next = Math.min(next, at)
   }
-  for (const { rule, state, since, firstSeenAt } of rows.values())
-    if (state === 'pending' && !ruleOf(rule)?.secondReading)
-      consider((since ?? firstSeenAt) + confirmSecOf(ruleOf(rule)))
+  for (const { rule, state, since, firstSeenAt } of rows.values()) {
+    if (state === 'pending' && !ruleOf(rule)?.secondReading) consider((since ?? firstSeenAt) + waitSecOf(ruleOf(rule)))
+    if (state === 'open' && lastingRules.has(rule)) consider((since ?? firstSeenAt) + usualConfirmSec)
+  }
   for (const since of absences.values()) consider(since + resolveAfterSec)
   return next
 }
@@ -79,7 +96,7 @@ function seen(finding: Judged, held: FindingRow | undefined, step: Step): Findin
   const confirmed = fresh || again ? null : held.confirmedAt
   const stands = rule?.secondReading
     ? held !== undefined && !again && newest(finding.evidence) > newest(held.evidence)
-    : now - since >= confirmSecOf(rule)
+    : now - since >= waitSecOf(rule)
   const confirmedAt = confirmed ?? (stands && !finding.unsure ? now : null)
   // A finding that got worse, returned, or failed again on a new attempt is news.
   const isNews =
@@ -130,9 +147,11 @@ function notSeen(
   if (couldNotLook(outcome, row))
     return { row: row.unseenSince === null ? { ...row, unseenSince: now } : row, absentSince: null }
   const since = absentSince ?? now
-  if (now - since < resolveAfterSec && !isOver && !ruleOf(row.rule)?.atOnce) return { row, absentSince: since }
+  const wasBrief = isProvisional(row, since) && row.onPurpose === null && row.snooze === null
+  if (now - since < resolveAfterSec && !isOver && !wasBrief && !ruleOf(row.rule)?.atOnce)
+    return { row, absentSince: since }
   // A finding that was never confirmed leaves no trace.
-  if (row.state === 'pending')
+  if (row.state === 'pending' || wasBrief)
     return row.since !== row.firstSeenAt ? { row: over(row, since), absentSince: null } : null
   return { row: over(row, since), absentSince: null }
 }

@@ -25,6 +25,7 @@ export const nothingOwn: OwnInput = {
   newerVersions: { value: [], readAt: 0, call: 'asked by Steward' },
   lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
   ownData: { value: { fullFolder: null, backupFailure: null, rolledBackAt: null }, readAt: 0, call: 'seen by Steward' },
+  overload: { value: null, readAt: 0, call: 'seen by Steward' },
   plannedChanges: { value: [], readAt: 0, call: 'seen by Steward' },
   removedGuests: { value: [], readAt: 0, call: 'seen by Steward' },
   stoppingNodes: { value: [], readAt: 0, call: 'sent by Steward' },

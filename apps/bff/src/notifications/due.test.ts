@@ -96,3 +96,9 @@ test('critical problems are repeated if the target is set up so', () => {
   expect(due([worst, row('b')], { told, now: noon + 7 * 3600 }).problems).toEqual([])
   expect(due([worst, row('b')], { told, now: noon + 7 * 3600, choices: { repeatHours: 6 } }).problems).toEqual(['a'])
 })
+
+test('a lasting problem that pages show at once is only reported after half a minute', () => {
+  const rows = [row('a', { rule: 'cloud-init-disk-tiny', firstSeenAt: noon, since: noon })]
+  expect(due(rows, { now: noon + 29 }).problems).toEqual([])
+  expect(due(rows, { now: noon + 30 }).problems).toEqual(['a'])
+})

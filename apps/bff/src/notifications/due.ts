@@ -1,5 +1,5 @@
 import type { FindingRow, ProblemFate, QuietHours, TargetChoices } from '@steward/contracts'
-import { flapWindowSec } from '../diagnosis/life.ts'
+import { flapWindowSec, isProvisional } from '../diagnosis/life.ts'
 import type { Concerns } from './concerns.ts'
 
 /** A problem as it was when a target was notified; it is named again when it is resolved. */
@@ -78,7 +78,7 @@ export function fatesFor({ concerns, choices, told, rows, now }: Question): (row
     if (row.snooze !== null && row.snooze.until > now) return { fate: 'snoozed', at: row.snooze.until }
     if (weight[severity] > weight[choices.severity]) return { fate: 'minor', at: null }
     if (isFolded(row)) return { fate: 'folded', at: null }
-    if (row.state === 'pending') return { fate: 'unconfirmed', at: null }
+    if (row.state === 'pending' || isProvisional(row, now)) return { fate: 'unconfirmed', at: null }
     // Problems of Steward itself are always reported at once.
     if (tellFrom > now && severity !== 'critical' && area !== 'steward') return { fate: 'brought-along', at: tellFrom }
     if (isQuiet && severity !== 'critical') return { fate: 'quiet', at: choices.quiet && endOf(choices.quiet, now) }

@@ -11,6 +11,7 @@ export const backupFailed = defineRule({
   effects: 'none',
   needs: ['tasks'],
   settings: { within: { unit: 'days', home: 7, production: 7, min: 1, max: 60 } },
+  lasting: true,
   fix: 'look-at-backup',
   check: ({ tasks }, { now, settings }) => {
     const newest = new Map<string, (typeof tasks.value)[number]>()

@@ -15,6 +15,7 @@ export const bondMemberMissing = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
+  lasting: false,
   fix: 'repair-ports',
   check: ({ nodes, nodeNetwork }) =>
     readOnline(nodeNetwork, nodes).flatMap(({ node, part }) =>

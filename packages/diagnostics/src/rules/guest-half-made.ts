@@ -14,6 +14,7 @@ export const guestHalfMade = defineRule({
   effects: 'none',
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'minutes', home: 10, production: 10, min: 2, max: 1440 } },
+  lasting: true,
   fix: 'remove-half-made',
   check: (facts, { passed, settings }) =>
     lockOwners(facts).flatMap(({ guest, lock, owner, since }) => {

@@ -18,6 +18,7 @@ export const guestRestartsOften = defineRule({
     starts: { unit: 'count', home: 4, production: 3, min: 2, max: 50 },
     within: { unit: 'hours', home: 6, production: 6, min: 1, max: 168 },
   },
+  lasting: true,
   fix: 'look-at-start',
   check: ({ tasks, guests }, { now, settings }) => {
     const recent = tasks.value.filter((task) => now - task.startedAt <= settings.within * 3600)

@@ -14,6 +14,7 @@ export const guestStartFailed = defineRule({
   effects: 'none',
   needs: ['tasks', 'guests'],
   settings: { within: { unit: 'hours', home: 72, production: 72, min: 1, max: 720 } },
+  lasting: true,
   fix: 'look-at-start',
   check: ({ tasks, guests }, { now, settings }) =>
     guests.value.flatMap((guest) => {

@@ -11,6 +11,7 @@ export const haGuestOnLocalStorage = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['ha', 'guests', 'guestConfigs', 'storages', 'nodeReplication'],
+  lasting: true,
   fix: 'share-ha-disks',
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',
   check: ({ ha, guests, guestConfigs, storages, nodeReplication }) => {

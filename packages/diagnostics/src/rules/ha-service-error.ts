@@ -9,6 +9,7 @@ export const haServiceError = defineRule({
   severity: 'critical',
   effects: { warns: ['starts-guest', 'rolls-back-snapshot'] },
   needs: ['ha'],
+  lasting: true,
   fix: 'clear-ha-error',
   learnMore: 'https://pve.proxmox.com/wiki/High_Availability#ha_manager_error_recovery',
   check: ({ ha }) =>

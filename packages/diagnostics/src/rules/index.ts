@@ -156,6 +156,7 @@ import { socketsMany } from './sockets-many.ts'
 import { stewardBackupFailed } from './steward-backup-failed.ts'
 import { stewardDataRolledBack } from './steward-data-rolled-back.ts'
 import { stewardDiskFull } from './steward-disk-full.ts'
+import { stewardOverLimit } from './steward-over-limit.ts'
 import { stewardReleaseNewer } from './steward-release-newer.ts'
 import { storageDisabledInUse } from './storage-disabled-in-use.ts'
 import { storageFilling } from './storage-filling.ts'
@@ -340,6 +341,7 @@ export const rules: readonly AnyRule[] = [
   stewardBackupFailed,
   stewardDataRolledBack,
   stewardDiskFull,
+  stewardOverLimit,
   stewardReleaseNewer,
   storageDisabledInUse,
   storageFilling,

@@ -13,6 +13,7 @@ export const interfaceInactive = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['nodes', 'nodeNetwork'],
+  lasting: false,
   fix: 'bring-interface-up',
   check: ({ nodes, nodeNetwork }) =>
     readOnline(nodeNetwork, nodes).flatMap(({ node, part }) =>

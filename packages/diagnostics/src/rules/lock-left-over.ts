@@ -17,6 +17,7 @@ export const lockLeftOver = defineRule({
   effects: 'none',
   needs: ['guests', 'nodes', 'tasks', 'observed'],
   settings: { after: { unit: 'minutes', home: 3, production: 5, min: 2, max: 1440 } },
+  lasting: true,
   fix: 'ask-why-stuck',
   check: (facts, { now, passed, settings }) =>
     lockOwners(facts).flatMap(({ guest, lock, owner, since: seenSince, brokeOffAt }) => {

@@ -8,6 +8,7 @@ export const nodeCpuModelsDifferVendor = defineRule({
   area: 'node',
   severity: 'notice',
   needs: ['nodes'],
+  lasting: true,
   fix: 'plan-migration',
   learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_requirements',
   check: ({ nodes }) => {

@@ -9,6 +9,7 @@ export const nodeTimezonesDiffer = defineRule({
   severity: 'notice',
   offIn: ['home'],
   needs: ['nodes', 'nodeTime'],
+  lasting: true,
   fix: 'set-timezone',
   check: ({ nodes, nodeTime }) => {
     const zones = readOnline(nodeTime, nodes).filter(({ part }) => part.value.timezone !== '')

@@ -12,6 +12,7 @@ export const nodeVersionEndOfLife = defineRule({
   effects: 'none',
   needs: ['nodes'],
   settings: { ahead: { unit: 'days', home: 60, production: 180, min: 0, max: 730 } },
+  lasting: true,
   fix: 'upgrade-release',
   learnMore: 'https://pve.proxmox.com/pve-docs/chapter-pve-faq.html',
   check: ({ nodes }, { now, settings }) =>

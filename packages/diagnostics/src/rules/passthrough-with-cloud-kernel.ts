@@ -13,6 +13,7 @@ export const passthroughWithCloudKernel = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs', 'agents'],
+  lasting: true,
   fix: 'install-full-kernel',
   check: (facts) =>
     vmsOf(facts)

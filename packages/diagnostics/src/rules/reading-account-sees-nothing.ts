@@ -8,6 +8,7 @@ export const readingAccountSeesNothing = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['nodes', 'guests', 'storages'],
+  lasting: false,
   fix: 'grant-reading',
   check: ({ nodes, guests, storages }) => {
     if (nodes.value.length === 0 || guests.value.length > 0 || storages.value.length > 0) return []

@@ -14,6 +14,7 @@ export const taskFailedRepeatedly = defineRule({
     failures: { unit: 'count', home: 3, production: 3, min: 2, max: 20 },
     within: { unit: 'hours', home: 24, production: 24, min: 1, max: 168 },
   },
+  lasting: true,
   fix: 'look-at-task',
   check: ({ tasks }, { now, settings }) =>
     [...grouped(tasks.value)].flatMap(([key, group]) => {

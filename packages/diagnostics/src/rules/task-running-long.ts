@@ -8,6 +8,7 @@ export const taskRunningLong = defineRule({
   severity: 'notice',
   needs: ['tasks'],
   settings: { hours: { unit: 'hours', home: 6, production: 6, min: 1, max: 168 } },
+  lasting: false,
   fix: 'look-at-task',
   check: ({ tasks }, { now, passed, settings }) =>
     tasks.value

@@ -115,6 +115,7 @@ export function partsOf(values: Partial<RuleInput>): Parts {
     'newerVersions',
     'lockedDevices',
     'ownData',
+    'overload',
     'plannedChanges',
     'removedGuests',
     'stoppingNodes',

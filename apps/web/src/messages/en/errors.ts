@@ -39,6 +39,7 @@ export const errors = {
   'cluster-unknown': 'Cluster not found',
   'token-refused': 'API token rejected by PVE',
   'token-malformed': 'Invalid API token. Format: user@realm!name=secret',
+  'limit-reached': 'Steward has reached its limits, so no cluster can be added',
   'demo-keeps-cluster': 'The demo cluster cannot be disconnected. Choose another scenario instead.',
   'scenario-unknown': 'Demo scenario not found',
   'pve-away': 'No node is reachable',

@@ -183,6 +183,7 @@ export const findings = {
   'part-removedGuests': 'Guests removed for a restore',
   'part-plannedChanges': 'Planned changes',
   'part-ownData': 'Steward’s own data',
+  'part-overload': 'Steward’s limits',
   'part-lockedDevices': 'Devices of household boards',
   'part-failingTargets': 'Notification targets',
   'part-newerVersions': 'Releases of Steward',

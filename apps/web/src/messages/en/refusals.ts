@@ -8,6 +8,10 @@ export const refusals = {
   'field-missing': 'Fill in the field “{{name}}”',
   'field-port': 'Enter the port as a number',
   'field-url': 'Enter an address that begins with https:// or http://',
+  'limit-clusters': 'Steward has reached its limit for clusters, which is {{max}}. Use another Steward for this one.',
+  'limit-guests': 'Steward has reached its limit for guests, which is {{max}}. Use another Steward for this cluster.',
+  'limit-heap':
+    'Another cluster needs a heap of {{needed}} MiB, and Steward has {{max}} MiB. Give it more memory, or raise STEWARD_HEAP_MIB.',
   'nested-run': 'A bulk change cannot be a part of another one',
   'no-address': 'A cluster needs at least one address',
   'openid-answer': 'The response of the OpenID provider is invalid. Sign in again.',

@@ -40,6 +40,7 @@ export const errors = translationOf<typeof english>()({
   'cluster-unknown': '集群不存在',
   'token-refused': 'API 令牌被 PVE 拒绝',
   'token-malformed': 'API 令牌无效。格式：user@realm!name=secret',
+  'limit-reached': 'Steward 已达上限，无法添加集群',
   'demo-keeps-cluster': '演示集群无法断开，可改选其他场景。',
   'scenario-unknown': '演示场景不存在',
   'pve-away': '所有节点均无法连接',

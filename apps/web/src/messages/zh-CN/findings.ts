@@ -176,6 +176,7 @@ export const findings = translationOf<typeof english>()({
   'part-removedGuests': '为还原而删除的客户机',
   'part-plannedChanges': '计划的操作',
   'part-ownData': 'Steward 自身的数据',
+  'part-overload': 'Steward 的上限',
   'part-lockedDevices': '家庭看板设备',
   'part-failingTargets': '通知目标',
   'part-newerVersions': 'Steward 的发布版本',

@@ -111,6 +111,9 @@ export const guidesSettings = {
   'free-steward-disk.title': 'Free space on Steward’s disk',
   'free-steward-disk.steps':
     'Enlarge the disk that holds {{path}}, or delete files there that are not needed.\nOld copies named steward.db.before-… can be deleted. Keep steward.db, steward.db-wal and steward.key.\nSteward continues without a restart.',
+  'relieve-steward.title': 'Add memory, or move a cluster',
+  'relieve-steward.steps':
+    'If the heap is too small, give Steward’s machine or container twice that size as memory, or raise STEWARD_HEAP_MIB. Then restart Steward.\nIf there are too many guests or clusters, connect one cluster to another Steward and disconnect it here.',
   'fix-steward-backup.title': 'Check the backup directory',
   'fix-steward-backup.steps':
     'Open Settings, Backup of Steward to see the directory and the error.\nMake sure that the directory is mounted, writable and has free space.\nPress Retry.',

@@ -1,0 +1,78 @@
+import type { AnyRule } from './define-rule.ts'
+import type { InputName } from './rule-input.ts'
+
+/** Most disturbances are over by then. */
+export const usualConfirmSec = 30
+
+/**
+ * - `lasting`: settings and records, which stay as they are until somebody acts.
+ * - `passing`: states and measurements, which may be different in a moment.
+ * - `context`: lists that tell a rule which objects exist, and so decide nothing by themselves.
+ */
+const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
+  guests: 'context',
+  nodes: 'context',
+  storages: 'context',
+  tasks: 'context',
+
+  backupJobs: 'lasting',
+  brokenBackups: 'lasting',
+  cloudInit: 'lasting',
+  clusterNodes: 'lasting',
+  clusterOptions: 'lasting',
+  goneStorages: 'lasting',
+  guestConfigs: 'lasting',
+  haResources: 'lasting',
+  newestBackups: 'lasting',
+  nodeCertificates: 'lasting',
+  nodeDisks: 'lasting',
+  nodeNetwork: 'lasting',
+  nodePackages: 'lasting',
+  nodeRepositories: 'lasting',
+  nodeSubscription: 'lasting',
+  nodeThinPools: 'lasting',
+  nodeZfs: 'lasting',
+  notBackedUp: 'lasting',
+  snapshots: 'lasting',
+  storageConfig: 'lasting',
+  users: 'lasting',
+  vnets: 'lasting',
+
+  agents: 'passing',
+  ceph: 'passing',
+  failingTargets: 'passing',
+  guestUsage: 'passing',
+  ha: 'passing',
+  lockedDevices: 'passing',
+  newerVersions: 'passing',
+  nodeReplication: 'passing',
+  nodeServices: 'passing',
+  nodeStatus: 'passing',
+  nodeTime: 'passing',
+  nodeUsage: 'passing',
+  observed: 'passing',
+  overload: 'passing',
+  ownData: 'passing',
+  plannedChanges: 'passing',
+  pveMessages: 'passing',
+  pvestatd: 'passing',
+  qemuAnswers: 'passing',
+  quorum: 'passing',
+  removedGuests: 'passing',
+  stoppingNodes: 'passing',
+  strangers: 'passing',
+}
+
+type Timing = Pick<AnyRule, 'needs' | 'lasting' | 'confirmSec' | 'atOnce' | 'secondReading'>
+
+/** Whether the problem stays until somebody acts; null if neither the rule nor its input says so. */
+export function isLasting(rule: Timing): boolean | null {
+  if (rule.lasting !== undefined) return rule.lasting
+  if (rule.confirmSec !== undefined || rule.atOnce || rule.secondReading) return false
+  if (rule.needs.some((name) => kinds[name] === 'passing')) return false
+  return rule.needs.some((name) => kinds[name] === 'lasting') ? true : null
+}
+
+/** How long a problem has to last before it is shown. */
+export const confirmSecOf = (rule: Timing): number =>
+  rule.confirmSec ?? (rule.atOnce || isLasting(rule) ? 0 : usualConfirmSec)
