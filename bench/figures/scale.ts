@@ -49,8 +49,15 @@ async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
   const steward = await startSteward(simulator, { stored: further })
   const look = { isOver: false }
   const scrapeAll = async () => {
-    for (let left = laterScrapes; left > 0; left -= look.isOver ? 1 : 0) {
-      for (const cluster of ['cluster', ...further]) await scrape({ steward, simulator, cluster })
+    for (let left = laterScrapes; left > 0; ) {
+      try {
+        for (const cluster of ['cluster', ...further]) await scrape({ steward, simulator, cluster })
+        if (look.isOver) left -= 1
+      } catch (error) {
+        // During the first look, the simulator may be too busy to check the token in time.
+        if (look.isOver) throw error
+        console.error(String(error))
+      }
       await wait(scrapeEveryMs)
     }
   }
