@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { basename } from 'node:path'
+import { basename, join } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { compileCache } from './tools/compile-cache.ts'
@@ -50,7 +50,7 @@ export default defineConfig(({ mode }) => ({
         test: {
           name: basename(root),
           root,
-          ...(root === 'apps/web' && { setupFiles: ['src/test-setup.ts'] }),
+          ...(root === 'apps/web' && { setupFiles: [join(import.meta.dirname, root, 'src/test-setup.ts')] }),
           include: mode === 'attack' ? [attacks] : ['**/*.test.ts', '**/*.test.tsx'],
           exclude: [...configDefaults.exclude, isolated, ...(mode === 'attack' ? [] : [attacks])],
         },

@@ -1,16 +1,25 @@
 import { expect, type Page, type Request } from '@playwright/test'
 
-/** A string, because the benchmarks that import this file are checked without the browser's types. */
+/**
+ * A string, because the benchmarks that import this file are checked without the browser's types. The page of all
+ * components shows the loading state for good.
+ */
 const isLoadingAfterRender = `new Promise((done) => requestIdleCallback(() => requestAnimationFrame(done)))
-  .then(() => document.querySelector('[aria-busy=true]') !== null)`
+  .then(() => location.pathname !== '/kit' && document.querySelector('[aria-busy=true]') !== null)`
 
 /** Returns a function that waits until the page's requests have ended and their answers have led to no further ones. */
 export function followRequests(page: Page): () => Promise<void> {
   const pending = new Set<Request>()
   let started = 0
+  let isReplacing = false
+  // Requests of the former document are never reported as ended.
+  page.on('framenavigated', () => {
+    if (isReplacing) pending.clear()
+    isReplacing = false
+  })
   page.on('request', (request) => {
     if (request.resourceType() === 'eventsource') return
-    if (request.isNavigationRequest()) pending.clear()
+    if (request.isNavigationRequest()) isReplacing = true
     started += 1
     pending.add(request)
   })
@@ -25,7 +34,7 @@ export function followRequests(page: Page): () => Promise<void> {
           const isBusy = await page.evaluate<boolean>(isLoadingAfterRender)
           return isBusy || started > before ? ['a section that is loading'] : []
         },
-        { intervals: [30] },
+        { intervals: [30], message: `${page.url()} to load` },
       )
       .toEqual([])
 }

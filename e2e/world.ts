@@ -130,6 +130,8 @@ export const test = base.extend<World>({
         data: { cluster: scenario, username, realm, password },
       })
       base.expect(response.ok(), await response.text()).toBe(true)
+      // A journey must not depend on whether the browser or the first reading is faster.
+      await base.expect.poll(async () => (await page.request.get('/readyz')).status(), { intervals: [50] }).toBe(200)
       await page.goto(path)
     })
   },

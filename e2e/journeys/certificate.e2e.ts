@@ -14,7 +14,7 @@ test.use({ serviceWorkers: 'allow' })
 
 test('a browser that trusts the root alone opens Steward without a warning, and also offline', async ({
   simulator,
-  signIn,
+  signInByForm,
   launchOptions,
 }) => {
   test.skip(findCertutil() === null && !isWanted, 'there is no certutil (node tools/find-certutil.ts gets one)')
@@ -54,7 +54,7 @@ test('a browser that trusts the root alone opens Steward without a warning, and 
 
     const trusting = await open()
     const trusted = await trusting.newPage()
-    await signIn(trusted)
+    await signInByForm(trusted)
     await expect(trusted.getByRole('heading', { level: 1 })).toHaveText(calm)
     await putAway(trusted)
     await trusting.setOffline(true)

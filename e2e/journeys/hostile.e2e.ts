@@ -1,3 +1,4 @@
+import { followRequests } from '../follow-requests.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'broken-everything' })
@@ -9,13 +10,17 @@ test('hostile names and notes stay text', async ({ page, signIn, simulator }) =>
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   const world = await simulator.ask<{ guests: { vmid: number; name?: string }[] }>('/world')
-  for (const path of ['guests', 'nodes', 'storage', 'cluster', 'activity']) {
-    await page.goto(`/c/broken-everything/${path}`)
+  const loaded = followRequests(page)
+  // One document for all pages, so that a script in any of them would still have left its mark at the end.
+  const visit = async (path: string) => {
+    await page.evaluate((url) => history.pushState(null, '', url), `/c/broken-everything/${path}`)
+    await loaded()
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   }
+  for (const path of ['guests', 'nodes', 'storage', 'cluster', 'activity']) await visit(path)
   for (const { vmid } of world.guests.slice(0, 40)) {
-    await page.goto(`/c/broken-everything/guests/${vmid}`)
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+    await visit(`guests/${vmid}`)
+    await expect(page.getByRole('main')).toContainText(String(vmid))
     expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth + 1)).toBe(true)
   }
   expect(await page.evaluate(() => 'hacked' in window)).toBe(false)

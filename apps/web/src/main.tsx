@@ -24,7 +24,9 @@ async function start(): Promise<void> {
       </LocaleProvider>
     </StrictMode>,
   )
-  if (import.meta.env.PROD && 'serviceWorker' in navigator) void navigator.serviceWorker.register(`${ownPath}/sw.js`)
+  if (import.meta.env.PROD && 'serviceWorker' in navigator)
+    // Browsers refuse it with a certificate that they do not trust. The app then only lacks its offline copy.
+    navigator.serviceWorker.register(`${ownPath}/sw.js`).catch(() => {})
 }
 
 void start()

@@ -206,4 +206,5 @@ void beginning().then((begin) =>
 )
 // After a power cut, a screen on a wall has to reload the page by itself.
 if (import.meta.env.PROD && embed === undefined && 'serviceWorker' in navigator)
-  void navigator.serviceWorker.register(`${ownPath}/sw-board.js`, { scope: `${ownPath}/board` })
+  // Browsers refuse it with a certificate that they do not trust. The board then only lacks its offline copy.
+  navigator.serviceWorker.register(`${ownPath}/sw-board.js`, { scope: `${ownPath}/board` }).catch(() => {})

@@ -55,13 +55,13 @@ export function safeLink(href: string | null): string | null {
 
 export function renderNotes(text: string): ReactNode {
   const html = marked.parse(text, { async: false, gfm: true, breaks: true })
-  const { body } = new DOMParser().parseFromString(withoutStyles(html), 'text/html')
+  const { body } = new DOMParser().parseFromString(withoutInlineCode(html), 'text/html')
   return childrenOf(body, 0)
 }
 
-/** They are never drawn, but the browser reports each one that it parses as a violation of the page's policy. */
-const withoutStyles = (html: string): string =>
-  html.replaceAll(/<[a-z][^<>]*>/gi, (tag) => tag.replaceAll(/(?<=\s)style(?=\s*=)/gi, 'data-style'))
+/** Styles and event handlers are never used, but the browser reports each one that it parses as a violation of the page's policy. */
+const withoutInlineCode = (html: string): string =>
+  html.replaceAll(/<[a-z][^<>]*>/gi, (tag) => tag.replaceAll(/(?<=[\s/])(?=(style|on[a-z]+)\s*=)/gi, 'data-'))
 
 const childrenOf = (node: Node, depth: number): ReactNode[] =>
   [...node.childNodes].map((child, at) => <Fragment key={at}>{toReact(child, depth + 1)}</Fragment>)
