@@ -25,8 +25,8 @@ export function overloadOf(load: Load): Overload | null {
   const needed = heapMibOf.server + load.clusters * heapMibOf.cluster + load.guests * heapMibOf.guest
   // Rounded up, so that the advice does not change with each new guest.
   if (needed > load.heapMib) return { of: 'heap', value: Math.ceil(needed / 64) * 64, max: load.heapMib }
-  for (const of of ['clusters', 'guests'] as const)
-    if (load[of] > limits[of]) return { of, value: load[of], max: limits[of] }
+  for (const kind of ['clusters', 'guests'] as const)
+    if (load[kind] > limits[kind]) return { of: kind, value: load[kind], max: limits[kind] }
   return null
 }
 
