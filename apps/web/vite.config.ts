@@ -55,7 +55,8 @@ export default defineConfig({
                   .join('+')
                   .replaceAll('.html', ''),
               tags: ['$initial'],
-              test: /\.(m?js|tsx?)$/,
+              // An entry starts its page when it is loaded, so it shares no file with modules that others import.
+              test: /(?<![\\/]main)\.(m?js|tsx?)$/,
             },
             // Modules of most pages are in one file: dozens of requests for half a KiB each would take longer.
             // A dialog would bring 21 KiB of its library to every page.
