@@ -100,3 +100,41 @@ test('the first check reads everything that users wait for at once, without usin
   for (let step = 0; step < 20; step += 1) await schedule.quick()
   expect(asked.slice(before)).toEqual(['lxcSnapshots', 'lxcSnapshots'])
 })
+
+test('when thousands of guests cannot be read, that is reported without listing all of them after each failure', async () => {
+  const guests = Array.from({ length: 2000 }, (_, index) => 100 + index)
+  const resources = [
+    { id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online', uptime: 9000 },
+    ...guests.map((vmid) => ({ id: `lxc/${vmid}`, type: 'lxc' as const, node: 'alder', vmid, status: 'stopped' })),
+  ]
+  const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
+  const picture = assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyPicture)
+  const counts = { failed: 0, listed: 0, reported: 0 }
+  const values = picture.guests.values.bind(picture.guests)
+  picture.guests.values = () => {
+    counts.listed += 1
+    return values()
+  }
+  const context = roundContext(
+    async () => {
+      counts.failed += 1
+      throw new Error('no answer')
+    },
+    { picture },
+  )
+  await createRoundSchedule({
+    clock: { now: () => 1e9, monotonic: () => 1e9, sleep: () => new Promise(() => {}) },
+    budget: createBudget(10),
+    watched: () => false,
+    isConnected: () => true,
+    hasLists: () => true,
+    context: () => context,
+    picture: () => picture,
+    onRead() {},
+    onMostFailed: (part) => void (counts.reported += part === 'guestConfigs' ? 1 : 0),
+  }).quick()
+  expect(counts.failed).toBeGreaterThanOrEqual(guests.length)
+  expect(counts.reported).toBeGreaterThan(0)
+  expect(counts.listed).toBeGreaterThan(0)
+  expect(counts.listed).toBeLessThan(guests.length / 4)
+})

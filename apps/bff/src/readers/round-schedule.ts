@@ -55,6 +55,7 @@ export type RoundSchedule = {
 
 const urgentTurnMs = 1000
 const fewGuests = 100
+const manyTargets = 1000
 const outOfTurnMs = 6000
 /** While no page is open, this many readings follow each other, because Steward wakes up less often. */
 const quietTurns = 10
@@ -227,10 +228,19 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
     waits.abort()
   }
 
+  /** Counting all targets after each failure would block the server for minutes when thousands fail in a row. */
+  const verdicts = new Map<PartName, { isMost: boolean; failuresLeft: number }>()
   function mostFail(part: PartName): boolean {
+    const last = verdicts.get(part)
+    if (last && last.failuresLeft > 0) {
+      last.failuresLeft -= 1
+      return last.isMost
+    }
     const now = context()
     const all = rounds.filter((round) => round.part === part).flatMap((round) => turnsOf(round, now))
-    return all.filter((turn) => (entryOf(turn)?.failures ?? 0) > 0).length * 2 > all.length
+    const isMost = all.filter((turn) => (entryOf(turn)?.failures ?? 0) > 0).length * 2 > all.length
+    verdicts.set(part, { isMost, failuresLeft: all.length > manyTargets ? Math.floor(all.length / 20) : 0 })
+    return isMost
   }
 
   function hurry() {
