@@ -52,7 +52,7 @@ async function momentOf(holds: () => Promise<boolean>, everyMs = 100): Promise<n
 
 const secondsBetween = (from: number, to: number) => Math.max(0, to - from) / 1000
 const hasButton = (page: Page, name: string) => () =>
-  page.getByRole('button', { name, exact: true }).first().isVisible()
+  page.getByRole('button', { name, exact: true, disabled: false }).first().isVisible()
 
 /** Switches a node off, and returns the moment at which PVE's API shows that. */
 async function loseNode({ simulator, api }: Lab, afterMs: number): Promise<number> {
@@ -105,6 +105,7 @@ const guestState: Benchmark = {
             ['lxcStart', 'Shutdown'],
           ] as const) {
             await wait(12_000 + afterMs)
+            if (await hasButton(page, button)()) throw new Error(`${button} is enabled before the task`)
             const upid = (await api.call(call, pihole)).data
             const endedAt = await momentOf(
               async () => (await api.call('taskStatus', { node: pihole.node, upid })).data.status === 'stopped',

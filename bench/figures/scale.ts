@@ -49,7 +49,7 @@ async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
   const steward = await startSteward(simulator, { stored: further })
   const look = { isOver: false }
   const scrapeAll = async () => {
-    for (let left = laterScrapes; left > 0; ) {
+    for (let left = laterScrapes; left > 0;) {
       try {
         for (const cluster of ['cluster', ...further]) await scrape({ steward, simulator, cluster })
         if (look.isOver) left -= 1
