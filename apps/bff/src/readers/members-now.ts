@@ -1,7 +1,7 @@
 import type { Clock } from '../clock.ts'
 
 /** Programs that ask more often, and all others beside them, share one reading. */
-const freshMs = 1500
+const freshMs = 1000
 /** Enough to ask a lost node for its own view, and well below the ten seconds after which Prometheus gives up. */
 const waitMs = 4000
 
