@@ -16,7 +16,9 @@ test('beyond 50 clusters, none is added, and the connected ones work with a warn
   const database = await openDatabase(dataDir)
   const tokenFile = join(dataDir, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  const [{ host = '', port = 0, fingerprint = '' } = {}] = simulator.nodes
+  const [node] = simulator.nodes
+  if (!node) throw new Error('no node')
+  const { host, port, fingerprint } = node
   const endpoints = [{ node: null, host, port, fingerprint, from: 'person' as const }]
   // Without a token, these read nothing while no user is signed in.
   for (const id of ['cluster', ...Array.from({ length: 50 }, (_, index) => `other-${index}`)]) {
