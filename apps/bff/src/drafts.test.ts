@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
+import { expectEventually } from './testing/expect-eventually.ts'
 
 let world: RunWorld
 beforeAll(async () => (world = await openWorld('healthy')))
@@ -62,7 +63,7 @@ test('drafts are limited in number and size, and belong to existing forms', asyn
 test('an old draft is removed', async () => {
   world.steward.clock.jump(31 * 86_400)
   await world.root.signIn(cluster)
-  await expect.poll(() => world.root.call('listDrafts', { params }), { timeout: 20_000 }).toEqual([])
+  await expectEventually(() => world.root.call('listDrafts', { params })).toEqual([])
 })
 
 test("an invalid value is refused with the form's own text", async () => {

@@ -5,6 +5,7 @@ import type { Upload } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
 import type { Browser } from './testing/steward.ts'
+import { expectEventually } from './testing/expect-eventually.ts'
 
 let world: RunWorld
 let port: number
@@ -73,7 +74,7 @@ test('a file passes through Steward unchanged, and exists when its task has ende
   expect(volid).toBe('local:iso/my_file.iso')
   const { status, body } = await send(id, 20 * piece.length, bytes(20)).answer
   expect(status, body).toBe(200)
-  await expect.poll(() => state(id), { timeout: 30_000 }).toMatchObject({ state: 'done', sha256: sumOf(20) })
+  await expectEventually(() => state(id)).toMatchObject({ state: 'done', sha256: sumOf(20) })
   expect(await volumes()).toContain(`"volid":"${volid}"`)
   expect((await world.root.refusal('announceUpload', wish('my file.iso', 1))).says).toHaveProperty('name')
   const [entry] = await world.root.call('listAudit', { query: { text: 'my_file' } })
@@ -83,7 +84,7 @@ test('a file passes through Steward unchanged, and exists when its task has ende
 test('a refusal by PVE after the upload is shown in PVE’s own words', async () => {
   const { id } = await world.root.call('announceUpload', wish('other.iso', 2, { sha256: sumOf(3) }))
   expect((await send(id, 2 * piece.length, bytes(2)).answer).status).toBe(200)
-  await expect.poll(() => state(id), { timeout: 30_000 }).toMatchObject({ state: 'failed' })
+  await expectEventually(() => state(id)).toMatchObject({ state: 'failed' })
   expect((await state(id)).words).toContain('checksum mismatch')
   expect(await volumes()).not.toContain('other.iso')
 })
@@ -113,9 +114,7 @@ test('an upload whose browser disconnects is shown as failed', async () => {
     bytes(50, async (at) => void (at === 10 && call.destroy())),
   )
   await expect(answer).rejects.toThrow()
-  await expect
-    .poll(() => state(id), { timeout: 30_000 })
-    .toMatchObject({ state: 'failed', problem: { key: 'upload.cut' } })
+  await expectEventually(() => state(id)).toMatchObject({ state: 'failed', problem: { key: 'upload.cut' } })
 })
 
 test.each([
@@ -149,13 +148,13 @@ test('a node or storage that becomes full during an upload is named', async () =
   await world.simulator.event('root-fill', { node: 'ash', free: 5 * piece.length })
   const first = await world.root.call('announceUpload', wish('large.iso', 20))
   await send(first.id, 20 * piece.length, bytes(20)).answer.catch(() => null)
-  await expect.poll(() => state(first.id), { timeout: 30_000 }).toMatchObject({ state: 'failed' })
+  await expectEventually(() => state(first.id)).toMatchObject({ state: 'failed' })
   expect(await state(first.id)).toMatchObject({ problem: { key: 'upload.temp-full', params: { node: 'ash' } } })
   await world.simulator.event('root-fill', { node: 'ash', free: 1e11 })
   const { id } = await world.root.call('announceUpload', wish('large.iso', 20))
   await world.simulator.event('storage-fill', { storage: 'local', percent: 100 })
   await send(id, 20 * piece.length, bytes(20)).answer
-  await expect.poll(() => state(id), { timeout: 30_000 }).toMatchObject({ problem: { key: 'storage.ran-full' } })
+  await expectEventually(() => state(id)).toMatchObject({ problem: { key: 'storage.ran-full' } })
   await world.simulator.event('storage-fill', { storage: 'local', percent: 40 })
   expect(await volumes()).not.toContain('large.iso')
 })

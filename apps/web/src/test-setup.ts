@@ -1,4 +1,9 @@
 import { vi } from 'vitest'
 
-// Test files share a process. Those that render pages must not find another file's query cache or language.
-if (typeof document !== 'undefined') vi.resetModules()
+if (typeof document !== 'undefined') {
+  // Test files share a process. Those that render pages must not find another file's query cache or language.
+  vi.resetModules()
+  // No test measures time; the default of one second is too short for a busy machine.
+  const { configure } = await import('@testing-library/react')
+  configure({ asyncUtilTimeout: 60_000 })
+}

@@ -210,6 +210,21 @@ test('a monthly report is sent once a month to targets that want it, also after 
   expect(sent).toEqual(['ntfy: Monthly report: home'])
 })
 
+test('a monthly report is not repeated when the clock is set back, nor held up by a clock that was years ahead', async () => {
+  await save('phone', { monthly: true })
+  const month = 32 * 86_400
+  const notifier = await start()
+  const reportsAfter = async (jump: number) => {
+    clock.setWallClock(jump)
+    for (let round = 0; round < 3; round += 1) await look(notifier, 1)
+    return sent.splice(0).length
+  }
+  expect([await reportsAfter(0), await reportsAfter(month)]).toEqual([0, 1])
+  expect([await reportsAfter(-month), await reportsAfter(month)]).toEqual([0, 0])
+  await reportsAfter(30 * month)
+  expect([await reportsAfter(-30 * month), await reportsAfter(month)]).toEqual([0, 1])
+})
+
 test('a refused report is dropped, and neither clears a failure nor delays other messages', async () => {
   await save('phone', { monthly: true })
   await look(await start(), 32 * 86_400)

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openWorld, type RunWorld } from './testing.ts'
+import { expectEventually } from '../testing/expect-eventually.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -23,9 +24,10 @@ test('if PVE cannot create a VM but leaves its disks, the run counts as a change
   await world.simulator.event('firmware-tool-missing', { node: 'alder' })
   const { id } = await world.run('vm-create', windows)
   const volumes = expect.stringMatching(/^local-lvm:vm-\d+-disk-/)
-  await expect
-    .poll(() => world.read(id))
-    .toMatchObject({ state: 'failed', left: { key: 'engine.left-volumes', params: { count: 1, volumes } } })
+  await expectEventually(() => world.read(id)).toMatchObject({
+    state: 'failed',
+    left: { key: 'engine.left-volumes', params: { count: 1, volumes } },
+  })
   const failed = await world.read(id)
   const next = failed.next.find(({ runbook }) => runbook === 'storage-file-delete')
   const deleted = await world.run('storage-file-delete', next?.input)

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createSessions } from '../sessions/sessions.ts'
 import { guestsOf, testClock } from '../testing/steward.ts'
 import { cluster, openWorld, params, pressKey, type RunWorld } from './testing.ts'
+import { expectEventually } from '../testing/expect-eventually.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -38,9 +39,10 @@ test('the sign-in for a planned run is sealed on disk, and useless to other user
   await world.root.call('signOut')
   world.steward.clock.jump(900)
   await world.root.signIn(cluster)
-  await expect
-    .poll(() => read(soon))
-    .toMatchObject({ state: 'needs-attention', problem: { key: 'planned.signed-out' } })
+  await expectEventually(() => read(soon)).toMatchObject({
+    state: 'needs-attention',
+    problem: { key: 'planned.signed-out' },
+  })
   expect(await read(tonight)).toMatchObject({ state: 'paused', pausedFor: 'time' })
   // Another person neither sees that sign-in nor can start the waiting run.
   const other = world.steward.browser()

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { callAsRoot, guestsOf, testClock, type Browser } from '../testing/steward.ts'
+import { callAsRoot, guestsOf, idle, passTime, testClock, type Browser } from '../testing/steward.ts'
 import { cluster, openWorld, params, pressKey, type RunWorld } from './testing.ts'
+import { expectEventually } from '../testing/expect-eventually.ts'
 
 const hour = 3600
 
@@ -29,15 +30,11 @@ async function planStop(vmid: number, browser: Browser = world.root) {
 const decide = (id: number, what: 'cancel' | 'start-now' | 'keep-time') =>
   world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what } })
 const reads = (id: number, part: object, browser = world.root) =>
-  expect
-    .poll(() => browser.call('readRun', { params: { cluster, run: String(id) } }), { timeout: 15_000 })
-    .toMatchObject(part)
+  expectEventually(() => browser.call('readRun', { params: { cluster, run: String(id) } })).toMatchObject(part)
 const isStopped = (vmid: number) =>
-  expect
-    .poll(async () => (await guestsOf(world.root, cluster)).find((row) => row.vmid === vmid)?.state, {
-      timeout: 15_000,
-    })
-    .toBe('stopped')
+  expectEventually(async () => (await guestsOf(world.root, cluster)).find((row) => row.vmid === vmid)?.state).toBe(
+    'stopped',
+  )
 const reported = async () =>
   (await world.root.call('listFindings', { params })).rows
     .filter((row) => row.rule === 'planned-change-stopped' && row.state === 'open')
@@ -57,6 +54,29 @@ test('a run begins at its time, with the sign-in that was kept for it', async ()
   await isStopped(vmid)
 })
 
+test('a run begins once by the wall clock, although the clock is set back before and after it', async () => {
+  const vmid = await running()
+  const { id } = await planStop(vmid)
+  const { clock } = world.steward
+  const stops = async () =>
+    (await world.simulator.ask<{ tasks: { type: string; id: string }[] }>('/world')).tasks.filter(
+      (task) => task.type.endsWith('stop') && task.id === String(vmid),
+    ).length
+  const before = await stops()
+  clock.setWallClock(-hour)
+  clock.jump(2.5 * hour)
+  await idle()
+  await world.root.signIn(cluster)
+  await reads(id, { state: 'paused', pausedFor: 'time' })
+  clock.setWallClock(hour)
+  await reads(id, { state: 'succeeded' })
+  for (const jump of [-hour, hour]) {
+    clock.setWallClock(jump)
+    await passTime(world, 10)
+  }
+  expect(await stops()).toBe(before + 1)
+})
+
 test('a run begins at its time after a restart, without a new sign-in', async () => {
   const vmid = await running()
   const { id } = await planStop(vmid)
@@ -66,7 +86,7 @@ test('a run begins at its time after a restart, without a new sign-in', async ()
     (await world.simulator.ask<{ guests: { vmid: number; state: string }[] }>('/world')).guests.find(
       (guest) => guest.vmid === vmid,
     )?.state
-  await expect.poll(stateOf, { timeout: 15_000 }).toBe('stopped')
+  await expectEventually(stateOf).toBe('stopped')
   await world.root.signIn(cluster)
   await reads(id, { state: 'succeeded' })
   expect((await world.root.call('listSessions')).some(({ run }) => run !== null)).toBe(false)
@@ -83,10 +103,10 @@ test('if Steward was off for longer than a ticket is valid, this is reported, an
     (await browser.call('listFindings', { params })).rows
       .filter((row) => row.rule === 'planned-change-stopped' && row.state === 'open')
       .map(({ subject }) => subject.id)
-  await expect.poll(() => reportedTo(other), { timeout: 15_000 }).toEqual([`runs/${id}`])
+  await expectEventually(() => reportedTo(other)).toEqual([`runs/${id}`])
   await world.root.signIn(cluster)
   await reads(id, { state: 'succeeded' })
-  await expect.poll(reported, { timeout: 15_000 }).toEqual([])
+  await expectEventually(reported).toEqual([])
 })
 
 test('ending the kept sign-in, or cancelling, also removes the planned time', async () => {
@@ -134,14 +154,14 @@ test('a failed run is reported until the same change has succeeded', async () =>
   const planned = { from: now(), until: now() + hour }
   const { id } = await world.start('guest-migrate', { vmid, target }, { planned })
   await reads(id, { state: 'failed' })
-  await expect.poll(reported, { timeout: 15_000 }).toEqual([`runs/${id}`])
+  await expectEventually(reported).toEqual([`runs/${id}`])
   await world.simulator.event('peers-refuse', { node: target, on: false })
   const again = await world.start('guest-migrate', { vmid, target })
   // Its disks are on the node, and may be large.
   await reads(again.id, { steps: [{ state: 'doing' }] })
   await world.simulator.advance(hour)
   expect(await world.settled(again.id)).toMatchObject({ state: 'succeeded' })
-  await expect.poll(reported, { timeout: 15_000 }).toEqual([])
+  await expectEventually(reported).toEqual([])
 })
 
 test('a planned run waits for an active one on the same object, and reserves nothing before', async () => {

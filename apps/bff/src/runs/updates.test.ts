@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, type RunWorld } from './testing.ts'
+import { expectEventually } from '../testing/expect-eventually.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -34,14 +35,14 @@ test('nodes are updated at night one by one, stop at the first failure, and get 
   const from = Math.floor(world.steward.clock.now() / 1000) + 3600
   const planned = { from, until: from + 10_800 }
   const { id, plan } = await world.start('cluster-update', { guests: 'migrate' }, { confirm: '2', planned })
-  await expect.poll(() => world.read(id)).toMatchObject({ state: 'paused', pausedFor: 'time', runs: [] })
+  await expectEventually(() => world.read(id)).toMatchObject({ state: 'paused', pausedFor: 'time', runs: [] })
   world.steward.clock.jump(3600)
   expect(plan.checks).toContainEqual(
     expect.objectContaining({ id: 'order', says: expect.objectContaining({ params: { names: 'hazel, rowan' } }) }),
   )
   const part = async (at: number) => (await world.read(id)).runs[at]?.id ?? 0
   // The limit only ends a test that hangs.
-  await expect.poll(() => part(1), { timeout: 240_000, interval: 250 }).toBeGreaterThan(0)
+  await expectEventually(() => part(1)).toBeGreaterThan(0)
   const [hazel, rowan] = [await world.read(await part(0)), await world.settled(await part(1))]
   expect(hazel.state).toBe('succeeded')
   expect(hazel.steps.find((step) => step.id === 'upgrade')?.problem).toMatchObject({
