@@ -44,7 +44,7 @@ export const ${camel(id)} = defineRule({
   area: '${area}',
   severity: 'notice',
   needs: ['guests'],
-  // Whether it stays until somebody acts; otherwise it is shown after 30 seconds.
+  // Whether it stays until a user acts; otherwise it is shown after 30 seconds.
   lasting: true,
   // Remove this as soon as a simulated world shows the problem.
   onlyInTests: 'no simulated world shows it yet',

@@ -5,7 +5,7 @@ import type { InputName } from './rule-input.ts'
 export const usualConfirmSec = 30
 
 /**
- * - `lasting`: settings and records, which stay as they are until somebody acts.
+ * - `lasting`: settings and records, which stay as they are until a user acts.
  * - `passing`: states and measurements, which may be different in a moment.
  * - `context`: lists that tell a rule which objects exist, and so decide nothing by themselves.
  */
@@ -65,7 +65,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
 
 type Timing = Pick<AnyRule, 'needs' | 'lasting' | 'confirmSec' | 'atOnce' | 'secondReading'>
 
-/** Whether the problem stays until somebody acts; null if neither the rule nor its input says so. */
+/** Whether the problem stays until a user acts; null if neither the rule nor its input says so. */
 export function isLasting(rule: Timing): boolean | null {
   if (rule.lasting !== undefined) return rule.lasting
   if (rule.confirmSec !== undefined || rule.atOnce || rule.secondReading) return false

@@ -74,7 +74,7 @@ export type Rule<N extends InputName = InputName, S extends Settings = Settings,
   wants?: readonly W[]
   settings?: S
   /**
-   * Whether the problem stays until somebody acts, and so is shown without confirmation. Only needed where the kind of
+   * Whether the problem stays until a user acts, and so is shown without confirmation. Only needed where the kind of
    * input does not decide it, or decides it wrongly (`confirmation.ts`).
    */
   lasting?: boolean
