@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { FindingRow, TargetChoices } from '@steward/contracts'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createLog } from '../log.ts'
 import { openDatabase, type Database } from '../store/database.ts'
 import { notificationStore, type NotificationStore } from '../store/notifications.ts'
@@ -301,6 +301,6 @@ test('a service that never answers delays neither the others nor the end of Stew
   tell(ash())
   const notifier = await start({ gotify: new Promise(() => undefined) })
   notifier.round()
-  await vi.waitFor(() => expect(sent).toEqual(['ntfy: ash is offline']))
+  await expect.poll(() => sent).toEqual(['ntfy: ash is offline'])
   await notifier.stop()
 })

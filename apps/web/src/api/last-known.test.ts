@@ -53,5 +53,5 @@ test('after the server reports no session, the browser keeps no data for the nex
   vi.stubGlobal('fetch', async () => Response.json({ session: null } satisfies Partial<SessionState>))
   left(now() + 3600)
   expect((await readSession()).session).toBeNull()
-  await vi.waitFor(() => expect(kept.size).toBe(0))
+  await expect.poll(() => kept.size).toBe(0)
 })

@@ -26,7 +26,7 @@ test('a refused read is not sent again until the user has signed in, and then by
 
   fetch.mockImplementation(async () => Response.json([]))
   setMode('signed-in')
-  await vi.waitFor(() => expect(page.getCurrentResult().data).toEqual([]))
+  await expect.poll(() => page.getCurrentResult().data).toEqual([])
   leave()
   stopResuming()
 })

@@ -102,9 +102,9 @@ test('clones without their settings are finished or removed together', async () 
   await show(() => <ChildRuns run={cancelled} />)
   await screen.findByText('Remove deletes web-1 (402), web-2 (403)')
   fireEvent.click(screen.getByRole('button', { name: 'Finish 2' }))
-  await vi.waitFor(() => expect(decided).toHaveLength(2))
+  await expect.poll(() => decided).toHaveLength(2)
   fireEvent.click(await screen.findByRole('button', { name: 'Remove 2' }))
-  await vi.waitFor(() => expect(decided).toHaveLength(4))
+  await expect.poll(() => decided).toHaveLength(4)
   expect(decided).toEqual([
     ['2', { what: 'retry' }],
     ['3', { what: 'retry' }],
