@@ -8,7 +8,7 @@ import {
   redirect,
 } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { onSignedOut, ownPath, readSession, refreshSession, resumeAfterSignIn } from './api/index.ts'
+import { notePageChange, onSignedOut, ownPath, readSession, refreshSession, resumeAfterSignIn } from './api/index.ts'
 import { currentCluster, readAhead, rememberCluster } from './facts/index.ts'
 import { withPageTexts } from './messages/index.ts'
 import { KnownCluster, Missing, PageBroken, RootLayout } from './shell/index.ts'
@@ -210,7 +210,10 @@ declare module '@tanstack/react-router' {
   }
 }
 
-router.subscribe('onResolved', ({ toLocation }) => notePlace(toLocation.href))
+router.subscribe('onResolved', ({ toLocation, pathChanged }) => {
+  notePlace(toLocation.href)
+  if (pathChanged) notePageChange()
+})
 
 // The shell asks for the sign-in when it sees that the session has ended.
 onSignedOut(() => {

@@ -8,6 +8,7 @@ export { followPage } from './page-cache.ts'
 export { pve } from './pve.ts'
 export { invalidate, lastKnown, q, queryClient } from './query.ts'
 export { readSession } from './read-session.ts'
+export { noteInput, notePageChange } from './reload-after-update.ts'
 export { signInHere, useSignInRequest } from './sign-in-here.ts'
 export { useSignInElsewhere } from './sign-in-elsewhere.ts'
 export {

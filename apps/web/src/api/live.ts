@@ -3,6 +3,7 @@ import { useEffect, useState, useSyncExternalStore } from 'react'
 import { applyLive } from './apply-live.ts'
 import { followPage } from './page-cache.ts'
 import { invalidate, queryClient } from './query.ts'
+import { reloadAfterUpdate } from './reload-after-update.ts'
 import { joinStream, type StreamNews } from './shared-stream.ts'
 
 /** `lost` since when; `paused` while the tab is hidden. */
@@ -39,7 +40,7 @@ function hear(of: string, news: StreamNews): void {
     const told = applyLive(queryClient, of, news.message)
     if (told === null) return
     // After an update of the server this page may be too old for its contract.
-    if (build !== null && build !== told) location.reload()
+    if (build !== null && build !== told) reloadAfterUpdate()
     // The stream has opened again. Steward may have restarted meanwhile, which leaves the session without its sign-in.
     if (build !== null) void invalidate('readSession')
     build = told

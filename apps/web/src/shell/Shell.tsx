@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Outlet, useParams } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect, useState } from 'react'
-import { lastKnown, q, toApiError, useLiveStream, useSession, useSignInRequest } from '../api/index.ts'
+import { lastKnown, noteInput, q, toApiError, useLiveStream, useSession, useSignInRequest } from '../api/index.ts'
 import { ClusterContext, currentCluster } from '../facts/index.ts'
 import { useT, withPageTexts } from '../messages/index.ts'
 import { loadPalette, Palette } from '../palette/index.ts'
@@ -12,9 +12,19 @@ import { pageRoom } from './PageBroken.tsx'
 import { PullToRefresh } from './PullToRefresh.tsx'
 import { TopBar } from './TopBar.tsx'
 
-const SignInDialog = lazy(
-  withPageTexts(async () => ({ default: (await import('../pages/sign-in/index.ts')).SignInDialog })),
-)
+const loadSignInDialog = withPageTexts(async () => ({
+  default: (await import('../pages/sign-in/index.ts')).SignInDialog,
+}))
+const SignInDialog = lazy(loadSignInDialog)
+
+/** A page with input outlasts an update, which removes this release's files. So the dialog is loaded ahead. */
+function followInput(): () => void {
+  const stop = new AbortController()
+  const options = { capture: true, signal: stop.signal }
+  addEventListener('input', noteInput, options)
+  addEventListener('input', () => void loadSignInDialog().catch(() => undefined), { ...options, once: true })
+  return () => stop.abort()
+}
 
 export function Shell() {
   const t = useT()
@@ -28,6 +38,7 @@ export function Shell() {
   const [firstUser] = useState(user)
   const { error } = useQuery({ ...q('readCluster', { params: { cluster: cluster ?? '' } }), enabled: false })
   // The stream would be refused too, and be opened again every few seconds.
+  useEffect(followInput, [])
   useLiveStream(cluster, error && toApiError(error).code === 'signed-out' ? null : user)
   useEffect(() => {
     // Another tab has signed in as another user, who may not see this page's data.

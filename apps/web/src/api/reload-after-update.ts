@@ -1,0 +1,20 @@
+let hasInput = false
+let isOutdated = false
+
+/** Not tied to a field: a form with several steps also holds input whose fields are no longer shown. */
+export function noteInput(): void {
+  hasInput = true
+}
+
+/** Loads the new release. If the user has typed something on this page, that waits until they leave it. */
+export function reloadAfterUpdate(): void {
+  if (hasInput) isOutdated = true
+  else location.reload()
+}
+
+/** Called by the router when another page has opened. */
+export function notePageChange(): void {
+  if (isOutdated) location.reload()
+  hasInput = false
+  isOutdated = false
+}
