@@ -3,8 +3,7 @@ import { useNow } from '../api/index.ts'
 import { fromDateField, ownZone, toDateField } from '../format/index.ts'
 import { useT } from '../messages/index.ts'
 import { TextField } from '../ui/index.ts'
-
-export type Times = { from: number | null; until: number | null }
+import type { Times } from './check-times.ts'
 
 /** The start time of a run, in the user's time zone. */
 export function LaterFields({ times, onChange }: { times: Times; onChange: (times: Times) => void }) {
@@ -16,7 +15,7 @@ export function LaterFields({ times, onChange }: { times: Times; onChange: (time
       <div className="grid grid-cols-2 gap-3 max-sm:grid-cols-1">
         <TextField
           label={t('run:laterFrom')}
-          hint={t('run:zone', { zone: ownZone() })}
+          hint={t('run:laterFromWhy', { zone: ownZone() })}
           type="datetime-local"
           min={toDateField(now)}
           max={toDateField(now + scheduleLimits.farthestSec)}

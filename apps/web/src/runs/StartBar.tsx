@@ -9,7 +9,7 @@ import { serverNow, useSession, signInHere } from '../api/index.ts'
 import { Button, TextField } from '../ui/index.ts'
 import { noRoot, RootFields, type RootGiven, toRoot } from './RootFields.tsx'
 import { sayRun } from './say-run.ts'
-import type { Times } from './LaterFields.tsx'
+import { checkTimes, type Times } from './check-times.ts'
 import { nextNight } from './next-night.ts'
 import type { PlanView } from './use-plan.ts'
 
@@ -24,15 +24,14 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
   const [typed, setTyped] = useState('')
   const [root, setRoot] = useState<RootGiven>(noRoot)
   const [later, setLater] = useState<Times | null>(null)
-  const planned = later && toPlanned(later)
+  const { planned, problem } = later ? checkTimes(later, serverNow()) : {}
   const from = useLocation({ select: ({ href }) => href })
   const frozen = useCluster().facts?.freeze ?? null
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const { mayOverride } = plan
   const isOverridden = plan.checks.some(({ overridden }) => overridden)
   const off =
-    whyNot(plan, { typed, root, frozen: frozen !== null, signedIn }, t) ??
-    (later !== null && planned === null ? t('run:laterWrong') : null)
+    whyNot(plan, { typed, root, frozen: frozen !== null, signedIn }, t) ?? (problem ? t(`run:${problem}`) : null)
   return (
     <form
       className="grid max-w-160 gap-3"
@@ -99,9 +98,6 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
 /** As the server judges it, too: what a person does or declares is of this moment. */
 const needsPresence = ({ steps, declares }: RunPlan): boolean =>
   declares !== null || steps.some(({ act }) => act.kind === 'person' || (act.kind === 'shell' && act.by === 'hand'))
-
-const toPlanned = ({ from, until }: Times) =>
-  from !== null && until !== null && until > Math.max(from, serverNow()) ? { from, until } : null
 
 /** Several words would run into the sentence around them. */
 const quoted = (text: string) => (text.includes(' ') ? `“${text}”` : text)
