@@ -8,6 +8,7 @@ import { descriptionOf, momentIn, nameAt, savePointOf } from './mark.ts'
 import { changedNetworks, markNetworks } from './networks.ts'
 import { savePointRemove } from './remove.ts'
 import { claimsOf, spaceOf } from './room.ts'
+import { savePoint } from './take.ts'
 
 const at = Date.UTC(2026, 11, 24, 18, 45, 12) / 1000
 
@@ -79,4 +80,17 @@ test('an interface with DHCP has not changed since a save point of the release b
   const marked = await markNetworks(['alder'], withMethod('dhcp'))
   expect(await changedNetworks(marked, withMethod('dhcp'))).toEqual([])
   expect(await changedNetworks(marked, withMethod('manual'))).toMatchObject([{ lines: { 'vmbr0.method': 'dhcp' } }])
+})
+
+test('a save point warns that Steward’s own guest is not brought back', () => {
+  const guest = (vmid: number, self: boolean) => ({
+    vmid,
+    facts: { guest: null, quorate: true, self, stuck: null, snapshots: [] } as never,
+    notes: [],
+  })
+  const facts = { name: nameAt(at), able: [guest(101, false), guest(120, true)], leftOut: [] }
+  const checks = savePoint.checks({ label: 'before', vmids: [101, 120], keepDays: 3 }, facts)
+  expect(checks.filter(({ level }) => level === 'warning')).toMatchObject([
+    { id: '120/self', says: { key: 'savepoint.self-skipped' } },
+  ])
 })

@@ -104,6 +104,7 @@ export const savePoint = defineRunbook<Input, Facts>({
       ? sayNoneAble(leftOut, say('savepoint.none-able'))
       : [ok('able', say('savepoint.able', { count: able.length })), ...sayLeftOut(leftOut)]),
     ...able.flatMap(({ vmid, notes }) => warnOf(vmid, notes)),
+    ...able.flatMap(({ vmid, facts }) => (facts.self ? [warn(`${vmid}/self`, say('savepoint.self-skipped'))] : [])),
     ...(pauses(able) && !input.keepHours ? [warn('removal', say('savepoint.removal-pauses'))] : []),
     ...(Object.keys(networks).length > 0
       ? [ok('networks', say('savepoint.networks', { nodes: Object.keys(networks).join(', ') }))]

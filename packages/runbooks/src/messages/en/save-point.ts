@@ -36,6 +36,8 @@ export const savePointTexts = {
   'savepoint.foreign': 'Snapshot {{snapshot}} was not taken by Steward and is kept',
   'savepoint.unfinished': 'The snapshot is incomplete',
   'savepoint.self': 'This is Steward’s own guest. A rollback would erase Steward’s later history and settings.',
+  'savepoint.self-skipped':
+    'Steward runs in this guest, so “Bring back” skips it. Its snapshot can be rolled back in PVE.',
   'savepoint.none-there': 'None of these guests can be changed: their snapshots were removed, or a check failed',
   'savepoint.removed-from_one': 'Will be removed from {{count}} guest. Other snapshots are kept.',
   'savepoint.removed-from_other': 'Will be removed from {{count}} guests. Other snapshots are kept.',

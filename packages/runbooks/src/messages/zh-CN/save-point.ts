@@ -34,6 +34,7 @@ export const savePointTexts = translationOf<typeof english>()({
   'savepoint.foreign': '快照 {{snapshot}} 不是由 Steward 创建的，予以保留',
   'savepoint.unfinished': '快照不完整',
   'savepoint.self': '这是 Steward 所在的客户机。回滚会抹去 Steward 此后的历史和设置。',
+  'savepoint.self-skipped': 'Steward 运行在该客户机中，因此“回到还原点”会跳过它。可以在 PVE 中回滚其快照。',
   'savepoint.none-there': '这些客户机都无法更改：快照已删除，或检查未通过',
   'savepoint.removed-from_other': '从 {{count}} 台客户机删除，其他快照予以保留。',
   'savepoint.returns_other': '{{count}} 台客户机将回到还原点',
