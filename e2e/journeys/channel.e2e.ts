@@ -143,3 +143,17 @@ test('a QDevice is set up by SSH, votes, and is removed before another node join
   await page.getByRole('button', { name: 'Remove QDevice' }).click()
   await expect(headline(page)).toHaveText('Remove QDevice: done')
 })
+
+test('disconnecting a cluster names the nodes that keep SSH access, with the commands', async ({
+  page,
+  openSignedIn,
+}) => {
+  await openSignedIn(page, channel)
+  await proveAttic(page)
+  await page.goto('/settings/clusters/stale-locks')
+  await page.getByRole('button', { name: 'Disconnect', exact: true }).click()
+  const dialog = page.getByRole('dialog')
+  await expect(dialog).toContainText('key and script stay on attic.')
+  await expect(dialog).toContainText('rm -f /etc/ssh/sshd_config.d/steward.conf')
+  await expect(dialog).toContainText('Snapshots of save points stay')
+})

@@ -166,6 +166,9 @@ describe('tickets', () => {
     steward.clock.jump(3 * 3600)
     await steward.keepAlive()
     expect((await lena.call('readSession')).session).toMatchObject({ mode: 'known', readOnly: true })
+    // Her rights are unknown now, so she is not told that she lacks one.
+    for (const route of ['listTargets', 'listConnections', 'readOwnData'] as const)
+      expect((await lena.refusal(route)).code, route).toBe('signed-out')
     expect((await guestsOf(lena, cluster)).length).toBeGreaterThan(5)
   })
 })

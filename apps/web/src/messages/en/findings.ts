@@ -79,6 +79,7 @@ export const findings = {
   reopen: 'Stop ignoring',
   snoozedBy: 'Snoozed by {{by}} until {{time}}:',
   purposeBy: 'Ignored by {{by}}:',
+  needsSignIn: 'Sign in to snooze or ignore',
   needsRight: 'Snooze and Ignore require Sys.Modify on /',
   bundle: 'Export as text',
   bundleJson: 'Export as JSON',

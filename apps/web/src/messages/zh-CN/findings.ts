@@ -79,6 +79,7 @@ export const findings = translationOf<typeof english>()({
   reopen: '取消忽略',
   snoozedBy: '{{by}} 已暂时忽略，至 {{time}}：',
   purposeBy: '{{by}} 已忽略：',
+  needsSignIn: '登录后才能忽略问题',
   needsRight: '忽略问题需要 / 上的 Sys.Modify 权限',
   bundle: '导出为文本',
   bundleJson: '导出为 JSON',

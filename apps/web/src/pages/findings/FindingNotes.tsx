@@ -29,7 +29,9 @@ export function FindingNotes({ row }: { row: FindingRow }) {
   const mark = useSubmit(async () => void (await api.markFinding({ params, body: { id: row.id, reason } })))
   const reopen = useSubmit(async () => void (await api.reopenFinding({ params, body: { id: row.id } })))
   const noted = row.snooze ?? row.onPurpose
-  const off = session?.session?.admin ? undefined : t('findings:needsRight')
+  const off = session?.session?.admin
+    ? undefined
+    : t(session?.session?.mode === 'known' ? 'findings:needsSignIn' : 'findings:needsRight')
   return (
     <div className="grid content-start gap-4">
       {row.snooze && (

@@ -2,8 +2,9 @@ import { Link, useNavigate } from '@tanstack/react-router'
 import { invalidate, refreshSession, useSession } from '../../api/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Forbidden, PageHead } from '../../ui/index.ts'
+import { PageHead } from '../../ui/index.ts'
 import { AddConnection } from '../setup/index.ts'
+import { NotAdmin } from './NotAdmin.tsx'
 import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 
 export function AddClusterPage() {
@@ -30,7 +31,7 @@ export function AddClusterPage() {
           })}
         />
       ) : (
-        <Forbidden>{t('settings:notAdmin')}</Forbidden>
+        <NotAdmin reason={t('settings:notAdmin')} />
       )}
     </>
   )

@@ -43,7 +43,7 @@ const columnsOf = (t: T): Column<Connection>[] => [
 
 export function ClustersPage() {
   const t = useT()
-  const admin = useSession()?.session?.admin ?? false
+  const session = useSession()?.session
   const query = useQuery(q('listConnections'))
   const facts = {
     isLoading: query.isPending,
@@ -59,7 +59,10 @@ export function ClustersPage() {
   return (
     <>
       <SettingsCrumbs />
-      <PageHead title={t('settings:clusters')} aside={admin ? add : <p>{t('settings:notAdmin')}</p>} />
+      <PageHead
+        title={t('settings:clusters')}
+        aside={session?.admin ? add : session?.mode !== 'known' && <p>{t('settings:notAdmin')}</p>}
+      />
       <Section label={t('settings:clusters')} heavy>
         <FactsFrame facts={facts}>
           {query.data?.length === 0 ? (

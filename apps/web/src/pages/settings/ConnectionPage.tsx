@@ -21,7 +21,6 @@ import {
   Button,
   type Column,
   DataTable,
-  Forbidden,
   LateTexts,
   Loading,
   PageHead,
@@ -34,6 +33,7 @@ import { OpenIdAddress } from '../sign-in/index.ts'
 import { ReadingChoice } from '../setup/index.ts'
 import { AddressesForm } from './AddressesForm.tsx'
 import { ConnectionStateText } from './ConnectionStateText.tsx'
+import { NotAdmin } from './NotAdmin.tsx'
 import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 import { readingWords } from './reading-words.ts'
 import { Repin } from './Repin.tsx'
@@ -89,7 +89,7 @@ function ConnectionSettings({ connection, admin, onChange }: Props) {
       <PageHead title={connection.name} lead={<ConnectionStateText state={state} />}>
         <Quote text={connection.name} max={64} />
       </PageHead>
-      {!admin && <Forbidden>{t(isTerminal ? 'settings:terminalOnly' : 'settings:notAdmin')}</Forbidden>}
+      {!admin && <NotAdmin reason={t('settings:notAdmin')} />}
       {(admin || isTerminal) && <Repin connection={connection} onChange={onChange} />}
       <Section label={t('settings:reading')} heavy>
         <ReadingSettings connection={connection} admin={admin} openFirst={asked === 'reading'} />

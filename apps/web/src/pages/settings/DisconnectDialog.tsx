@@ -1,12 +1,13 @@
 import type { CallResult, Connection } from '@steward/contracts'
+import { separateNames } from '@steward/messages'
 import { useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import { api, invalidate, q, refreshSession, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError } from '../../facts/index.ts'
-import { useT } from '../../messages/index.ts'
+import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Button, CheckField, Dialog, Loading } from '../../ui/index.ts'
+import { Button, CheckField, CodeBlock, Dialog, Loading, Notice } from '../../ui/index.ts'
 import { PlannedCalls } from '../setup/index.ts'
 
 export function DisconnectDialog({ connection, onClose }: { connection: Connection; onClose: () => void }) {
@@ -31,6 +32,8 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
       title={t('settings:disconnectAsk', { name })}
       lead={<p>{t('settings:disconnectLead')}</p>}
     >
+      <p className="text-sm text-ink-2">{t('settings:disconnectSnapshots')}</p>
+      <SshAccessLeft cluster={id} />
       {connection.madeReader && (
         <CheckField
           label={t('settings:disconnectReader')}
@@ -38,7 +41,9 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
           onChange={(event) => setRemoveReader(event.target.checked)}
         />
       )}
-      {removeReader && <p className="text-sm text-ink-2">{t('settings:disconnectPlan')}</p>}
+      <p className="text-sm text-ink-2">
+        {t(removeReader ? 'settings:disconnectPlan' : 'settings:disconnectUnchanged')}
+      </p>
       {removeReader && plan.data && <PlannedCalls calls={plan.data} results={results} />}
       {removeReader && plan.error && <ErrorNotice error={toApiError(plan.error)} />}
       {removeReader && plan.isPending && <Loading />}
@@ -52,5 +57,20 @@ export function DisconnectDialog({ connection, onClose }: { connection: Connecti
         </Button>
       </div>
     </Dialog>
+  )
+}
+
+/** Steward cannot remove its own files from a node, and the page with the commands goes away with the cluster. */
+function SshAccessLeft({ cluster }: { cluster: string }) {
+  const { t, locale } = useSpeech()
+  const { data, error } = useQuery(q('readChannel', { params: { cluster } }))
+  if (!data) return error ? <Notice tone="warn">{t('settings:disconnectSshUnknown')}</Notice> : <Loading rows={1} />
+  const nodes = data.nodes.filter(({ state }) => state !== 'off').map(({ node }) => node)
+  if (nodes.length === 0) return null
+  return (
+    <>
+      <Notice tone="warn">{t('settings:disconnectSsh', { nodes: separateNames(nodes.join(', '), locale) })}</Notice>
+      <CodeBlock label={t('settings:disconnectSshCommands')} text={data.remove} />
+    </>
   )
 }

@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
-import { q, toApiError, useAdministers, useIsTerminal, useSession } from '../../../api/index.ts'
+import { q, toApiError, useAdministers, useSession } from '../../../api/index.ts'
 import { FactsFrame } from '../../../facts/index.ts'
-import { Empty, Forbidden, Icon, LateTexts, Loading, Notice, PageHead, Quote, Section } from '../../../ui/index.ts'
+import { Empty, Icon, LateTexts, Loading, Notice, PageHead, Quote, Section } from '../../../ui/index.ts'
 import { loadChannelTexts, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
+import { NotAdmin } from '../NotAdmin.tsx'
 import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
 import { NodeChannel } from './NodeChannel.tsx'
 
@@ -22,7 +23,6 @@ function Page() {
   const t = useT()
   const { cluster } = route.useParams()
   const admin = useAdministers(cluster)
-  const isTerminal = useIsTerminal()
   const known = useSession()?.clusters.find(({ id }) => id === cluster)
   return (
     <>
@@ -38,7 +38,7 @@ function Page() {
         )}
       </SettingsCrumbs>
       <PageHead title={known ? t('channel:title') : t('errors:cluster-unknown')} lead={known && t('channel:lead')} />
-      {known && !admin && <Forbidden>{t(isTerminal ? 'settings:terminalOnly' : 'channel:needs')}</Forbidden>}
+      {known && !admin && <NotAdmin reason={t('channel:needs')} />}
       {known && <AboutChannel admin={admin} />}
       {known && admin && <Nodes key={cluster} cluster={cluster} />}
     </>
