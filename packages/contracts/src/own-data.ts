@@ -32,6 +32,8 @@ export type BackupCopy = { name: string; at: number; bytes: number }
 export type NightlyBackup = {
   /** Whether a password is set. */
   isOn: boolean
+  /** The next time at which it is 03:00 on the server. */
+  dueAt: number
   folder: string
   /** A copy on the same file system is lost together with the data. */
   isOnDataDisk: boolean

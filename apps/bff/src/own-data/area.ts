@@ -6,6 +6,7 @@ import type { Config } from '../config.ts'
 import { installationOf, restoreCommand } from '../installation.ts'
 import type { Log } from '../log.ts'
 import { findSelf } from '../runs/reader/self.ts'
+import { boardStore } from '../store/boards.ts'
 import { connectionOf, type Database } from '../store/database.ts'
 import { lostSecrets, lostSecretsKey } from '../store/lost-secrets.ts'
 import { backupName } from '../store/write-backup.ts'
@@ -15,7 +16,7 @@ import { jsonSetting } from '../store/settings.ts'
 import { createDiskMonitor } from './disk-monitor.ts'
 import { createNightlyBackups } from './nightly-backup.ts'
 import { restoreSteps } from './restore-steps.ts'
-import { createRollbacks } from './rollbacks.ts'
+import { createRollbacks, withoutPaired } from './rollbacks.ts'
 
 type Deps = {
   config: Config
@@ -70,13 +71,16 @@ export async function createOwnData(deps: Deps) {
       const context = { kind, command: restoreCommand(dataDir), container: kind === 'lxc' ? ownContainer() : null }
       const downloadName = backupName(clock.now())
       const [newest] = status.copies
+      const rollback = rollbacks.current()
+      const devices = rollback ? await boardStore(database, deps.seal).devices() : []
+      const paired = devices.flatMap(({ board, name }) => (board === null ? [] : [name]))
       return {
         nightly: status,
         restore: {
           download: restoreSteps(context, { name: downloadName, folder: null }),
           nightly: newest ? restoreSteps(context, { name: newest.name, folder: status.folder }) : [],
         },
-        rollback: rollbacks.current(),
+        rollback: rollback && withoutPaired(rollback, paired),
         lostSecrets: missingSecrets(),
       }
     },

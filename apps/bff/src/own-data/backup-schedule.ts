@@ -24,6 +24,13 @@ export function isBackupDue(last: LastBackup | null, nowMs: number): boolean {
   return nightOf(nowMs) !== nightOf(atMs)
 }
 
+/** When the next night's backup is due. */
+export function nextDueMs(nowMs: number): number {
+  const date = new Date(nowMs)
+  if (date.getHours() >= dueHour) date.setDate(date.getDate() + 1)
+  return date.setHours(dueHour, 0, 0, 0)
+}
+
 function nightOf(ms: number): string {
   const date = new Date(ms)
   if (date.getHours() < dueHour) date.setDate(date.getDate() - 1)

@@ -12,7 +12,7 @@ import { fileProblemOf } from '../store/file-errors.ts'
 import type { Seal } from '../store/seal.ts'
 import { jsonSetting, saveText } from '../store/settings.ts'
 import { addCopy, listCopies } from './backup-folder.ts'
-import { isBackupDue } from './backup-schedule.ts'
+import { isBackupDue, nextDueMs } from './backup-schedule.ts'
 
 export type NightlyBackups = {
   read(): Promise<NightlyBackup>
@@ -121,6 +121,7 @@ export async function createNightlyBackups({ clock, log, database, seal, config 
   return {
     read: async () => ({
       isOn: password !== null,
+      dueAt: nextDueMs(clock.now()) / 1000,
       folder: folder.path,
       ...(await readFolder()),
       failure: currentFailure(),

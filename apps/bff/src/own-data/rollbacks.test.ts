@@ -12,7 +12,7 @@ import { openSeal } from '../store/seal.ts'
 import { settingsNotes } from '../store/settings-notes.ts'
 import { testFolder } from '../store/testing.ts'
 import { writeBackup } from '../store/write-backup.ts'
-import { createRollbacks, type ClusterTasks, type Rollbacks } from './rollbacks.ts'
+import { createRollbacks, type ClusterTasks, type Rollbacks, withoutPaired } from './rollbacks.ts'
 
 async function start(dataDir: string, at: number) {
   const database = await openDatabase(dataDir)
@@ -122,4 +122,9 @@ test('a restored backup says so for a week, and its tablets are no longer paired
   expect(await devices.find(key)).toBeNull()
   time.at += 7 * 86_400
   expect(rollbacks.current()).toBeNull()
+})
+
+test('a tablet that was paired again is no longer listed, but another one of the same name is', () => {
+  const rollback = { cause: 'restore' as const, at: 2000, to: 1000, devices: ['Kitchen', 'Hall', 'Hall'] }
+  expect(withoutPaired(rollback, ['Kitchen', 'Hall', 'Garage']).devices).toEqual(['Hall'])
 })

@@ -37,6 +37,13 @@ type Deps = {
 const shownSec = 7 * 86_400
 const taskTypes = new Set(['qmrollback', 'vzrollback', 'qmrestore', 'vzrestore'])
 
+/** A rollback unpairs all devices, so each one that is paired now has been paired again. */
+export function withoutPaired(rollback: DataRollback, paired: readonly string[]): DataRollback {
+  const devices = [...rollback.devices]
+  for (const name of paired) if (devices.includes(name)) devices.splice(devices.indexOf(name), 1)
+  return { ...rollback, devices }
+}
+
 export async function createRollbacks({ clock, log, database, note, unpairDevices }: Deps): Promise<Rollbacks> {
   const stored = jsonSetting<DataRollback>(database, rollbackKey)
   let last = await stored.read()

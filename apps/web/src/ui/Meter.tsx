@@ -20,7 +20,7 @@ const percentOf = (fraction: number) => `${Math.max(0, Math.min(100, fraction * 
 /** A percentage, with "≥" if the real one may be higher. */
 export function meterFigure(fraction: number, isMinimum: boolean): ReturnType<typeof percentFigure> {
   const figure = percentFigure(fraction)
-  return isMinimum ? { ...figure, value: `≥${figure.value}` } : figure
+  return isMinimum && !figure.value.startsWith('<') ? { ...figure, value: `≥${figure.value}` } : figure
 }
 
 export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props) {

@@ -12,3 +12,7 @@ test('a percentage that may be too low is shown as a minimum', () => {
   expect(textOf(true)).toMatch(/^≥13/)
   expect(textOf(false)).toMatch(/^13/)
 })
+
+test('less than one percent has only one sign', () => {
+  expect(render(<MeterPair fraction={0.004} isMinimum label="Used" />).container.textContent).toBe('<1%')
+})

@@ -15,8 +15,9 @@ export const about = {
   versionOf: 'Steward {{version}}',
   newIn: 'What is new in {{version}}',
   newInstall: 'Steward is installed from the shell of a node, and set up with a code and one password',
-  newOwnBackup: 'Steward backs itself up every night, encrypted with your password',
-  newResilience: 'Steward keeps working after a clock jump, with a full disk and without its key',
+  newOwnBackup: 'Steward can back itself up every night, once you set a password',
+  newResilience:
+    'Steward keeps working after a clock jump and with a full disk. If its key is missing, it says so and helps you recover.',
   newOwnGuest: 'The guest that Steward runs in is marked, and protected from changes that could not finish',
   newSooner: 'Problems, such as an offline node, are noticed sooner',
   newPackages: 'One command installs Steward: in a container on Proxmox VE, with Docker, as a package or with npm',
@@ -46,7 +47,7 @@ export const about = {
   backHow: 'Go back',
   'backWith-home-assistant': 'Restore the backup that Home Assistant made of Steward before the update',
   backWhat:
-    'To the release before, with the data from before the update. Steward lists what was changed since, and keeps it in a file.',
+    'To the release before, with the data from before the update. Steward lists what was changed since, and keeps it in a file. Tablets with a household board have to be paired again.',
   releases: 'New versions',
   releasesOn: 'Check for new versions once a day',
   releasesUrl: 'Address of the releases',

@@ -1,7 +1,7 @@
 export const guests = {
   title: 'Guests',
   savePoint: 'Create save point',
-  steward: 'Steward',
+  steward: 'runs this dashboard',
   stewardWhy: 'Steward runs in this guest',
   newVm: 'Create VM',
   newContainer: 'Create container',

@@ -4,7 +4,7 @@ import type { guests as english } from '../en/guests.ts'
 export const guests = translationOf<typeof english>()({
   title: '客户机',
   savePoint: '创建还原点',
-  steward: 'Steward',
+  steward: '运行此面板',
   stewardWhy: 'Steward 运行在该客户机中',
   newVm: '创建虚拟机',
   newContainer: '创建容器',

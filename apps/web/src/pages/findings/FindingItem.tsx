@@ -121,8 +121,12 @@ export function When({ row }: { row: FindingRow }) {
 /** The subject is a link where the sentence names it, else before the sentence. */
 function Detail({ row }: { row: FindingRow }) {
   const t = useT()
-  const text = sayRule(t, row.rule, 'detail', row.params)
   const { name } = row.params
+  // Many sentences name the guest by its ID. The link, which has both, takes that place.
+  const named = row.subject.kind === 'guest' && typeof name === 'string' ? { guest: name } : {}
+  const plain = sayRule(t, row.rule, 'detail', row.params)
+  const text =
+    named.guest && !cutAt(plain, named.guest) ? sayRule(t, row.rule, 'detail', { ...row.params, ...named }) : plain
   const [first = ''] = row.subject.id.split('/')
   const isNamed = row.subject.kind === 'guest' || row.subject.kind === 'node'
   const [before, after] = (isNamed && cutAt(text, typeof name === 'string' ? name : first)) || ['', ` ${text}`]

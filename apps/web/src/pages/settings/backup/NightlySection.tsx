@@ -1,7 +1,7 @@
 import { type NightlyBackup, nightlyCopiesKept, type OwnData } from '@steward/contracts'
 import { api, invalidate, q, queryClient, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../facts/index.ts'
-import { formatMoment, formatSize } from '../../../format/index.ts'
+import { formatClock, formatMoment, formatSize } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { Button, Disclosure, KeyValues, Notice, Quote, Section, State } from '../../../ui/index.ts'
 import { PasswordForm } from './PasswordForm.tsx'
@@ -35,7 +35,11 @@ export function NightlySection({ nightly }: { nightly: NightlyBackup }) {
     </span>
   ))
   return (
-    <Section label={t('ownData:nightly')} small={t('ownData:nightlySmall', { kept: nightlyCopiesKept })} heavy>
+    <Section
+      label={t('ownData:nightly')}
+      small={t('ownData:nightlySmall', { time: formatClock(nightly.dueAt), kept: nightlyCopiesKept })}
+      heavy
+    >
       <div className="grid content-start gap-4">
         <KeyValues
           rows={[

@@ -29,9 +29,14 @@ export function RestoreSection({ restore }: Pick<OwnData, 'restore'>) {
 
 function Steps({ steps: { where, commands }, isOpen }: { steps: RestoreSteps; isOpen: boolean }) {
   const t = useT()
+  const has = (start: string) => commands.some((command) => command.startsWith(start))
   return (
     <Disclosure summary={t(`ownData:where-${where}`)} open={isOpen}>
-      <p className="max-w-[68ch] text-sm text-ink-2">{t(`ownData:how-${where}`)}</p>
+      <div className="max-w-[68ch] text-sm text-ink-2">
+        <p>{t(`ownData:how-${where}`)}</p>
+        {has('pct push ') && <p>{t('ownData:copyToNode')}</p>}
+        {has('pct exec CTID ') && <p>{t('ownData:replaceId')}</p>}
+      </div>
       <div>
         {commands.map((command) => (
           <CodeLine key={command} command={command} />
