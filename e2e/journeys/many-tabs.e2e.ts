@@ -61,6 +61,7 @@ test('the stream ends for all tabs when one signs out, and no tab receives anoth
   context,
   page,
   signIn,
+  signInByForm,
 }) => {
   const held = holders(context)
   await signIn(page)
@@ -70,7 +71,7 @@ test('the stream ends for all tabs when one signs out, and no tab receives anoth
   await expect(other.getByText('jellyfin')).toBeVisible()
 
   const third = await context.newPage()
-  await signIn(third, 'mia@pve')
+  await signInByForm(third, 'mia@pve')
   for (const tab of context.pages()) await expect(tab.getByRole('button', { name: 'Account of mia@pve' })).toBeVisible()
   await expect(other.getByText('home-assistant')).toBeVisible()
   await expect(other.getByText('jellyfin')).toHaveCount(0)
@@ -84,7 +85,7 @@ test('the stream ends for all tabs when one signs out, and no tab receives anoth
   expect(held()).toEqual([])
 
   // A sign-in in one tab is one in all of them, and each goes on where it was.
-  await signIn(third)
+  await signInByForm(third)
   for (const tab of context.pages())
     await expect(tab.getByRole('button', { name: 'Account of root@pam' })).toBeVisible()
   await expect(other).toHaveURL(/about$/)

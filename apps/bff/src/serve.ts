@@ -15,7 +15,7 @@ import { migrations } from './store/migrations.ts'
 import { finishRestore } from './store/put-back.ts'
 import { openSeal } from './store/seal.ts'
 import { removeLeftovers } from './store/work-folder.ts'
-import { build } from './version.ts'
+import { buildId } from './version.ts'
 
 /** In the bundle, it is in the folder of this code. */
 const builtWeb = import.meta.filename.endsWith('.js') ? 'web.db' : '../../web/dist/web.db'
@@ -46,7 +46,7 @@ export async function serve(
 async function start(config: Config, onMissingKey: (notice: KeyNotice) => void): Promise<Served> {
   const log = createLog(config.logLevel)
   await removeLeftovers(config.dataDir)
-  const database = await openDatabase(config.dataDir, migrations, build?.hash)
+  const database = await openDatabase(config.dataDir, migrations, buildId())
   await finishRestore(config, connectionOf(database))
   const certificate = await openCertificate(config, systemClock)
   // A server closes the web files when it ends.

@@ -3,7 +3,7 @@ import type { Place } from '@steward/bff/files'
 import { goBack, type WentBack } from '@steward/bff/go-back'
 import { putBack, type Restored } from '@steward/bff/put-back'
 import { safeText } from '@steward/bff/safe-text'
-import { build } from '@steward/bff/version'
+import { buildId } from '@steward/bff/version'
 import { readPasswordsToTry } from './password.ts'
 import { configFor, exitOnSignal, noData, WrongUse, type BackupOptions } from './usage.ts'
 
@@ -26,7 +26,7 @@ const timeOf = (at: number) => new Date(at * 1000).toISOString().slice(0, 16).re
 
 async function beforeUpdate(place: Place) {
   if (!existsSync(place.dataDir)) throw noData(place.dataDir)
-  const back = await goBack(place, build?.hash)
+  const back = await goBack(place, buildId())
   if (back === 'unused')
     return print(['This version has not used the data, so it is still as it was before the update.'])
   if (back === null)
@@ -49,7 +49,7 @@ function lostLines({ lost }: WentBack): string[] {
     .slice(0, mostShown)
     .map(({ at, user, action, detail }) => `  ${timeOf(at)}  ${safeText(user)}  ${action}  ${safeText(detail, 120)}`)
   if (lost.length > mostShown) lines.push(`  and ${lost.length - mostShown} more`)
-  return ['Only there is what was done since:', ...lines]
+  return ['These later changes exist only in that file:', ...lines]
 }
 
 const deviceLines = ({ rollback: { devices } }: Restored): string[] =>

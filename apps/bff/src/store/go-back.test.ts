@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { sql, type Kysely } from 'kysely'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { buildId } from '../version.ts'
 import { auditLog } from './audit.ts'
 import { openDatabase } from './database.ts'
 import { goBack } from './go-back.ts'
@@ -73,6 +74,16 @@ test('the same build makes no copy, and of many builds the newest three stay', a
     }
   }
   expect(copies()).toEqual(['b4', 'b5', 'b6'].map((build) => `steward.db.before-build-${build}`))
+})
+
+test('going back from a package with the same code restores the data from before that update', async () => {
+  const idOf = (hash: string, stamp: string) => buildId({ hash, stamp, committedAt: 0, repository: null }) ?? ''
+  await use(idOf('one', '1'), 'first')
+  await use(idOf('two', '2'), 'second')
+  for (const name of copies()) utimesSync(join(dataDir, name), 1, 1)
+  await use(idOf('two', '3'), 'third')
+  await restore(idOf('two', '3'))
+  expect(settings()).toEqual(['first', 'second'])
 })
 
 test('a damaged copy does not hide an older one', async () => {
