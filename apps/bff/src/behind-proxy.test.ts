@@ -1,9 +1,9 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { request } from 'node:https'
-import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { connect } from 'node:tls'
 import { createGunzip } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { WebSocket } from 'ws'
@@ -13,7 +13,7 @@ import { openSimulator } from '../../../tools/open-simulator.ts'
 import type { Simulator } from '../../../tools/start-simulator.ts'
 import { issue, makeRoot } from './certificate/authority.ts'
 import { freePort } from './testing/listen.ts'
-import { environmentOf, startSteward, waitForProgram, type TestSteward } from './testing/steward.ts'
+import { environmentOf, startSteward, pollInRealTime, type TestSteward } from './testing/steward.ts'
 
 const required = (process.env['STEWARD_REQUIRE'] ?? '').split(',')
 const manual = readFileSync(join(import.meta.dirname, '../../../docs/running.md'), 'utf8')
@@ -82,10 +82,11 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
+/** Caddy listens before it has issued its certificate. */
 const answers = (at: number) =>
   new Promise<boolean>((done) => {
-    const socket = connect(at, '127.0.0.1', () => done(true)).on('error', () => done(false))
-    socket.once('connect', () => socket.destroy())
+    const socket = connect({ host: '127.0.0.1', port: at, servername: name, rejectUnauthorized: false })
+    socket.on('error', () => done(false)).once('secureConnect', () => (socket.destroy(), done(true)))
   })
 
 describe.each(proxies)('behind $program', ({ program, file, start }) => {
@@ -98,7 +99,7 @@ describe.each(proxies)('behind $program', ({ program, file, start }) => {
       const proxy = await freePort()
       const server: ChildProcess = start(file ?? program, own, { steward: port, proxy })
       onTestFinished(() => void server.kill())
-      await waitForProgram(() => answers(proxy), program)
+      await pollInRealTime(() => answers(proxy), program)
       const cookies: string[] = []
       const encodings = new Map<string, string | undefined>()
       const headers = () => ({

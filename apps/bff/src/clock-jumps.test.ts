@@ -1,7 +1,9 @@
+import { join } from 'node:path'
+import SQLite from 'better-sqlite3'
 import { afterEach, expect, test } from 'vitest'
 import { createClockWatch } from './clock-watch.ts'
 import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
-import { callAsRoot, eventually, guestsOf, testClock } from './testing/steward.ts'
+import { callAsRoot, eventually, guestsOf, passTime, testClock } from './testing/steward.ts'
 
 const hour = 3600
 const day = 24 * hour
@@ -58,6 +60,20 @@ test('a problem that was waiting for confirmation before the clock was set back 
     steward.clock.jump(1)
     return (await findings()).find(({ id }) => id === pending.id)?.state === 'open'
   }, 'the confirmation')
+})
+
+test('a clock that is set ahead and back adds no restart to the history', async () => {
+  world = await openWorld('healthy', 1, ['--quiet'])
+  await passTime(world, 30)
+  for (const jump of [400 * day, -400 * day]) {
+    world.steward.clock.setWallClock(jump)
+    for (let step = 0; step < 6; step += 1) await passTime(world, 10)
+  }
+  const database = new SQLite(join(world.steward.dataDir, 'steward.db'), { readonly: true })
+  const states = database.prepare('select distinct state from history_states').pluck().all()
+  database.close()
+  expect(states).toContain('running')
+  expect(states).not.toContain('restarted')
 })
 
 test('when the reading loop stalls, /readyz and the cluster say so until it resumes', async () => {

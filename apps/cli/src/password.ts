@@ -31,6 +31,13 @@ export async function readPasswordsToTry(file: string | undefined): Promise<stri
   return [...new Set([firstLine(text), asEarlierReleasesRead(bytes), ...spellingsOf(firstLine(text))])]
 }
 
+/** The encoding of a password file that is not UTF-8 can only be guessed, so a refused password may well be right. */
+export function blameEncoding(error: unknown, file: string | undefined): unknown {
+  if (file === undefined || !(error instanceof Error) || !error.message.includes('password is wrong')) return error
+  if (!/[\0\uFFFD]/.test(decodeTextFile(readBytes(file)) ?? '\0')) return error
+  return new WrongUse(`The password file ${file} is not UTF-8 text and does not open the backup. Save it as UTF-8.`)
+}
+
 const firstLine = (text: string) => text.split(/\r\n?|\n/)[0] ?? ''
 
 /** They took every password file for UTF-8, and their backups still have to open. */

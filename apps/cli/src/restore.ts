@@ -4,7 +4,7 @@ import { goBack, type WentBack } from '@steward/bff/go-back'
 import { putBack, type Restored } from '@steward/bff/put-back'
 import { safeText } from '@steward/bff/safe-text'
 import { buildId } from '@steward/bff/version'
-import { readPasswordsToTry } from './password.ts'
+import { blameEncoding, readPasswordsToTry } from './password.ts'
 import { configFor, exitOnSignal, noData, WrongUse, type BackupOptions } from './usage.ts'
 
 /**
@@ -16,7 +16,11 @@ export async function restore(file: string | undefined, options: BackupOptions):
   exitOnSignal()
   if (file === undefined) return beforeUpdate(place)
   if (!existsSync(file)) throw new WrongUse(`There is no file ${file}.`)
-  const restored = await putBack(place, { file, passwords: () => readPasswordsToTry(options.passwordFile) })
+  const restored = await putBack(place, { file, passwords: () => readPasswordsToTry(options.passwordFile) }).catch(
+    (error: unknown) => {
+      throw blameEncoding(error, options.passwordFile)
+    },
+  )
   const kept = restored.beside === null ? [] : [`The previous data is in ${restored.beside}.`]
   print(['Restored. Start Steward again.', ...kept, ...deviceLines(restored)])
 }

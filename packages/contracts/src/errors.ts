@@ -83,6 +83,7 @@ export type RefusalKey =
   | 'field-missing'
   | 'field-port'
   | 'field-url'
+  | 'key-unwritable'
   | 'limit-clusters'
   | 'limit-guests'
   | 'limit-heap'

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import type { ShellCommand } from '@steward/runbooks'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { waitForProgram } from '../testing/steward.ts'
+import { pollInRealTime } from '../testing/steward.ts'
 import { holdersIn } from './lock-holders.ts'
 import { fakeNode, membersText, type FakeNode } from './testing/node.ts'
 
@@ -36,17 +36,17 @@ describe('the process that holds a guest’s lock file', () => {
   test('is named, but not a process that waits for the lock', async () => {
     expect(holders()).toEqual([])
     const holder = start(`exec flock -o ${node.root}${file} sleep 60`)
-    await waitForProgram(() => holders().length > 0, 'the lock to be taken')
+    await pollInRealTime(() => holders().length > 0, 'the lock to be taken')
     const waiter = start(`exec flock ${node.root}${file} true`)
     const isWaiting = () => new RegExp(`-> FLOCK .* ${waiter.pid} `).test(readFileSync('/proc/locks', 'utf8'))
-    await waitForProgram(isWaiting, 'the second process to wait')
+    await pollInRealTime(isWaiting, 'the second process to wait')
     expect(waiter.exitCode).toBeNull()
     expect(holders()).toEqual([{ pid: holder.pid, command: 'flock' }])
   })
 
   test('is named even if it inherited the lock from a process that has ended', async () => {
     start(`exec 9>${node.root}${file}; flock 9; sleep 60 & exec 9>&-; exec sleep 61`)
-    await waitForProgram(() => holders().length > 0, 'the lock to be taken')
+    await pollInRealTime(() => holders().length > 0, 'the lock to be taken')
     expect(holders()).toEqual([{ pid: expect.any(Number), command: 'sleep' }])
   })
 })

@@ -1,5 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import type { Temperature } from '@steward/runbooks'
+import { createClockWatch } from '../clock-watch.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import { createSteady } from '../clusters/steady.ts'
@@ -58,6 +59,15 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
   const known = new Map<string, Known>()
   const atWork = new Map<string, Promise<void>>()
   let sweptMs = 0
+  const clockWatch = createClockWatch(clock, () => [])
+  let clockSetAtMs = 0
+
+  /** Start times are calculated from uptimes and move with the wall clock, which would look like a restart. */
+  function comparable(subjects: Known['subjects']): Known['subjects'] {
+    if (clockWatch.takeJump() !== null) clockSetAtMs = clock.monotonic()
+    if (clock.monotonic() - clockSetAtMs > freshSec * 1000) return subjects
+    return new Map([...subjects].map(([key, held]) => [key, { ...held, startedAt: null }]))
+  }
 
   async function load(cluster: string): Promise<Known> {
     const held = known.get(cluster)
@@ -105,7 +115,7 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     const isSame = before.settledOn?.every((list, index) => list === lists[index]) ?? false
     const { next, notes } = isSame
       ? { next: before.subjects, notes: [] }
-      : follow(before.subjects, picture, now, before.watch?.until)
+      : follow(comparable(before.subjects), picture, now, before.watch?.until)
     const { open, begun, ended } = followProblems(before.problems, cluster, now)
     const hasNews = notes.length + begun.length + ended.size > 0
     const watch =

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { findPrometheus } from '../../../../tools/find-prometheus.ts'
 import { cluster, openWorld, type RunWorld } from '../runs/testing.ts'
-import { waitForProgram } from '../testing/steward.ts'
+import { pollInRealTime } from '../testing/steward.ts'
 
 const prometheus = findPrometheus()
 if (prometheus === null && (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('prometheus'))
@@ -67,7 +67,7 @@ describe.skipIf(prometheus === null)('with a real Prometheus', () => {
   })
 
   test('Prometheus scrapes with a PVE token, and the alerts evaluate the result', async () => {
-    const found = await waitForProgram(async () => {
+    const found = await pollInRealTime(async () => {
       const { data } = await ask('query?query=pve_up{id="qemu/101"}')
       return Array.isArray(data['result']) && data['result'].length > 0 ? data : null
     }, 'the first samples')
@@ -80,7 +80,7 @@ describe.skipIf(prometheus === null)('with a real Prometheus', () => {
   test('each alert fires after its time', async () => {
     const { nodes } = world.simulator
     const fires = (...names: string[]) =>
-      waitForProgram(async () => {
+      pollInRealTime(async () => {
         world.steward.clock.jump(1)
         const said = JSON.stringify((await ask('alerts')).data)
         return names.every((name) => said.includes(`"alertname":"${name}"`))
@@ -99,7 +99,7 @@ describe.skipIf(prometheus === null)('with a real Prometheus', () => {
     const scrapes = async () => JSON.stringify((await ask('targets')).data).match(/"lastScrape":"[^"]+"/)?.[0]
     for (let count = 0; count < 2; count += 1) {
       const last = await scrapes()
-      await waitForProgram(async () => (await scrapes()) !== last, 'the next scrape')
+      await pollInRealTime(async () => (await scrapes()) !== last, 'the next scrape')
     }
     expect(JSON.stringify((await ask('targets')).data)).toContain('"health":"up"')
     await fires('ClusterUnreachable')

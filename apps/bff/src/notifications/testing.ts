@@ -4,7 +4,7 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import type { FindingRow, NotificationTarget, TargetChoices } from '@steward/contracts'
 import { cluster, type RunWorld } from '../runs/testing.ts'
-import { eventually, factsOf, waitForProgram } from '../testing/steward.ts'
+import { eventually, factsOf, pollInRealTime } from '../testing/steward.ts'
 import { freePort } from '../testing/listen.ts'
 import type { TypedTarget } from './targets.ts'
 
@@ -19,7 +19,7 @@ export async function startMosquitto(program: string | null, folder: string) {
       const socket = connect(port, '127.0.0.1', () => done(true)).on('error', () => done(false))
       socket.once('connect', () => socket.destroy())
     })
-  await waitForProgram(accepts, 'the broker')
+  await pollInRealTime(accepts, 'the broker')
   return { broker, port }
 }
 

@@ -8,7 +8,7 @@ import { choices } from '../notifications/testing.ts'
 import { boardStore } from '../store/boards.ts'
 import { channelStore } from '../store/channels.ts'
 import { connectionStore } from '../store/connections.ts'
-import { findKeyProblem } from '../store/data-key.ts'
+import { findKeyProblem, startWithNewKey } from '../store/data-key.ts'
 import { connectionOf, openDatabase } from '../store/database.ts'
 import { keyPath } from '../store/files.ts'
 import { keptSignInStore } from '../store/kept-sign-ins.ts'
@@ -131,4 +131,12 @@ test('a separate key file with another key is used as it is', async () => {
   await enter(code)
   expect(findKeyProblem(config, sqlite)).toBeNull()
   expect(readFileSync(file, 'utf8')).toBe(mounted)
+})
+
+test('a separate key file on a disk that is not mounted is named when a new key cannot be written', async () => {
+  const { config, sqlite } = await dataWithSecrets()
+  const file = join(testFolder(), 'unmounted/key')
+  await expect(startWithNewKey({ ...config, keyFile: file }, sqlite)).rejects.toMatchObject({
+    reason: { key: 'key-unwritable', params: { file } },
+  })
 })

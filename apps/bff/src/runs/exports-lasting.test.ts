@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import hcl from 'hcl2-parser'
 import { hasPulumi, pulumiFolder } from '../../../../tools/find-pulumi.ts'
-import { waitForProgram } from '../testing/steward.ts'
+import { pollInRealTime } from '../testing/steward.ts'
 import { openWorld, type RunWorld } from './testing.ts'
 import { openExports, type Exports } from './testing-exports.ts'
 
@@ -211,10 +211,10 @@ describe.skipIf(!hasAnsible && !isRequired('ansible'))('Ansible (skipped: ansibl
     const file = await exports.write('ansible', 'template-create', { ...template, name: 'an-tpl' })
     await world.simulator.event('pvestatd-stop', { node: 'alder' })
     const first = play(file)
-    await waitForProgram(async () => String((await made('an-tpl'))[0]?.config['scsi0']).includes('size=8G'), 'its disk')
+    await pollInRealTime(async () => String((await made('an-tpl'))[0]?.config['scsi0']).includes('size=8G'), 'its disk')
     // The module reads the list once for each attempt, so the second reading shows that it has had to try again.
     await world.simulator.ask('/requests/reset', {})
-    await waitForProgram(async () => {
+    await pollInRealTime(async () => {
       const { log } = await world.simulator.ask<{ log: { path: string; auth: string }[] }>('/requests')
       return log.filter(({ path, auth }) => path.includes('/cluster/resources') && auth.startsWith('root')).length >= 2
     }, 'the second attempt')

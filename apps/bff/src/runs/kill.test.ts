@@ -9,7 +9,7 @@ import { compileCache } from '../../../../tools/compile-cache.ts'
 import { endWithUs } from '../../../../tools/end-with-us.ts'
 import type { Simulator } from '../../../../tools/start-simulator.ts'
 import { openSimulator } from '../../../../tools/open-simulator.ts'
-import { environmentOf, waitForProgram } from '../testing/steward.ts'
+import { environmentOf, pollInRealTime } from '../testing/steward.ts'
 
 const running = new Set<ChildProcess>()
 
@@ -24,7 +24,7 @@ test.each([20, 150, 400, 800, 1500])(
     const dataDir = mkdtempSync(join(tmpdir(), 'steward-kill-'))
     try {
       const first = await startProcess(simulator, dataDir)
-      const guests = await waitForProgram(async () => {
+      const guests = await pollInRealTime(async () => {
         const rows = (await first.ask<{ rows: GuestRow[] }>('/guests')).rows
         return rows.length > 0 ? rows : null
       }, 'the guests')
@@ -42,7 +42,7 @@ test.each([20, 150, 400, 800, 1500])(
       await first.kill()
 
       const second = await startProcess(simulator, dataDir)
-      const run = await waitForProgram(async () => {
+      const run = await pollInRealTime(async () => {
         const reply = await second.ask<RunReply>(`/runs/${id}`)
         return reply.endedAt !== null ? reply : null
       }, 'the runs to end after the restart')
@@ -73,14 +73,14 @@ test.each([10, 60, 120, 200, 400])(
     try {
       const first = await startProcess(simulator, dataDir)
       const vmids = [101, 102, 103, 104, 105, 106]
-      await waitForProgram(async () => (await first.ask<{ rows: GuestRow[] }>('/guests')).rows.length > 0, 'the guests')
+      await pollInRealTime(async () => (await first.ask<{ rows: GuestRow[] }>('/guests')).rows.length > 0, 'the guests')
       const asked = { runbook: 'save-point', input: { label: 'before', vmids } }
       const { hash, input } = await first.ask<RunPlan>('/runs/plan', asked)
       const { id } = await first.ask<{ id: number }>('/runs', { ...asked, input, hash, key: randomUUID() })
       await new Promise((done) => setTimeout(done, ms))
       await first.kill()
       const second = await startProcess(simulator, dataDir)
-      const run = await waitForProgram(async () => {
+      const run = await pollInRealTime(async () => {
         const reply = await second.ask<RunReply>(`/runs/${id}`)
         return reply.endedAt !== null ? reply : null
       }, 'the save point to end after the restart')

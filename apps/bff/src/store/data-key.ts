@@ -2,7 +2,8 @@ import { chmod } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { MissingKey } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
-import { inFolder } from './file-errors.ts'
+import { AppError } from '../app-error.ts'
+import { DataError, inFolder } from './file-errors.ts'
 import { databasePath, keyPath, replaceContent, setAside, unusedName, type Place } from './files.ts'
 import { discardUnreadable } from './lost-secrets.ts'
 import { keyText, newKey, readKey, sealWith } from './seal.ts'
@@ -35,6 +36,10 @@ export async function startWithNewKey(place: Place, sqlite: SQLite.Database): Pr
     await inFolder(dirname(file), async () => {
       await setAside(file, '.replaced')
       await replaceContent(file, keyText(key))
+    }).catch((error: unknown) => {
+      if (place.keyFile === null || !(error instanceof DataError) || error.problem === 'disk-full') throw error
+      // A separate key file is not in the data folder, which the general message would blame.
+      throw new AppError('data-unwritable', error.message, { reason: { key: 'key-unwritable', params: { file } } })
     })
   await inFolder(place.dataDir, async () => {
     const copy = unusedName(`${databasePath(place)}.old-key`)

@@ -101,6 +101,7 @@ export function prepareFolder(dataDir: string) {
     accessSync(dataDir, constants.R_OK | constants.W_OK | constants.X_OK)
   } catch (error) {
     if (fileProblemOf(error, dataDir) === 'disk-full') throw diskFull(dataDir)
+    if (errorCode(error) === 'EROFS') throw explainFileError(error, dataDir)
     throw new ConfigError(
       `The data folder ${dataDir} cannot be written. Give this user the right to write there, or set STEWARD_DATA_DIR to another folder.`,
     )

@@ -65,7 +65,9 @@ export function explainFileError(error: unknown, folder: string): unknown {
     case 'read-only':
       return new DataError(
         problem,
-        `The folder ${folder} cannot be written (${code}). Give this user write access, or mount it read-write.`,
+        code === 'EROFS'
+          ? `The folder ${folder} is on a read-only file system. Mount it read-write.`
+          : `The folder ${folder} cannot be written (${code}). Give this user write access, or mount it read-write.`,
       )
     case 'no-folder':
       return new DataError(problem, `There is no folder ${folder}. Create or mount it, then try again.`)

@@ -17,7 +17,7 @@ import { testClock, type TestClock } from './clock.ts'
 import { servers } from './time.ts'
 
 export { testClock, type TestClock } from './clock.ts'
-export { eventually, idle, passTime, waitForProgram } from './time.ts'
+export { eventually, idle, passTime, pollInRealTime } from './time.ts'
 
 export type Browser = {
   /** Calls a route as a browser would; throws with the error's body if it is refused. */

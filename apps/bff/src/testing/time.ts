@@ -81,8 +81,11 @@ export async function passTime(world: { simulator: Simulator; steward: { clock: 
   await idle()
 }
 
-/** Like `eventually`, for another program, whose clock cannot be advanced. */
-export async function waitForProgram<T>(look: Look<T>, what: string): Promise<T> {
+/**
+ * Polls in real time: for another program, whose clock cannot be advanced, or for a state that passes while the server
+ * is busy, which `eventually` would miss.
+ */
+export async function pollInRealTime<T>(look: Look<T>, what: string): Promise<T> {
   for (const untilMs = performance.now() + 120_000; performance.now() < untilMs; await delay(stepMs)) {
     const found = await look()
     if (found) return found

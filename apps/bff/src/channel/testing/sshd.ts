@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { freePort } from '../../testing/listen.ts'
-import { waitForProgram } from '../../testing/steward.ts'
+import { pollInRealTime } from '../../testing/steward.ts'
 import { findSshd } from '../../../../../tools/find-sshd.ts'
 import { channelCommands } from '../install.ts'
 import { makeKeyPair } from '../keys.ts'
@@ -58,7 +58,7 @@ export async function startSshd(node: FakeNode): Promise<RealSshd> {
   const start = async () => {
     const child = spawn(findSshd() ?? '', ['-D', '-e', '-f', place.config], { stdio: ['ignore', 'ignore', 'pipe'] })
     child.stderr.on('data', (chunk: Buffer) => (log += chunk.toString()))
-    await waitForProgram(
+    await pollInRealTime(
       () => log.includes(`Server listening on 127.0.0.1 port ${place.port}`) || child.exitCode,
       'sshd',
     )

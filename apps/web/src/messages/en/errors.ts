@@ -51,7 +51,8 @@ export const errors = {
   'pve-no-quorum': 'No quorum: the cluster is read-only',
   'pve-too-old': 'Not supported by this PVE version',
   'pve-garbled': 'Invalid response from PVE',
-  'run-unknown': 'Change not found or no permission',
+  'run-unknown':
+    'Change not found. You may lack the permission, or Steward’s data has been restored to an earlier state.',
   'run-blocked': 'A check failed, nothing was started',
   'run-busy': 'Another change is running',
   'run-plan-changed': 'The state has changed since the plan was made. Nothing was started. Review the new plan.',

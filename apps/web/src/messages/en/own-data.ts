@@ -91,6 +91,6 @@ export const ownData = {
   keyLostWhy:
     'With a new key, settings and history are kept. API tokens, SSH access and the secrets of notification targets have to be entered again, and Steward lists them after you sign in.',
   keyCode: 'Code from the terminal',
-  keyCodeHint: 'printed in Steward’s log at the start',
+  keyCodeHint: 'printed in Steward’s log at the start: journalctl -u steward, or docker compose logs',
   keyCreate: 'Create new key',
 } as const

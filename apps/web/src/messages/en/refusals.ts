@@ -8,6 +8,8 @@ export const refusals = {
   'field-missing': 'Fill in the field “{{name}}”',
   'field-port': 'Enter the port as a number',
   'field-url': 'Enter an address that begins with https:// or http://',
+  'key-unwritable':
+    'Steward cannot write {{file}}. Mount its disk, or put a new key there (openssl rand -hex 32), then try again.',
   'limit-clusters': 'Steward has reached its limit for clusters, which is {{max}}. Use another Steward for this one.',
   'limit-guests': 'Steward has reached its limit for guests, which is {{max}}. Use another Steward for this cluster.',
   'limit-heap':

@@ -49,7 +49,8 @@ export const runActions = {
   'act-rollback': 'Rollback',
   'act-snapshot-delete': 'Remove',
   backupFirst: 'Backup first',
-  backupFirstKeeps: 'The backup plan names old backups that are deleted. Make sure that this one is not among them.',
+  backupFirstKeeps:
+    'Backing up first may prune old backups. Its plan lists them: make sure that this one is not among them.',
   'node-reboot': 'Reboot',
   'node-shutdown': 'Shutdown',
   'node-empty': 'Migrate all guests',

@@ -59,7 +59,7 @@ export const shell = {
   bannerRollbackTo: 'Steward’s data has gone back to {{time}}',
   bannerSecrets: 'Steward has a new key. Tokens and passwords have to be entered again.',
   bannerDataLink: 'Details',
-  bannerSave: 'Steward cannot write to its data directory. Check free space and permissions.',
+  bannerSave: 'Steward cannot save its data, so changes are refused. Its own disk is full or not writable.',
   bannerJoined: 'This node has joined {{cluster}}, which is already in Steward. Remove this connection.',
   bannerJoinedLink: 'Clusters',
   bannerToken: 'API token rejected since {{time}}',

@@ -52,7 +52,7 @@ export const errors = translationOf<typeof english>()({
   'pve-no-quorum': '无仲裁，集群为只读',
   'pve-too-old': '该 PVE 版本不支持',
   'pve-garbled': 'PVE 返回了无效响应',
-  'run-unknown': '操作不存在或没有权限',
+  'run-unknown': '找不到该操作。可能是没有权限，或 Steward 的数据已恢复到较早的状态。',
   'run-blocked': '检查未通过，未执行任何操作',
   'run-busy': '另一项操作正在执行',
   'run-plan-changed': '执行计划生成后，状态已变化。未执行任何操作，请查看新的执行计划。',

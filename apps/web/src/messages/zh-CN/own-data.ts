@@ -85,6 +85,6 @@ export const ownData = {
   keyLostWhy:
     '使用新密钥后，设置和历史会保留。API 令牌、SSH 访问和通知目标的机密需要重新输入，登录后 Steward 会列出这些项目。',
   keyCode: '终端中的代码',
-  keyCodeHint: '启动时输出在 Steward 的日志中',
+  keyCodeHint: '启动时输出在 Steward 的日志中：journalctl -u steward 或 docker compose logs',
   keyCreate: '创建新密钥',
 }

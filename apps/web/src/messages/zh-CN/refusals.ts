@@ -6,6 +6,8 @@ export const refusals = {
   'field-missing': '请填写“{{name}}”字段',
   'field-port': '端口必须是数字',
   'field-url': '请输入以 https:// 或 http:// 开头的地址',
+  'key-unwritable':
+    'Steward 无法写入 {{file}}。请挂载所在磁盘，或在该位置放入新密钥（openssl rand -hex 32），然后重试。',
   'limit-clusters': 'Steward 的集群数量已达上限 {{max}}。请将此集群连接到另一个 Steward。',
   'limit-guests': 'Steward 的客户机数量已达上限 {{max}}。请将此集群连接到另一个 Steward。',
   'limit-heap': '再添加集群需要 {{needed}} MiB 堆内存，Steward 现有 {{max}} MiB。请增加内存，或调高 STEWARD_HEAP_MIB。',

@@ -51,7 +51,7 @@ export const runActions = translationOf<typeof english>()({
   'act-rollback': '回滚',
   'act-snapshot-delete': '删除',
   backupFirst: '先备份',
-  backupFirstKeeps: '其执行计划会列出将被删除的备份，请确认不包括这个备份。',
+  backupFirstKeeps: '先备份可能会清理旧备份。其执行计划会列出这些备份，请确认不包括这个备份。',
   'node-reboot': '重启',
   'node-shutdown': '关机',
   'node-empty': '迁走所有客户机',

@@ -59,7 +59,7 @@ export const shell = translationOf<typeof english>()({
   bannerRollbackTo: 'Steward 的数据已回到 {{time}}',
   bannerSecrets: 'Steward 已使用新密钥，令牌和密码需要重新输入。',
   bannerDataLink: '详情',
-  bannerSave: 'Steward 无法写入数据目录，请检查可用空间和权限。',
+  bannerSave: 'Steward 无法保存数据，因此会拒绝更改。它自己的磁盘已满或不可写。',
   bannerJoined: '该节点已加入 {{cluster}}，该集群已在 Steward 中。请删除此连接。',
   bannerJoinedLink: '集群',
   bannerToken: 'API 令牌自 {{time}} 起被拒绝',
