@@ -81,7 +81,7 @@ test('a published install.sh names its template, and is listed with the packages
   expect(readFileSync(join(folder, 'SHA256SUMS'), 'utf8').split('\n')).toEqual(
     expect.arrayContaining([`${sha256(script)}  install.sh`, expect.stringContaining('  steward_0.2.0+1_amd64.deb')]),
   )
-  expect(notes).toMatch(/backs itself up[^]*自动备份[^]*v0\.2\.0\/install\.sh/)
+  expect(notes).toMatch(/back itself up[^]*自动备份[^]*v0\.2\.0\/install\.sh/)
 
   expect(writeReleaseFiles(folder, { ...release, repository: null })).not.toContain('install.sh')
   expect(readFileSync(join(folder, 'install.sh'), 'utf8')).toContain('\nrelease=\n')

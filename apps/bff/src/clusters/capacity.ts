@@ -2,7 +2,7 @@ import { getHeapStatistics } from 'node:v8'
 import type { Overload } from '@steward/diagnostics'
 import { AppError } from '../app-error.ts'
 
-/** The most that one server is measured with (docs/performance.md). */
+/** The most that one server supports (docs/running.md). */
 const limits = { clusters: 50, guests: 20_000 }
 /** The heap that is needed, with room for a scrape and for the garbage between two collections. */
 const heapMibOf = { server: 64, cluster: 3, guest: 0.02 }

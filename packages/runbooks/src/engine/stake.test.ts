@@ -29,6 +29,7 @@ function open(steps: Parameters<typeof openToy>[0], world: World): Toy {
     storage: { files: async () => [] },
     cluster: { quorate: async () => true },
     now: () => 1000,
+    self: { vmid: null, node: null },
   }
   toy.ports.pve = toy.ports.proof = readerWith(reader)
   return toy

@@ -9,8 +9,8 @@ const open = async (description: object, pve = '9.2') => void (world = await ope
 
 describe('a thin pool whose metadata is full', () => {
   const snapshot = { runbook: 'guest-snapshot', input: { vmid: 101, name: 'before' } }
-  const full = () =>
-    open({
+  async function full() {
+    await open({
       nodes: [
         {
           name: 'pve',
@@ -22,6 +22,9 @@ describe('a thin pool whose metadata is full', () => {
       storages: [{ ...thin, config: { thinpool: 'data', vgname: 'pve' } }, nas],
       guests: [{ vmid: 101, name: 'web', node: 'pve', config: { scsi0: 'local-lvm:vm-101-disk-0,size=32G' } }],
     })
+    // The problem must not arrive between a plan and its start.
+    await problemIn(world, 'thin-pool-metadata-filling')
+  }
 
   test('blocks every change that takes space there, but not those that free it', async () => {
     await full()
@@ -101,7 +104,8 @@ describe('a thin pool whose metadata is full', () => {
       confirm: plan.confirm ?? '',
     }
     const { id } = await world.root.call('startRun', { params, body })
-    expect((await world.settled(id)).state).toBe('succeeded')
+    const run = await world.settled(id)
+    expect(run.state, JSON.stringify(run)).toBe('succeeded')
     const [made] = await world.root.call('listSavePoints', { params })
     expect((made?.until ?? 0) - (made?.at ?? 0)).toBe(29 * 3600)
   })

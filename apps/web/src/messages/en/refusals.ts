@@ -9,7 +9,7 @@ export const refusals = {
   'field-port': 'Enter the port as a number',
   'field-url': 'Enter an address that begins with https:// or http://',
   'key-unwritable':
-    'Steward cannot write {{file}}. Mount its disk, or put a new key there (openssl rand -hex 32), then try again.',
+    'Steward cannot write {{file}}. Mount its disk, or put a new key there (openssl rand -hex 32), then retry.',
   'limit-clusters': 'Steward has reached its limit for clusters, which is {{max}}. Use another Steward for this one.',
   'limit-guests': 'Steward has reached its limit for guests, which is {{max}}. Use another Steward for this cluster.',
   'limit-heap':

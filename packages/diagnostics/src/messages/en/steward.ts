@@ -27,7 +27,7 @@ export const steward = {
   'steward-over-limit.says_heap': 'Steward has too little memory for its clusters',
   'steward-over-limit.detail': 'The number of guests is {{value}}, and the limit is {{max}}',
   'steward-over-limit.detail_clusters': 'The number of clusters is {{value}}, and the limit is {{max}}',
-  'steward-over-limit.detail_heap': 'It needs a heap of {{value}} MiB, and has {{max}} MiB',
+  'steward-over-limit.detail_heap': 'Steward needs a heap of {{value}} MiB, and has {{max}} MiB',
   'steward-over-limit.cost': 'Steward may become slow or crash, and no cluster can be added',
   'steward-backup-failed.title': 'Backup of Steward failed',
   'steward-backup-failed.says': 'Steward’s nightly backup failed',

@@ -115,7 +115,7 @@ export const guidesSettings = translationOf<typeof english>()({
     '扩大 {{path}} 所在的磁盘，或删除其中不需要的文件。\n名为 steward.db.before-… 的旧副本可以删除。请保留 steward.db、steward.db-wal 和 steward.key。\nSteward 无需重启即可继续工作。',
   'relieve-steward.title': '增加内存或移走一个集群',
   'relieve-steward.steps':
-    '如果堆内存不足，请为 Steward 所在的机器或容器分配两倍于所需堆大小的内存，或调高 STEWARD_HEAP_MIB，然后重启 Steward。\n如果客户机或集群过多，请将一个集群连接到另一个 Steward，并在此处断开。',
+    '如果堆内存不足，请为 Steward 所在的主机或容器分配两倍于所需堆大小的内存，或调高 STEWARD_HEAP_MIB，然后重启 Steward。\n如果客户机或集群过多，请将一个集群连接到另一个 Steward，并在此处断开。',
   'fix-steward-backup.title': '检查备份目录',
   'fix-steward-backup.steps':
     '打开设置、Steward 备份，查看目录和错误。\n确认目录已挂载、可写入且有可用空间。\n点击“重试”。',
