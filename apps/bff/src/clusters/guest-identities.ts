@@ -125,6 +125,9 @@ export async function createGuestIdentities<Source extends Poller>(
     const config = isNewer && read.value.values['lock'] !== 'destroyed' ? read : null
     // The configurations of templates are not read.
     if (!last || (!config && !(doubt && row.template))) return
+    // PVE's list keeps the removed guest's name for some seconds, and findings made meanwhile would show it.
+    const hasFormerName = last.config !== null && name === nameIn(JSON.parse(last.config))
+    if (doubt?.cause === 'removed' && hasFormerName && config && name !== nameIn(config.value.values)) return
     if (config) watch.compared.add(config)
     const text = config && identityText(config.value.values)
     if (!doubt && text === last.config) return

@@ -42,9 +42,7 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
       const group = `${prefix}${access.key}`
       const held = views.get(group)
       const view =
-        held && held.poller === poller
-          ? held.view
-          : createView(access, shownOf(poller), poller.readAt(), clock.monotonic())
+        held && held.poller === poller ? held.view : createView(access, shownOf(poller), poller.readAt(), clock.now())
       view.usedAt = clock.monotonic()
       if (held?.view !== view) views.set(group, { view, poller, lastFacts: '', isBehind: false })
       else if (held.isBehind) {

@@ -18,7 +18,9 @@ export type Followed = {
 
 /** A recorded change. A state with the same time replaces the earlier one. */
 export type Note = { key: string; at: number } & (
-  | { what: 'new' | 'gone' | 'named' }
+  | { what: 'gone' | 'named' }
+  /** `notBefore`: history that began earlier belongs to a former guest with this VMID, whatever its name. */
+  | { what: 'new'; notBefore?: number }
   | { what: 'state'; state: string; node: string | null }
 )
 

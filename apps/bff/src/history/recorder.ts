@@ -116,6 +116,10 @@ export function createRecorder({ clock, log, store, clusters, temperatures }: De
     const { next, notes } = isSame
       ? { next: before.subjects, notes: [] }
       : follow(comparable(before.subjects), picture, now, before.watch?.until)
+    for (const note of notes) {
+      const subject = next.get(note.key)
+      if (note.what === 'new' && subject?.kind === 'guest') note.notBefore = before.reused?.get(subject.id) ?? 0
+    }
     const { open, begun, ended } = followProblems(before.problems, cluster, now)
     const hasNews = notes.length + begun.length + ended.size > 0
     const watch =

@@ -14,7 +14,7 @@ import type { Gathered } from './gathered.ts'
 import { createRestingGuests } from './guest-figures.ts'
 import { createLivePicture } from './live-picture.ts'
 import { emptyReadings, mainAnswer, notingVia } from './main-answer.ts'
-import { outdatedLists } from './outdated-lists.ts'
+import { hasUnlistedGuest, outdatedLists } from './outdated-lists.ts'
 import { createPace, isCalm } from './pace.ts'
 import type { PartState, PartStates } from './part-states.ts'
 import type { createConfirmedGuests } from './confirmed-guests.ts'
@@ -98,10 +98,11 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   async function readDue() {
     const due = dueReaders()
     if (due.length > 0) {
-      const before = readings.resources
+      const { resources: before, tasks: tasksBefore } = readings
       const done = await readAll(due)
       await readAll(outdatedSince(before).filter((reader) => !due.includes(reader)))
       if (readings.resources !== before) takeTurnsWithResources()
+      if (hasUnlistedGuest(tasksBefore, readings)) await readAll(readers.filter(({ part }) => part === 'resources'))
       if (signal.aborted) return
       followMembership()
       publish(done.some(Boolean) || news.some((one) => one.of === 'picture'))

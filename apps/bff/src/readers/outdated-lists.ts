@@ -1,5 +1,6 @@
 import type { PartName } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
+import type { Readings } from '@steward/snapshot'
 
 type Rows = readonly PveResource[] | null
 
@@ -35,3 +36,14 @@ const hasSameMember = (row: PveResource, last: PveResource) => row.type !== 'nod
 /** Compares the values that a task changes: whether a guest exists, runs, moves, and its lock. */
 const hasNotActed = (row: PveResource, last: PveResource) =>
   row.vmid === undefined || (row.status === last.status && row.node === last.node && row.lock === last.lock)
+
+/**
+ * A new task has made a guest that the resources do not list yet. They must be read first: a new guest and its tasks
+ * are hidden until it is known who may see them.
+ */
+export function hasUnlistedGuest(before: Readings['tasks'], { tasks, resources }: Readings): boolean {
+  if (before === null || tasks === null || tasks === before) return false
+  const known = new Set(before.map(({ upid }) => upid))
+  const isListed = (id: string | undefined) => resources?.some(({ vmid }) => String(vmid) === id) ?? true
+  return tasks.some(({ upid, type, id }) => /^(qm|vz)(create|restore)$/.test(type) && !known.has(upid) && !isListed(id))
+}

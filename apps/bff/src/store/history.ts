@@ -310,7 +310,11 @@ async function take(transaction: Database, { cluster, note, now }: Taken): Promi
   const current = { name, state, node, state_at: since, started_at: startedAt }
   if (note.what === 'new') {
     // An object that is restored with the same name and number counts as the same.
-    const before = await own.where('name', '=', name).orderBy('id', 'desc').executeTakeFirst()
+    const before = await own
+      .where('name', '=', name)
+      .where('since', '>=', note.notBefore ?? 0)
+      .orderBy('id', 'desc')
+      .executeTakeFirst()
     if (before)
       await transaction
         .updateTable('history_subjects')

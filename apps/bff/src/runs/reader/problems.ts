@@ -1,6 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { rules, type AnyRule, type Judged, type Outcome } from '@steward/diagnostics'
 import type { EffectTarget, ProblemNow, ProblemsNow } from '@steward/runbooks'
+import { createRedactor } from '../../live/redact.ts'
 import { whole } from '../../readers/fact-store.ts'
 import { factNames, facts } from '../../readers/facts.ts'
 import type { OutOfTurn } from '../../readers/round-schedule.ts'
@@ -93,14 +94,25 @@ function toProblem(
     (severity === 'critical' && (effects.blocksIfCritical?.includes(target.kind) ?? false))
   // A warning that is not confirmed yet may be a short disturbance.
   if (!blocks && (severity === 'notice' || unsure || row?.state === 'pending')) return null
+  const visible = view.view.access.row.findings({ ...(row ?? unlisted), id, rule, severity, subject, params })
   return {
     id,
     rule,
     guide: fix,
     subject,
-    params: { ...params },
+    params: { ...(visible ? withoutHiddenNames(visible, view).params : params) },
     blocks,
     isListed: row?.state === 'open',
-    isVisible: view.view.access.row.findings({ ...(row ?? unlisted), id, rule, severity, subject, params }) !== null,
+    isVisible: visible !== null,
   }
+}
+
+/** A problem of a visible guest can name a hidden one, as in "same MAC address as 105". */
+function withoutHiddenNames(row: FindingRow, { view: { access }, poller }: ReaderView): FindingRow {
+  const all = poller.picture()
+  const seen = {
+    guests: new Map([...all.guests].filter(([, guest]) => access.row.guests(guest) !== null)),
+    storages: new Map([...all.storages].filter(([, storage]) => access.row.storages(storage) !== null)),
+  }
+  return createRedactor(all, seen, all.nodes.keys()).finding(row)
 }
