@@ -108,7 +108,7 @@ async function expectNothingOfTheFormerGuest() {
   expect(heard).not.toMatch(former)
 }
 
-test('whoever gets the VMID of a guest that was replaced outside Steward sees nothing of it', async () => {
+test('a user who gets the VMID of a guest that was replaced outside Steward sees nothing of it', async () => {
   await replaceGuest()
   await expectNothingOfTheFormerGuest()
 })

@@ -15,7 +15,7 @@ const readRelease = (): { stamp: string; committedAt: number; repository: string
 export const build = typeof STEWARD_BUILD === 'undefined' ? null : { ...STEWARD_BUILD, ...readRelease() }
 
 /**
- * Tells installed packages apart, including two with the same code. An update to one of them that made no copy of the
+ * Distinguishes installed packages, including two with the same code. An update to one of them that made no copy of the
  * data would be rolled back to the copy of the update before it.
  */
 export const buildId = (of = build): string | undefined => (of ? `${of.hash}-${of.stamp}` : undefined)

@@ -26,7 +26,7 @@ export type TileSubject =
       cluster: string
       kind: 'guest' | 'node' | 'storage' | 'backup'
       id: string
-      /** Tells the guest from others that have had its VMID. If it is left out when saving, the present one is meant. */
+      /** Distinguishes the guest from others that have had its VMID. If it is left out when saving, the present one is meant. */
       guestSince?: number | undefined
       /** The guest was removed, and another one has its VMID. Ignored when saving. */
       isReplaced?: true

@@ -84,7 +84,7 @@ export type Cluster = {
   isWell(): boolean
   /** Steward has stopped asking PVE, whatever the reason. */
   isStalled(): boolean
-  /** Tells open pages when reading has stalled or resumed; a stalled poller sends nothing by itself. */
+  /** Notifies open pages when reading has stalled or resumed; a stalled poller sends nothing by itself. */
   reportStall(): void
   /** Replaces the readers, whose remembered times are wrong after the wall clock was set. */
   restartReading(): Promise<void>

@@ -55,7 +55,7 @@ async function readEnds(file: string): Promise<{ size: number; head: Buffer; tag
   }
 }
 
-/** Tells one backup from every other file, without its password. */
+/** Identifies one backup among all other files, without its password. */
 export const fingerprintOf = async (file: string): Promise<string> => (await readEnds(file)).tag.toString('hex')
 
 /**

@@ -18,7 +18,7 @@ export function testFolder(): string {
   return folder
 }
 
-/** Creates data with one cluster, whose sealed token tells one data folder from another. */
+/** Creates data with one cluster, whose sealed token identifies the data folder. */
 export async function createData(place: Place, token: string): Promise<Place> {
   const database = await openDatabase(place.dataDir)
   const record = { id: 'home', name: 'Home', createdAt: 0, reading: 'token' as const, madeReader: false, endpoints: [] }

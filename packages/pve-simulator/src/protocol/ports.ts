@@ -6,7 +6,7 @@ const isTaken = (error: unknown) => error instanceof Error && 'code' in error &&
 
 /**
  * Picks a port that stays this process's while it is closed, as it is while a node is off. It is below the range for
- * outgoing connections, and a UDP socket tells other simulators that it is in use.
+ * outgoing connections, and a UDP socket marks it as in use for other simulators.
  */
 async function reservePort(): Promise<number> {
   for (;;) {
