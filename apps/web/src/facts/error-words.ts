@@ -14,6 +14,6 @@ export function errorWords({ code, body }: ApiError, t: T): string {
     typeof value === 'string' ? inSentence(value) : value,
   ])
   const keys = [...(key ? [`refusals:${key}`] : []), `errors:${code}`, 'errors:internal']
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the keys are known only at run time
   return (t as unknown as Saying)(keys, Object.fromEntries(safe))
 }
