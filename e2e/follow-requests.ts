@@ -2,9 +2,10 @@ import { expect, type Page, type Request } from '@playwright/test'
 
 /**
  * A string, because the benchmarks that import this file are checked without the browser's types. The page of all
- * components shows the loading state for good.
+ * components shows the loading state for good. A background task runs after React's pending renders; Chromium may put
+ * off an idle callback indefinitely.
  */
-const isLoadingAfterRender = `new Promise((done) => requestIdleCallback(() => requestAnimationFrame(done)))
+const isLoadingAfterRender = `scheduler.postTask(() => new Promise(requestAnimationFrame), { priority: 'background' })
   .then(() => location.pathname !== '/kit' && document.querySelector('[aria-busy=true]') !== null)`
 
 /** Returns a function that waits until the page's requests have ended and their answers have led to no further ones. */
