@@ -18,7 +18,7 @@ export function isBackupDue(last: LastBackup | null, nowMs: number): boolean {
   const { atMs, elapsedMs } = last
   // The wall clock has jumped, so it does not show how old the backup is. Its hour is still preferred.
   if (elapsedMs !== null && Math.abs(nowMs - atMs - elapsedMs) > driftMs)
-    return elapsedMs >= 1.5 * dayMs || (elapsedMs >= dayMs / 2 && new Date(nowMs).getHours() === dueHour)
+    return elapsedMs >= dayMs || (elapsedMs >= dayMs / 2 && new Date(nowMs).getHours() === dueHour)
   // A small step back is waited out. After a large one, that could take days.
   if (nowMs < atMs) return atMs - nowMs > dayMs / 2
   return nightOf(nowMs) !== nightOf(atMs)

@@ -96,8 +96,10 @@ test.each([
   ['stays right', 0, [24, 48, 72]],
   ['jumps ten days ahead', 240, [24, 48, 72]],
   ['jumps ten days back', -240, [24, 48, 72]],
-  ['goes back by two hours', -2, [26, 50]],
-])('backups continue about daily when the wall clock %s', (_how, jumpHours, expected) => {
+  ['goes back by two hours', -2, [24, 26, 50]],
+  ['jumps six hours ahead', 6, [18, 42, 66]],
+  ['jumps thirteen hours ahead', 13, [24, 35, 59]],
+])('no more than a day passes between backups when the wall clock %s', (_how, jumpHours, expected) => {
   let last = { atMs: localTime(10, 3), hour: 0 }
   const hours: number[] = []
   for (let hour = 1; hour <= 72; hour += 1) {
