@@ -8,6 +8,7 @@ import { auditLog } from '../store/audit.ts'
 import { boardStore } from '../store/boards.ts'
 import { openDatabase } from '../store/database.ts'
 import { putBack } from '../store/put-back.ts'
+import { runStore } from '../store/runs.ts'
 import { openSeal } from '../store/seal.ts'
 import { settingsNotes } from '../store/settings-notes.ts'
 import { testFolder } from '../store/testing.ts'
@@ -43,7 +44,7 @@ async function start(dataDir: string, at: number) {
     cpSync(dataDir, copy, { recursive: true })
     return copy
   }
-  return { time, devices, rollbacks, pair, visit, snapshot }
+  return { time, devices, rollbacks, pair, visit, snapshot, nextRunId: () => runStore(database).reserveId() }
 }
 
 const tasksOf = (...tasks: [subject: string, startedAt: number, state?: 'failed'][]): ClusterTasks => ({
@@ -127,4 +128,23 @@ test('a restored backup says so for a week, and its tablets are no longer paired
 test('a tablet that was paired again is no longer listed, but another one of the same name is', () => {
   const rollback = { cause: 'restore' as const, at: 2000, to: 1000, devices: ['Kitchen', 'Hall', 'Hall'] }
   expect(withoutPaired(rollback, ['Kitchen', 'Hall', 'Garage']).devices).toEqual(['Hall'])
+})
+
+test('the ids of lost runs are not used again after a rollback or a restore', async () => {
+  const source = { dataDir: testFolder(), keyFile: null }
+  const before = await start(source.dataDir, 1000)
+  await before.rollbacks.checkTasks(tasksOf())
+  const file = join(testFolder(), 'backup')
+  await writeBackup(source, { file, password: 'correct horse' })
+  await before.nextRunId()
+  const snapshot = before.snapshot()
+  const lostId = await before.nextRunId()
+
+  const rolledBack = await start(snapshot, 2000)
+  await rolledBack.rollbacks.checkTasks(tasksOf(['120', 1900]))
+  expect(await rolledBack.nextRunId()).toBeGreaterThan(lostId)
+
+  const place = { dataDir: testFolder(), keyFile: null }
+  await putBack(place, { file, passwords: async () => ['correct horse'] })
+  expect(await (await start(place.dataDir, 2000)).nextRunId()).toBeGreaterThan(lostId)
 })

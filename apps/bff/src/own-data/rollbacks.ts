@@ -2,7 +2,7 @@ import type { DataRollback, TaskRow } from '@steward/contracts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Log } from '../log.ts'
 import { connectionOf, type Database } from '../store/database.ts'
-import { lastStoredAt, rollbackKey, seenTasksKey } from '../store/rollback-record.ts'
+import { lastStoredAt, rollbackKey, seenTasksKey, skipRunIds } from '../store/rollback-record.ts'
 import type { SettingsNotes } from '../store/settings-notes.ts'
 import { jsonSetting } from '../store/settings.ts'
 
@@ -54,6 +54,7 @@ export async function createRollbacks({ clock, log, database, note, unpairDevice
 
   async function record(rollback: DataRollback) {
     last = rollback
+    skipRunIds(connectionOf(database))
     await stored.save(rollback)
     log.warn({ cause: rollback.cause, to: rollback.to }, 'the data has gone back in time')
     await note('data-rolled-back', { user: 'steward', address: '' }, rollback.devices.join(', '))

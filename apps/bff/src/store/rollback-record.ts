@@ -14,6 +14,13 @@ export function lastStoredAt(sqlite: SQLite.Database): number | null {
   return sqlite.prepare<[], number | null>(query).pluck().get() ?? null
 }
 
+/** The lost data has used the next numbers, and links in its notifications must not lead to other runs. */
+export function skipRunIds(sqlite: SQLite.Database): void {
+  if (!hasTable(sqlite, 'runs')) return
+  const { changes } = sqlite.prepare("update sqlite_sequence set seq = seq + 1000 where name = 'runs'").run()
+  if (changes === 0) sqlite.exec("insert into sqlite_sequence (name, seq) values ('runs', 1000)")
+}
+
 /**
  * Marks data that is about to be restored, and unpairs its devices, whose keys have changed since. They are removed
  * here because the release that starts next may be an older one, which would report their keys as copied.
@@ -25,6 +32,7 @@ export function markRestored(sqlite: SQLite.Database, cause: 'restore' | 'downgr
     devices.push(...names.pluck().all())
     sqlite.exec('delete from board_devices')
   }
+  skipRunIds(sqlite)
   const rollback: DataRollback = { cause, at, to: lastStoredAt(sqlite), devices }
   sqlite.prepare('delete from settings where key like ?').run(seenTasksKey('%'))
   sqlite
