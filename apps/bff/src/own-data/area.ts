@@ -9,6 +9,7 @@ import { findSelf } from '../runs/reader/self.ts'
 import { boardStore } from '../store/boards.ts'
 import { connectionOf, type Database } from '../store/database.ts'
 import { lostSecrets, lostSecretsKey } from '../store/lost-secrets.ts'
+import { removeAbandonedFolders } from '../store/work-folder.ts'
 import { backupName } from '../store/write-backup.ts'
 import type { Seal } from '../store/seal.ts'
 import type { SettingsNotes } from '../store/settings-notes.ts'
@@ -88,6 +89,8 @@ export async function createOwnData(deps: Deps) {
       const rollback = rollbacks.current()
       return { rollback: rollback && { to: rollback.to }, hasLostSecrets: missingSecrets().length > 0 }
     },
+    /** A backup command that was killed leaves its copy of the database. */
+    removeLeftovers: () => removeAbandonedFolders(dataDir),
     dismissLostSecrets: () => lostSetting.save(null),
     /** The same object as before while nothing has changed. */
     ruleInput(): OwnInput['ownData'] {
