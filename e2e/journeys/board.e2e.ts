@@ -79,6 +79,9 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
   await expect(films).toContainText('Cannot tell')
   await tablet.context().setOffline(false)
   await expect(films).toContainText('Works')
+
+  await page.getByRole('button', { name: 'Remove device Kitchen tablet' }).click()
+  await expect(tablet.getByText('This screen was removed in Steward, or')).toBeVisible()
   await tablet.close()
 })
 

@@ -3,10 +3,11 @@ import { QrCode } from './QrCode.tsx'
 import { type BoardWords } from './words.ts'
 
 /** The code to type, and the same for a phone that can read it; the code opens nothing by itself. */
-export function Pairing({ code, words }: { code: string; words: BoardWords }) {
+export function Pairing({ code, words, wasPaired }: { code: string; words: BoardWords; wasPaired: boolean }) {
   return (
     <div className="grid h-full place-content-center justify-items-center gap-6 text-center">
       <h1 className="text-3xl leading-tight font-semibold">{words.pairTitle}</h1>
+      {wasPaired && <p className="text-lg text-ink-2">{words.pairAgain}</p>}
       <p className="text-lg">{words.pairLead}</p>
       <p className="font-mono text-4xl tracking-[0.15em]">
         {code.slice(0, 3)} {code.slice(3)}

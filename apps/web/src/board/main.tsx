@@ -21,6 +21,8 @@ const embed = /^\/embed\/([0-9a-f]+)$/.exec(ownPlace())?.[1]
 if (embed !== undefined) bringBoardKey(location.hash.slice(1))
 
 const own = wordsOf(navigator.language.startsWith('zh') ? 'zh-CN' : 'en')
+/** Read before the first reply, which clears the memory of a screen that is no longer paired. */
+const wasPaired = memory.kept() !== null
 
 function BoardPage({ begin }: { begin: Heard }) {
   const { reply, heardAt, isFromMemory, isGone, look } = useBoard(begin)
@@ -38,9 +40,9 @@ function BoardPage({ begin }: { begin: Heard }) {
         {isGone && embed !== undefined ? (
           <p className="grid h-full place-content-center text-center text-lg">{own.embedGone}</p>
         ) : isGone || reply?.state === 'locked' ? (
-          <Stopped isLocked={reply?.state === 'locked'} />
+          <Stopped isLocked={reply?.state === 'locked'} wasPaired={reply?.state === 'shown'} />
         ) : reply?.state === 'waiting' ? (
-          <Pairing code={reply.code} words={own} />
+          <Pairing code={reply.code} words={own} wasPaired={wasPaired} />
         ) : (
           reply && (
             <BoardFace
@@ -55,9 +57,10 @@ function BoardPage({ begin }: { begin: Heard }) {
   )
 }
 
-const Stopped = ({ isLocked }: { isLocked: boolean }) => (
+const Stopped = ({ isLocked, wasPaired }: { isLocked: boolean; wasPaired: boolean }) => (
   <div className="grid h-full place-content-center justify-items-center gap-6 text-center">
     <h1 className="text-3xl font-semibold">{isLocked ? own.locked : own.pairTitle}</h1>
+    {wasPaired && <p className="text-lg text-ink-2">{own.pairAgain}</p>}
     {isLocked ? (
       <p className="text-lg">{own.lockedWhy}</p>
     ) : (
