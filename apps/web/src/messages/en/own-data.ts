@@ -19,7 +19,7 @@ export const ownData = {
   copies: 'Copies',
   folderHint: 'The directory is set on the server, with STEWARD_BACKUP_DIR',
   sameDisk:
-    'This directory is on the same disk as Steward’s data, so both would be lost together. Set STEWARD_BACKUP_DIR on the server to another disk or a share.',
+    'This directory is on the same disk as Steward’s data, so both would be lost together. Set STEWARD_BACKUP_DIR on the server to another disk or a share; docs/backup.md has the commands.',
   keepPassword:
     'Keep this password outside Steward, for example in a password manager. No backup can be restored without it, and Steward cannot show it again.',
   nightlyPassword: 'Password for nightly backups',
@@ -36,7 +36,7 @@ export const ownData = {
   downloadAction: 'Download backup',
   restore: 'Restore',
   restoreWhy:
-    'The restore asks for the password of the backup, and keeps the previous data beside the restored data. Devices of household boards have to be paired again.',
+    'The restore asks for the password of the backup, and keeps the previous data beside the restored data. Devices of household boards have to be paired again, and nightly backups use the password of that time.',
   source: 'File to restore',
   'source-nightly': 'Newest nightly copy',
   'source-download': 'Downloaded file',

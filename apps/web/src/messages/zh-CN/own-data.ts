@@ -19,7 +19,7 @@ export const ownData = {
   copies: '备份文件',
   folderHint: '该目录在服务器上通过 STEWARD_BACKUP_DIR 设置',
   sameDisk:
-    '该目录与 Steward 的数据位于同一磁盘，两者会一起丢失。请在服务器上将 STEWARD_BACKUP_DIR 设为其他磁盘或共享目录。',
+    '该目录与 Steward 的数据位于同一磁盘，两者会一起丢失。请在服务器上将 STEWARD_BACKUP_DIR 设为其他磁盘或共享目录，命令见 docs/backup.md。',
   keepPassword:
     '请将此密码保存在 Steward 之外，例如密码管理器中。没有密码将无法还原任何备份，Steward 也无法再次显示该密码。',
   nightlyPassword: '每夜备份的密码',
@@ -35,7 +35,8 @@ export const ownData = {
   downloadPassword: '备份密码',
   downloadAction: '下载备份',
   restore: '还原',
-  restoreWhy: '还原时需要输入备份密码，原有数据会保留在同一目录中。家庭看板设备需要重新配对。',
+  restoreWhy:
+    '还原时需要输入备份密码，原有数据会保留在同一目录中。家庭看板设备需要重新配对，每夜备份将恢复使用当时的密码。',
   source: '要还原的文件',
   'source-nightly': '最新的每夜备份',
   'source-download': '下载的文件',

@@ -23,7 +23,7 @@ export const power = {
   'check.self-off':
     '{{name}} is Steward’s own guest. This page stays down until you start the guest in PVE or with “{{command}}”.',
   'check.self-rollback':
-    '{{name}} is Steward’s own guest. Steward’s history, settings and audit log go back to {{moment}}, so this change will not be listed afterwards.',
+    '{{name}} is Steward’s own guest. Steward’s history, settings and audit log go back to {{moment}}, so this change will not be listed afterwards. Its nightly backups since then are lost too, unless they are kept outside this guest.',
   'check.self-refused':
     '{{name}} is Steward’s own guest. Steward would stop with it before the change is finished. Make this change in PVE.',
   'check.self-by-hand':

@@ -24,7 +24,7 @@ export const power = translationOf<typeof english>()({
   'check.self': '{{name}} 是 Steward 所在的客户机。本页面可能短暂无法访问，之后会自动恢复。',
   'check.self-off': '{{name}} 是 Steward 所在的客户机。在 PVE 中或用“{{command}}”启动它之前，本页面将无法访问。',
   'check.self-rollback':
-    '{{name}} 是 Steward 所在的客户机。Steward 的历史、设置和审计日志将回到 {{moment}}，之后也不会列出本次操作。',
+    '{{name}} 是 Steward 所在的客户机。Steward 的历史、设置和审计日志将回到 {{moment}}，之后也不会列出本次操作。此后的每夜备份若未存放在该客户机之外，也会丢失。',
   'check.self-refused': '{{name}} 是 Steward 所在的客户机。Steward 会在操作完成前随之停止。请在 PVE 中执行该操作。',
   'check.self-by-hand':
     '{{name}} 是 Steward 所在的客户机。Steward 会在操作完成前随之停止。请改在 {{node}} 的 Shell 中运行以下命令。',
