@@ -29,7 +29,7 @@ export const backupFailed = defineRule({
           subject: nodeSubject(key, 'vzdump'),
           began: task.endedAt ?? task.startedAt,
           // A job for several guests names none of them; its final message says more.
-          params: { node: task.node, about: task.subject === '' ? error : task.subject, error },
+          params: { node: task.node, about: task.subject || error, error, ...(task.subject && { context: 'guest' }) },
           evidence: [seen(tasks, task.id, task.exit)],
         },
       ]

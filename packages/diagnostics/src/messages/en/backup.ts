@@ -32,6 +32,7 @@ export const backup = {
   'guest-backup-old.cost': 'A restore loses all changes since then',
   'backup-failed.title': 'Backup failed',
   'backup-failed.says': 'Backup failed on {{node}}: {{about}}',
+  'backup-failed.says_guest': 'Backup of guest {{about}} failed on {{node}}',
   'backup-failed.detail': 'Newest backup task on {{node}}. PVE message: {{error}}',
   'backup-failed.cost': 'The latest valid backup is getting old',
   'backup-verification-failed.title': 'Backup verification failed',

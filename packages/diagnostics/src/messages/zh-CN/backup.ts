@@ -26,6 +26,7 @@ export const backup = {
   'guest-backup-old.cost': '还原会丢失此后的所有更改',
   'backup-failed.title': '备份失败',
   'backup-failed.says': '{{node}} 上备份失败：{{about}}',
+  'backup-failed.says_guest': '客户机 {{about}} 在 {{node}} 上备份失败',
   'backup-failed.detail': '{{node}} 上最近的备份任务。PVE 消息：{{error}}',
   'backup-failed.cost': '最近的有效备份会越来越旧',
   'backup-verification-failed.title': '备份验证失败',
