@@ -14,6 +14,25 @@ function holders(context: BrowserContext): () => Page[] {
   return () => [...open.values()].filter((page) => !page.isClosed())
 }
 
+/** Returns a check that one tab holds the stream, and that none had to take the lock by force after a silence. */
+async function watchHandOver(context: BrowserContext, held: () => Page[]): Promise<() => Promise<void>> {
+  await context.addInitScript(() => {
+    // An empty tab has no locks.
+    if (!('locks' in navigator)) return
+    const request = navigator.locks.request.bind(navigator.locks)
+    Object.assign(navigator.locks, {
+      request(name: string, options: LockOptions, hold: LockGrantedCallback<unknown>) {
+        if (options.steal) localStorage.setItem('lock-stolen', name)
+        return request(name, options, hold)
+      },
+    })
+  })
+  return async () => {
+    await expect.poll(() => held().length).toBe(1)
+    expect(await held()[0]?.evaluate(() => localStorage.getItem('lock-stolen'))).toBeNull()
+  }
+}
+
 test('eight tabs share one live stream, which another tab takes over when its own is closed or hangs', async ({
   context,
   page,
@@ -21,6 +40,7 @@ test('eight tabs share one live stream, which another tab takes over when its ow
   simulator,
 }) => {
   const held = holders(context)
+  const handedOver = await watchHandOver(context, held)
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   const guest = `${page.url()}/guests/105`
@@ -38,7 +58,7 @@ test('eight tabs share one live stream, which another tab takes over when its ow
   expect(held()).toEqual([first])
 
   await first?.close()
-  await expect.poll(() => held().length, { timeout: 1000, intervals: [50] }).toBe(1)
+  await handedOver()
   await show('running')
 
   const [second] = held()
@@ -55,6 +75,7 @@ test('eight tabs share one live stream, which another tab takes over when its ow
   await show('running')
   expect(held()).toHaveLength(1)
   expect(held()).not.toEqual([second])
+  expect(await held()[0]?.evaluate(() => localStorage.getItem('lock-stolen'))).not.toBeNull()
 })
 
 test('the stream ends for all tabs when one signs out, and no tab receives another account’s data', async ({
@@ -64,6 +85,7 @@ test('the stream ends for all tabs when one signs out, and no tab receives anoth
   signInByForm,
 }) => {
   const held = holders(context)
+  const handedOver = await watchHandOver(context, held)
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   const other = await context.newPage()
@@ -75,7 +97,7 @@ test('the stream ends for all tabs when one signs out, and no tab receives anoth
   for (const tab of context.pages()) await expect(tab.getByRole('button', { name: 'Account of mia@pve' })).toBeVisible()
   await expect(other.getByText('home-assistant')).toBeVisible()
   await expect(other.getByText('jellyfin')).toHaveCount(0)
-  await expect.poll(() => held().length, { timeout: 1000, intervals: [50] }).toBe(1)
+  await handedOver()
 
   await other.goto('/about')
   await third.getByRole('button', { name: 'Account of mia@pve' }).click()
