@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { compileCache } from './tools/compile-cache.ts'
@@ -22,13 +22,29 @@ const attacks = '**/*.attack.test.ts'
 const isolated = '**/*.isolated.test.ts'
 
 /** The longest begin first, or the whole waits for one of them at its end. */
-const longest = /(harness|golden|conformance|kill|exports)\.test\.ts$/
+const longest =
+  /\/(harness|golden|conformance|kill|exports|exports-lasting|install|repairs|outages|promises|many)\.test\.ts$/
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
     const sorted = await super.sort(files)
     return sorted.toSorted((a, b) => Number(longest.test(b.moduleId)) - Number(longest.test(a.moduleId)))
   }
 }
+
+/**
+ * Each project transforms its imports and starts its workers itself, so folders share one. The server and the simulator
+ * cannot: their two versions of the X.509 library fail in one process.
+ */
+const groups = {
+  server: ['apps/bff', 'apps/cli'],
+  packages: packages.map((name) => `packages/${name}`),
+  tools: ['tools'],
+  web: ['apps/web'],
+}
+/** `--project` takes the name of a folder. */
+const projects = process.argv.some((arg) => arg.startsWith('--project'))
+  ? Object.values(groups).flatMap((folders) => folders.map((folder) => ({ name: basename(folder), folders: [folder] })))
+  : Object.entries(groups).map(([name, folders]) => ({ name, folders }))
 
 export default defineConfig(({ mode }) => ({
   test: {
@@ -45,13 +61,12 @@ export default defineConfig(({ mode }) => ({
     // A process of its own for each file would take longer to start than most of them to run.
     isolate: false,
     projects: [
-      ...['apps/bff', 'apps/cli', 'apps/web', 'tools', ...packages.map((name) => `packages/${name}`)].map((root) => ({
+      ...projects.map(({ name, folders }) => ({
         extends: true as const,
         test: {
-          name: basename(root),
-          root,
-          ...(root === 'apps/web' && { setupFiles: [join(import.meta.dirname, root, 'src/test-setup.ts')] }),
-          include: mode === 'attack' ? [attacks] : ['**/*.test.ts', '**/*.test.tsx'],
+          name,
+          ...(name === 'web' && { setupFiles: ['apps/web/src/test-setup.ts'] }),
+          include: folders.map((folder) => `${folder}/${mode === 'attack' ? attacks : '**/*.test.{ts,tsx}'}`),
           exclude: [...configDefaults.exclude, isolated, ...(mode === 'attack' ? [] : [attacks])],
         },
       })),
