@@ -11,7 +11,7 @@ import type { AccessFilter } from '../access/visibility.ts'
 /** PVE's answer about a token is kept this long, also a refusal: a script in a loop must not cause a flood of 401s. */
 const answerLifeMs = 60_000
 const maxRemembered = 200
-/** New tokens a minute, so that guessing does not load PVE. */
+/** New tokens a minute for each cluster, so that guessing does not load its PVE. */
 const maxNewPerMinute = 20
 
 /**
@@ -28,7 +28,7 @@ type Remembered = { untilMs: number; access: AccessFilter | null; count: number 
 
 export function createScriptTokens(clock: Clock): ScriptTokens {
   const remembered = new Map<string, Remembered>()
-  let asked: number[] = []
+  const askedOf = new WeakMap<Cluster, number[]>()
 
   async function accessFor(cluster: Cluster, token: string): Promise<AccessFilter> {
     const key = createHash('sha256').update(`${cluster.record.id}\n${token}`).digest('hex')
@@ -41,9 +41,9 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     if (held?.access && isAway()) return held.access
     // A token that PVE has accepted before is not a guess.
     if (!held?.access) {
-      asked = asked.filter((at) => at > clock.monotonic() - 60_000)
+      const asked = (askedOf.get(cluster) ?? []).filter((at) => at > clock.monotonic() - 60_000)
       if (asked.length >= maxNewPerMinute) throw new TooManyAttempts('Too many different tokens in the last minute.')
-      asked.push(clock.monotonic())
+      askedOf.set(cluster, [...asked, clock.monotonic()])
     }
     if (remembered.size >= maxRemembered) {
       for (const [known, { access }] of remembered) if (access === null) remembered.delete(known)
