@@ -17,7 +17,9 @@ function askForKey({ file, problem, url, code }: KeyNotice) {
     `\n  Steward is at ${url}\n\n  ${describeKeyProblem(file, problem)} Until it is fixed, nothing is monitored.`,
   )
   console.log('  Put the right key there, and Steward continues with all its data. Or restore a backup.')
-  console.log(`  If the key is lost, open ${url} and enter this code to create a new one:\n\n      ${code}\n`)
+  console.log(
+    `  If the key is lost, open Steward in a browser and enter this code to create a new one:\n\n      ${code}\n`,
+  )
 }
 
 function greet({ steward, url }: Served) {
