@@ -33,6 +33,11 @@ test('reports a single node, and nodes that differ from each other', () => {
   expect(subjectsOf(nodeClockWrong, facts({ alder: 900, birch: -900 }))).toHaveLength(2)
 })
 
+test('does not say which clock is wrong if there is only one node', () => {
+  expect(findingsOf(nodeClockWrong, facts({ alder: 900 }))).toMatchObject([{ params: { context: 'either' } }])
+  expect(findingsOf(nodeClockWrong, facts({ alder: 900, birch: 0 }))[0]?.params).not.toHaveProperty('context')
+})
+
 test('handles a missing value', () => {
   expect(subjectsOf(nodeClockWrong, facts({ alder: Number.NaN }))).toEqual([])
   expect(subjectsOf(nodeClockWrong, facts({}))).toEqual([])

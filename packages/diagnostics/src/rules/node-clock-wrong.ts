@@ -32,7 +32,8 @@ export const nodeClockWrong = defineRule({
     }
     return wrong.map(({ name, part, ahead }) => ({
       subject: nodeSubject(name, 'clock'),
-      params: { clock: name, seconds: Math.round(Math.abs(ahead)) },
+      // With no other node to compare, either of the two clocks may be the wrong one.
+      params: { clock: name, seconds: Math.round(Math.abs(ahead)), ...(clocks.length === 1 && { context: 'either' }) },
       evidence: [seen(part, 'time', part.value.time), seen(part, 'asked at', part.value.askedAt)],
       explains: [{ kind: 'cluster' as const, id: 'clocks' }],
     }))

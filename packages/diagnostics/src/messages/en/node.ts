@@ -132,6 +132,8 @@ export const node = {
   'node-clock-drift.cost': 'Sign-ins fail, and HA can consider nodes failed',
   'node-clock-wrong.title': 'Wrong clock',
   'node-clock-wrong.says': '{{clock}}: clock is off by {{seconds}} s',
+  'node-clock-wrong.says_either': 'The clocks of {{clock}} and Steward differ by {{seconds}} s',
+  'node-clock-wrong.detail_either': 'One of the two is wrong. Check the time on {{clock}} and on Steward’s machine.',
   'node-clock-wrong.detail':
     'The clock of {{clock}} differs by {{seconds}} s. Nodes are compared with Steward’s clock and with each other.',
   'node-clock-wrong.cost': 'Sign-ins fail, certificates appear invalid, and backup jobs run at the wrong time',

@@ -120,6 +120,8 @@ export const node = translationOf<typeof english>()({
   'node-clock-drift.cost': '登录会失败，HA 可能误判节点故障',
   'node-clock-wrong.title': '时钟不准',
   'node-clock-wrong.says': '{{clock}} 的时钟偏差 {{seconds}} 秒',
+  'node-clock-wrong.says_either': '{{clock}} 与 Steward 的时钟相差 {{seconds}} 秒',
+  'node-clock-wrong.detail_either': '两者之一不准。请检查 {{clock}} 和 Steward 所在主机的时间。',
   'node-clock-wrong.detail': '{{clock}} 的时钟偏差 {{seconds}} 秒。节点时钟会与 Steward 及其他节点比较。',
   'node-clock-wrong.cost': '登录失败，证书显示无效，备份作业在错误的时间运行',
   'node-timezones-differ.title': '时区不一致',
