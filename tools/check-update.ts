@@ -1,3 +1,4 @@
+import { partialDeepStrictEqual } from 'node:assert'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -69,8 +70,8 @@ async function check() {
   await send('POST', '/api/session/sign-in', account)
   const now = await endOf(send)
   step('updated in the middle of changes', {
-    'boards are as before': (await read('/api/boards')) === boards,
-    'notification targets are as before': (await read('/api/notifications/targets')) === targets,
+    'boards are as before': keeps(await read('/api/boards'), boards),
+    'notification targets are as before': keeps(await read('/api/notifications/targets'), targets),
     'every change is there': runsBefore.every((id) => id in now),
     'none is still running': Object.values(now).every((state) => state !== 'running'),
   })
@@ -90,6 +91,17 @@ async function check() {
   })
   await third.steward.stop('SIGTERM')
   await simulator.stop('SIGTERM')
+}
+
+/** A later release may add fields to a reply, but must keep every value. */
+function keeps(reply: string, earlier = ''): boolean {
+  try {
+    partialDeepStrictEqual(JSON.parse(reply), JSON.parse(earlier))
+    return true
+  } catch (error) {
+    console.log(String(error))
+    return false
+  }
 }
 
 type Send = ReturnType<typeof createSend>
