@@ -57,10 +57,20 @@ describe.each(releases)('since release %s', (name) => {
     }
     const cookies = new Map<string, string>()
     const lost: string[] = []
-    const left = [...answers]
-    await play(
+    const recorded = new Map(answers.map((answer) => [answer.step, answer]))
+    const steps = answers.flatMap((answer) => {
+      if (answer.step.call !== 'GET /api/clusters/{cluster}') return [answer.step]
       // The recording began some seconds after the connection, when the version was known.
-      answers.map(({ step }) => (step.call === 'GET /api/clusters/{cluster}' ? { ...step, until: 'version' } : step)),
+      const step = { ...answer.step, until: answer.shape.fields?.['firstLook'] ? 'firstLook' : 'version' }
+      recorded.set(step, answer)
+      return [{ ...step, until: 'version' }, step]
+    })
+    // `firstLook` exists only during the first reading, which is slowed down until the field has been seen.
+    const slowDown = (ms: number) => simulator.event('latency', { ms, path: '/snapshot' })
+    let isSlow = steps.some(({ until }) => until === 'firstLook')
+    if (isSlow) await slowDown(3000)
+    await play(
+      steps,
       given,
       async (method, url, body) => {
         const response = await steward.app.inject({
@@ -70,10 +80,15 @@ describe.each(releases)('since release %s', (name) => {
           ...(body !== undefined && { payload: body as object }),
         })
         for (const cookie of response.cookies) cookies.set(cookie.name, cookie.value)
+        if (isSlow && url.endsWith('/nodes')) {
+          isSlow = false
+          await slowDown(0)
+        }
         return { status: response.statusCode, body: response.json() }
       },
-      ({ call, until }, { status, body }) => {
-        const former = left.shift()
+      (step, { status, body }) => {
+        const { call, until } = step
+        const former = recorded.get(step)
         if (!former) return
         if (status !== former.status) lost.push(`${call}: ${status} ${JSON.stringify(body)}`)
         else lost.push(...lostFrom(former.shape, shapeOf(body), until === undefined).map((what) => `${call} ${what}`))
