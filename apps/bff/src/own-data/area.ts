@@ -42,11 +42,6 @@ export async function createOwnData(deps: Deps) {
   const missingSecrets = () => lostSecrets(connectionOf(database))
   let input: OwnInput['ownData'] | null = null
   let isDiskFull = disk.isFull()
-  // These two keep a quiet server from querying its database at every check.
-  /** Lists of tasks that were checked, with Steward's VMID at that time. */
-  const checkedFor = new WeakMap<object, number | null>()
-  /** Secrets are only marked as lost before the server starts. */
-  let mayHaveLost = (await lostSetting.read()) !== null
 
   /** Steward's guest, if it is a container in a connected cluster. */
   function ownContainer(): number | null {
@@ -60,11 +55,11 @@ export async function createOwnData(deps: Deps) {
   async function checkTasks(cluster: Cluster) {
     const poller = cluster.sharedPoller()
     if (!poller?.facts().parts.some(({ part, readAt }) => part === 'tasks' && readAt !== null)) return
-    const { tasks } = poller.picture()
-    const ownVmid = findSelf(poller).vmid
-    if (checkedFor.get(tasks) === ownVmid) return
-    await rollbacks.checkTasks({ id: cluster.record.id, tasks: [...tasks.values()], ownVmid })
-    checkedFor.set(tasks, ownVmid)
+    await rollbacks.checkTasks({
+      id: cluster.record.id,
+      tasks: [...poller.picture().tasks.values()],
+      ownVmid: findSelf(poller).vmid,
+    })
   }
 
   return {
@@ -113,9 +108,7 @@ export async function createOwnData(deps: Deps) {
       if (isDiskFull) return
       for (const cluster of clusters()) await checkTasks(cluster)
       // A secret that is removed on purpose later must not count as lost again.
-      if (!mayHaveLost || missingSecrets().length > 0) return
-      await lostSetting.save(null)
-      mayHaveLost = false
+      if ((await lostSetting.read()) !== null && missingSecrets().length === 0) await lostSetting.save(null)
     },
   }
 }
