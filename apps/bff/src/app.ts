@@ -94,7 +94,7 @@ function choresOf(parts: Parts): Chore[] {
     { everyMs: 4 * second, quietMs, work: () => parts.ownData.check() },
     { everyMs: minute, work: () => parts.ownData.nightly.runIfDue() },
     { everyMs: minute, work: () => certificate?.look() },
-    { everyMs: 10 * minute, work: () => parts.ownData.removeLeftovers() },
+    { everyMs: 10 * minute, work: () => parts.ownData.removeAbandonedFolders() },
     { everyMs: 10 * minute, work: () => runs.secrets.sweep() },
     { everyMs: 10 * minute, work: () => runs.directConnections.prune() },
     { everyMs: 10 * minute, work: () => parts.releases.look() },

@@ -90,7 +90,7 @@ export async function createOwnData(deps: Deps) {
       return { rollback: rollback && { to: rollback.to }, hasLostSecrets: missingSecrets().length > 0 }
     },
     /** A backup command that was killed leaves its copy of the database. */
-    removeLeftovers: () => removeAbandonedFolders(dataDir),
+    removeAbandonedFolders: () => removeAbandonedFolders(dataDir),
     dismissLostSecrets: () => lostSetting.save(null),
     /** The same object as before while nothing has changed. */
     ruleInput(): OwnInput['ownData'] {
