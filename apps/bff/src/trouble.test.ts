@@ -127,15 +127,20 @@ describe('when PVE does not answer', () => {
   test('when the node that Steward reads from is cut off, the others are not reported as gone', async () => {
     const endpoints = simulator.nodes.map(({ name: node, host, port }) => ({ node, host, port }))
     await root.call('updateConnection', { params: { cluster }, body: { endpoints } })
+    const seen = new Set<string>()
+    const readStates = async () => {
+      const { rows } = await root.call('listNodes', { params: { cluster } })
+      for (const { name, state } of rows) seen.add(`${name} ${state}`)
+    }
+    // The first reading after the cut may already show it.
+    await readStates()
     await simulator.event('network-cut', { groups: [['alder'], ['birch', 'cedar']] })
-    const told = new Set<string>()
     await eventually(async () => {
       await pass(1)
-      const { rows } = await root.call('listNodes', { params: { cluster } })
-      for (const { name, state } of rows) told.add(`${name} ${state}`)
-      return rows.some(({ name, state }) => name === 'alder' && state === 'cut-off')
+      await readStates()
+      return seen.has('alder cut-off')
     }, 'alder to be cut off')
-    expect([...told].toSorted()).toEqual(['alder cut-off', 'alder online', 'birch online', 'cedar online'])
+    expect([...seen].toSorted()).toEqual(['alder cut-off', 'alder online', 'birch online', 'cedar online'])
   })
 
   test('a stopped statistics daemon is reported long before PVE says "unknown"', async () => {
