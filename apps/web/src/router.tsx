@@ -50,6 +50,7 @@ const clusterPlaces = new Set([
   'history',
   'health',
   'updates',
+  'backups',
 ])
 
 const cluster = createRoute({
@@ -105,20 +106,21 @@ const clusterPages = [
   overview,
   clusterPage('mine', () => import('./pages/guests/OwnGuestsPage.tsx'), 'OwnGuestsPage'),
   clusterPage('guests', () => import('./pages/guests/GuestsPage.tsx'), 'GuestsPage', search.guestsSearch),
-  clusterPage('guests/$vmid', () => import('./pages/guests/GuestPage.tsx'), 'GuestPage', search.guestSearch),
+  clusterPage('guests/$vmid/{-$tab}', () => import('./pages/guests/GuestPage.tsx'), 'GuestPage', search.guestSearch),
   clusterPage('guests/$vmid/console', () => import('./pages/console/ConsolePage.tsx'), 'GuestConsolePage'),
   clusterPage('nodes/$node/shell', () => import('./pages/console/ConsolePage.tsx'), 'NodeShellPage'),
   clusterPage('guests/templates', () => import('./pages/templates/TemplatesPage.tsx'), 'TemplatesPage'),
   clusterPage('nodes', () => import('./pages/nodes/NodesPage.tsx'), 'NodesPage', search.nodesSearch),
-  clusterPage('nodes/$node', () => import('./pages/nodes/NodePage.tsx'), 'NodePage', search.nodeSearch),
+  clusterPage('nodes/$node/{-$tab}', () => import('./pages/nodes/NodePage.tsx'), 'NodePage', search.nodeSearch),
   clusterPage('storage', () => import('./pages/storage/StoragesPage.tsx'), 'StoragesPage', search.storageSearch),
   clusterPage(
-    'storage/$node/$storage',
+    'storage/$node/$storage/{-$tab}',
     () => import('./pages/storage/StoragePage.tsx'),
     'StoragePage',
     search.storageContentSearch,
   ),
   clusterPage('cluster', () => import('./pages/cluster/ClusterPage.tsx'), 'ClusterPage'),
+  clusterPage('backups', () => import('./pages/backups/BackupsPage.tsx'), 'BackupsPage'),
   clusterPage('quorum', () => import('./pages/quorum/QuorumPage.tsx'), 'QuorumPage'),
   clusterPage('history', () => import('./pages/history/HistoryPage.tsx'), 'HistoryPage', search.historySearch),
   clusterPage(

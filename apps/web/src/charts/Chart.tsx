@@ -1,12 +1,26 @@
-import { lazy, type ReactNode, Suspense } from 'react'
-import type { Table } from './series.ts'
+import {
+  createContext,
+  type KeyboardEvent,
+  lazy,
+  type PointerEvent,
+  type ReactNode,
+  Suspense,
+  use,
+  useMemo,
+  useState,
+} from 'react'
+import { cx } from '../ui/index.ts'
+import { type ChartEvent, ChartMarks } from './ChartMarks.tsx'
+import { scaleTop } from './scale.ts'
+import { lastRead, nearestRow, type Table } from './series.ts'
 
 const Plot = lazy(() => import('./Plot.tsx').then((module) => ({ default: module.Plot })))
 
-export type ChartProps = {
+type Props = {
   name: string
   /** Keyboard instructions for screen readers. */
   help: string
+  /** An empty table draws the frame alone, so that nothing moves when the readings arrive. */
   table: Table
   /** One word for each line, when there is more than one. */
   lines?: readonly string[]
@@ -14,26 +28,120 @@ export type ChartProps = {
   formatTime: (time: number) => string
   /** The word for a moment without a reading. */
   notRead: string
-  /** The top of the scale; without it the largest value is. */
+  /** The limit, which is the top of the scale. Without it, a round value above the largest reading is. */
   max?: number | null
+  /** The values are bytes. */
+  isBinary?: boolean
+  /** Follows the value: "of 6 GiB". */
+  limit?: string
+  events?: readonly ChartEvent[]
+  /** Only one chart of a grid needs to name its events. */
+  namesEvents?: boolean
+  low?: boolean
 }
 
-export const chartBox = 'min-h-30 min-w-0'
+type Cursor = readonly [time: number | null, move: (time: number | null) => void]
+const CursorContext = createContext<Cursor | null>(null)
 
-/** Several measures of one thing, side by side as far as there is room. */
+/** Several measures of one thing in two columns, with one cursor for all. */
 export function ChartGrid({ children }: { children: ReactNode }) {
+  const [time, move] = useState<number | null>(null)
+  const cursor = useMemo(() => [time, move] as const, [time])
   return (
-    <div className="grid grid-cols-[repeat(auto-fit,minmax(min(15rem,100%),1fr))] items-end gap-x-8 gap-y-6">
-      {children}
-    </div>
+    <CursorContext value={cursor}>
+      <div className="grid grid-cols-2 items-end gap-x-9 gap-y-4.5 max-sm:gap-x-5">{children}</div>
+    </CursorContext>
   )
 }
 
-/** One measure over time. The drawing library comes only when a chart is shown. */
-export function Chart(props: ChartProps) {
+/** One measure over time. The drawing library is loaded when a chart is shown. */
+export function Chart(props: Props) {
+  const { name, help, table, lines = [], format, formatTime, notRead, max, isBinary = false, limit } = props
+  const ownCursor = useState<number | null>(null)
+  const [cursor, move] = use(CursorContext) ?? ownCursor
+  const top = useMemo(() => max || scaleTop(table, isBinary), [max, table, isBinary])
+  const { times, values } = table
+  const [from = 0] = times
+  const to = times.at(-1) ?? 0
+  const row = cursor === null ? lastRead(table) : nearestRow(table, cursor)
+  const time = cursor === null || row === null ? undefined : times[row]
+  const value = (line: number) => {
+    if (row === null) return '\u00a0'
+    const found = values[line]?.[row] ?? null
+    return found === null ? notRead : format(found)
+  }
+  const point = ({ currentTarget, clientX }: PointerEvent) => {
+    const { left, width } = currentTarget.getBoundingClientRect()
+    move(from + ((clientX - left) / width) * (to - from))
+  }
+  const walk = (event: KeyboardEvent) => {
+    const next = times[stepped(event.key, row, times.length) ?? -1]
+    if (next === undefined) return
+    event.preventDefault()
+    move(next)
+  }
   return (
-    <Suspense fallback={<figure className={chartBox} aria-busy="true" />}>
-      <Plot {...props} />
-    </Suspense>
+    <figure className="min-w-0 text-sm tabular-nums">
+      <figcaption className="flex items-baseline justify-between gap-x-3 whitespace-nowrap">
+        <span className="truncate text-ink-2">{name}</span>
+        <span className="flex items-baseline gap-x-3 text-ink-3" aria-live={cursor === null ? 'off' : 'polite'}>
+          {time !== undefined && <time className="max-sm:sr-only">{formatTime(time)}</time>}
+          {(lines.length === 0 ? [null] : lines).map((word, line) => (
+            <span key={word}>
+              {word !== null && (
+                <span className="max-sm:sr-only">
+                  <i
+                    className={cx(
+                      'me-1.25 inline-block w-3.5 border-t border-ink-2 align-[0.25em]',
+                      line > 0 && 'border-dashed',
+                    )}
+                  />
+                  {word}{' '}
+                </span>
+              )}
+              <span
+                className={cx(
+                  'leading-6 text-ink',
+                  word === null ? 'text-xl tracking-snug max-sm:text-lg' : 'max-sm:text-2xs lg:text-lg',
+                )}
+              >
+                {value(line)}
+              </span>
+              {limit !== undefined && <span className="max-sm:hidden"> {limit}</span>}
+            </span>
+          ))}
+        </span>
+      </figcaption>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex, jsx-a11y/no-static-element-interactions -- the readings can be walked through by keyboard */}
+      <div
+        className={cx(
+          'relative ms-13.5 mt-3.5 mb-5.5 touch-pan-y border-b border-line-2',
+          props.low ? 'h-19' : 'h-27 max-sm:h-18',
+        )}
+        tabIndex={0}
+        role="application"
+        aria-label={help}
+        onKeyDown={walk}
+        onBlur={() => move(null)}
+        onPointerDown={point}
+        onPointerMove={point}
+        onPointerLeave={() => move(null)}
+      >
+        {times.length > 0 && (
+          <Suspense>
+            <Plot table={table} top={top} />
+          </Suspense>
+        )}
+        <ChartMarks {...props} from={from} to={to} top={times.length === 0 && !max ? null : top} cursor={time} />
+      </div>
+    </figure>
   )
+}
+
+function stepped(key: string, from: number | null, count: number): number | null {
+  const step = { ArrowLeft: -1, ArrowRight: 1, PageUp: -10, PageDown: 10 }[key]
+  if (key === 'Home') return 0
+  if (key === 'End') return count - 1
+  if (step === undefined || count === 0) return null
+  return Math.max(0, Math.min(count - 1, (from ?? count - 1) + step))
 }

@@ -1,6 +1,6 @@
 export const spans = ['hour', 'day', 'week', 'month', 'year'] as const
 export type Span = (typeof spans)[number]
-export const toSpan = (text: string | undefined): Span => spans.find((span) => span === text) ?? 'hour'
+export const toSpan = (text: string | undefined): Span => spans.find((span) => span === text) ?? 'day'
 
 /** One reading as PVE keeps it: an absent key is a gap. */
 export type Reading = Readonly<Partial<Record<string, number>>> & { readonly time: number }
@@ -75,4 +75,16 @@ export function gapsOf({ times, values }: Table): { from: number; to: number }[]
   const end = times.at(-1)
   if (from !== null && end !== undefined) gaps.push({ from, to: end })
   return gaps
+}
+
+/** The newest reading; the last row itself is often not complete yet. */
+export function lastRead({ times, values }: Table): number | null {
+  for (let index = times.length - 1; index >= Math.max(0, times.length - 3); index -= 1)
+    if (values.some((column) => column[index] !== null)) return index
+  return times.length === 0 ? null : times.length - 1
+}
+
+export function nearestRow({ times }: Table, time: number): number | null {
+  const distances = times.map((other) => Math.abs(other - time))
+  return times.length === 0 ? null : distances.indexOf(Math.min(...distances))
 }

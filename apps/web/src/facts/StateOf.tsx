@@ -2,8 +2,9 @@ import { useNow } from '../api/index.ts'
 import { formatDuration } from '../format/index.ts'
 import { useSpeech, useT } from '../messages/index.ts'
 import { Quote, State } from '../ui/index.ts'
-import { guestState, type StateWords } from './guest-state.ts'
+import type { StateWords } from './guest-state.ts'
 import { nodeState } from './node-state.ts'
+import { useGuestState } from './shutdown.ts'
 import { taskState } from './task-state.ts'
 import type { GuestRow, NodeRow, TaskRow } from '@steward/contracts'
 
@@ -22,7 +23,7 @@ function Words({ words, withReason }: { words: StateWords; withReason: boolean }
 }
 
 export function GuestStateText({ guest, withReason = false }: { guest: GuestRow; withReason?: boolean }) {
-  return <Words words={guestState(guest, useT())} withReason={withReason} />
+  return <Words words={useGuestState(guest)} withReason={withReason} />
 }
 
 export function NodeStateText({ node, withReason = false }: { node: NodeRow; withReason?: boolean }) {

@@ -1,6 +1,5 @@
 import type { FindingRow, GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import { useMemo } from 'react'
-import { useNow } from '../api/index.ts'
+import { useAsTimeGoes } from '../api/index.ts'
 import { shownState, worstFirst } from './finding-words.ts'
 import { useFindings } from './use-facts.ts'
 
@@ -31,11 +30,21 @@ export function ownFindings(rows: readonly FindingRow[], now: number): OwnFindin
   }
 }
 
+/** Every row of a list asks, so all share one result. */
+const sorted = new WeakMap<readonly FindingRow[], { minute: number; findings: OwnFindings }>()
+
+function ownFindingsAt(rows: readonly FindingRow[], minute: number): OwnFindings {
+  const known = sorted.get(rows)
+  if (known?.minute === minute) return known.findings
+  const findings = ownFindings(rows, minute)
+  sorted.set(rows, { minute, findings })
+  return findings
+}
+
 /** A snooze ends on the minute. */
 export function useOwnFindings(): OwnFindings {
-  const { rows } = useFindings()
-  const minute = Math.floor(useNow() / 60) * 60
-  return useMemo(() => ownFindings(rows, minute), [rows, minute])
+  const minute = useAsTimeGoes((now) => Math.floor(now / 60) * 60)
+  return ownFindingsAt(useFindings().rows, minute)
 }
 
 /** How a figure is drawn: as grave as the worst finding about it. Notices colour nothing. */

@@ -16,7 +16,7 @@ export function AllowContent({ place: { node, storage, content } }: { place: Upl
       <Button wrap busy={here.run !== null && here.run.state === 'running'} onClick={() => setAsked(true)}>
         {title}
       </Button>
-      {here.run && <RunResult run={here.run} here={here} short />}
+      {here.run && <RunResult run={here.run} />}
       {asked && (
         <AskedPlan
           wanted={{ runbook: 'storage-content', input: { node, storage, content } }}

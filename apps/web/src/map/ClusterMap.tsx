@@ -191,7 +191,7 @@ function MapReadout({ shape, spot }: { shape: MapShape; spot: Spot | null }) {
     <div
       className={cx(
         'flex min-h-12 flex-wrap items-baseline gap-x-4 gap-y-0.5 pt-2.5 text-sm text-ink-2 max-md:min-h-18 max-md:content-start max-md:pb-2',
-        spot && 'sticky bottom-0 bg-ground max-md:bottom-14',
+        spot && 'sticky bottom-0 bg-ground max-lg:bottom-14',
       )}
     >
       <p className="max-w-[110ch]" aria-live="polite">

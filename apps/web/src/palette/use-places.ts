@@ -1,14 +1,13 @@
-import type { GuestRow } from '@steward/contracts'
 import { useMemo } from 'react'
-import { isAway, useCluster, useClusterId, useGuests, useNodes, useStorages } from '../facts/index.ts'
-import { type T, useT } from '../messages/index.ts'
+import { useCluster, useClusterId, useGuests, useNodes, useStorages } from '../facts/index.ts'
+import { useT } from '../messages/index.ts'
 import { paths, placesOf } from '../routes/index.ts'
-import { actionsFor, toSearch, useOffered } from '../runs/index.ts'
+import { useOffered } from '../runs/index.ts'
 import { useAdministers, useHasOwnGuests } from '../api/index.ts'
-import { cleanText, type IconName } from '../ui/index.ts'
+import { type IconName } from '../ui/index.ts'
 import type { Found } from './rank.ts'
 
-type Link = ReturnType<(typeof paths)[keyof typeof paths]>
+import type { LinkOptions as Link } from '@tanstack/react-router'
 export type Place = Found & { icon: IconName; about: string; link: Link }
 
 /** Everything that can be gone to from here. */
@@ -33,7 +32,9 @@ export function usePlaces(): Place[] {
       link,
     })
     const own = [
-      ...placesOf(cluster, hasOwnGuests).map(({ key, icon, link }) => page(key, t(`shell:${key}`), icon, link)),
+      ...placesOf(cluster, hasOwnGuests)
+        .flat()
+        .map(({ key, icon, link }) => page(key, t(`shell:${key}`), icon, link)),
       ...guests.map(({ id, name, node, tags, kind, address }): Place => ({
         key: `guest ${id}`,
         kind: 'guest',
@@ -43,7 +44,6 @@ export function usePlaces(): Place[] {
         about: `${id} · ${t('palette:guest', { kind: t(kind === 'qemu' ? 'facts:kindQemu' : 'facts:kindLxc'), node })}`,
         link: paths.guest(cluster, id),
       })),
-      ...guests.flatMap((guest) => powerPlaces(guest, { t, cluster, offered })),
     ]
     if (hasOwnGuests) return own
     return [
@@ -70,10 +70,20 @@ export function usePlaces(): Place[] {
       page('templates', t('templates:title'), 'box', paths.templates(cluster)),
       ...(offered.has('template-create')
         ? [
-            page('vm', t('guests:newVm'), 'plus', paths.askRun(cluster, { runbook: 'vm-create' })),
-            page('container', t('guests:newContainer'), 'plus', paths.askRun(cluster, { runbook: 'container-create' })),
-            page('template', t('guests:newTemplate'), 'plus', paths.askRun(cluster, { runbook: 'template-create' })),
-            page('import', t('guests:importDisk'), 'plus', paths.askRun(cluster, { runbook: 'disk-import' })),
+            page('vm', t('actions:create-vm'), 'plus', paths.askRun(cluster, { runbook: 'vm-create' })),
+            page(
+              'container',
+              t('actions:create-container'),
+              'plus',
+              paths.askRun(cluster, { runbook: 'container-create' }),
+            ),
+            page(
+              'template',
+              t('actions:create-template'),
+              'plus',
+              paths.askRun(cluster, { runbook: 'template-create' }),
+            ),
+            page('import', t('actions:create-import'), 'plus', paths.askRun(cluster, { runbook: 'disk-import' })),
           ]
         : []),
       page('settings', t('shell:settings'), 'more', paths.settings()),
@@ -120,30 +130,4 @@ export const useRemovedPlace = (typed: string): Place | null => {
     about: t('palette:removedWhy'),
     link: paths.guest(cluster, id),
   }
-}
-
-const inPalette = ['start', 'shutdown', 'reboot'] as const
-
-/** "Start web …": opens the plan, for what makes sense now. */
-function powerPlaces(
-  guest: GuestRow,
-  { t, cluster, offered }: { t: T; cluster: string; offered: ReadonlySet<string> },
-): Place[] {
-  if (guest.template || isAway(guest)) return []
-  const name = guest.name ?? guest.id
-  return actionsFor(guest, offered).flatMap((action): Place[] => {
-    const id = inPalette.find((known) => known === action.id)
-    if (id === undefined || action.disabledBecause(guest) !== null) return []
-    return [
-      {
-        key: `${id} ${guest.id}`,
-        kind: 'action',
-        name: t(`palette:${id}`, { name: cleanText(name, 63).plain }),
-        also: [guest.id],
-        icon: action.icon,
-        about: t('palette:action'),
-        link: paths.planRun(cluster, toSearch({ runbook: action.runbook, input: action.input(guest.vmid) })),
-      },
-    ]
-  })
 }

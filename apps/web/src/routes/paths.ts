@@ -1,27 +1,37 @@
 import type { VersionKind } from '@steward/contracts'
 import type { planSearch } from './search.ts'
+import type { GuestTab, NodeTab, StorageTab } from './tabs.ts'
 
 type PlanSearch = ReturnType<typeof planSearch>
 type AskSearch = { runbook: string; vmid?: string; from?: string; given?: Readonly<Record<string, string>> }
+
+/** The summary has the object's own address. */
+const segmentOf = (tab: string | undefined): string | undefined => (tab === 'summary' ? undefined : tab)
 
 /** Every address of the app. `<Link {...paths.guest(cluster, '106')}>` is checked where it is used. */
 export const paths = {
   overview: (cluster: string) => ({ to: '/c/$cluster', params: { cluster } }) as const,
   ownGuests: (cluster: string) => ({ to: '/c/$cluster/mine', params: { cluster } }) as const,
   guests: (cluster: string) => ({ to: '/c/$cluster/guests', params: { cluster } }) as const,
-  guest: (cluster: string, vmid: string) => ({ to: '/c/$cluster/guests/$vmid', params: { cluster, vmid } }) as const,
+  guest: (cluster: string, vmid: string, tab?: GuestTab) =>
+    ({ to: '/c/$cluster/guests/$vmid/{-$tab}', params: { cluster, vmid, tab: segmentOf(tab) } }) as const,
   console: (cluster: string, vmid: string) =>
     ({ to: '/c/$cluster/guests/$vmid/console', params: { cluster, vmid } }) as const,
   shell: (cluster: string, node: string) =>
     ({ to: '/c/$cluster/nodes/$node/shell', params: { cluster, node } }) as const,
   nodes: (cluster: string) => ({ to: '/c/$cluster/nodes', params: { cluster } }) as const,
-  node: (cluster: string, node: string) => ({ to: '/c/$cluster/nodes/$node', params: { cluster, node } }) as const,
+  node: (cluster: string, node: string, tab?: NodeTab) =>
+    ({ to: '/c/$cluster/nodes/$node/{-$tab}', params: { cluster, node, tab: segmentOf(tab) } }) as const,
   health: (cluster: string) => ({ to: '/c/$cluster/health', params: { cluster } }) as const,
   updates: (cluster: string) => ({ to: '/c/$cluster/updates', params: { cluster } }) as const,
   storages: (cluster: string) => ({ to: '/c/$cluster/storage', params: { cluster } }) as const,
-  storage: (cluster: string, node: string, storage: string) =>
-    ({ to: '/c/$cluster/storage/$node/$storage', params: { cluster, node, storage } }) as const,
+  storage: (cluster: string, node: string, storage: string, tab?: StorageTab) =>
+    ({
+      to: '/c/$cluster/storage/$node/$storage/{-$tab}',
+      params: { cluster, node, storage, tab: segmentOf(tab) },
+    }) as const,
   cluster: (cluster: string) => ({ to: '/c/$cluster/cluster', params: { cluster } }) as const,
+  backups: (cluster: string) => ({ to: '/c/$cluster/backups', params: { cluster } }) as const,
   quorum: (cluster: string) => ({ to: '/c/$cluster/quorum', params: { cluster } }) as const,
   history: (cluster: string) => ({ to: '/c/$cluster/history', params: { cluster } }) as const,
   /** Former settings. `id`: VMID, node or storage. */

@@ -18,7 +18,8 @@ export const nodesSearch = picked('q', 'state', 'sort')
 export const storageSearch = picked('q', 'state', 'node', 'kind', 'content', 'sort', 'group')
 export const storageContentSearch = picked('q', 'content', 'guest', 'sort', 'span', 'days')
 export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
-export const guestSearch = picked('tab', 'span', 'days')
+/** `edit`: the setting whose row is open. `do=diagnose` asks why the guest does not react. */
+export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do')
 export const nodeSearch = picked('tab', 'span', 'days')
 export const historySearch = picked('days')
 /** `older` and `newer`: what is compared; `all`: also settings that are the same. */

@@ -9,12 +9,13 @@ import { CheckText } from './CheckText.tsx'
 import { type CheckLine, groupChecks } from './group-checks.ts'
 import { manySearch, toSearch, type Wanted } from './wanted.ts'
 
-const marks = { ok: 'ok', warning: 'warn', block: 'critical' } as const
+const marks = { warning: 'warn', block: 'critical' } as const
 
 type Props = {
   checks: readonly RunCheck[]
   /** In a run of many: the guests that are in it. */
   able?: ReadonlySet<string>
+  small?: boolean
 }
 
 /** A manual step has not failed: its command is shown below. */
@@ -25,9 +26,9 @@ function wordOf({ leftOut, level, command, overridden }: CheckLine) {
 }
 
 /** The checks of a plan with their reasons, blocking ones first. */
-export function Checks({ checks, able }: Props) {
+export function Checks({ checks, able, small = false }: Props) {
   return (
-    <ul className="grid max-w-[74ch] gap-2 text-base">
+    <ul className={cx('grid max-w-[74ch]', small ? 'gap-1 text-sm' : 'gap-2 text-base')}>
       {groupChecks(checks, able).map((line) => (
         <Check key={line.key} line={line} />
       ))}
@@ -45,7 +46,13 @@ function Check({ line }: { line: CheckLine }) {
         level === 'ok' && 'text-ink-2',
       )}
     >
-      <Mark name={marks[level]} />
+      {level !== 'ok' ? (
+        <Mark name={marks[level]} />
+      ) : line.unchecked ? (
+        <Mark name="unknown" />
+      ) : (
+        <Icon name="check" size={14} />
+      )}
       <span>
         {level !== 'ok' && <b className="font-medium">{t(wordOf(line))} · </b>}
         <CheckText check={line} />
@@ -80,7 +87,7 @@ function Instead({ wanted, of }: { wanted: Wanted; of: readonly string[] }) {
           of.length > 0 && (act === 'rescue' || act === 'stop') ? manySearch(act, of.map(Number)) : toSearch(wanted),
         )}
       >
-        {t(`run:act-${act}`)}
+        {t(`actions:${act}`)}
         <Icon name="arrow" size={14} />
       </ButtonLink>
     </span>

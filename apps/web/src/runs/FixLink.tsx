@@ -2,7 +2,7 @@ import { useClusterId } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { ButtonLink, Icon, RunTexts } from '../ui/index.ts'
 import { paths } from '../routes/index.ts'
-import { fixFor } from './actions.ts'
+import { fixFor } from './fixes.ts'
 import { OfferLinks } from './OfferLinks.tsx'
 import { useOffered } from './use-runs.ts'
 import { toSearch } from './wanted.ts'
@@ -38,12 +38,12 @@ function Way(props: Props) {
   return (
     <div className="flex flex-wrap items-center gap-2">
       <ButtonLink {...paths.planRun(cluster, toSearch(wanted))} look={look}>
-        {t(`run:act-${wanted.act}`)}
+        {t(`actions:${wanted.act}`)}
         <Icon name="arrow" size={14} />
       </ButtonLink>
       {wanted.act === 'rescue' && (
         <ButtonLink {...paths.planRun(cluster, toSearch({ runbook: wanted.runbook, input: { vmid, after: 'start' } }))}>
-          {t('run:act-rescue-start')}
+          {t('actions:rescue-start')}
           <Icon name="arrow" size={14} />
         </ButtonLink>
       )}

@@ -1,46 +1,38 @@
-import { useRouter } from '@tanstack/react-router'
-import { useState } from 'react'
-import { useSession } from '../api/index.ts'
-import { useClusterId, useGuests } from '../facts/index.ts'
-import { useT } from '../messages/index.ts'
-import { paths } from '../routes/index.ts'
-import { RunTexts } from '../ui/index.ts'
-import { AskedPlan } from './AskedPlan.tsx'
-import { HangingShutdown } from './HangingShutdown.tsx'
+import { useNow, useSession } from '../api/index.ts'
+import { useClusterId, useOverdueShutdown } from '../facts/index.ts'
+import { formatDuration } from '../format/index.ts'
+import { useSpeech, useT } from '../messages/index.ts'
+import { Button, RunTexts, State } from '../ui/index.ts'
+import { confirmRun } from './run-host-state.ts'
 import { useOffered } from './use-runs.ts'
-import type { Wanted } from './wanted.ts'
 
 /** Offers to force a stop on the page of a hanging shutdown task. Hidden while the guest may still shut down. */
-export function ForceStop({ guest: id }: { guest: string }) {
-  const guest = useGuests().rows.find((row) => row.id === id)
+export function ForceStop({ guest }: { guest: string }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const task = useOverdueShutdown(guest)
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const offered = useOffered()
-  if (!guest || !signedIn || !offered.has('guest-rescue')) return null
+  if (!task || !signedIn || !offered.has('guest-rescue')) return null
+  const wanted = { runbook: 'guest-rescue', input: { vmid: Number(guest), after: 'off' } }
   return (
-    <RunTexts>
-      <Asking guest={guest} />
-    </RunTexts>
+    <div className="flex flex-wrap items-center gap-x-4 gap-y-2 py-4">
+      <Button look="primary" icon="stop" onClick={() => confirmRun(cluster, wanted, t('actions:rescue'))}>
+        {t('actions:rescue')}
+      </Button>
+      <RunTexts>
+        <Since time={task.startedAt} />
+      </RunTexts>
+    </div>
   )
 }
 
-function Asking({ guest }: Pick<Parameters<typeof HangingShutdown>[0], 'guest'>) {
-  const t = useT()
-  const cluster = useClusterId()
-  const router = useRouter()
-  const [asked, setAsked] = useState<Wanted | null>(null)
+function Since({ time }: { time: number }) {
+  const { t, locale } = useSpeech()
+  const now = useNow()
   return (
-    <>
-      <div className="pt-4 empty:hidden">
-        <HangingShutdown guest={guest} onAsk={setAsked} />
-      </div>
-      {asked && (
-        <AskedPlan
-          wanted={asked}
-          title={t('run:act-rescue')}
-          onClose={() => setAsked(null)}
-          onStarted={(run) => void router.navigate(paths.run(cluster, run))}
-        />
-      )}
-    </>
+    <State mark="warn" tone="warn" wrap>
+      {t('run:hanging', { time: formatDuration(now - time, locale, true) })}
+    </State>
   )
 }

@@ -16,10 +16,21 @@ import type { PlanView } from './use-plan.ts'
 const LaterFields = lazy(() => import('./LaterFields.tsx').then((module) => ({ default: module.LaterFields })))
 
 /** `mayWait`: it can be planned for later here, as it does not belong to the present moment. */
-type Props = { plan: RunPlan; view: PlanView; mayWait?: boolean; children?: ReactNode }
+type Props = {
+  plan: RunPlan
+  view: PlanView
+  mayWait?: boolean
+  /** The button's text, where the plan's title does not say what happens. */
+  label?: string
+  /** The id of its form, so that Enter in a field outside starts it too. */
+  formId?: string
+  /** In a dialog the buttons have its whole width. */
+  stacked?: boolean
+  children?: ReactNode
+}
 
 /** The confirmation to type, and one button that is named after the action. */
-export function StartBar({ plan, view, mayWait = false, children }: Props) {
+export function StartBar({ plan, view, mayWait = false, label, formId, stacked = false, children }: Props) {
   const { t, locale } = useSpeech()
   const [typed, setTyped] = useState('')
   const [root, setRoot] = useState<RootGiven>(noRoot)
@@ -34,6 +45,7 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
     whyNot(plan, { typed, root, frozen: frozen !== null, signedIn }, t) ?? (problem ? t(`run:${problem}`) : null)
   return (
     <form
+      id={formId}
       className="grid max-w-160 gap-3"
       onSubmit={(event) => {
         event.preventDefault()
@@ -70,9 +82,9 @@ export function StartBar({ plan, view, mayWait = false, children }: Props) {
       ) : (
         <FormError error={view.startError} />
       )}
-      <div className="flex flex-wrap items-center gap-2">
+      <div className={stacked ? 'grid gap-2 *:[span]:grid' : 'flex flex-wrap items-center gap-2'}>
         <Button type="submit" look="primary" wrap busy={view.busy} off={off}>
-          {planned ? t('run:laterGo', { time: formatMoment(planned.from, locale) }) : sayRun(t, plan.title)}
+          {planned ? t('run:laterGo', { time: formatMoment(planned.from, locale) }) : (label ?? sayRun(t, plan.title))}
         </Button>
         {mayOverride && <Button onClick={() => view.override(mayOverride)}>{t('run:override')}</Button>}
         {mayWait && !plan.blocked && !isOverridden && (

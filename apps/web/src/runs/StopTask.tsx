@@ -36,12 +36,12 @@ function Stop({ task: { upid }, guest }: Props) {
   return (
     <>
       <Button size="small" icon="stop" busy={here.run?.state === 'running'} onClick={() => setAsked(true)}>
-        {t('run:act-stop')}
+        {t('actions:stop')}
       </Button>
       {asked && (
         <AskedPlan
           wanted={wanted}
-          title={t('run:act-stop')}
+          title={t('actions:stop')}
           onClose={() => setAsked(false)}
           onStarted={(id) => {
             setAsked(false)

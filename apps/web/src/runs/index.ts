@@ -1,5 +1,7 @@
-export { ActionBar } from './ActionBar.tsx'
-export { actionsFor } from './actions.ts'
+export { fixFor } from './fixes.ts'
+export { PlanSummary } from './PlanSummary.tsx'
+export { confirmRun, followRun } from './run-host-state.ts'
+export { RunHost } from './RunHost.tsx'
 export { AskedPlan } from './AskedPlan.tsx'
 export { Checks } from './Checks.tsx'
 export { ForceStop } from './ForceStop.tsx'
@@ -8,7 +10,6 @@ export { OfferLinks } from './OfferLinks.tsx'
 export { planKind } from './plan-kind.ts'
 export { Impact, PlanNotes } from './PlanNotes.tsx'
 export { FixLink } from './FixLink.tsx'
-export { RowActs } from './RowActs.tsx'
 export { RunResult } from './RunResult.tsx'
 export {
   changedSteps,
@@ -36,7 +37,7 @@ export { StepItem } from './StepItem.tsx'
 export { StopTask } from './StopTask.tsx'
 export { type PlanView, usePlan } from './use-plan.ts'
 export { useNeedsMe, useOffered, useRuns } from './use-runs.ts'
-export { isHarmless, useRunHere } from './use-run-here.ts'
+export { isHarmless, startIfHarmless, useRunHere } from './use-run-here.ts'
 export {
   manyAtMost,
   manySearch,

@@ -1,5 +1,5 @@
 import type { RunPlan, RunRow } from '@steward/contracts'
-import { useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
 import { api, invalidate, q, serverNow, toApiError, useIsBack, useSession, useSubmit } from '../api/index.ts'
 import { useClusterId } from '../facts/index.ts'
@@ -7,6 +7,7 @@ import { newKey, type Wanted } from './wanted.ts'
 
 /** The interval at which the plan is requested again while another run changes the same object. */
 const askAgainMs = 3000
+const typingMs = 300
 const justReadMs = 30_000
 
 /** Input that is needed for the start: a confirmation, and the sign-in of root@pam. */
@@ -20,8 +21,9 @@ type Given = {
  * The plan of a change, made again whenever it is opened, and the way to start exactly this plan. The key of a press
  * is kept while it is not known what became of it, so that pressing again makes no second run.
  */
-export function usePlan(wanted: Wanted, onStarted: (id: number) => void) {
+export function usePlan(latest: Wanted, onStarted: (id: number) => void) {
   const cluster = useClusterId()
+  const { wanted, isTyping } = useSettled(latest)
   const [override, setOverride] = useState<string[] | null>(null)
   const asked = override ? { ...wanted, override } : wanted
   const query = useQuery({
@@ -29,19 +31,23 @@ export function usePlan(wanted: Wanted, onStarted: (id: number) => void) {
     // The form that leads here has just read it, and a second reading would try a wrong password twice.
     staleTime: justReadMs,
     gcTime: 0,
+    placeholderData: keepPreviousData,
     retry: false,
     refetchInterval: ({ state }) => (state.data && state.data.busyWith !== null ? askAgainMs : false),
   })
   const plan = query.data
+  /** The plan on the screen is still that of an earlier input. */
+  const isOutdated = isTyping || query.isPlaceholderData
   const [read, setRead] = useState<string | null>(null)
-  if (plan && read === null) setRead(plan.hash)
+  if (isOutdated && read !== null) setRead(null)
+  if (plan && read === null && !isOutdated) setRead(plan.hash)
   /** A start in this time would be refused, if the plan that is still shown is outdated. */
   const [isAskedAgain, setAskedAgain] = useState(false)
   const key = useRef<string | null>(null)
   /** The first press with this key, and the last one. */
   const [pressed, setPressed] = useState({ first: 0, last: 0 })
   const submit = useSubmit(async (given: Given) => {
-    if (!plan) return
+    if (!plan || isOutdated) return
     const isFirst = key.current === null
     setPressed(({ first }) => ({ first: isFirst ? serverNow() : first, last: Date.now() }))
     key.current ??= newKey()
@@ -90,12 +96,27 @@ export function usePlan(wanted: Wanted, onStarted: (id: number) => void) {
       setRead(null)
     },
     start: (given: Given) => submit.run(given),
-    busy: submit.busy || isAskedAgain,
+    busy: submit.busy || isAskedAgain || isOutdated,
     startError: submit.error,
     /** Steward was away when it was pressed, is back, and knows of no such run. */
     nothingStarted: began === 'nothing',
   }
 }
+
+/** A plan reads from PVE, so it is not made for every key that is typed. */
+function useSettled(latest: Wanted): { wanted: Wanted; isTyping: boolean } {
+  const [wanted, setWanted] = useState(latest)
+  const text = JSON.stringify(latest)
+  const isTyping = text !== JSON.stringify(wanted)
+  useEffect(() => {
+    if (!isTyping) return undefined
+    const timer = setTimeout(setWanted, typingMs, latest)
+    return () => clearTimeout(timer)
+    // oxlint-disable-next-line react/exhaustive-deps -- the text stands for the input
+  }, [text, isTyping])
+  return { wanted, isTyping }
+}
+
 type Pressed = { plan: RunPlan | undefined; pressed: { first: number; last: number }; isAsked: boolean }
 
 /** Whether a press whose answer was lost has begun a run: its number, or that there is none. */

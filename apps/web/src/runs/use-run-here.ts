@@ -18,6 +18,15 @@ export const isHarmless = ({ blocked, busyWith, confirm, needsRoot, impact, chec
   (impact.downtime === 'none' || impact.downtime === 'maybe') &&
   checks.every(({ level, unchecked }) => level === 'ok' || unchecked)
 
+/** The id of the started run, or null if its plan has to be confirmed. */
+export async function startIfHarmless(cluster: string, { runbook, input }: Wanted): Promise<number | null> {
+  const plan = await api.planRun({ params: { cluster }, body: { runbook, input } })
+  if (!isHarmless(plan)) return null
+  const { id } = await api.startRun({ params: { cluster }, body: { runbook, input, hash: plan.hash, key: newKey() } })
+  await invalidate('listRuns')
+  return id
+}
+
 /**
  * Starts a run without leaving the page. Harmless runs start at once, all others open their plan. The run's own page
  * opens only if a user has to decide.
@@ -29,14 +38,9 @@ export function useRunHere() {
   const [mine, setMine] = useState<number | null>(null)
   const submit = useSubmit(async (wanted: Wanted) => {
     setMine(null)
-    const plan = await api.planRun({ params: { cluster }, body: wanted })
-    if (!isHarmless(plan)) {
-      await router.navigate(paths.planRun(cluster, toSearch(wanted)))
-      return
-    }
-    const { id } = await api.startRun({ params: { cluster }, body: { ...wanted, hash: plan.hash, key: newKey() } })
-    follow(id)
-    await invalidate('listRuns')
+    const id = await startIfHarmless(cluster, wanted)
+    if (id === null) await router.navigate(paths.planRun(cluster, toSearch(wanted)))
+    else follow(id)
   })
   const follow = (id: number) => setMine(id)
   const run: RunRow | null = rows.find(({ id }) => id === mine) ?? null
@@ -46,4 +50,3 @@ export function useRunHere() {
   }, [decides, router, cluster])
   return { press: submit.run, follow, busy: submit.busy, error: submit.error, run }
 }
-export type RunHere = ReturnType<typeof useRunHere>

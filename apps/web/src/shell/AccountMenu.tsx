@@ -3,7 +3,7 @@ import { leave, useSession, useSubmit, signInHere } from '../api/index.ts'
 import { errorWords, useCurrentClusterId } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { Popover, popoverItem, Quote } from '../ui/index.ts'
+import { Icon, Popover, popoverItem, Quote } from '../ui/index.ts'
 import { LanguageChoice, ThemeChoice } from './Appearance.tsx'
 
 export function AccountMenu() {
@@ -15,14 +15,21 @@ export function AccountMenu() {
   const session = state?.session
   if (!state || !session) return null
   const others = state.otherSessions
-  const initials = session.user.slice(0, 2).toUpperCase()
   return (
     <Popover
-      side="end"
-      className="relative grid size-7 cursor-pointer place-items-center rounded-full border border-line-2 text-2xs font-medium text-ink-2 after:absolute after:-inset-2"
-      // The accessible name contains the visible letters, for users of voice control.
-      label={`${initials}: ${t('shell:account', { user: session.user })}`}
-      trigger={initials}
+      side="start"
+      className="tap flex h-7 min-w-0 cursor-pointer items-center text-xs text-ink-2 hover:text-ink"
+      label={t('shell:account', { user: session.user })}
+      trigger={
+        <>
+          <span className="lg:hidden">
+            <Icon name="user" size={20} />
+          </span>
+          <span className="truncate max-lg:hidden">
+            <Quote text={session.user} max={80} />
+          </span>
+        </>
+      }
     >
       {(close) => (
         <>

@@ -2,10 +2,23 @@ import { Link } from '@tanstack/react-router'
 import { useCluster } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
-import { Icon, Mark, Popover, popoverItem, Quote } from '../ui/index.ts'
+import { Icon, Logo, Mark, Popover, popoverItem, Quote } from '../ui/index.ts'
 import { useAdministers, useSession } from '../api/index.ts'
 
-export function ClusterSwitch({ cluster }: { cluster: string }) {
+const look =
+  'flex h-9 min-w-0 flex-none items-center gap-2.5 pe-4 ps-gutter font-semibold max-lg:h-touch max-lg:shrink lg:ps-5'
+
+export function ClusterSwitch({ cluster }: { cluster: string | null }) {
+  if (cluster !== null) return <Switch cluster={cluster} />
+  return (
+    <Link to="/" className={look}>
+      <Logo />
+      Steward
+    </Link>
+  )
+}
+
+function Switch({ cluster }: { cluster: string }) {
   const t = useT()
   const session = useSession()
   const administers = useAdministers(cluster)
@@ -15,11 +28,12 @@ export function ClusterSwitch({ cluster }: { cluster: string }) {
   return (
     <Popover
       side="start"
-      className="tap flex h-5 min-w-0 cursor-pointer items-center gap-1 border-s border-line ps-3 text-ink-2"
+      className={`${look} cursor-pointer focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent`}
       label={t('shell:clusterSwitch', { name })}
       trigger={
         <>
-          <span className="min-w-0 truncate">
+          <Logo />
+          <span className="me-auto min-w-0 truncate">
             <Quote text={name} max={48} />
           </span>
           <Icon name="down" size={14} />

@@ -1,63 +1,91 @@
-import { Link } from '@tanstack/react-router'
-import { useHasOwnGuests } from '../api/index.ts'
+import type { ReactNode } from 'react'
 import { useT } from '../messages/index.ts'
-import { Icon, Popover, popoverItem } from '../ui/index.ts'
-import { RunsCount } from './RunsCount.tsx'
-import { placesOf } from '../routes/index.ts'
+import { loadPalette } from '../palette/index.ts'
+import type { PlaceKey } from '../routes/index.ts'
+import { cx, Icon, Popover, popoverItem } from '../ui/index.ts'
+import { PlaceCount } from './PlaceCount.tsx'
+import { PlaceLink } from './PlaceLink.tsx'
+import { useNavigation } from './use-navigation.ts'
 
-const place =
-  'relative grid h-14 cursor-pointer content-center justify-items-center gap-0.5 text-2xs text-ink-3 before:absolute before:-top-px before:h-0.5 before:w-8 aria-[current]:font-medium aria-[current]:text-ink aria-[current]:before:bg-ink'
+const placeLook =
+  'relative grid h-14.5 cursor-pointer content-center justify-items-center gap-0.5 text-2xs text-ink-3 before:absolute before:-top-px before:w-8'
+const currentLook = 'font-semibold text-ink before:border-t-2'
+const countLook = 'absolute top-1 left-1/2 ms-1.5'
 
-const first = new Set(['overview', 'guests', 'nodes', 'runs'])
+const inBar = new Set<PlaceKey>(['overview', 'findings', 'guests', 'mine', 'activity', 'runs'])
 
-/** On a phone the words of the bar move to the foot; the fifth place holds the rest. */
-export function FootBar({ cluster }: { cluster: string }) {
+type Props = {
+  cluster: string | null
+  onSearch: () => void
+  /** The first entry of More. */
+  first?: (close: () => void) => ReactNode
+}
+
+/** The navigation of phones and narrow windows. */
+export function FootBar({ cluster, onSearch, first }: Props) {
   const t = useT()
-  const hasOwnGuests = useHasOwnGuests(cluster)
-  const places = placesOf(cluster, hasOwnGuests)
-  const others = places.filter(({ key }) => !hasOwnGuests && !first.has(key))
+  const { groups, current } = useNavigation(cluster)
+  const places = groups.flat()
+  const others = places.filter(({ key }) => !inBar.has(key))
   return (
     // Its own height is kept free under the page.
-    <div className="h-17 md:hidden">
+    <div className="h-17 lg:hidden">
       <nav
+        data-foot-bar
         className="fixed inset-x-0 bottom-0 z-6 grid auto-cols-fr grid-flow-col border-t border-line-2 bg-ground pb-[env(safe-area-inset-bottom)]"
         aria-label={t('shell:main')}
       >
         {places
-          .filter((place) => !others.includes(place))
-          .map(({ key, icon, link, exact }) => (
-            <Link key={key} {...link} activeOptions={{ exact, includeSearch: false }} className={place}>
+          .filter(({ key }) => inBar.has(key))
+          .map(({ key, icon, link }) => (
+            <PlaceLink
+              key={key}
+              {...link}
+              isCurrent={key === current}
+              className={cx(placeLook, key === current && currentLook)}
+            >
               <Icon name={icon} size={20} />
               {t(`shell:${key}`)}
-              {key === 'runs' && (
-                <span className="absolute top-1 left-1/2 ms-2.5">
-                  <RunsCount />
+              <span className={countLook}>
+                <PlaceCount place={key} />
+              </span>
+            </PlaceLink>
+          ))}
+        {cluster !== null && (
+          <button type="button" className={placeLook} onPointerDown={() => void loadPalette()} onClick={onSearch}>
+            <Icon name="search" size={20} />
+            {t('shell:find')}
+          </button>
+        )}
+        <Popover
+          side="end"
+          className={cx(placeLook, others.some(({ key }) => key === current) && currentLook)}
+          label={t('more')}
+          trigger={
+            <>
+              <Icon name="menu" size={20} />
+              {t('more')}
+              {others.some(({ key }) => key === 'history') && (
+                <span className={countLook}>
+                  <PlaceCount place="history" />
                 </span>
               )}
-            </Link>
-          ))}
-        {others.length > 0 && (
-          <Popover
-            side="end"
-            className={place}
-            label={t('more')}
-            trigger={
-              <>
-                <Icon name="more" size={20} />
-                {t('more')}
-              </>
-            }
-          >
-            {(close) =>
-              others.map(({ key, icon, link }) => (
-                <Link key={key} {...link} className={popoverItem} onClick={close}>
-                  <Icon name={icon} size={16} />
-                  {t(`shell:${key}`)}
-                </Link>
-              ))
-            }
-          </Popover>
-        )}
+            </>
+          }
+        >
+          {(close) => (
+            <>
+              {first?.(close)}
+              {others.map(({ key, icon, link }) => (
+                <PlaceLink key={key} {...link} isCurrent={key === current} className={popoverItem} onClick={close}>
+                  <Icon name={icon} />
+                  <span className="me-auto">{t(`shell:${key}`)}</span>
+                  <PlaceCount place={key} />
+                </PlaceLink>
+              ))}
+            </>
+          )}
+        </Popover>
       </nav>
     </div>
   )

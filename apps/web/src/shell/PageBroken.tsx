@@ -4,7 +4,7 @@ import { useT } from '../messages/index.ts'
 import { ButtonLink, Failed, PageHead } from '../ui/index.ts'
 
 /** The margins of a page, also for errors that keep the app's frame from being drawn. */
-export const pageRoom = 'mx-auto max-w-368 px-gutter pt-8 pb-18 focus:shadow-none max-sm:pt-4 max-sm:pb-8 in-[main]:p-0'
+export const pageRoom = 'mx-auto max-w-368 px-gutter pt-8 pb-6 focus:shadow-none max-sm:pt-3.5 in-[main]:p-0'
 
 /** One broken page does not take the bar, the banner and the other pages with it. */
 export function PageBroken({ error, reset }: ErrorComponentProps) {

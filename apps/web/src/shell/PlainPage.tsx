@@ -3,8 +3,7 @@ import { Logo } from '../ui/index.ts'
 import { pageRoom } from './PageBroken.tsx'
 import { LanguageChoice, ThemeChoice } from './Appearance.tsx'
 
-/** The bar at the head of every page: the brand and where one is, at the end what belongs to the person. */
-export function Bar({ children, end }: { children: ReactNode; end: ReactNode }) {
+function Bar({ children, end }: { children: ReactNode; end: ReactNode }) {
   return (
     <header className="sticky top-0 z-5 flex h-13 items-center gap-6 border-b border-line bg-ground px-gutter max-lg:gap-4 max-sm:gap-3">
       {children}
@@ -13,7 +12,7 @@ export function Bar({ children, end }: { children: ReactNode; end: ReactNode }) 
   )
 }
 
-export const brandLook = 'tap flex items-center gap-2 font-semibold tracking-[-0.01em]'
+const brandLook = 'tap flex items-center gap-2 font-semibold tracking-[-0.01em]'
 
 /** The frame of pages before the sign-in: the brand, language and theme, no navigation. */
 export function PlainPage({ children }: { children: ReactNode }) {
@@ -34,7 +33,7 @@ export function PlainPage({ children }: { children: ReactNode }) {
           Steward
         </span>
       </Bar>
-      <main className={pageRoom} id="content" tabIndex={-1}>
+      <main className={pageRoom} id="content" tabIndex={-1} data-side-labels>
         {children}
       </main>
     </>

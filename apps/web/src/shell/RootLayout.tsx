@@ -40,8 +40,10 @@ function RouteAnnouncer() {
       const look = () => {
         const heading = document.querySelector('h1')
         if (!heading && tries++ < 60) return void requestAnimationFrame(look)
-        heading?.focus({ preventScroll: true })
-        setTitle(heading?.textContent ?? '')
+        // A tab keeps the focus, so that the next one is a single key away.
+        const tab = document.activeElement?.closest('[data-tabs] a')
+        if (!tab) heading?.focus({ preventScroll: true })
+        setTitle((tab ?? heading)?.textContent ?? '')
       }
       requestAnimationFrame(look)
     }

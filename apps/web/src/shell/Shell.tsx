@@ -1,16 +1,17 @@
 import { useQuery } from '@tanstack/react-query'
-import { Outlet, useParams } from '@tanstack/react-router'
+import { Outlet, useMatches, useParams } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect, useState } from 'react'
 import { lastKnown, noteInput, q, toApiError, useLiveStream, useSession, useSignInRequest } from '../api/index.ts'
 import { ClusterContext, currentCluster } from '../facts/index.ts'
 import { useT, withPageTexts } from '../messages/index.ts'
 import { loadPalette, Palette } from '../palette/index.ts'
+import { RunHost } from '../runs/index.ts'
 import { Banners } from './Banners.tsx'
 import { DemoStrip } from './DemoStrip.tsx'
 import { FootBar } from './FootBar.tsx'
 import { pageRoom } from './PageBroken.tsx'
 import { PullToRefresh } from './PullToRefresh.tsx'
-import { TopBar } from './TopBar.tsx'
+import { Rail } from './Rail.tsx'
 
 const loadSignInDialog = withPageTexts(async () => ({
   default: (await import('../pages/sign-in/index.ts')).SignInDialog,
@@ -30,6 +31,8 @@ export function Shell() {
   const t = useT()
   const session = useSession()
   const params = useParams({ strict: false })
+  // From the matches: the address changes before the next page is shown.
+  const isSettings = useMatches({ select: (matches) => /^\/(settings|about)/.test(matches.at(-1)?.fullPath ?? '') })
   const known = session?.clusters ?? []
   const asked = 'cluster' in params ? params.cluster : undefined
   const cluster = known.find(({ id }) => id === asked)?.id ?? currentCluster(known)
@@ -76,13 +79,18 @@ export function Shell() {
           {t('shell:skip')}
         </a>
         <PullToRefresh />
-        <TopBar cluster={cluster} onFind={() => setFinding(true)} />
-        {session?.demo && <DemoStrip demo={session.demo} />}
-        <Banners cluster={cluster} />
-        <main className={pageRoom} id="content" tabIndex={-1}>
-          <Outlet />
-        </main>
-        {cluster !== null && <FootBar cluster={cluster} />}
+        <div className="lg:grid lg:grid-cols-[var(--spacing-rail)_minmax(0,1fr)]">
+          <Rail cluster={cluster} onSearch={() => setFinding(true)} />
+          <div>
+            {session?.demo && <DemoStrip demo={session.demo} />}
+            <Banners cluster={cluster} />
+            <main className={pageRoom} id="content" tabIndex={-1} data-side-labels={isSettings || undefined}>
+              <Outlet />
+            </main>
+          </div>
+        </div>
+        <FootBar cluster={cluster} onSearch={() => setFinding(true)} />
+        <RunHost />
         {finding && cluster !== null && (
           <Suspense fallback={null}>
             <Palette onClose={() => setFinding(false)} />

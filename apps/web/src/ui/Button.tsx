@@ -25,11 +25,17 @@ const tall = 'min-h-control max-w-full py-1 text-start text-sm wrap-anywhere'
 const widths = { normal: 'px-3.25', field: 'px-3.25', small: 'px-2.25' }
 const squares = { normal: 'w-control', field: 'w-9 touch:w-touch', small: 'w-6.5' }
 
+/** On a phone the buttons of an object's head are tiles, with the icon above the word. */
+const tileOnPhone =
+  'max-sm:h-14.5 max-sm:flex-col max-sm:gap-0.75 max-sm:px-0 max-sm:text-center max-sm:text-[0.8125rem] max-sm:leading-tight max-sm:whitespace-normal'
+
 type Look = {
   look?: keyof typeof looks
   size?: keyof typeof sizes
   /** Says a whole sentence or a name that others chose: takes more than one line instead of widening the page. */
   wrap?: boolean
+  /** In the head of an object. */
+  tile?: boolean
 }
 type Shape = Look & { square?: boolean; blocked?: boolean }
 
@@ -40,12 +46,14 @@ export const buttonClass = ({
   square = false,
   blocked = false,
   wrap = false,
+  tile = false,
 }: Shape = {}) =>
   cx(
     'relative inline-flex items-center justify-center gap-1.75 rounded-md border font-medium transition-colors',
     blocked ? off : `cursor-pointer ${looks[look]}`,
     wrap ? tall : cx('whitespace-nowrap', sizes[size]),
     square ? squares[size] : look === 'quiet' ? 'px-2' : widths[size],
+    tile && tileOnPhone,
   )
 
 type Props = Look &
@@ -63,6 +71,7 @@ export function Button({
   look,
   size,
   wrap = false,
+  tile = false,
   icon,
   off,
   offBy,
@@ -78,7 +87,7 @@ export function Button({
     <button
       type="button"
       {...rest}
-      className={buttonClass({ ...(look && { look }), ...(size && { size }), wrap, blocked: isOff && !busy })}
+      className={buttonClass({ ...(look && { look }), ...(size && { size }), wrap, tile, blocked: isOff && !busy })}
       aria-disabled={blocked || undefined}
       aria-busy={busy || undefined}
       aria-describedby={off ? (offBy ?? reason) : undefined}
@@ -122,9 +131,9 @@ export function IconButton({ icon, label, look = 'quiet', size = 'normal', ...re
 
 type AnchorProps = Look & Omit<ComponentProps<'a'>, 'className'> & { icon?: IconName }
 
-function Anchor({ look = 'plain', size = 'normal', wrap = false, icon, children, ...rest }: AnchorProps) {
+function Anchor({ look = 'plain', size = 'normal', wrap = false, tile = false, icon, children, ...rest }: AnchorProps) {
   return (
-    <a {...rest} className={buttonClass({ look, size, wrap })}>
+    <a {...rest} className={buttonClass({ look, size, wrap, tile })}>
       {icon && <Icon name={icon} size={14} />}
       {children}
     </a>

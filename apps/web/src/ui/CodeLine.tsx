@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { useT } from '../messages/index.ts'
-import { Button } from './Button.tsx'
+import { Button, IconButton } from './Button.tsx'
 import { Quote } from './Quote.tsx'
 
 /** Longer than any call or command for people, and short enough to draw. */
@@ -19,7 +19,7 @@ function Lines({ mark, lines, copy }: { mark: string; lines: readonly string[]; 
         ))}
       </span>
       <span className="-my-1 font-sans">
-        <CopyButton text={copy} />
+        <CopyButton text={copy} short />
       </span>
     </div>
   )
@@ -27,6 +27,11 @@ function Lines({ mark, lines, copy }: { mark: string; lines: readonly string[]; 
 
 /** A command for a shell, to be read and copied. */
 export const CodeLine = ({ command }: { command: string }) => <Lines mark="$" lines={[command]} copy={command} />
+
+/** Several commands that are copied together. */
+export const CodeLines = ({ commands }: { commands: readonly string[] }) => (
+  <Lines mark="$" lines={commands} copy={commands.join('\n')} />
+)
 
 /** An address or a setting that has to be entered elsewhere. */
 export const AddressLine = ({ address }: { address: string }) => <Lines mark="" lines={[address]} copy={address} />
@@ -63,7 +68,8 @@ export function CodeBlock({ text, label }: { text: string; label: string }) {
   )
 }
 
-export function CopyButton({ text }: { text: string }) {
+/** `short`: only the icon, beside a value. */
+export function CopyButton({ text, short = false }: { text: string; short?: boolean }) {
   const t = useT()
   const [state, setState] = useState<'copy' | 'copied' | 'copyNot'>('copy')
   const copy = () => {
@@ -75,6 +81,8 @@ export function CopyButton({ text }: { text: string }) {
     )
     setTimeout(setState, 4000, 'copy')
   }
+  if (short && state !== 'copyNot')
+    return <IconButton size="small" icon={state === 'copied' ? 'check' : 'copy'} label={t(state)} onClick={copy} />
   return (
     <Button look="quiet" size="small" icon={state === 'copied' ? 'check' : 'copy'} onClick={copy}>
       <span aria-live="polite">{t(state)}</span>

@@ -6,7 +6,7 @@ export function Crumbs({ label, children }: { label: string; children: ReactNode
     <nav
       aria-label={label}
       data-crumbs
-      className="mb-3 flex flex-wrap items-center gap-1.5 text-sm text-ink-2 [&_a]:tap [&_a]:hover:underline"
+      className="mb-2 flex min-h-6.5 flex-wrap items-center gap-1.5 text-sm text-ink-3 [&_a]:tap [&_a]:hover:underline"
     >
       {children}
     </nav>

@@ -3,7 +3,9 @@ import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
 const places = {
-  centre: 'top-1/2 left-1/2 max-h-[calc(100dvh-2rem)] w-[min(30rem,calc(100vw-2rem))] -translate-1/2 rounded-lg',
+  /** On a phone at the foot, where the thumb is. */
+  centre:
+    'max-h-[calc(100dvh-2rem)] max-sm:inset-x-0 max-sm:bottom-0 max-sm:rounded-t-[0.875rem] max-sm:px-4 sm:top-1/2 sm:left-1/2 sm:w-120 sm:-translate-1/2 sm:rounded-lg',
   /** At the right edge, on a phone at the foot: the page beside it stays in sight. */
   edge: 'inset-y-0 right-0 w-[min(32rem,calc(100vw-2rem))] max-sm:inset-x-0 max-sm:top-auto max-sm:max-h-[85dvh] max-sm:w-full max-sm:rounded-t-lg',
 }
@@ -33,12 +35,12 @@ function Floating({
         <Base.Backdrop className={cx('fixed inset-0', hidesPage ? 'z-40 bg-ground' : 'z-21 bg-scrim')} />
         <Base.Popup
           className={cx(
-            'fixed grid content-start gap-4 overflow-y-auto bg-sheet p-6 shadow-pop forced-colors:border',
+            'fixed grid grid-cols-1 content-start gap-4 overflow-y-auto bg-sheet p-6 shadow-pop forced-colors:border',
             hidesPage ? 'z-40' : 'z-21',
             places[place],
           )}
         >
-          <Base.Title className="text-lg leading-snug font-semibold">{title}</Base.Title>
+          <Base.Title className="text-xl leading-snug font-medium wrap-anywhere">{title}</Base.Title>
           {lead !== undefined && (
             <Base.Description render={<div />} className="text-sm text-ink-2">
               {lead}

@@ -1,24 +1,33 @@
-import { lazy, type ReactNode, Suspense, useRef, useState } from 'react'
+import { lazy, Suspense, useRef, useState } from 'react'
 import { buttonClass } from './Button.tsx'
+import { cx } from './cx.ts'
 import { Icon, type IconName } from './Icon.tsx'
 
 export type MenuItem = {
   icon?: IconName
-  label: ReactNode
+  label: string
+  /** A few words beside the label. */
+  hint?: string | undefined
   /** Why it cannot be chosen now. Shown below its text. */
   off?: string | null
-  onChoose: () => void
-}
+} & ({ onChoose: () => void } | { items: readonly MenuItem[] })
+
+/** Parts with a label are columns. The others are below them. */
 export type MenuPart = { label?: string; items: readonly MenuItem[] }
 
 const load = () => import('./MenuPopup.tsx')
 const MenuPopup = lazy(() => load().then((module) => ({ default: module.MenuPopup })))
 
 type Props = {
-  /** The button's accessible name. It shows three dots. */
+  /** The button's accessible name. */
   label: string
+  /** The button's text. Without it, it shows three dots. */
+  text?: string
+  icon?: IconName
   size?: 'normal' | 'small'
-  look?: 'plain' | 'onInk'
+  look?: 'plain' | 'primary' | 'quiet' | 'onInk'
+  /** In the head of an object. */
+  tile?: boolean
   /** Called when the pointer or the focus reaches the button, to load data in advance. */
   onNear?: () => void
   /** Made when it opens, so that a long list does not make them for each row. */
@@ -26,28 +35,39 @@ type Props = {
 }
 
 /** The rarer actions, under a button. The code of the menu is fetched when the pointer comes near. */
-export function Menu({ label, size = 'normal', look = 'plain', onNear, parts }: Props) {
+export function Menu({ label, text, icon, size = 'normal', look, tile = false, onNear, parts }: Props) {
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)
   const near = () => {
     void load()
     onNear?.()
   }
+  const square = text === undefined
   return (
     <>
       <button
         ref={button}
         type="button"
-        className={buttonClass({ size, look, square: true })}
+        className={buttonClass({ size, look: look ?? (square ? 'quiet' : 'plain'), square, tile })}
         aria-label={label}
-        title={label}
+        title={square ? label : undefined}
         aria-haspopup="menu"
         aria-expanded={open}
         onPointerEnter={near}
         onFocus={near}
         onClick={() => setOpen(!open)}
       >
-        <Icon name="more" />
+        {square ? (
+          <Icon name={icon ?? 'more'} />
+        ) : (
+          <>
+            {icon && <Icon name={icon} size={14} />}
+            {text}
+            <span className={cx(tile && 'max-sm:order-first')}>
+              <Icon name="down" size={14} />
+            </span>
+          </>
+        )}
       </button>
       {open && (
         <Suspense fallback={null}>

@@ -6,43 +6,54 @@ import type { MenuItem, MenuPart } from './Menu.tsx'
 
 type Props = { anchor: RefObject<HTMLButtonElement | null>; parts: readonly MenuPart[]; onClose: () => void }
 
-/** More of them run off a small screen in one column. */
-const oneColumn = 12
+const popup =
+  'max-h-(--available-height) min-w-52 overflow-y-auto rounded-lg bg-sheet p-1.5 text-sm shadow-pop outline-0 forced-colors:border'
+const narrow = 'max-w-[min(20rem,calc(100vw-1rem))]'
 
 export function MenuPopup({ anchor, parts, onClose }: Props) {
-  const isLong = parts.some(({ items }) => items.length > oneColumn)
+  const filled = parts.filter(({ items }) => items.length > 0)
+  const columns = filled.filter(({ label }) => label !== undefined)
+  const isWide = columns.length > 1
   return (
     <Base.Root open onOpenChange={(next) => !next && onClose()}>
       <Base.Portal>
-        <Base.Positioner anchor={anchor} align="end" sideOffset={4} collisionPadding={8} className="z-22 outline-0">
+        <Base.Positioner
+          anchor={anchor}
+          align="end"
+          sideOffset={4}
+          collisionPadding={8}
+          // On a phone it may cover its button, so that all of it is in sight.
+          collisionAvoidance={{ side: isWide ? 'shift' : 'flip' }}
+          className="z-22 outline-0"
+        >
           <Base.Popup
             finalFocus={anchor}
-            className={cx(
-              'max-h-(--available-height) max-w-[min(20rem,calc(100vw-1rem))] min-w-52 overflow-y-auto rounded-lg bg-sheet p-1.25 text-sm shadow-pop outline-0 forced-colors:border',
-              isLong && 'sm:max-w-[min(34rem,calc(100vw-1rem))]',
-            )}
+            className={cx(popup, isWide ? 'max-w-[min(38rem,calc(100vw-1rem))] max-sm:w-screen' : narrow)}
           >
-            {parts
-              .filter(({ items }) => items.length > 0)
-              .map(({ label, items }, index) => (
+            <div className={cx(isWide && 'gap-1.5 sm:flex')}>
+              {columns.map(({ label, items }) => (
                 <Base.Group
-                  key={label ?? index}
-                  className={cx(
-                    index > 0 && 'mt-1 border-t border-line pt-1',
-                    items.length > oneColumn && 'sm:grid sm:grid-flow-col sm:gap-x-1',
-                  )}
-                  // Down the first column, then down the second, as the arrow keys go.
-                  {...(items.length > oneColumn && {
-                    style: { gridTemplateRows: `repeat(${Math.ceil(items.length / 2)}, auto)` },
-                  })}
+                  key={label}
+                  className={cx(isWide && 'grid content-start max-sm:grid-cols-2 sm:min-w-40 sm:flex-auto')}
                 >
-                  {label !== undefined && (
-                    <Base.GroupLabel className="px-2.5 pt-1 pb-0.5 text-xs text-ink-3">{label}</Base.GroupLabel>
+                  <Base.GroupLabel className="col-span-full px-2.5 pt-1.5 pb-0.5 text-xs text-ink-3">
+                    {label}
+                  </Base.GroupLabel>
+                  <Items items={items} />
+                </Base.Group>
+              ))}
+            </div>
+            {filled
+              .filter(({ label }) => label === undefined)
+              .map(({ items }, index) => (
+                <Base.Group
+                  key={items[0]?.label}
+                  className={cx(
+                    index + columns.length > 0 && 'mt-1.5 border-t border-line pt-1.5',
+                    isWide && 'grid grid-cols-2 sm:flex sm:flex-wrap sm:*:last:ms-auto',
                   )}
-                  {items.map((item, place) => (
-                    // oxlint-disable-next-line react/no-array-index-key -- the items of an open menu do not change places
-                    <Item key={place} {...item} />
-                  ))}
+                >
+                  <Items items={items} />
                 </Base.Group>
               ))}
           </Base.Popup>
@@ -52,22 +63,47 @@ export function MenuPopup({ anchor, parts, onClose }: Props) {
   )
 }
 
-function Item({ icon, label, off, onChoose }: MenuItem) {
-  const isOff = off !== undefined && off !== null
-  return (
-    <Base.Item
-      disabled={isOff}
-      onClick={onChoose}
-      className={cx(
-        'flex min-h-9 items-center gap-2 rounded-md px-2.5 py-1.25 outline-0 data-highlighted:bg-hover touch:min-h-touch forced-colors:data-highlighted:bg-[Highlight]',
-        isOff ? 'cursor-not-allowed text-ink-off' : 'cursor-pointer',
-      )}
-    >
+const Items = ({ items }: { items: readonly MenuItem[] }) =>
+  // oxlint-disable-next-line react/no-array-index-key -- the items of an open menu do not change places
+  items.map((item, place) => <Item key={place} item={item} />)
+
+function Item({ item }: { item: MenuItem }) {
+  const { icon, label, hint, off = null } = item
+  const look = cx(
+    'flex min-h-8 items-center gap-2 rounded-md px-2.5 py-1 outline-0 data-highlighted:bg-selected touch:min-h-touch forced-colors:data-highlighted:bg-[Highlight]',
+    off === null ? 'cursor-pointer' : 'cursor-not-allowed text-ink-off',
+  )
+  const note = off ?? hint
+  const content = (
+    <>
       {icon && <Icon name={icon} size={14} />}
-      <span className="min-w-0 wrap-anywhere">
+      <span className="flex min-w-0 flex-1 flex-wrap items-baseline justify-between gap-x-2.5 wrap-anywhere">
         {label}
-        {isOff && <small className="block text-xs text-ink-2">{off}</small>}
+        {note !== undefined && (
+          <small className={cx('text-xs', off === null ? 'text-ink-3' : 'text-ink-2')}> {note}</small>
+        )}
       </span>
-    </Base.Item>
+    </>
+  )
+  if ('onChoose' in item)
+    return (
+      <Base.Item disabled={off !== null} onClick={item.onChoose} className={look}>
+        {content}
+      </Base.Item>
+    )
+  return (
+    <Base.SubmenuRoot disabled={off !== null}>
+      <Base.SubmenuTrigger className={look}>
+        {content}
+        <Icon name="right" size={12} />
+      </Base.SubmenuTrigger>
+      <Base.Portal>
+        <Base.Positioner collisionPadding={8} className="z-22 outline-0">
+          <Base.Popup className={cx(popup, narrow)}>
+            <Items items={item.items} />
+          </Base.Popup>
+        </Base.Positioner>
+      </Base.Portal>
+    </Base.SubmenuRoot>
   )
 }

@@ -1,39 +1,50 @@
 import { type ReactNode, useId } from 'react'
 import { cx } from './cx.ts'
 
-type Props = { label: ReactNode; small?: ReactNode; heavy?: boolean; stacked?: boolean; children: ReactNode }
+type Props = {
+  label: ReactNode
+  small?: ReactNode
+  /** A link or a small control at the end of the label's line. */
+  action?: ReactNode
+  heavy?: boolean
+  /** Without the line above it, for sections whose rows have their own lines. */
+  bare?: boolean
+  children: ReactNode
+}
 
-/**
- * A section below a thin line, with its label in the margin. `stacked` puts the label above the content, for sections
- * that share the width. Directly below the level bar there is no line.
- */
-export function Section({ label, small, heavy = false, stacked = false, children }: Props) {
+/** A section below a thin line, with its label above the content. Directly below tabs or the level bar there is no line. */
+export function Section({ label, small, action, heavy = false, bare = false, children }: Props) {
   const id = useId()
   return (
     <section
       className={cx(
-        'grid content-start gap-x-6 gap-y-3 pt-4 pb-8 max-sm:pt-3 max-sm:pb-6',
-        !stacked && 'lg:grid-cols-[var(--spacing-label)_minmax(0,1fr)]',
+        'grid grid-cols-1 content-start gap-x-6 side-labels:grid-cols-[var(--spacing-label)_minmax(0,1fr)]',
+        bare ? 'pb-5.5' : cx('gap-y-1 pt-3 pb-7 max-sm:pb-6', heavy ? 'border-t-2 border-ink' : 'border-t border-line'),
         // All that it would show needs a sign-in.
         'has-[>div>[data-signed-out]:only-child]:hidden',
-        heavy ? 'border-t-2 border-ink' : 'border-t border-line',
         '[[data-level]+&]:border-t-0 [[data-level]+*>&:first-child]:border-t-0',
       )}
       aria-labelledby={id}
     >
-      <h2
-        className="flex items-baseline gap-3 pt-px text-sm leading-snug font-medium max-sm:justify-between max-sm:font-semibold lg:block"
-        id={id}
-      >
-        {label}
-        {small !== undefined && small !== null && (
-          <small className="block text-xs font-normal text-ink-3 max-sm:text-end lg:mt-0.5">{small}</small>
-        )}
-      </h2>
+      <div className="flex min-h-8 flex-wrap items-center gap-x-2.5 text-sm side-labels:block side-labels:pt-1.5">
+        <h2 className="leading-snug font-semibold" id={id}>
+          {label}
+          {small !== undefined && small !== null && (
+            <small className="ms-2.5 text-sm font-normal text-ink-3 side-labels:ms-0 side-labels:mt-0.5 side-labels:block side-labels:text-xs">
+              {' '}
+              {small}
+            </small>
+          )}
+        </h2>
+        {action !== undefined && <div className="ms-auto side-labels:ms-0">{action}</div>}
+      </div>
       <div className="min-w-0">{children}</div>
     </section>
   )
 }
+
+/** Sections in it have their labels in a column of their own, as on pages of settings. */
+export const SideLabels = ({ children }: { children: ReactNode }) => <div data-side-labels>{children}</div>
 
 const cards = {
   /** Something that is locked or forbidden. */

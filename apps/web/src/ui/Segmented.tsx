@@ -40,7 +40,7 @@ export function Segmented<V extends string>({ label, value, options, onChange }:
             'grid h-[calc(var(--spacing-control)-2px)] cursor-pointer place-items-center px-3 text-sm focus-visible:shadow-none focus-visible:inset-ring-2 focus-visible:inset-ring-accent',
             index > 0 && 'border-s border-line',
             option.value === value
-              ? 'bg-ink font-medium text-on-ink forced-colors:bg-[Highlight] forced-colors:text-[HighlightText] forced-colors:forced-color-adjust-none'
+              ? 'bg-selected font-medium text-ink forced-colors:bg-[Highlight] forced-colors:text-[HighlightText] forced-colors:forced-color-adjust-none'
               : 'text-ink-2 hover:bg-hover',
           )}
           aria-checked={option.value === value}

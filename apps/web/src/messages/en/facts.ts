@@ -1,4 +1,7 @@
 export const facts = {
+  guestShuttingDown: 'shutting down',
+  guestRebooting: 'rebooting',
+  guestHangs: 'shutdown hangs',
   'guest-running': 'running',
   'guest-stopped': 'stopped',
   'guest-paused': 'paused',

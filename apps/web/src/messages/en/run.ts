@@ -23,8 +23,6 @@ export const run = {
   saveFirst_other: 'Create a save point for {{count}} guests first',
   saveFirstLabel: 'before “{{title}}”',
   saveFirstDone: 'Save point:',
-  'act-remove-qdevice': 'Remove QDevice',
-  'act-put-back': 'Put back',
   savePointExpired: 'Expired {{time}}',
   savePointMissing: 'No snapshot:',
   savePointUnread: 'Could not be read:',

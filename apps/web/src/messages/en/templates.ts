@@ -40,8 +40,6 @@ export const templates = {
   unreadGuests_one: '{{count}} guest not read yet, there may be more clones',
   unreadGuests_other: '{{count}} guests not read yet, there may be more clones',
   convert: 'Convert a VM',
-  test: 'Test with a clone',
-  rebuild: 'Rebuild with the newest image',
   neededBy: 'Linked clones need it: {{names}}',
   all: 'All templates',
 } as const

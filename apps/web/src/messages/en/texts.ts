@@ -1,3 +1,4 @@
+import { actions } from './actions.ts'
 import { cluster } from './cluster.ts'
 import { common } from './common.ts'
 import { errors } from './errors.ts'
@@ -10,6 +11,7 @@ import { shell } from './shell.ts'
 export const en = {
   common,
   shell,
+  actions,
   facts,
   errors,
   overview,

@@ -2,6 +2,9 @@ import { translationOf } from '@steward/messages'
 import type { facts as english } from '../en/facts.ts'
 
 export const facts = translationOf<typeof english>()({
+  guestShuttingDown: '正在关机',
+  guestRebooting: '正在重启',
+  guestHangs: '关机卡住',
   'guest-running': '运行中',
   'guest-stopped': '已停止',
   'guest-paused': '已暂停',

@@ -22,8 +22,6 @@ export const run = translationOf<typeof english>()({
   saveFirst_other: '先为 {{count}} 台客户机创建还原点',
   saveFirstLabel: '“{{title}}”之前',
   saveFirstDone: '还原点：',
-  'act-remove-qdevice': '移除 QDevice',
-  'act-put-back': '还原',
   savePointExpired: '已于 {{time}} 过期',
   savePointMissing: '没有快照：',
   savePointUnread: '无法读取：',

@@ -38,8 +38,6 @@ export const templates = translationOf<typeof english>()({
   moreClones_other: '另有 {{count}} 个',
   unreadGuests_other: '{{count}} 台客户机尚未读取，可能还有其他克隆',
   convert: '转换虚拟机',
-  test: '用克隆测试',
-  rebuild: '用最新镜像重建',
   neededBy: '链接克隆依赖此模板：{{names}}',
   all: '全部模板',
 })

@@ -1,4 +1,5 @@
 import type { en } from '../en/texts.ts'
+import { actions } from './actions.ts'
 import { cluster } from './cluster.ts'
 import { common } from './common.ts'
 import { errors } from './errors.ts'
@@ -11,6 +12,7 @@ import { shell } from './shell.ts'
 export const zhCN = {
   common,
   shell,
+  actions,
   facts,
   errors,
   overview,

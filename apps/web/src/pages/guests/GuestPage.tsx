@@ -3,7 +3,8 @@ import { useHasOwnGuests } from '../../api/index.ts'
 import { FactsFrame, isAway, useClusterId, useOwnFindings } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { CopyButton, Empty, inSentence, PageHead, HelpTexts, RunTexts, Section, Unknown } from '../../ui/index.ts'
-import { ActionBar, RunsAtWork, useRuns } from '../../runs/index.ts'
+import { GuestActions } from '../../actions/index.ts'
+import { RunsAtWork, useRuns } from '../../runs/index.ts'
 import { NotesSection } from '../../notes/index.ts'
 import { PastSection } from '../../past/index.ts'
 import { OwnProblems } from '../findings/index.ts'
@@ -22,7 +23,6 @@ import { PendingSection } from './guest/PendingSection.tsx'
 import { SnapshotsSection } from './guest/SnapshotsSection.tsx'
 import { TasksSection } from './guest/TasksSection.tsx'
 import { useGuest, useGuestConfig } from './guest/use-guest.ts'
-import { ownActions } from './own-actions.ts'
 import { StuckSection } from './stuck/StuckSection.tsx'
 
 /** An active run that changes this guest. */
@@ -58,7 +58,7 @@ export function GuestPage() {
     <>
       <GuestHead guest={guest} />
       <RunTexts>
-        <ActionBar guest={guest} />
+        <GuestActions guest={guest} />
         <GuestRuns vmid={guest.id} />
       </RunTexts>
       <OwnProblems rows={findings.guest(guest)} />
@@ -101,7 +101,7 @@ function OwnGuest({ guest }: { guest: GuestRow }) {
     <>
       <GuestHead guest={guest} />
       <RunTexts>
-        <ActionBar guest={guest} only={ownActions} />
+        <GuestActions guest={guest} />
         <GuestRuns vmid={guest.id} />
       </RunTexts>
       <div className="pt-6">

@@ -1,49 +1,20 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
-import { useNavigate } from '@tanstack/react-router'
 import { type KeyboardEvent, useMemo } from 'react'
 import { countGuests, FactsFrame, useClusterId, useNodes, useOwnFindings } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Button, ButtonLink, DataTable, Empty, Menu, PageHead, RunTexts, Sums } from '../../ui/index.ts'
+import { Button, ButtonLink, DataTable, Empty, PageHead, RunTexts, Sums } from '../../ui/index.ts'
 import { useOffered } from '../../runs/index.ts'
+import { BulkBar, CreateMenu } from '../../actions/index.ts'
 import { useSession } from '../../api/index.ts'
 import { groupOf } from './arrange.ts'
 import { GroupHead, type GroupHeadProps } from './GroupHead.tsx'
-import { BulkBar } from './BulkBar.tsx'
 import { actsColumn, guestColumns, nameLinks, pickColumn, pickInputs } from './guest-columns.tsx'
 import { GuestSearch } from './GuestSearch.tsx'
 import { savePointGuests } from './save-point-guests.ts'
 import { type GuestView, useGuestView } from './use-guest-view.ts'
 import { type Picks, usePicks } from './use-picks.ts'
 import { formatCount } from '../../format/index.ts'
-
-/** The ways to a new guest, the usual ones first. */
-function NewGuest() {
-  const t = useT()
-  const cluster = useClusterId()
-  const navigate = useNavigate()
-  const ask = (runbook: string) => paths.askRun(cluster, { runbook })
-  const parts = () => [
-    {
-      items: [
-        { label: t('guests:importDisk'), onChoose: () => void navigate(ask('disk-import')) },
-        { label: t('guests:newTemplate'), onChoose: () => void navigate(ask('template-create')) },
-        { label: t('templates:title'), onChoose: () => void navigate(paths.templates(cluster)) },
-      ],
-    },
-  ]
-  return (
-    <span className="inline-flex flex-wrap gap-2">
-      <ButtonLink icon="plus" {...ask('vm-create')}>
-        {t('guests:newVm')}
-      </ButtonLink>
-      <ButtonLink icon="plus" {...ask('container-create')}>
-        {t('guests:newContainer')}
-      </ButtonLink>
-      <Menu label={t('guests:newMore')} parts={parts} />
-    </span>
-  )
-}
 
 function SavePointLink({ shown, picked }: { shown: readonly GuestRow[]; picked: readonly string[] }) {
   const t = useT()
@@ -75,7 +46,7 @@ export function GuestsPage() {
           signedIn && (offered.has('save-point') || offered.has('vm-create')) ? (
             <span className="inline-flex flex-wrap gap-2">
               {offered.has('save-point') && !isEmpty && <SavePointLink shown={rows} picked={picks.chosen} />}
-              {offered.has('vm-create') && <NewGuest />}
+              {offered.has('vm-create') && <CreateMenu look="primary" />}
             </span>
           ) : undefined
         }

@@ -4,9 +4,9 @@ import { useSession } from '../../api/index.ts'
 import { countGuests, FactsFrame, GuestStateText, useClusterId, useGuests } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { ActionBar, RunsNow } from '../../runs/index.ts'
+import { GuestActions } from '../../actions/index.ts'
+import { RunsNow } from '../../runs/index.ts'
 import { cleanText, CopyButton, Empty, Entries, Entry, PageHead, Quote, RunTexts, Section } from '../../ui/index.ts'
-import { ownQuickActions } from './own-actions.ts'
 
 /** For who uses guests and does not run the cluster: how they are, and what can be done with them. */
 export function OwnGuestsPage() {
@@ -50,7 +50,13 @@ export function OwnGuestsPage() {
 function OwnGuest({ guest }: { guest: GuestRow }) {
   const cluster = useClusterId()
   return (
-    <Entry aside={<ActionBar guest={guest} only={ownQuickActions} />}>
+    <Entry
+      aside={
+        <div className="max-sm:w-full">
+          <GuestActions guest={guest} />
+        </div>
+      }
+    >
       <p className="text-lg font-medium wrap-anywhere">
         <Link {...paths.guest(cluster, guest.id)}>
           <Quote text={guest.name ?? guest.id} max={63} />

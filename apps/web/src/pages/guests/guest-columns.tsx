@@ -6,7 +6,7 @@ import { GuestStateText, type OwnFindings, sayMemory, UpFor } from '../../facts/
 import { formatAge, formatPercent, percentFigure, sizeFigure } from '../../format/index.ts'
 import { type T, useSpeech } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { RowActs } from '../../runs/index.ts'
+import { GuestRowActions } from '../../actions/index.ts'
 import { Badge, cleanText, type Column, FigureText, Icon, Quote, Tag } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
 import type { Grouping } from './arrange.ts'
@@ -74,7 +74,7 @@ export const actsColumn = (t: T): Column<GuestRow> => ({
   onPhone: 'never',
   align: 'end',
   width: '11rem',
-  cell: (guest) => <RowActs guest={guest} />,
+  cell: (guest) => <GuestRowActions guest={guest} />,
 })
 
 type Around = { t: T; cluster: string; grouping: Grouping; findings: OwnFindings }

@@ -50,7 +50,7 @@ function Layers() {
         const own = open.filter(({ rows: [first] }) => first !== undefined && layerOf(first) === layer)
         const Lines = lines[layer]
         return (
-          <Section key={layer} label={t(`health:${layer}`)} stacked heavy>
+          <Section key={layer} label={t(`health:${layer}`)} heavy>
             <div className="grid gap-4">
               {findings.isLoading ? (
                 <State mark="unknown" tone="unknown">

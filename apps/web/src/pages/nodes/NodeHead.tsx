@@ -19,7 +19,6 @@ import {
   State,
 } from '../../ui/index.ts'
 import { VersionsLink } from '../../versions/index.ts'
-import { OpenInPve } from './OpenInPve.tsx'
 
 export function NodeHead({ node }: { node: NodeRow }) {
   const t = useT()
@@ -46,7 +45,6 @@ export function NodeHead({ node }: { node: NodeRow }) {
               </ButtonLink>
             )}
             <VersionsLink of="node" id={node.name} />
-            <OpenInPve node={node.name} id={`node/${node.name}`} />
           </span>
         }
       >
@@ -143,7 +141,7 @@ function Power({ node: { name: node, maintenance } }: { node: NodeRow }) {
           key={command}
           {...paths.planRun(cluster, toSearch({ runbook: 'node-power', input: { node, command } }))}
         >
-          {t(`run:node-${command}`)}
+          {t(`actions:node-${command}`)}
         </ButtonLink>
       ))}
       {rows.length > 1 &&
@@ -151,16 +149,16 @@ function Power({ node: { name: node, maintenance } }: { node: NodeRow }) {
           <ButtonLink
             {...paths.planRun(cluster, toSearch({ runbook: 'node-maintenance', input: { node, on: false } }))}
           >
-            {t('run:node-maintenance-end')}
+            {t('actions:node-maintenance-end')}
           </ButtonLink>
         ) : (
           <ButtonLink {...paths.planRun(cluster, toSearch({ runbook: 'node-empty', input: { node } }))}>
-            {t('run:node-empty')}
+            {t('actions:node-empty')}
           </ButtonLink>
         ))}
       {rows.length > 1 && (
         <ButtonLink {...paths.planRun(cluster, toSearch({ runbook: 'node-retire', input: { node } }))}>
-          {t('run:node-retire')}
+          {t('actions:node-retire')}
         </ButtonLink>
       )}
     </div>

@@ -1,2 +1,1 @@
 export { SpanPick, useChartTime } from './NodeCharts.tsx'
-export { OpenInPve } from './OpenInPve.tsx'

@@ -25,7 +25,7 @@ export function SaveFirst({ vmids, title, onSaved }: Props) {
   if (here.run)
     return (
       <p className="text-sm">
-        {t('run:saveFirstDone')} <RunResult run={here.run} here={here} short />
+        {t('run:saveFirstDone')} <RunResult run={here.run} />
       </p>
     )
   const label = t('run:saveFirstLabel', { title }).slice(0, longestLabel).toWellFormed()
@@ -37,7 +37,7 @@ export function SaveFirst({ vmids, title, onSaved }: Props) {
       {isAsked && (
         <PlanDialog
           wanted={{ runbook: 'save-point', input: { label, vmids } }}
-          title={t('run:act-save-point')}
+          title={t('actions:save-point')}
           onClose={() => setAsked(false)}
           onStarted={(id) => {
             setAsked(false)

@@ -18,12 +18,7 @@ function Task({ upid, parts }: { upid: string; parts: Upid }) {
   const cluster = useClusterId()
   const { task, isAway, running, endSeenAt } = useTask(upid, parts)
   return (
-    <Section
-      label={t('run:task')}
-      small={t(running ? 'run:taskSmall' : 'run:taskEnded', { node: parts.node })}
-      heavy
-      stacked
-    >
+    <Section label={t('run:task')} small={t(running ? 'run:taskSmall' : 'run:taskEnded', { node: parts.node })} heavy>
       <div className="grid content-start gap-2">
         {isAway ? (
           <Unknown why={t('run:taskAway')} />

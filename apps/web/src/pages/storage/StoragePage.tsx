@@ -32,7 +32,6 @@ import {
   toneText,
   Unknown,
 } from '../../ui/index.ts'
-import { OpenInPve } from '../nodes/index.ts'
 import { PastSection } from '../../past/index.ts'
 import { VersionsLink } from '../../versions/index.ts'
 import { OwnProblems } from '../findings/index.ts'
@@ -127,7 +126,6 @@ function Head({ row }: { row: StorageRow }) {
         aside={
           <span className="inline-flex flex-wrap gap-2">
             <VersionsLink of="storage" id={row.storage} />
-            <OpenInPve node={row.node} id={`storage/${row.node}/${row.storage}`} />
           </span>
         }
       >

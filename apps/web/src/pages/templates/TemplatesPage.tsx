@@ -1,12 +1,11 @@
 import type { TemplateRow } from '@steward/contracts'
-import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { toApiError, useSession } from '../../api/index.ts'
 import { FactsFrame, useClusterId } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { useOffered } from '../../runs/index.ts'
-import { ButtonLink, Crumbs, DataTable, Empty, PageHead, RunTexts, State } from '../../ui/index.ts'
+import { ButtonLink, DataTable, Empty, PageHead, RunTexts, State } from '../../ui/index.ts'
 import { useTemplates } from './use-templates.ts'
 import { templateColumns } from './template-columns.tsx'
 
@@ -25,9 +24,6 @@ export function TemplatesPage() {
   }
   return (
     <>
-      <Crumbs label={t('guests:title')}>
-        <Link {...paths.guests(cluster)}>{t('guests:title')}</Link>
-      </Crumbs>
       <PageHead
         title={t('templates:title')}
         lead={rows.length === 0 ? undefined : t('templates:lead')}
@@ -38,7 +34,7 @@ export function TemplatesPage() {
                 {t('templates:convert')}
               </ButtonLink>
               <ButtonLink look="primary" {...paths.askRun(cluster, { runbook: 'template-create' })}>
-                {t('guests:newTemplate')}
+                {t('actions:create-template')}
               </ButtonLink>
             </span>
           )

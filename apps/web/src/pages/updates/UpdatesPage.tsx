@@ -110,7 +110,7 @@ function Refresh({ found: { refresh } }: { found: Updates }) {
       >
         {t('updates:refresh')}
       </Button>
-      {here.run && <RunResult run={here.run} here={here} short />}
+      {here.run && <RunResult run={here.run} />}
       <FormError error={here.error} />
     </div>
   )

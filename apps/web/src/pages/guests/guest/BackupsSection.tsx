@@ -114,12 +114,12 @@ function Ways({ backup: { volid, node, storage, formerVmid }, guest }: { backup:
         {...paths.askRun(cluster, { runbook: 'backup-restore', given: { archive: volid, from } })}
         className="link tap"
       >
-        {t('run:act-restore-beside')}
+        {t('actions:restore-beside')}
       </Link>
       {/* A guest is only replaced by a backup with its own VMID. */}
       {!guest.template && formerVmid === undefined && (
         <Link {...paths.planRun(cluster, over)} className="link tap">
-          {t('run:act-restore-over')}
+          {t('actions:restore-over')}
         </Link>
       )}
     </span>

@@ -7,7 +7,6 @@ import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { Badge, ButtonLink, CopyButton, Crumbs, Icon, inSentence, PageHead, Quote, State } from '../../../ui/index.ts'
 import { VersionsLink } from '../../../versions/index.ts'
-import { OpenInPve } from '../../nodes/index.ts'
 
 export function GuestHead({ guest }: { guest: GuestRow }) {
   const t = useT()
@@ -48,7 +47,6 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
             {!hasOwnGuests && (
               <>
                 <VersionsLink of="guest" id={guest.id} />
-                <OpenInPve node={guest.node} id={`${guest.kind}/${guest.id}`} />
               </>
             )}
           </span>

@@ -82,7 +82,7 @@ function PartMenu({ guest, part, acts }: PartActsProps) {
         : paths.planRun(cluster, toSearch({ runbook, input: { vmid: guest.vmid, ...given } })),
     )
   }
-  const parts = () => [{ items: acts.map((act) => ({ label: t(`run:act-${act.id}`), onChoose: () => choose(act) })) }]
+  const parts = () => [{ items: acts.map((act) => ({ label: t(`actions:${act.id}`), onChoose: () => choose(act) })) }]
   return <Menu size="small" label={t('run:offWhy', { what: t('run:moreActions'), reason: part })} parts={parts} />
 }
 
@@ -113,7 +113,7 @@ function AddLink({ guest, what, runbook }: { guest: GuestRow; what: keyof typeof
   return (
     <p className="pt-3 max-md:pt-6">
       <ButtonLink size="small" icon="plus" {...paths.askRun(cluster, { runbook, vmid: guest.id })}>
-        {t(`run:act-${what}`)}
+        {t(`actions:${what}`)}
       </ButtonLink>
     </p>
   )

@@ -93,10 +93,10 @@ function Acts({ guest, name, hasMemory }: { guest: GuestRow; name: string; hasMe
     // With its memory the guest goes on by itself; without, it would be off.
     {
       runbook: 'guest-rollback',
-      word: t('run:act-rollback'),
+      word: t('actions:rollback'),
       more: hasMemory ? {} : { start: guest.state === 'running' },
     },
-    { runbook: 'guest-snapshot-delete', word: t('run:act-snapshot-delete'), more: {} },
+    { runbook: 'guest-snapshot-delete', word: t('actions:snapshot-delete'), more: {} },
   ].filter(({ runbook }) => offered.has(runbook))
   return (
     <span className="flex flex-wrap gap-x-3 max-sm:col-start-2 sm:ps-3">

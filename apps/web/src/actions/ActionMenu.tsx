@@ -1,0 +1,30 @@
+import type { ComponentProps } from 'react'
+import { loadRunTexts, useSpeech } from '../messages/index.ts'
+import { Menu, type MenuItem, type MenuPart } from '../ui/index.ts'
+import type { Action, Target } from './action.ts'
+import type { Perform } from './use-perform.ts'
+
+type Props = Omit<ComponentProps<typeof Menu>, 'parts' | 'onNear'> & {
+  actions: () => readonly Action[]
+  perform: Perform
+}
+
+const columns = ['power', 'backup', 'change'] as const
+
+/** The menu of an object, which is the same wherever it is opened. */
+export function ActionMenu({ actions, perform, ...menu }: Props) {
+  const { t, locale } = useSpeech()
+  const toItem = ({ label, target, off = null, hint }: Partial<Action> & { label: string; target: Target }): MenuItem =>
+    'choices' in target && off === null
+      ? { label, items: target.choices.map(toItem) }
+      : { label, hint, off, onChoose: () => perform({ label, target }) }
+  const parts = (): MenuPart[] => {
+    const groups = Map.groupBy(actions(), ({ group }) => group)
+    const itemsOf = (group: Action['group']) => (groups.get(group) ?? []).map(toItem)
+    return [
+      ...columns.map((group) => ({ label: t(`actions:group-${group}`), items: itemsOf(group) })),
+      { items: itemsOf('rare') },
+    ]
+  }
+  return <Menu {...menu} parts={parts} onNear={() => void loadRunTexts(locale)} />
+}

@@ -1,0 +1,29 @@
+import { useT } from '../messages/index.ts'
+import { ActionMenu } from './ActionMenu.tsx'
+import { createActions } from './other-actions.ts'
+import { useActionContext } from './use-action-context.ts'
+import { usePerform } from './use-perform.ts'
+
+/** All ways to a new guest. `short`: only the plus sign, for phones. */
+export function CreateMenu({
+  look = 'plain',
+  short = false,
+}: {
+  look?: 'plain' | 'primary' | 'quiet'
+  short?: boolean
+}) {
+  const t = useT()
+  const context = useActionContext()
+  const { perform } = usePerform()
+  const label = t('actions:create')
+  return (
+    <ActionMenu
+      label={label}
+      {...(!short && { text: label })}
+      icon="plus"
+      look={look}
+      actions={() => (context ? createActions(context) : [])}
+      perform={perform}
+    />
+  )
+}

@@ -1,0 +1,68 @@
+import type { GuestRow, NodeRow } from '@steward/contracts'
+import { useOverdueShutdown } from '../facts/index.ts'
+import { useT } from '../messages/index.ts'
+import { cleanText, cx } from '../ui/index.ts'
+import type { Action, ActionContext } from './action.ts'
+import { ActionButton } from './ActionButton.tsx'
+import { ActionMenu } from './ActionMenu.tsx'
+import { guestActions, plainName } from './guest-actions.ts'
+import { inHead } from './HeadActions.tsx'
+import { nodeActions } from './other-actions.ts'
+import { useActionContext } from './use-action-context.ts'
+import { usePerform } from './use-perform.ts'
+
+type Props = { name: string; list: (context: ActionContext) => Action[]; menuOnly?: boolean }
+
+const alwaysShown = new Set(['start', 'resume', 'clone'])
+
+function RowActions({ name, list, menuOnly = false }: Props) {
+  const t = useT()
+  const context = useActionContext()
+  const performer = usePerform()
+  if (!context) return <span className="inline-block size-6.5 align-middle" />
+  const actions = list(context)
+  const [first] = menuOnly ? [] : inHead(actions)
+  const isConsole = first?.id === 'console' || first?.id === 'shell'
+  return (
+    <span className="inline-flex items-center justify-end gap-1.5 align-middle max-sm:gap-4">
+      {first?.off === null && (isConsole || first.head === 'fix' || alwaysShown.has(first.id)) && (
+        <span
+          className={cx(
+            'flex',
+            isConsole && 'opacity-0 focus-within:opacity-100 in-[tr:hover]:opacity-100 touch:hidden',
+          )}
+        >
+          <ActionButton action={first} size="small" aria-label={`${first.label} ${name}`} {...performer} />
+        </span>
+      )}
+      <ActionMenu
+        size="small"
+        label={t('actions:moreOf', { name })}
+        actions={() => actions}
+        perform={performer.perform}
+      />
+    </span>
+  )
+}
+
+type GuestProps = {
+  guest: GuestRow
+  menuOnly?: boolean
+  /** Why it cannot be removed, where the list knows more than the guest's row. */
+  whyKept?: string | null
+}
+
+/** In a list: the one action that the guest's state calls for, and its menu. */
+export function GuestRowActions({ guest, menuOnly = false, whyKept = null }: GuestProps) {
+  // Draws the row again at the moment when Force stop is due.
+  useOverdueShutdown(guest.id)
+  const list = (context: ActionContext) =>
+    guestActions(guest, context).map((action) =>
+      action.id === 'delete' ? { ...action, off: action.off ?? whyKept } : action,
+    )
+  return <RowActions name={plainName(guest)} list={list} menuOnly={menuOnly} />
+}
+
+export const NodeRowActions = ({ node }: { node: NodeRow }) => (
+  <RowActions name={cleanText(node.name, 63).plain} list={(context) => nodeActions(node, context)} />
+)

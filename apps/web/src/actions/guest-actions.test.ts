@@ -1,0 +1,72 @@
+import type { FindingRow, GuestRow, NodeRow } from '@steward/contracts'
+import { guestRow } from '@steward/contracts/testing'
+import { expect, test } from 'vitest'
+import { isOverdue } from '../facts/index.ts'
+import type { ActionContext } from './action.ts'
+import { bulkActions, guestActions } from './guest-actions.ts'
+import { inHead } from './HeadActions.tsx'
+import { testContext } from './test-context.ts'
+
+const context = await testContext('en')
+const list = (guest: Partial<GuestRow>, more: Partial<ActionContext> = {}) =>
+  guestActions({ ...guestRow(101), state: 'running', kind: 'qemu', ...guest }, { ...context, ...more })
+const ids = (...given: Parameters<typeof list>) => list(...given).map(({ id }) => id)
+const head = (...given: Parameters<typeof list>) => inHead(list(...given)).map(({ id }) => id)
+const offOf = (id: string, ...given: Parameters<typeof list>) => list(...given).find((action) => action.id === id)?.off
+
+test('the head follows the state', () => {
+  expect(head({})).toEqual(['console', 'reboot', 'shutdown'])
+  expect(head({ state: 'stopped' })).toEqual(['start'])
+  expect(head({ state: 'paused' })).toEqual(['resume'])
+  expect(head({ state: 'stopped', lock: 'suspended' })).toEqual(['resume'])
+  expect(head({ state: 'stopped', template: true })).toEqual(['clone'])
+})
+
+test('a hanging shutdown offers Force stop instead of another shutdown', () => {
+  expect(head({}, { isShutdownOverdue: () => true })).toEqual(['rescue', 'console'])
+  expect(head({}, { findingsOf: () => [{ rule: 'shutdown-stuck' } as FindingRow] })).toEqual(['rescue', 'console'])
+})
+
+test('a forced stop is due after ten seconds of a shutdown, not while most guests still obey', () => {
+  expect([5, 11].map((now) => isOverdue({ startedAt: 0 } as never, now))).toEqual([false, true])
+})
+
+test('only a lock that was left over has Unlock in the head', () => {
+  expect(ids({ lock: 'backup' })).toContain('clear-lock')
+  expect(head({ lock: 'backup' })).not.toContain('clear-lock')
+  expect(head({ lock: 'backup' }, { findingsOf: () => [{ rule: 'lock-left-over' } as FindingRow] })[0]).toBe(
+    'clear-lock',
+  )
+})
+
+test('pointless actions are left out', () => {
+  expect(ids({})).not.toContain('start')
+  expect(ids({})).not.toContain('clear-lock')
+  expect(ids({ lock: 'suspended' })).not.toContain('clear-lock')
+  expect(ids({ kind: 'lxc' })).not.toContain('reset')
+  expect(ids({ state: 'stopped' })).not.toContain('shutdown')
+  expect(ids({ template: true, state: 'stopped' })).not.toContain('start')
+  expect(ids({}, { nodes: [{ name: 'pve', state: 'online' } as NodeRow] })).not.toContain('migrate')
+})
+
+test('forbidden actions stay, with the reason', () => {
+  expect(offOf('reboot', {}, { offered: new Set() })).toBe('no permission')
+  expect(offOf('reboot', {}, { isSignedIn: false })).toBe('sign in first')
+  expect(offOf('delete', {})).toBe('stop it first')
+  expect(offOf('delete', { state: 'stopped' })).toBeNull()
+})
+
+test('an unknown state rules out nothing but a second start', () => {
+  const unknown = { state: 'unknown', unknown: 'statistics-stalled', rawState: 'unknown' } as const
+  for (const id of ['start', 'shutdown', 'reboot', 'stop', 'reset']) expect(offOf(id, unknown), id).toBeNull()
+  expect(offOf('start', { ...unknown, rawState: 'running' })).toBe('state unknown, was running')
+})
+
+test('users who only see their own guests get the short list', () => {
+  expect(ids({}, { hasOwnGuests: true })).toEqual(['console', 'reboot', 'shutdown', 'snapshot', 'backup'])
+})
+
+test('the actions of several guests open one plan for all', () => {
+  const start = bulkActions([101, 102], context).find(({ id }) => id === 'start')
+  expect(start?.target).toMatchObject({ link: { search: { runbook: 'many', action: 'start', guests: '101.102' } } })
+})

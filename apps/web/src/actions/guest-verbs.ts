@@ -1,0 +1,242 @@
+import type { GuestRow } from '@steward/contracts'
+import { suggestSnapshotName } from '@steward/pve-format'
+import { type GuestTab, paths } from '../routes/index.ts'
+import { fixFor, manySearch, toSearch } from '../runs/index.ts'
+import type { ActionName } from '../messages/index.ts'
+import { cleanText, type IconName } from '../ui/index.ts'
+import type { Action, ActionContext, ActionGroup, Target } from './action.ts'
+
+type Of<Result> = (guest: GuestRow, context: ActionContext) => Result
+type OfMany = (vmids: readonly number[], context: ActionContext) => Target
+
+export type GuestVerb = {
+  id: ActionName
+  icon: IconName
+  group: ActionGroup
+  /** Absent if it only opens a page. */
+  runbook?: string
+  target: Of<Target>
+  /** The same for several guests. */
+  bulk?: OfMany
+  /** Whether it makes sense in the guest's state. */
+  fits?: Of<boolean>
+  off?: Of<string | null>
+  head?: Of<Action['head']>
+  /** Templates never run, so most verbs are not for them. */
+  templates?: 'too' | 'only'
+  /** Also for users who only see their own guests. */
+  forOwners?: true
+  /** It cuts the power. */
+  isAbrupt?: true
+}
+
+/** An unknown state rules out no action. */
+const isUnknown = ({ unknown, state }: GuestRow) => unknown !== null || state === 'unknown' || state === 'other'
+const isPaused = ({ state, lock }: GuestRow) => state === 'paused' || state === 'suspended' || lock === 'suspended'
+const mayBeOn = (guest: GuestRow) => isUnknown(guest) || guest.state !== 'stopped'
+const mayBeOff = (guest: GuestRow) => isUnknown(guest) || (guest.state === 'stopped' && !isPaused(guest))
+const isListening = (guest: GuestRow) => isUnknown(guest) || (mayBeOn(guest) && !isPaused(guest))
+const isVm = ({ kind }: GuestRow) => kind === 'qemu'
+const wasRunning = ({ unknown, rawState }: GuestRow) => unknown !== null && rawState === 'running'
+const hangs: Of<boolean> = (guest, { isShutdownOverdue, findingsOf }) =>
+  mayBeOn(guest) && (isShutdownOverdue(guest.id) || findingsOf(guest).some(({ rule }) => rule === 'shutdown-stuck'))
+const hasStaleLock: Of<boolean> = (guest, { findingsOf, offered }) =>
+  findingsOf(guest).some(({ fix, rule }) =>
+    [fix, rule].some((name) => fixFor(name ?? '', guest.vmid, offered)?.runbook === 'guest-clear-lock'),
+  )
+const usualUnlessHanging: Of<Action['head']> = (guest, context) => (hangs(guest, context) ? undefined : 'usual')
+
+const runOf = (runbook: string, { vmid }: GuestRow, more: object = {}) => ({ runbook, input: { vmid, ...more } })
+const many =
+  (action: Parameters<typeof manySearch>[0], word?: string): OfMany =>
+  (vmids, { cluster }) => ({ link: paths.planRun(cluster, manySearch(action, vmids, word)) })
+const formOfMany =
+  (runbook: string): OfMany =>
+  (vmids, { cluster }) => ({ link: paths.askRun(cluster, { runbook, vmid: vmids.join(',') }) })
+
+type Opens = Pick<GuestVerb, 'runbook' | 'target'>
+const power = (action: string, how: 'start' | 'confirm' = 'confirm'): Opens & { group: 'power' } => ({
+  group: 'power',
+  runbook: 'guest-power',
+  target: (guest) => {
+    const wanted = runOf('guest-power', guest, { action })
+    return how === 'start' ? { start: wanted } : { confirm: wanted }
+  },
+})
+const form = (runbook: string): Opens => ({
+  runbook,
+  target: ({ vmid }, context) => formOfMany(runbook)([vmid], context),
+})
+const tab = (name: GuestTab): Opens => ({ target: ({ id }, { cluster }) => ({ link: paths.guest(cluster, id, name) }) })
+
+const onlineNodes = ({ nodes }: ActionContext) =>
+  nodes.filter(({ state }) => state === 'online').map(({ name }) => name)
+const toNode = ({ t }: ActionContext, node: string) => t('actions:migrateToNode', { node: cleanText(node, 63).plain })
+
+/** All that can be done with guests, in the order of the menu. A verb for one disk or value belongs to its row instead. */
+export const guestVerbs: readonly GuestVerb[] = [
+  {
+    id: 'console',
+    icon: 'pc',
+    group: 'rare',
+    target: ({ id }, { cluster }) => ({ link: paths.console(cluster, id) }),
+    fits: ({ state }, { mayOpenConsole }) => mayOpenConsole && state === 'running',
+    head: () => 'usual',
+    forOwners: true,
+  },
+  {
+    id: 'rescue',
+    icon: 'stop',
+    group: 'power',
+    runbook: 'guest-rescue',
+    target: (guest) => ({ confirm: runOf('guest-rescue', guest, { after: 'off' }) }),
+    bulk: many('rescue'),
+    fits: hangs,
+    head: () => 'fix',
+    forOwners: true,
+  },
+  {
+    id: 'start',
+    icon: 'play',
+    ...power('start', 'start'),
+    bulk: many('start'),
+    fits: mayBeOff,
+    // A second start is no way to find out whether it runs.
+    off: (guest, { t }) => (wasRunning(guest) ? t('actions:off-was-running') : null),
+    head: (guest) => (wasRunning(guest) ? undefined : 'usual'),
+    forOwners: true,
+  },
+  { id: 'resume', icon: 'play', ...power('resume', 'start'), fits: isPaused, head: () => 'usual', forOwners: true },
+  {
+    id: 'reboot',
+    icon: 'restart',
+    ...power('reboot'),
+    bulk: many('reboot'),
+    fits: isListening,
+    head: usualUnlessHanging,
+    forOwners: true,
+  },
+  {
+    id: 'shutdown',
+    icon: 'power',
+    ...power('shutdown'),
+    bulk: many('shutdown'),
+    fits: isListening,
+    head: usualUnlessHanging,
+    forOwners: true,
+  },
+  { id: 'pause', icon: 'minus', ...power('pause'), fits: (guest) => isVm(guest) && isListening(guest) },
+  { id: 'hibernate', icon: 'box', ...power('hibernate'), fits: (guest) => isVm(guest) && mayBeOn(guest) },
+  { id: 'stop', icon: 'stop', ...power('stop'), bulk: many('stop'), fits: mayBeOn, isAbrupt: true },
+  { id: 'reset', icon: 'restart', ...power('reset'), fits: (guest) => isVm(guest) && mayBeOn(guest), isAbrupt: true },
+  {
+    id: 'snapshot',
+    icon: 'camera',
+    group: 'backup',
+    runbook: 'guest-snapshot',
+    target: (guest) => ({ confirm: runOf('guest-snapshot', guest, { name: suggestSnapshotName(new Date()) }) }),
+    bulk: (vmids, context) => many('snapshot', suggestSnapshotName(new Date()))(vmids, context),
+    forOwners: true,
+  },
+  {
+    id: 'backup',
+    icon: 'backup',
+    group: 'backup',
+    ...form('guest-backup'),
+    bulk: (vmids, context) => {
+      const names = new Set(
+        context.storages.flatMap(({ storage, content }) => (content.includes('backup') ? [storage] : [])),
+      )
+      return {
+        choices: [...names].map((name) => ({
+          label: context.t('actions:backupToStorage', { storage: cleanText(name, 63).plain }),
+          target: many('backup', name)(vmids, context),
+        })),
+      }
+    },
+    templates: 'too',
+    forOwners: true,
+  },
+  { id: 'restore', icon: 'undo', group: 'backup', ...tab('backups'), templates: 'too' },
+  { id: 'save-point', icon: 'clock', group: 'backup', ...form('save-point'), bulk: formOfMany('save-point') },
+  { id: 'hardware', icon: 'pencil', group: 'change', ...tab('hardware'), templates: 'too' },
+  { id: 'options', icon: 'settings', group: 'change', ...tab('options'), templates: 'too' },
+  {
+    id: 'migrate',
+    icon: 'arrow',
+    group: 'change',
+    runbook: 'guest-migrate',
+    target: (guest, context) => ({
+      choices: [
+        ...onlineNodes(context)
+          .filter((target) => target !== guest.node)
+          .map((target) => ({
+            label: toNode(context, target),
+            target: { start: runOf('guest-migrate', guest, { target }) },
+          })),
+        { label: context.t('actions:moreOptions'), target: form('guest-migrate').target(guest, context) },
+      ],
+    }),
+    bulk: (vmids, context) => {
+      const nodes = context.nodes.length > 1 ? onlineNodes(context) : []
+      return {
+        choices: nodes.map((node) => ({ label: toNode(context, node), target: many('migrate', node)(vmids, context) })),
+      }
+    },
+    fits: (_, { nodes }) => nodes.length !== 1,
+    templates: 'too',
+  },
+  {
+    id: 'clone',
+    icon: 'plus',
+    group: 'change',
+    ...form('guest-clones'),
+    head: ({ template }) => (template ? 'usual' : undefined),
+    templates: 'too',
+  },
+  { id: 'template', icon: 'template', group: 'change', ...form('template-from-guest'), fits: isVm },
+  { id: 'template-test', icon: 'check', group: 'change', ...form('template-test'), fits: isVm, templates: 'only' },
+  {
+    id: 'template-rebuild',
+    icon: 'restart',
+    group: 'change',
+    runbook: 'template-create',
+    target: ({ id }, { cluster }) => ({ link: paths.askRun(cluster, { runbook: 'template-create', from: id }) }),
+    fits: isVm,
+    templates: 'only',
+  },
+  {
+    id: 'clear-lock',
+    icon: 'lock',
+    group: 'change',
+    runbook: 'guest-clear-lock',
+    target: (guest) => ({ confirm: runOf('guest-clear-lock', guest) }),
+    bulk: many('clear-lock'),
+    fits: ({ lock }) => lock !== null && lock !== 'suspended',
+    head: (guest, context) => (hasStaleLock(guest, context) ? 'fix' : undefined),
+    templates: 'too',
+  },
+  {
+    id: 'diagnose',
+    icon: 'search',
+    group: 'rare',
+    target: ({ id }, { cluster }) => ({ link: { ...paths.guest(cluster, id), search: { do: 'diagnose' } } }),
+  },
+  {
+    id: 'yaml',
+    icon: 'paper',
+    group: 'rare',
+    ...form('guests-wanted'),
+    bulk: formOfMany('guests-wanted'),
+    templates: 'too',
+  },
+  {
+    id: 'delete',
+    icon: 'x',
+    group: 'rare',
+    runbook: 'guest-delete',
+    target: (guest, { cluster }) => ({ link: paths.planRun(cluster, toSearch(runOf('guest-delete', guest))) }),
+    off: (guest, { t }) => (!isUnknown(guest) && mayBeOn(guest) ? t('actions:off-running') : null),
+    templates: 'too',
+  },
+]

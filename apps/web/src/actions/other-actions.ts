@@ -1,0 +1,127 @@
+import type { NodeRow, StorageRow } from '@steward/contracts'
+import type { ActionName } from '../messages/index.ts'
+import { paths } from '../routes/index.ts'
+import { toSearch } from '../runs/index.ts'
+import type { IconName } from '../ui/index.ts'
+import { type Action, type ActionContext, type ActionGroup, openInPve, type Target, whyForbidden } from './action.ts'
+
+type Verb = {
+  id: ActionName
+  icon: IconName
+  group: ActionGroup
+  runbook?: string
+  target: Target
+  head?: 'usual'
+  fits?: boolean
+}
+
+function toActions(verbs: readonly Verb[], context: ActionContext): Action[] {
+  return verbs.flatMap(({ runbook, fits = true, ...verb }) =>
+    fits
+      ? [
+          {
+            ...verb,
+            label: context.t(`actions:${verb.id}`),
+            off: runbook === undefined ? null : whyForbidden(context, runbook),
+          },
+        ]
+      : [],
+  )
+}
+
+/** Changes of a node affect all its guests, so each opens the full plan. */
+export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, context: ActionContext): Action[] {
+  const { cluster, nodes, mayOpenShell } = context
+  const plan = (runbook: string, more: object = {}) => ({
+    runbook,
+    target: { link: paths.planRun(cluster, toSearch({ runbook, input: { node, ...more } })) },
+  })
+  const isOnline = state === 'online'
+  const isMember = isOnline && nodes.length > 1
+  const verbs: Verb[] = [
+    {
+      id: 'shell',
+      icon: 'shell',
+      group: 'rare',
+      target: { link: paths.shell(cluster, node) },
+      head: 'usual',
+      fits: isOnline && mayOpenShell,
+    },
+    {
+      id: 'node-reboot',
+      icon: 'restart',
+      group: 'power',
+      ...plan('node-power', { command: 'reboot' }),
+      head: 'usual',
+      fits: isOnline,
+    },
+    {
+      id: 'node-shutdown',
+      icon: 'power',
+      group: 'power',
+      ...plan('node-power', { command: 'shutdown' }),
+      head: 'usual',
+      fits: isOnline,
+    },
+    { id: 'node-wake', icon: 'power', group: 'power', ...plan('node-wake'), fits: state === 'offline' && !ghost },
+    { id: 'node-update', icon: 'download', group: 'change', ...plan('node-update'), fits: isOnline },
+    { id: 'node-empty', icon: 'arrow', group: 'change', ...plan('node-empty'), fits: isMember && !maintenance },
+    {
+      id: 'node-maintenance-end',
+      icon: 'check',
+      group: 'change',
+      ...plan('node-maintenance', { on: false }),
+      fits: isMember && Boolean(maintenance),
+    },
+    { id: 'versions', icon: 'clock', group: 'rare', target: { link: paths.versions(cluster, 'node', node) } },
+  ]
+  const retire: Verb = { id: 'node-retire', icon: 'x', group: 'rare', ...plan('node-retire'), fits: isMember }
+  return [...toActions(verbs, context), openInPve(context, node, `node/${node}`), ...toActions([retire], context)]
+}
+
+export function storageActions({ node, storage, content }: StorageRow, context: ActionContext): Action[] {
+  const { cluster } = context
+  const takesFiles = content.some((kind) => kind === 'iso' || kind === 'vztmpl' || kind === 'import')
+  const verbs: Verb[] = [
+    {
+      id: 'storage-upload',
+      icon: 'up',
+      group: 'change',
+      runbook: 'storage-download',
+      target: { link: { ...paths.storage(cluster, node, storage, 'content'), hash: 'upload' } },
+      head: 'usual',
+      fits: takesFiles,
+    },
+    {
+      id: 'storage-download',
+      icon: 'download',
+      group: 'change',
+      runbook: 'storage-download',
+      target: { link: paths.askRun(cluster, { runbook: 'storage-download', given: { node, storage } }) },
+      head: 'usual',
+      fits: takesFiles,
+    },
+    { id: 'versions', icon: 'clock', group: 'rare', target: { link: paths.versions(cluster, 'storage', storage) } },
+  ]
+  return [...toActions(verbs, context), openInPve(context, node, `storage/${node}/${storage}`)]
+}
+
+export function createActions(context: ActionContext): Action[] {
+  const form = (id: ActionName, icon: IconName, runbook: string): Verb => ({
+    id,
+    icon,
+    group: 'rare',
+    runbook,
+    target: { link: paths.askRun(context.cluster, { runbook }) },
+  })
+  return toActions(
+    [
+      form('create-vm', 'pc', 'vm-create'),
+      form('create-container', 'box', 'container-create'),
+      { ...form('create-clone', 'copy', 'guest-clones'), target: { link: paths.templates(context.cluster) } },
+      form('create-template', 'template', 'template-create'),
+      form('create-import', 'download', 'disk-import'),
+    ],
+    context,
+  )
+}

@@ -1,0 +1,20 @@
+import type { Locale } from '@steward/messages'
+import { loadTexts } from '../messages/index.ts'
+import type { ActionContext } from './action.ts'
+import { guestVerbs } from './guest-verbs.ts'
+
+/** An administrator's view of a cluster without problems. */
+export const testContext = async (locale: Locale): Promise<ActionContext> => ({
+  t: await loadTexts(locale),
+  cluster: 'lab',
+  offered: new Set([...guestVerbs.flatMap(({ runbook }) => runbook ?? []), 'node-power', 'vm-create']),
+  isSignedIn: true,
+  hasOwnGuests: false,
+  mayOpenConsole: true,
+  mayOpenShell: true,
+  nodes: [],
+  storages: [],
+  findingsOf: () => [],
+  isShutdownOverdue: () => false,
+  pvePage: () => ({ url: 'https://pve.test:8006/' }),
+})

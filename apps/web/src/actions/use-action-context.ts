@@ -1,0 +1,61 @@
+import { useQuery } from '@tanstack/react-query'
+import { q, serverNow, useAdministers, useHasOwnGuests, useMayOpen, useSession } from '../api/index.ts'
+import {
+  isOverdue,
+  seesOwnTasksOnly,
+  shutdownOf,
+  useCluster,
+  useClusterId,
+  useNodes,
+  useOwnFindings,
+  useStorages,
+  useTasks,
+} from '../facts/index.ts'
+import { useT } from '../messages/index.ts'
+import type { ActionContext } from './action.ts'
+
+const pvePort = 8006
+
+/** null until it is known what the user may do. */
+export function useActionContext(): ActionContext | null {
+  const t = useT()
+  const cluster = useClusterId()
+  const isSignedIn = useSession()?.session?.mode === 'signed-in'
+  const runbooks = useQuery({ ...q('listRunbooks', { params: { cluster } }), staleTime: Infinity })
+  const tasks = useTasks().rows
+  const context = {
+    t,
+    cluster,
+    offered: new Set(runbooks.data),
+    isSignedIn,
+    hasOwnGuests: useHasOwnGuests(cluster),
+    mayOpenConsole: useMayOpen('consoles', cluster),
+    mayOpenShell: useMayOpen('shells', cluster),
+    nodes: useNodes().rows,
+    storages: useStorages().rows,
+    findingsOf: useOwnFindings().guest,
+    isShutdownOverdue: (vmid: string) => isOverdue(shutdownOf(tasks, vmid), serverNow()),
+    pvePage: usePvePage(cluster),
+  }
+  return runbooks.isPending && isSignedIn ? null : context
+}
+
+/** Every node shows everything, so the link leads to the object's own node if its address is known, else to another. */
+function usePvePage(cluster: string): ActionContext['pvePage'] {
+  const t = useT()
+  const nodes = useNodes().rows
+  const { facts } = useCluster()
+  const connections = useQuery({ ...q('listConnections'), enabled: useAdministers(cluster), staleTime: 60_000 })
+  return (node, id) => {
+    const endpoints = connections.data?.find((one) => one.id === cluster)?.endpoints ?? []
+    const known = endpoints.find((one) => one.node === node) ?? endpoints.find(({ reachable }) => reachable !== false)
+    const online = nodes.filter(({ state, address }) => state === 'online' && address !== null)
+    const reported = (online.find(({ name }) => name === node) ?? online[0])?.address
+    const endpoint = known ?? (reported ? { host: reported, port: pvePort } : undefined)
+    if (!endpoint)
+      return { off: t(facts && seesOwnTasksOnly(facts) ? 'actions:off-no-address-right' : 'actions:off-no-address') }
+    const { host, port } = endpoint
+    const bracketed = host.includes(':') && !host.startsWith('[') ? `[${host}]` : host
+    return { url: `https://${bracketed}:${port}/#v1:0:=${encodeURIComponent(id)}` }
+  }
+}

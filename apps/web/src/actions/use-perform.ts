@@ -1,0 +1,29 @@
+import { useRouter } from '@tanstack/react-router'
+import { useState } from 'react'
+import { useClusterId } from '../facts/index.ts'
+import { confirmRun, followRun, startIfHarmless } from '../runs/index.ts'
+import type { Target } from './action.ts'
+
+export type Perform = (action: { label: string; target: Target }) => void
+
+/** Does what an action says. `busy` is the label of the one whose plan is being made. */
+export function usePerform(): { perform: Perform; busy: string | null } {
+  const cluster = useClusterId()
+  const router = useRouter()
+  const [busy, setBusy] = useState<string | null>(null)
+  const start = async (label: string, { start: wanted }: Extract<Target, { start: unknown }>) => {
+    setBusy(label)
+    // The dialog plans it again, and shows the error or the run that has started in spite of it.
+    const id = await startIfHarmless(cluster, wanted).catch(() => null)
+    setBusy(null)
+    if (id === null) confirmRun(cluster, wanted, label)
+    else followRun(cluster, id)
+  }
+  const perform: Perform = ({ label, target }) => {
+    if ('link' in target) void router.navigate(target.link)
+    else if ('url' in target) window.open(target.url, '_blank', 'noreferrer')
+    else if ('confirm' in target) confirmRun(cluster, target.confirm, label)
+    else if ('start' in target && busy === null) void start(label, target)
+  }
+  return { perform, busy }
+}

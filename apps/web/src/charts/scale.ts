@@ -1,0 +1,27 @@
+import type { Table } from './series.ts'
+
+const steps = [1, 2, 4, 6, 8, 10]
+
+/** A round top of the scale whose half is round too. Sizes are round in KiB, MiB and so on. */
+export function scaleTop({ values }: Table, isBinary: boolean): number {
+  const most = Math.max(1, ...values.flat().map((value) => value ?? 0))
+  const unit = isBinary ? 1024 ** Math.floor(Math.log(most) / Math.log(1024)) : 1
+  const power = 10 ** Math.floor(Math.log10(most / unit))
+  const top = (steps.find((step) => step * power * unit >= most) ?? 10) * power
+  return isBinary && top >= 1000 ? 1024 * unit : top * unit
+}
+
+const hour = 3600
+
+/** Four times to label: both ends, and round ones near the thirds. */
+export function labelledTimes(from: number, to: number): number[] {
+  const length = to - from
+  const unit = length <= 3 * hour ? 300 : length <= 72 * hour ? hour : 24 * hour
+  const round = (time: number) => {
+    const offset = new Date(time * 1000).getTimezoneOffset() * 60
+    const rounded = Math.round((time - offset) / unit) * unit + offset
+    // In a short history the round time may be too near to another label.
+    return Math.abs(rounded - time) > length / 12 ? time : rounded
+  }
+  return [from, round(from + length / 3), round(to - length / 3), to]
+}

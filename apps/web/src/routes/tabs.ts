@@ -1,0 +1,15 @@
+import { useParams } from '@tanstack/react-router'
+
+export const guestTabs = ['summary', 'hardware', 'options', 'snapshots', 'backups', 'activity'] as const
+export const nodeTabs = ['summary', 'disks', 'network', 'system', 'updates', 'log', 'activity'] as const
+export const storageTabs = ['summary', 'content', 'options', 'activity'] as const
+
+export type GuestTab = (typeof guestTabs)[number]
+export type NodeTab = (typeof nodeTabs)[number]
+export type StorageTab = (typeof storageTabs)[number]
+
+/** The tab that the address names. An unknown one opens the first. */
+export function useTab<Tab extends string>(tabs: readonly [Tab, ...Tab[]]): Tab {
+  const { tab } = useParams({ strict: false })
+  return tabs.find((name) => name === tab) ?? tabs[0]
+}

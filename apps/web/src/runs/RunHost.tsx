@@ -1,0 +1,41 @@
+import { useRouter } from '@tanstack/react-router'
+import { lazy, Suspense, useEffect } from 'react'
+import { ClusterContext } from '../facts/index.ts'
+import { RunTexts } from '../ui/index.ts'
+import { AskedPlan } from './AskedPlan.tsx'
+import { closeConfirmation, followRun, useRunHostState } from './run-host-state.ts'
+
+const ProgressBar = lazy(async () => ({ default: (await import('./ProgressBar.tsx')).ProgressBar }))
+
+/** Shows what `confirmRun` and `followRun` ask for, on every page. */
+export function RunHost() {
+  const router = useRouter()
+  const { asked, followed } = useRunHostState()
+  useEffect(
+    () => router.subscribe('onBeforeNavigate', ({ pathChanged }) => pathChanged && closeConfirmation()),
+    [router],
+  )
+  return (
+    <>
+      {asked && (
+        <RunTexts>
+          <ClusterContext value={asked.cluster}>
+            <AskedPlan
+              wanted={{ runbook: asked.runbook, input: asked.input }}
+              title={asked.title}
+              onClose={closeConfirmation}
+              onStarted={(id) => followRun(asked.cluster, id)}
+            />
+          </ClusterContext>
+        </RunTexts>
+      )}
+      {followed.length > 0 && (
+        <RunTexts>
+          <Suspense>
+            <ProgressBar runs={followed} />
+          </Suspense>
+        </RunTexts>
+      )}
+    </>
+  )
+}

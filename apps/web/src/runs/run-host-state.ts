@@ -1,0 +1,37 @@
+import { useSyncExternalStore } from 'react'
+import type { Wanted } from './wanted.ts'
+
+export type AskedRun = Wanted & { cluster: string; title: string }
+export type FollowedRun = { cluster: string; id: number }
+type State = { asked: AskedRun | null; followed: readonly FollowedRun[] }
+
+const followedAtMost = 3
+
+let state: State = { asked: null, followed: [] }
+const listeners = new Set<() => void>()
+
+function change(next: Partial<State>): void {
+  state = { ...state, ...next }
+  for (const listener of listeners) listener()
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener)
+  return () => listeners.delete(listener)
+}
+
+/** The open confirmation and the runs in the progress bar. Both outlast the row or menu that they came from. */
+export const useRunHostState = (): State => useSyncExternalStore(subscribe, () => state)
+
+/** Opens the plan in a dialog. `title` is shown until the plan has arrived. */
+export const confirmRun = (cluster: string, { runbook, input }: Wanted, title: string): void =>
+  change({ asked: { cluster, runbook, input, title } })
+
+export const closeConfirmation = (): void => change({ asked: null })
+
+/** Shows a run in the progress bar, which stays when the page changes. */
+export const followRun = (cluster: string, id: number): void =>
+  change({ asked: null, followed: [...state.followed, { cluster, id }].slice(-followedAtMost) })
+
+export const unfollowRun = (run: FollowedRun): void =>
+  change({ followed: state.followed.filter((other) => other !== run) })

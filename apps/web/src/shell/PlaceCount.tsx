@@ -1,0 +1,51 @@
+import { useNow } from '../api/index.ts'
+import { openProblems, useFindings } from '../facts/index.ts'
+import { useT } from '../messages/index.ts'
+import type { PlaceKey } from '../routes/index.ts'
+import { useNeedsMe, useRuns } from '../runs/index.ts'
+import { Badge, Mark } from '../ui/index.ts'
+
+/** The count beside a place of the navigation, where it has one. */
+export function PlaceCount({ place }: { place: PlaceKey }) {
+  if (place === 'findings') return <ProblemCount />
+  return place === 'history' || place === 'runs' ? <WaitingRuns /> : null
+}
+
+function Count({ count, text }: { count: number; text: string }) {
+  return (
+    <>
+      <span aria-hidden="true">{count}</span>
+      <span className="sr-only"> {text}</span>
+    </>
+  )
+}
+
+function ProblemCount() {
+  const t = useT()
+  const { grave, notices } = openProblems(useFindings().rows, useNow())
+  if (grave.length > 0)
+    return (
+      <Badge kind={grave.some(({ severity }) => severity === 'critical') ? 'critical' : 'warn'}>
+        <Count count={grave.length} text={t('shell:problemCount', { count: grave.length })} />
+      </Badge>
+    )
+  if (notices.length === 0) return null
+  return (
+    <span className="inline-flex items-center gap-1.25 text-xs font-normal text-ink-3 max-lg:in-[[data-foot-bar]>a]:hidden">
+      <Mark name="notice" />
+      <Count count={notices.length} text={t('shell:noticeCount', { count: notices.length })} />
+    </span>
+  )
+}
+
+/** A run that waits for a decision must not go unnoticed. */
+function WaitingRuns() {
+  const t = useT()
+  const count = useRuns().rows.filter(useNeedsMe()).length
+  if (count === 0) return null
+  return (
+    <Badge kind="warn">
+      <Count count={count} text={t('shell:runsNeed', { count })} />
+    </Badge>
+  )
+}
