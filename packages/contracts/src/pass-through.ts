@@ -47,6 +47,8 @@ export const passThrough = {
   clusterTotem: { path: '/cluster/config/totem' },
   nextVmid: { path: '/cluster/nextid' },
   clusterOptions: { path: '/cluster/options' },
+  pools: { path: '/pools' },
+  replicationJobs: { path: '/cluster/replication' },
   backupJobs: { path: '/cluster/backup' },
 } as const satisfies Record<string, { path: string; query?: readonly string[] }>
 

@@ -68,6 +68,15 @@ export type PassThroughReplies = {
   clusterTotem: Totem | null
   nextVmid: number
   clusterOptions: Readonly<Record<string, unknown>>
+  pools: readonly { poolid: string; comment?: string | undefined }[]
+  replicationJobs: readonly {
+    id: string
+    guest: number
+    target: string
+    source?: string | undefined
+    schedule?: string | undefined
+    disable?: number | undefined
+  }[]
   backupJobs: readonly BackupJob[]
 }
 

@@ -98,6 +98,8 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
   clusterTotem: (api) => api.call('clusterConfigTotem', {}),
   nextVmid: (api) => api.call('clusterNextId', {}),
   clusterOptions: (api) => api.call('clusterOptions', {}),
+  pools: (api) => api.call('pools', {}),
+  replicationJobs: (api) => api.call('clusterReplication', {}),
   backupJobs: (api) => api.call('clusterBackup', {}),
 }
 

@@ -1,4 +1,5 @@
 import type { NodeRow, StorageRow } from '@steward/contracts'
+import { keepsFiles } from '@steward/pve-format'
 import type { ActionName } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { toSearch } from '../runs/index.ts'
@@ -79,16 +80,16 @@ export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, 
   return [...toActions(verbs, context), openInPve(context, node, `node/${node}`), ...toActions([retire], context)]
 }
 
-export function storageActions({ node, storage, content }: StorageRow, context: ActionContext): Action[] {
+export function storageActions({ node, storage, kind, unknown }: StorageRow, context: ActionContext): Action[] {
   const { cluster } = context
-  const takesFiles = content.some((kind) => kind === 'iso' || kind === 'vztmpl' || kind === 'import')
+  const takesFiles = unknown === null && keepsFiles(kind)
   const verbs: Verb[] = [
     {
       id: 'storage-upload',
       icon: 'up',
       group: 'change',
       runbook: 'storage-download',
-      target: { link: { ...paths.storage(cluster, node, storage, 'content'), hash: 'upload' } },
+      target: { link: { ...paths.storage(cluster, node, storage, 'content'), search: { do: 'upload' } } },
       head: 'usual',
       fits: takesFiles,
     },

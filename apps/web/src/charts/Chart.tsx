@@ -43,13 +43,15 @@ type Props = {
 type Cursor = readonly [time: number | null, move: (time: number | null) => void]
 const CursorContext = createContext<Cursor | null>(null)
 
-/** Several measures of one thing in two columns, with one cursor for all. */
-export function ChartGrid({ children }: { children: ReactNode }) {
+/** Several measures of one thing in two columns (three if `wide`), with one cursor for all. */
+export function ChartGrid({ wide = false, children }: { wide?: boolean; children: ReactNode }) {
   const [time, move] = useState<number | null>(null)
   const cursor = useMemo(() => [time, move] as const, [time])
   return (
     <CursorContext value={cursor}>
-      <div className="grid grid-cols-2 items-end gap-x-9 gap-y-4.5 max-sm:gap-x-5">{children}</div>
+      <div className={cx('grid grid-cols-2 items-end gap-x-9 gap-y-4.5 max-sm:gap-x-5', wide && 'xl:grid-cols-3')}>
+        {children}
+      </div>
     </CursorContext>
   )
 }

@@ -23,6 +23,7 @@ export {
 export { FormError } from './FormError.tsx'
 export { bucketOf, countGuests, runningOf, type GuestCounts } from './guest-counts.ts'
 export { guestState, isAway, isInError, sayMemory, whyUnknown } from './guest-state.ts'
+export { GuestLinks } from './GuestLinks.tsx'
 export { nodeState } from './node-state.ts'
 export { aboutFill, fullMark, type OwnFindings, share, toneOf, useOwnFindings } from './own-findings.ts'
 export { OwnTasksNote } from './OwnTasksNote.tsx'

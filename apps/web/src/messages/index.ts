@@ -4,6 +4,7 @@ export {
   loadChannelTexts,
   loadHelpTexts,
   loadHistoryTexts,
+  loadPageTexts,
   loadQuorumTexts,
   loadRuleTexts,
   loadRunTexts,

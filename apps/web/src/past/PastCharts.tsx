@@ -51,6 +51,7 @@ function OneChart({ series, formatTime }: { series: PastSeries; formatTime: (tim
         formatTime={formatTime}
         notRead={t('history:notRead')}
         max={unit === 'celsius' ? hot : max}
+        isBinary={unit !== 'celsius'}
       />
       {forecast}
     </div>

@@ -23,15 +23,18 @@ export const paths = {
   node: (cluster: string, node: string, tab?: NodeTab) =>
     ({ to: '/c/$cluster/nodes/$node/{-$tab}', params: { cluster, node, tab: segmentOf(tab) } }) as const,
   health: (cluster: string) => ({ to: '/c/$cluster/health', params: { cluster } }) as const,
-  updates: (cluster: string) => ({ to: '/c/$cluster/updates', params: { cluster } }) as const,
+  updates: (cluster: string, tab?: 'packages' | 'repositories' | 'history') =>
+    ({ to: '/c/$cluster/updates/{-$tab}', params: { cluster, tab } }) as const,
   storages: (cluster: string) => ({ to: '/c/$cluster/storage', params: { cluster } }) as const,
   storage: (cluster: string, node: string, storage: string, tab?: StorageTab) =>
     ({
       to: '/c/$cluster/storage/$node/$storage/{-$tab}',
       params: { cluster, node, storage, tab: segmentOf(tab) },
     }) as const,
-  cluster: (cluster: string) => ({ to: '/c/$cluster/cluster', params: { cluster } }) as const,
-  backups: (cluster: string) => ({ to: '/c/$cluster/backups', params: { cluster } }) as const,
+  cluster: (cluster: string, tab?: 'ha' | 'pools' | 'options') =>
+    ({ to: '/c/$cluster/cluster/{-$tab}', params: { cluster, tab } }) as const,
+  backups: (cluster: string, tab?: 'replication') =>
+    ({ to: '/c/$cluster/backups/{-$tab}', params: { cluster, tab } }) as const,
   quorum: (cluster: string) => ({ to: '/c/$cluster/quorum', params: { cluster } }) as const,
   history: (cluster: string) => ({ to: '/c/$cluster/history', params: { cluster } }) as const,
   /** Former settings. `id`: VMID, node or storage. */

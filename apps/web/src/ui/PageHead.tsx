@@ -30,7 +30,10 @@ export function PageHead({ title, children, size = 'title', lead, aside }: Props
   return (
     <div className="grid items-end gap-x-6 gap-y-3 pb-5 has-[+[data-tabs]]:pb-3 max-sm:pb-4 sm:grid-cols-[minmax(0,1fr)_auto]">
       <div className="min-w-0">
-        <h1 className={cx('font-medium text-balance focus:shadow-none', sizes[size])} tabIndex={-1}>
+        <h1
+          className={cx('min-h-8 content-center font-medium text-balance focus:shadow-none', sizes[size])}
+          tabIndex={-1}
+        >
           {children ?? title}
         </h1>
         {lead !== undefined && (
@@ -39,7 +42,9 @@ export function PageHead({ title, children, size = 'title', lead, aside }: Props
           </div>
         )}
       </div>
-      {aside !== undefined && <div className="text-sm leading-[1.55] text-ink-3 sm:text-end">{aside}</div>}
+      {aside !== undefined && (
+        <div className="min-h-control text-sm leading-[1.55] text-ink-3 sm:text-end">{aside}</div>
+      )}
     </div>
   )
 }

@@ -65,7 +65,6 @@ export const actions = {
   'template-rebuild': 'Rebuild with the newest image',
   'node-update': 'Update',
   'node-wake': 'Wake on LAN',
-  'storage-upload': 'Upload',
   'storage-download': 'Download from URL',
   create: 'Create',
   'create-vm': 'Create VM',
@@ -85,6 +84,7 @@ export const actions = {
   'off-forbidden': 'no permission',
   'off-no-address': 'address unknown',
   'off-no-address-right': 'the address needs Sys.Audit on /',
+  'storage-upload': 'Upload file',
 } as const
 
 /** The texts that need no values. */

@@ -41,4 +41,5 @@ export const common = {
   shown: 'Shown',
   total: 'All',
   comma: ', ',
+  andMore: '{{count}} more',
 } as const

@@ -1,6 +1,4 @@
 export const health = {
-  title: 'Health',
-  lead: 'Compute, network and storage with their problems',
   compute: 'Compute',
   network: 'Network',
   storage: 'Storage',

@@ -93,8 +93,6 @@ export const storage = {
   noConfig: 'Not found in the storage configuration',
 
   upload: 'Upload',
-  uploadOpen: 'Upload file',
-  download: 'Download from URL',
   importDisk: 'Import disk',
   deleteFile: 'Delete',
   restore: 'Restore',
@@ -138,4 +136,5 @@ export const storage = {
   totalBackups: 'Backups',
   totalsMore: 'Show all {{count}}',
   ago: '{{age}} ago',
+  isAvailable: 'available',
 } as const

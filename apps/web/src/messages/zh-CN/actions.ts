@@ -67,7 +67,6 @@ export const actions = translationOf<typeof english>()({
   'template-rebuild': '用最新镜像重建',
   'node-update': '更新',
   'node-wake': '网络唤醒',
-  'storage-upload': '上传',
   'storage-download': '从 URL 下载',
   create: '创建',
   'create-vm': '创建虚拟机',
@@ -87,4 +86,5 @@ export const actions = translationOf<typeof english>()({
   'off-forbidden': '没有权限',
   'off-no-address': '地址未知',
   'off-no-address-right': '查看地址需要 / 上的 Sys.Audit 权限',
+  'storage-upload': '上传文件',
 })

@@ -44,4 +44,5 @@ export const common = translationOf<typeof english>()({
   shown: '显示',
   total: '共',
   comma: '，',
+  andMore: '另有 {{count}} 台',
 })

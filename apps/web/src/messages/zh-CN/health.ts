@@ -2,8 +2,6 @@ import { translationOf } from '@steward/messages'
 import type { health as english } from '../en/health.ts'
 
 export const health = translationOf<typeof english>()({
-  title: '健康状况',
-  lead: '计算、网络和存储及其问题',
   compute: '计算',
   network: '网络',
   storage: '存储',

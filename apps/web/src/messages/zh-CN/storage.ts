@@ -92,8 +92,6 @@ export const storage = translationOf<typeof english>()({
   noConfig: '存储配置中不存在',
 
   upload: '上传',
-  uploadOpen: '上传文件',
-  download: '从 URL 下载',
   importDisk: '导入磁盘',
   deleteFile: '删除',
   restore: '还原',
@@ -134,4 +132,5 @@ export const storage = translationOf<typeof english>()({
   totalBackups: '备份',
   totalsMore: '显示全部 {{count}} 台',
   ago: '{{age}}前',
+  isAvailable: '可用',
 })

@@ -2,7 +2,8 @@ import { useMemo } from 'react'
 import { FactsFrame, OwnTasksNote, useClusterId } from '../../facts/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, DataTable, Empty, PageHead, Sums } from '../../ui/index.ts'
+import { Button, DataTable, Empty, Sums } from '../../ui/index.ts'
+import { ActivityHead } from './ActivityHead.tsx'
 import { OlderTasks } from './OlderTasks.tsx'
 import { taskColumns } from './task-columns.tsx'
 import { TaskFilters } from './TaskFilters.tsx'
@@ -14,7 +15,7 @@ export function ActivityPage() {
   const { facts, rows } = view
   return (
     <>
-      <PageHead title={t('activity:title')} lead={<TaskSums view={view} />} />
+      <ActivityHead tab="tasks" lead={<TaskSums view={view} />} />
       <OwnTasksNote />
       <FactsFrame facts={facts}>
         {facts.rows.length === 0 ? (

@@ -1,3 +1,4 @@
+export { ActivityHead } from './ActivityHead.tsx'
 export { arrangeTasks } from './filter.ts'
 export { LogView } from './LogView.tsx'
 export { downloadSize, parseProgress } from './progress.ts'

@@ -41,7 +41,7 @@ export function taskColumns(
       onPhone: 'below',
       width: '22rem',
       cell: (task) => (
-        <span className="max-sm:grid max-sm:justify-items-start [&>span:first-child]:whitespace-normal sm:[&>span:first-child>span]:line-clamp-2">
+        <span className="flex items-center gap-x-3 max-sm:grid max-sm:justify-items-start [&>span:first-child]:whitespace-normal sm:[&>span:first-child>span]:line-clamp-2">
           <TaskStateText task={task} withReason />
           {stateOf(task) === 'running' && <StopTask task={{ upid: task.id, user: task.user }} guest={guestOf(task)} />}
           <span className="sm:hidden text-ink-3">

@@ -1,7 +1,30 @@
+import { useClusterId } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
-import { PageHead } from '../../ui/index.ts'
+import { backupTabs, paths, tabsOfBackups, useTab } from '../../routes/index.ts'
+import { useOffered } from '../../runs/index.ts'
+import { ButtonLink, PageHead, PageTabs } from '../../ui/index.ts'
+import { JobList } from './JobList.tsx'
+import { ReplicationList } from './ReplicationList.tsx'
 
 export function BackupsPage() {
   const t = useT()
-  return <PageHead title={t('shell:backups')} />
+  const cluster = useClusterId()
+  const tab = useTab(backupTabs)
+  const mayCreate = useOffered().has('backup-job-create')
+  return (
+    <>
+      <PageHead
+        title={t('shell:backups')}
+        aside={
+          mayCreate && (
+            <ButtonLink icon="plus" {...paths.askRun(cluster, { runbook: 'backup-job-create' })}>
+              {t('actions:create-backup-job')}
+            </ButtonLink>
+          )
+        }
+      />
+      <PageTabs tabs={tabsOfBackups(t, cluster)} current={tab} />
+      {tab === 'jobs' ? <JobList /> : <ReplicationList />}
+    </>
+  )
 }

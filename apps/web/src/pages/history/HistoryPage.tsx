@@ -5,8 +5,9 @@ import { ErrorNotice, useClusterId } from '../../facts/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { loadHistoryTexts, useSpeech, useT } from '../../messages/index.ts'
 import { ProblemLine } from '../../past/index.ts'
-import { paths, useAddress } from '../../routes/index.ts'
-import { ButtonLink, LateTexts, Loading, PageHead, RuleTexts, Section, Segmented } from '../../ui/index.ts'
+import { useAddress } from '../../routes/index.ts'
+import { LateTexts, Loading, RuleTexts, Section, Segmented } from '../../ui/index.ts'
+import { ActivityHead } from '../activity/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 import { StorageGrowth } from './StorageGrowth.tsx'
 
@@ -41,19 +42,11 @@ function Loaded() {
   const options = periods.map(({ value, label }) => ({ value, label: t(label) }))
   return (
     <>
-      <PageHead
-        title={t('history:title')}
+      <ActivityHead
+        tab="all"
         lead={changes.data && t('history:lead', { time: formatMoment(changes.data.since, locale, now) })}
         aside={
-          <span className="inline-flex flex-wrap gap-2">
-            <ButtonLink {...paths.allVersions(cluster)}>{t('node:versions')}</ButtonLink>
-            <Segmented
-              label={t('history:span')}
-              value={period}
-              options={options}
-              onChange={(days) => change({ days })}
-            />
-          </span>
+          <Segmented label={t('history:span')} value={period} options={options} onChange={(days) => change({ days })} />
         }
       />
       {changes.error ? (

@@ -5,7 +5,7 @@ import { formatPercent, sizeFigure } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { Button, type Column, DataTable, FigureText, Quote, Section, State } from '../../ui/index.ts'
 import type { NodeParts } from './use-node-parts.ts'
-import { isFailing } from './worst.ts'
+import { isFailing } from './disk-health.ts'
 
 export function DisksSection({ parts, node }: { parts: NodeParts; node: string }) {
   const t = useT()

@@ -2,7 +2,16 @@ import type { NodeRow } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo } from 'react'
 import { pve } from '../../api/index.ts'
-import { Chart, ChartGrid, type Reading, type Span, spans, toSpan, toTable } from '../../charts/index.ts'
+import {
+  Chart,
+  ChartGrid,
+  type Reading,
+  type Span,
+  spans,
+  toSpan,
+  toTable,
+  useBackupEvents,
+} from '../../charts/index.ts'
 import { PveAnswer, useClusterId } from '../../facts/index.ts'
 import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
@@ -10,6 +19,7 @@ import { useAddress } from '../../routes/index.ts'
 import { inSentence, Section, Segmented } from '../../ui/index.ts'
 import { nodeRight } from './use-node-parts.ts'
 
+const none: readonly Reading[] = []
 const minute = 60_000
 
 export function NodeCharts({ node }: { node: NodeRow }) {
@@ -23,19 +33,20 @@ export function NodeCharts({ node }: { node: NodeRow }) {
     placeholderData: keepPreviousData,
   })
   return (
-    <Section label={t('node:charts')}>
-      <div className="mb-4">
-        <SpanPick span={span} onPick={(next) => change({ span: next })} />
-      </div>
-      <PveAnswer query={history} right={nodeRight(node.name)} node={inSentence(node.name)}>
-        {(data) =>
-          data.length === 0 ? (
-            <p className="text-sm text-ink-2">{t('node:noHistory')}</p>
-          ) : (
-            <Charts readings={data} memoryMax={node.memoryMax} span={span} />
-          )
-        }
-      </PveAnswer>
+    <Section label={t('node:charts')} action={<SpanPick span={span} onPick={(next) => change({ span: next })} />}>
+      {history.isPending ? (
+        <Charts readings={none} node={node} span={span} />
+      ) : (
+        <PveAnswer query={history} right={nodeRight(node.name)} node={inSentence(node.name)}>
+          {(data) =>
+            data.length === 0 ? (
+              <p className="text-sm text-ink-2">{t('node:noHistory')}</p>
+            ) : (
+              <Charts readings={data} node={node} span={span} />
+            )
+          }
+        </PveAnswer>
+      )}
     </Section>
   )
 }
@@ -68,7 +79,7 @@ function withoutArc(reading: Reading): Reading {
   return memused === undefined || !arcsize ? reading : { ...reading, memused: Math.max(0, memused - arcsize) }
 }
 
-function Charts({ readings, memoryMax, span }: { readings: readonly Reading[]; memoryMax: number | null; span: Span }) {
+function Charts({ readings, node, span }: { readings: readonly Reading[]; node: NodeRow; span: Span }) {
   const t = useT()
   const tables = useMemo(
     () => ({
@@ -80,12 +91,21 @@ function Charts({ readings, memoryMax, span }: { readings: readonly Reading[]; m
     }),
     [readings],
   )
-  const common = { formatTime: useChartTime(span), notRead: t('node:notRead') }
+  const boot = node.startedAt === null ? [] : [{ time: node.startedAt, label: t('node:eventBoot') }]
+  const events = [...useBackupEvents(node.name), ...boot]
+  const common = { formatTime: useChartTime(span), notRead: t('node:notRead'), events, namesEvents: false }
   const named = (name: string) => ({ name, help: t('node:chartHelp', { name }) })
   return (
-    <ChartGrid>
-      <Chart {...common} {...named(t('node:cpu'))} table={tables.cpu} format={formatPercent} max={1} />
-      <Chart {...common} {...named(t('node:memory'))} table={tables.memory} format={bytes} max={memoryMax} />
+    <ChartGrid wide>
+      <Chart {...common} {...named(t('node:cpu'))} table={tables.cpu} format={formatPercent} max={1} namesEvents />
+      <Chart
+        {...common}
+        {...named(t('node:memory'))}
+        table={tables.memory}
+        format={bytes}
+        max={node.memoryMax}
+        isBinary
+      />
       <Chart {...common} {...named(t('node:chartIo'))} table={tables.wait} format={formatPercent} max={1} />
       <Chart {...common} {...named(t('node:chartLoad'))} table={tables.load} format={plain} />
       <Chart
@@ -94,6 +114,7 @@ function Charts({ readings, memoryMax, span }: { readings: readonly Reading[]; m
         table={tables.net}
         lines={[t('node:in'), t('node:out')]}
         format={rate}
+        isBinary
       />
     </ChartGrid>
   )

@@ -66,7 +66,7 @@ function Line({ guest }: { guest: GuestRow }) {
   const cluster = useClusterId()
   return (
     <li className="grid min-h-row grid-cols-[minmax(0,1fr)_auto_minmax(5.5rem,auto)] items-center gap-3 border-b border-line">
-      <Link {...paths.guest(cluster, guest.id)} className="link-quiet font-medium" preload={false}>
+      <Link {...paths.guest(cluster, guest.id)} className="link-quiet font-medium">
         <Quote text={guest.name ?? guest.id} max={48} />
       </Link>
       <span className="text-ink-3">{guest.id}</span>

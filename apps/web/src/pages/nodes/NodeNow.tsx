@@ -2,7 +2,7 @@ import type { FindingRow, NodeRow } from '@steward/contracts'
 import type { ReactNode } from 'react'
 import { formatPercent, formatSize, percentFigure } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Dotted, Meter, Quote, Readout, Readouts, Unknown } from '../../ui/index.ts'
+import { Dotted, Meter, Readout, Readouts, Unknown } from '../../ui/index.ts'
 import { share, toneOf, whyUnknown } from '../../facts/index.ts'
 import type { NodeParts } from './use-node-parts.ts'
 
@@ -22,14 +22,12 @@ export function NodeNow({ node, parts, findings }: Props) {
   const cores = node.cpuMax ?? told?.cpuinfo?.cpus ?? null
   const load = told?.loadavg[0] ?? node.load
   const loadReason = parts.status.error ? 'read-failed' : 'not-read-yet'
-  const model = node.cpuModel ?? told?.cpuinfo?.model ?? null
   return (
     <Readouts old={isOld}>
       <Share name={t('node:cpu')} fraction={node.cpu}>
         {[
           cores !== null && t('node:cores', { count: cores }),
           ioWait !== null && t('node:ioWait', { percent: formatPercent(ioWait) }),
-          model !== null && <Quote text={model} max={60} />,
         ]}
       </Share>
       <Share

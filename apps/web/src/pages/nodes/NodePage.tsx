@@ -3,12 +3,14 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { pve } from '../../api/index.ts'
 import { FactsFrame, useClusterId, useNodes, useOwnFindings, whyUnknown } from '../../facts/index.ts'
+import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
-import { Empty, inSentence, Level, PageHead, Section, Unknown } from '../../ui/index.ts'
+import { type NodeTab, nodeTabs, paths, tabsOfNode, useTab } from '../../routes/index.ts'
+import { Empty, inSentence, PageHead, type PageTab, PageTabs, Section, TabRows, Unknown } from '../../ui/index.ts'
 import { NotesSection } from '../../notes/index.ts'
 import { PastSection } from '../../past/index.ts'
 import { OwnProblems } from '../findings/index.ts'
+import { NodeUpdates } from '../updates/index.ts'
 import { CertificatesSection } from './CertificatesSection.tsx'
 import { DisksSection } from './DisksSection.tsx'
 import { LostNode } from './LostNode.tsx'
@@ -18,11 +20,9 @@ import { NodeHead } from './NodeHead.tsx'
 import { NodeNow } from './NodeNow.tsx'
 import { NodeTasks } from './NodeTasks.tsx'
 import { NetworkSection } from './NetworkSection.tsx'
-import { RepositoriesSection } from './RepositoriesSection.tsx'
 import { ServicesSection } from './ServicesSection.tsx'
 import { SoftwareSection } from './SoftwareSection.tsx'
-import { useNodeParts } from './use-node-parts.ts'
-import { worstOf } from './worst.ts'
+import { type NodeParts, useNodeParts } from './use-node-parts.ts'
 
 export function NodePage() {
   const t = useT()
@@ -68,33 +68,24 @@ function NodeNotes({ node: { name } }: { node: NodeRow }) {
 
 function OneNode({ node }: { node: NodeRow }) {
   const t = useT()
-  const parts = useNodeParts(node)
-  const findings = useOwnFindings()
-  const said = inSentence(node.name)
-  const isLost = node.state === 'offline' || node.ghost
+  const cluster = useClusterId()
+  const tab = useTab(nodeTabs)
+  const parts = useNodeParts(node, tab)
+  const values = useTabValues(node)
+  const tabs = tabsOfNode(t, cluster, node.name).map((one) => ({ ...one, value: values.get(one.key) }))
   return (
     <>
       <NodeHead node={node} />
-      <Level worst={worstOf(node, findings)} />
-      <OwnProblems rows={findings.node(node)} />
-      {isLost ? (
-        <LostNode node={node} />
-      ) : (
+      <PageTabs tabs={tabs} current={tab} hasRows />
+      {tab === 'summary' ? (
+        <Summary node={node} parts={parts} tabs={tabs} />
+      ) : tab === 'activity' ? (
         <>
-          <NodeNow node={node} parts={parts} findings={findings.node(node)} />
-          <NodeGuests node={node} />
+          <NodeTasks node={node} />
+          <PastSection kind="node" id={node.name} />
         </>
-      )}
-      {parts.mayAsk ? (
-        <>
-          <NodeCharts node={node} />
-          <ServicesSection parts={parts} node={said} name={node.name} />
-          <DisksSection parts={parts} node={said} />
-          <NetworkSection parts={parts} node={said} name={node.name} />
-          <SoftwareSection parts={parts} node={said} />
-          <CertificatesSection parts={parts} node={said} />
-          <RepositoriesSection parts={parts} node={said} />
-        </>
+      ) : parts.mayAsk ? (
+        <FromNode node={node} parts={parts} tab={tab} />
       ) : (
         <Section label={t('node:notAsked')}>
           <div className="grid content-start gap-2">
@@ -103,9 +94,60 @@ function OneNode({ node }: { node: NodeRow }) {
           </div>
         </Section>
       )}
-      <NodeTasks node={node} />
-      {parts.mayAsk && <NodeNotes node={node} />}
-      <PastSection kind="node" id={node.name} />
     </>
   )
+}
+
+/** For the rows on phones: values that are known without asking the node. */
+function useTabValues({ rootUsed, rootMax, address, kernel, version }: NodeRow): ReadonlyMap<string, string> {
+  const t = useT()
+  const root =
+    rootUsed === null || rootMax === null
+      ? ''
+      : t('node:usedOf', { used: formatSize(rootUsed), max: formatSize(rootMax) })
+  return new Map([
+    ['disks', root],
+    ['network', inSentence(address ?? '', 45)],
+    ['system', inSentence(kernel ?? '', 40)],
+    ['updates', version === null ? '' : `PVE ${inSentence(version, 24)}`],
+  ])
+}
+
+type TabProps = { node: NodeRow; parts: NodeParts }
+
+function Summary({ node, parts, tabs }: TabProps & { tabs: readonly PageTab[] }) {
+  const findings = useOwnFindings().node(node)
+  const isLost = node.state === 'offline' || node.ghost
+  return (
+    <>
+      <OwnProblems rows={findings} />
+      {isLost ? <LostNode node={node} /> : <NodeNow node={node} parts={parts} findings={findings} />}
+      <TabRows tabs={tabs} />
+      {parts.mayAsk && <NodeCharts node={node} />}
+      {!isLost && <NodeGuests node={node} />}
+      {parts.mayAsk && <NodeNotes node={node} />}
+    </>
+  )
+}
+
+/** The tabs that only the node itself can fill. */
+function FromNode({ node, parts, tab }: TabProps & { tab: Exclude<NodeTab, 'summary' | 'activity'> }) {
+  const name = inSentence(node.name)
+  switch (tab) {
+    case 'disks':
+      return <DisksSection parts={parts} node={name} />
+    case 'network':
+      return <NetworkSection parts={parts} node={name} name={node.name} />
+    case 'system':
+      // One after another, so that a late answer moves nothing that is already shown.
+      return (
+        <>
+          <ServicesSection parts={parts} node={name} name={node.name} />
+          {parts.services.isFetched && <CertificatesSection parts={parts} node={name} />}
+          {parts.services.isFetched && parts.certificates.isFetched && <SoftwareSection parts={parts} node={name} />}
+        </>
+      )
+    case 'updates':
+      return <NodeUpdates node={node} />
+  }
 }

@@ -14,7 +14,7 @@ import {
   State,
   type Tone,
 } from '../../ui/index.ts'
-import { needsHand, serviceState, type ServiceState } from './services.ts'
+import { serviceState, type ServiceState, serviceTone } from './services.ts'
 import type { NodeParts } from './use-node-parts.ts'
 
 export function ServicesSection({ parts, node, name }: { parts: NodeParts; node: string; name: string }) {
@@ -31,8 +31,8 @@ export function ServicesSection({ parts, node, name }: { parts: NodeParts; node:
 const drawn: Readonly<Record<ServiceState, { mark: MarkName; tone: Tone }>> = {
   running: { mark: 'run', tone: 'plain' },
   oneshot: { mark: 'ok', tone: 'plain' },
-  dead: { mark: 'critical', tone: 'critical' },
-  failed: { mark: 'critical', tone: 'critical' },
+  dead: { mark: 'stop', tone: 'plain' },
+  failed: { mark: 'stop', tone: 'plain' },
   off: { mark: 'off', tone: 'plain' },
   absent: { mark: 'off', tone: 'plain' },
   other: { mark: 'unknown', tone: 'unknown' },
@@ -49,19 +49,13 @@ function Services({ services, node }: { services: readonly Service[]; node: stri
     () => services.toSorted((a, b) => rank.indexOf(serviceState(a, isAlone)) - rank.indexOf(serviceState(b, isAlone))),
     [services, isAlone],
   )
-  const bad = sorted.filter((service) => needsHand(serviceState(service, isAlone)))
+  const bad = sorted.filter((service) => serviceTone(service, isAlone) !== null)
   const running = sorted.filter((service) => serviceState(service) === 'running').length
   const shown = opened ? sorted : bad
   return (
     <div className="grid content-start gap-4">
       <p className="text-sm">
-        {bad.length > 0 ? (
-          <State mark="critical" tone="critical">
-            {t('node:servicesDead', { count: bad.length })}
-          </State>
-        ) : (
-          t('node:servicesFine', { count: running })
-        )}
+        {bad.length > 0 ? t('node:servicesDead', { count: bad.length }) : t('node:servicesFine', { count: running })}
       </p>
       {shown.length > 0 && (
         <DataTable
@@ -105,7 +99,8 @@ const toColumns = (t: T, isAlone: boolean): Column<Service>[] => [
     width: '14rem',
     cell: (service) => {
       const state = serviceState(service, isAlone)
-      return <State {...drawn[state]}>{t(`node:service-${state}`)}</State>
+      const tone = serviceTone(service, isAlone)
+      return <State {...(tone ? { mark: tone, tone } : drawn[state])}>{t(`node:service-${state}`)}</State>
     },
   },
   {

@@ -1,11 +1,9 @@
 import { judgeKernel, type Package, type PveNodeStatus } from '@steward/pve-format'
 import { useMemo, useState } from 'react'
-import { PveAnswer, useClusterId } from '../../facts/index.ts'
+import { PveAnswer } from '../../facts/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
 import {
   Button,
-  ButtonLink,
   type Column,
   DataTable,
   FilterBar,
@@ -21,7 +19,6 @@ import { type NodeParts, nodeRight } from './use-node-parts.ts'
 
 export function SoftwareSection({ parts, node }: { parts: NodeParts; node: string }) {
   const t = useT()
-  const cluster = useClusterId()
   const status = parts.status.data?.data
   return (
     <Section label={t('node:software')}>
@@ -34,11 +31,6 @@ export function SoftwareSection({ parts, node }: { parts: NodeParts; node: strin
             </>
           )}
         </PveAnswer>
-        <div>
-          <ButtonLink size="small" {...paths.updates(cluster)}>
-            {t('updates:title')}
-          </ButtonLink>
-        </div>
       </div>
     </Section>
   )

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { certificateState } from './certificates.ts'
-import { judgeRepositories } from './repositories.ts'
-import { serviceState } from './services.ts'
+import { serviceState, serviceTone } from './services.ts'
 
 test('only a service that is enabled and dead is missed', () => {
   const service = (state: string, active: string, unit: string) =>
@@ -21,26 +20,21 @@ test('corosync has nothing to do on a node without a cluster', () => {
   expect(serviceState({ ...corosync, state: 'failed' }, true)).toBe('failed')
 })
 
+test('a stopped service is coloured only if the rule reports it', () => {
+  const toneOf = (service: string) =>
+    serviceTone({ service, name: service, state: 'dead', 'unit-state': 'enabled' }, false)
+  expect(['ksmtuned', 'proxmox-firewall', 'pvescheduler', 'pveproxy'].map(toneOf)).toEqual([
+    null,
+    null,
+    'warn',
+    'critical',
+  ])
+})
+
 test('certificates count their days', () => {
   const now = 1_000_000
   expect(certificateState(now + 86_400 * 400, now)).toEqual({ state: 'fine', days: 400 })
   expect(certificateState(now + 86_400 * 3, now).state).toBe('soon')
   expect(certificateState(now - 1, now).state).toBe('over')
   expect(certificateState(undefined, now).state).toBe('unknown')
-})
-
-test('repositories are judged with the subscription, and not without it', () => {
-  const told = (enterprise: number | undefined, free: number | undefined) => ({
-    errors: [],
-    infos: [],
-    'standard-repos': [
-      { handle: 'enterprise', name: 'Enterprise', ...(enterprise === undefined ? {} : { status: enterprise }) },
-      { handle: 'no-subscription', name: 'No-Subscription', ...(free === undefined ? {} : { status: free }) },
-    ],
-  })
-  expect(judgeRepositories(told(1, undefined), 'notfound')).toEqual({ issues: ['enterprise-unpaid'], enabled: [] })
-  expect(judgeRepositories(told(1, undefined), undefined).issues).toEqual([])
-  expect(judgeRepositories(told(0, 0), 'notfound').issues).toEqual(['none'])
-  expect(judgeRepositories(told(0, 1), 'notfound')).toEqual({ issues: [], enabled: ['No-Subscription'] })
-  expect(judgeRepositories({ errors: [], infos: [], 'standard-repos': [] }, 'active').issues).toEqual(['unread'])
 })

@@ -1,4 +1,5 @@
 import type { NodeRow } from '@steward/contracts'
+import { NodeRowActions } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
 import { nodeState, NodeStateText, type OwnFindings, share, toneOf, UpFor } from '../../facts/index.ts'
 import { formatAge, formatCount, formatMoment, percentFigure } from '../../format/index.ts'
@@ -98,7 +99,15 @@ export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Colum
       cell: ({ node }) => (node.ghost ? <span className="text-ink-3">–</span> : <Or value={node.votes} />),
     },
   ]
-  return columns.map((column) => ({ ...column, sortBy: sorted }))
+  const actions: Column<NodeLine> = {
+    id: 'actions',
+    head: t('actions:all'),
+    headCell: <span className="sr-only">{t('actions:all')}</span>,
+    onPhone: 'never',
+    align: 'end',
+    cell: ({ node }) => <NodeRowActions node={node} />,
+  }
+  return [...columns.map((column) => ({ ...column, sortBy: sorted })), actions]
 }
 
 function Or({ value }: { value: string | number | null }) {

@@ -4,54 +4,54 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { pve } from '../../api/index.ts'
 import { useClusterId } from '../../facts/index.ts'
+import type { NodeTab } from '../../routes/index.ts'
 
 const minute = 60_000
 
 /**
- * Data from the node itself. Quick calls are made at once, slow ones (services, disks, packages) after them and one
- * after another, because a node has only three workers for all its users. A node that is offline is not called.
+ * Data from the node itself, as far as the open tab shows it. Slow calls are made one after another, because a node has
+ * only three workers for all its users. A node that is offline is not called.
  */
-export function useNodeParts(row: NodeRow) {
+export function useNodeParts(row: NodeRow, tab: NodeTab) {
   const cluster = useClusterId()
   const node = { node: row.name }
   const mayAsk = row.state !== 'offline' && !row.ghost
-  const quick = { enabled: mayAsk, staleTime: minute }
   const status = useQuery({
     ...pve(cluster, 'nodeStatus', node),
-    enabled: mayAsk,
+    enabled: mayAsk && (tab === 'summary' || tab === 'system'),
     refetchInterval: ({ state }) => (state.error === null ? minute / 2 : false),
   })
   const network = useQuery({
     ...pve(cluster, 'nodeNetwork', node),
-    ...quick,
+    enabled: mayAsk && tab === 'network',
+    staleTime: minute,
     // A network card that is plugged in should appear on the open page.
     refetchInterval: ({ state }) => (state.error === null ? minute / 2 : false),
   })
-  const certificates = useQuery({ ...pve(cluster, 'nodeCertificates', node), ...quick })
-  const repositories = useQuery({ ...pve(cluster, 'nodeRepositories', node), ...quick })
-  const subscription = useQuery({ ...pve(cluster, 'nodeSubscription', node), ...quick })
-  const quickDone = [status, network, certificates, repositories, subscription].every(({ isFetched }) => isFetched)
+  const certificates = useQuery({
+    ...pve(cluster, 'nodeCertificates', node),
+    enabled: mayAsk && tab === 'system',
+    staleTime: minute,
+  })
   const slow = (enabled: boolean) => ({ enabled: mayAsk && enabled, staleTime: 5 * minute })
-  const services = useQuery({ ...pve(cluster, 'nodeServices', node), ...slow(quickDone) })
-  const listed = useQuery({ ...pve(cluster, 'nodeDisks', node, { skipsmart: '1' }), ...slow(services.isFetched) })
+  const services = useQuery({ ...pve(cluster, 'nodeServices', node), ...slow(tab === 'system') })
+  const listed = useQuery({ ...pve(cluster, 'nodeDisks', node, { skipsmart: '1' }), ...slow(tab === 'disks') })
   // SMART values wake sleeping disks, so a node that may have some is only asked on request.
   const [smartOf, setSmartOf] = useState<string | null>(null)
   const isAwake = listed.data?.data.some(maySleep) === false
   const smart = useQuery({
     ...pve(cluster, 'nodeDisks', node),
-    ...slow(isAwake || smartOf === row.name),
+    ...slow(tab === 'disks' && (isAwake || smartOf === row.name)),
     staleTime: isAwake ? 5 * minute : Infinity,
   })
   const disks = smart.isFetched ? smart : listed
   const readSmart = smart.isFetched || isAwake ? null : () => setSmartOf(row.name)
-  const packages = useQuery({ ...pve(cluster, 'nodePackages', node), ...slow(listed.isFetched && !smart.isLoading) })
+  const packages = useQuery({ ...pve(cluster, 'nodePackages', node), ...slow(tab === 'system' && services.isFetched) })
   return {
     mayAsk,
     status,
     network,
     certificates,
-    repositories,
-    subscription,
     services,
     disks,
     readSmart,

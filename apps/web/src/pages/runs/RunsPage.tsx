@@ -2,10 +2,11 @@ import type { RunRow } from '@steward/contracts'
 import { lazy, Suspense, useState } from 'react'
 import { ErrorNotice, useCluster, useClusterId } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, ButtonLink, Empty, Loading, PageHead, RunTexts, Section } from '../../ui/index.ts'
+import { Button, Empty, Loading, RunTexts, Section } from '../../ui/index.ts'
 import { SavePoints, toPiles, useRuns } from '../../runs/index.ts'
+import { ActivityHead } from '../activity/index.ts'
 import { RunList } from './RunList.tsx'
-import { paths, useAddress } from '../../routes/index.ts'
+import { useAddress } from '../../routes/index.ts'
 import { useAdministers, useSession } from '../../api/index.ts'
 
 export function RunsPage() {
@@ -18,20 +19,10 @@ export function RunsPage() {
 
 function Runs() {
   const t = useT()
-  const cluster = useClusterId()
   const { rows, isLoading, error, again } = useRuns()
   return (
     <>
-      <PageHead
-        title={t('run:title')}
-        lead={t('run:lead')}
-        aside={
-          <span className="inline-flex flex-wrap gap-2">
-            <ButtonLink {...paths.allVersions(cluster)}>{t('node:versions')}</ButtonLink>
-            <FreezePart />
-          </span>
-        }
-      />
+      <ActivityHead tab="changes" lead={t('run:lead')} aside={<FreezePart />} />
       {error ? (
         <ErrorNotice error={error} onAgain={again} />
       ) : isLoading ? (

@@ -12,11 +12,11 @@ import { ContentTable } from './ContentTable.tsx'
 import { GuestTotals } from './GuestTotals.tsx'
 import { storageRight } from './StorageChart.tsx'
 
-/** Read only when a person asks: on a share that does not answer the call hangs and holds a worker of the node. */
+/** On a share that does not answer, the call hangs and holds a worker of the node. So such a storage is read on request. */
 export function ContentSection({ row }: { row: StorageRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const [asked, setAsked] = useState(false)
+  const [asked, setAsked] = useState(row.unknown === null)
   const query = useQuery({
     ...pve(cluster, 'storageContent', { node: row.node, storage: row.storage }),
     enabled: asked,

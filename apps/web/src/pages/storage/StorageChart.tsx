@@ -3,7 +3,7 @@ import { capacityOf } from '@steward/pve-format'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { pve } from '../../api/index.ts'
-import { Chart, toSpan, toTable } from '../../charts/index.ts'
+import { Chart, toSpan, toTable, useBackupEvents } from '../../charts/index.ts'
 import { PveAnswer, useClusterId } from '../../facts/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -36,29 +36,30 @@ export function StorageChart({ row }: { row: StorageRow }) {
   const formatTime = useChartTime(span)
   const readings = history.data?.data
   const table = useMemo(() => toTable(readings ?? [], ['used']), [readings])
+  const backups = useBackupEvents(row.node)
   if (!mayAsk) return null
+  const chart = (
+    <Chart
+      name={t('storage:chartUsed')}
+      help={t('node:chartHelp', { name: t('storage:chartUsed') })}
+      table={table}
+      format={bytes}
+      formatTime={formatTime}
+      notRead={t('node:notRead')}
+      max={capacityOf(row)}
+      isBinary
+      events={row.content.includes('backup') ? backups : []}
+    />
+  )
   return (
-    <Section label={t('storage:chart')}>
-      <div className="mb-4">
-        <SpanPick span={span} onPick={(next) => change({ span: next })} />
-      </div>
-      <PveAnswer query={history} right={storageRight(row.storage)} node={inSentence(row.node)}>
-        {(data) =>
-          data.length === 0 ? (
-            <p className="text-sm text-ink-2">{t('node:noHistory')}</p>
-          ) : (
-            <Chart
-              name={t('storage:chartUsed')}
-              help={t('node:chartHelp', { name: t('storage:chartUsed') })}
-              table={table}
-              format={bytes}
-              formatTime={formatTime}
-              notRead={t('node:notRead')}
-              max={capacityOf(row)}
-            />
-          )
-        }
-      </PveAnswer>
+    <Section label={t('storage:chart')} action={<SpanPick span={span} onPick={(next) => change({ span: next })} />}>
+      {history.isPending ? (
+        chart
+      ) : (
+        <PveAnswer query={history} right={storageRight(row.storage)} node={inSentence(row.node)}>
+          {(data) => (data.length === 0 ? <p className="text-sm text-ink-2">{t('node:noHistory')}</p> : chart)}
+        </PveAnswer>
+      )}
     </Section>
   )
 }

@@ -1,7 +1,8 @@
 import type { StorageRow } from '@steward/contracts'
 import { capacityOf, filledPart } from '@steward/pve-format'
-import { Link, useParams } from '@tanstack/react-router'
+import { Link, Navigate, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
+import { StorageActions } from '../../actions/index.ts'
 import {
   aboutFill,
   FactsFrame,
@@ -13,27 +14,28 @@ import {
   whyUnknown,
 } from '../../facts/index.ts'
 import { formatPercent, formatSize } from '../../format/index.ts'
-import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
+import { type T, useT } from '../../messages/index.ts'
+import { paths, storageTabs, tabsOfStorage, useAddress, useTab } from '../../routes/index.ts'
 import {
-  CopyButton,
   Crumbs,
   cx,
   Empty,
   FigureText,
   Icon,
   inSentence,
-  Level,
   Meter,
   meterFigure,
+  ObjectHead,
   PageHead,
+  PageTabs,
   Quote,
   Section,
+  State,
+  TabRows,
   toneText,
   Unknown,
 } from '../../ui/index.ts'
 import { PastSection } from '../../past/index.ts'
-import { VersionsLink } from '../../versions/index.ts'
 import { OwnProblems } from '../findings/index.ts'
 import { ContentSection } from './ContentSection.tsx'
 import { StorageChart } from './StorageChart.tsx'
@@ -71,23 +73,49 @@ export function StoragePage() {
 }
 
 function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRow[] }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const tab = useTab(storageTabs)
+  const { search } = useAddress()
   const fraction = filledPart(row)
   const found = useOwnFindings().storage(row)
+  const values = new Map([
+    ['content', contentsOf(row, t)],
+    ['options', kindWord(row.kind, t)],
+  ])
+  const tabs = tabsOfStorage(t, cluster, row).map((one) => ({ ...one, value: values.get(one.key) }))
+  // Links from before the tabs filter the content at the storage's own address.
+  if (tab === 'summary' && (search.q ?? search.content ?? search.guest) !== undefined)
+    return <Navigate {...paths.storage(cluster, row.node, row.storage, 'content')} search={search} replace />
   return (
     <>
       <Head row={row} />
-      <Level worst={toneOf(found) ?? (row.unknown !== null ? 'unknown' : 'fine')} />
-      <OwnProblems rows={found} />
-      <Fill row={row} fraction={fraction} tone={row.unknown === null ? toneOf(found, ...aboutFill) : undefined} />
-      <StorageChart row={row} />
-      <PastSection kind="storage" id={row.id} />
-      <StorageViews row={row} views={views} />
-      <StorageSettings row={row} />
-      <UploadSection row={row} />
-      <ContentSection row={row} />
+      <PageTabs tabs={tabs} current={tab} hasRows />
+      {tab === 'summary' && (
+        <>
+          <OwnProblems rows={found} />
+          <Fill row={row} fraction={fraction} tone={row.unknown === null ? toneOf(found, ...aboutFill) : undefined} />
+          <TabRows tabs={tabs} />
+          <StorageChart row={row} />
+          <StorageViews row={row} views={views} />
+        </>
+      )}
+      {tab === 'content' && (
+        <>
+          {search.do === 'upload' && <UploadSection row={row} />}
+          <ContentSection row={row} />
+        </>
+      )}
+      {tab === 'options' && <StorageSettings row={row} />}
+      {tab === 'activity' && <PastSection kind="storage" id={row.id} />}
     </>
   )
 }
+
+const contentsOf = ({ content }: StorageRow, t: T): string =>
+  inContentOrder(content)
+    .map((one) => contentWord(one, t))
+    .join(t('comma'))
 
 function Head({ row }: { row: StorageRow }) {
   const t = useT()
@@ -103,34 +131,28 @@ function Head({ row }: { row: StorageRow }) {
         </Link>
         <Icon name="right" size={12} />
         <Quote text={row.storage} max={63} />
-        <CopyButton text={row.storage} />
       </Crumbs>
-      <PageHead
-        title={inSentence(row.storage, 63)}
-        size="headline"
-        lead={
-          <p className="flex flex-wrap items-center gap-x-4 gap-y-1.5 text-sm text-ink-2">
-            {row.unknown !== null && <Unknown why={`${t('facts:storageUnknown')}: ${whyUnknown(row.unknown, t)}`} />}
-            <span>
-              {row.shared
-                ? t('storage:headShared', { kind })
-                : t('storage:headLocal', { kind, node: inSentence(row.node) })}
-            </span>
-            <span>
-              {inContentOrder(row.content)
-                .map((one) => contentWord(one, t))
-                .join(', ')}
-            </span>
-          </p>
+      <ObjectHead
+        name={row.storage}
+        state={
+          row.unknown === null ? (
+            <State mark="run">{t('storage:isAvailable')}</State>
+          ) : (
+            <Unknown why={`${t('facts:storageUnknown')}: ${whyUnknown(row.unknown, t)}`} />
+          )
         }
-        aside={
-          <span className="inline-flex flex-wrap gap-2">
-            <VersionsLink of="storage" id={row.storage} />
-          </span>
-        }
-      >
-        <Quote text={row.storage} max={63} />
-      </PageHead>
+        actions={<StorageActions storage={row} />}
+        facts={[
+          {
+            label: t('storage:kind'),
+            value: row.shared
+              ? t('storage:headShared', { kind })
+              : t('storage:headLocal', { kind, node: inSentence(row.node) }),
+            onPhone: true,
+          },
+          { label: t('storage:content'), value: contentsOf(row, t) },
+        ]}
+      />
     </>
   )
 }

@@ -1,158 +1,105 @@
-import type { NodeRow } from '@steward/contracts'
-import { useEffect, useMemo } from 'react'
-import { FactsFrame, FormError, useClusterId, useNodes } from '../../facts/index.ts'
+import { useState } from 'react'
+import { usePerform } from '../../actions/index.ts'
+import { FactsFrame, useClusterId, useNodes } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
-import { isOver, RunResult, useOffered, useRunHere } from '../../runs/index.ts'
-import { Button, ButtonLink, DataTable, Loading, PageHead, RunTexts, Section, sortRows, State } from '../../ui/index.ts'
-import { byWeight } from './arrange.ts'
-import { nodeColumns, type NodeLine } from './node-columns.tsx'
-import { UpdateItem } from './UpdateItem.tsx'
-import { type Updates, useUpdates } from './use-updates.ts'
+import { paths, tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
+import { toSearch, useOffered } from '../../runs/index.ts'
+import { Button, ButtonLink, Crumbs, PageHead, PageTabs, Section, Segmented, sortRows } from '../../ui/index.ts'
+import { NodeTable } from './NodeTable.tsx'
+import { PackageList } from './PackageList.tsx'
+import { RepositoriesSection } from './RepositoriesSection.tsx'
+import { UpdateHistory } from './UpdateHistory.tsx'
+import type { GuestChoice } from './use-node-lines.ts'
+import { sayNoUpdates, type Updates, useUpdates } from './use-updates.ts'
+
+const choices = ['migrate', 'shutdown'] as const
 
 /** Available updates, their security fixes, and the run that installs them node after node. */
 export function UpdatesPage() {
-  return (
-    <RunTexts fallback={<Loading rows={6} />}>
-      <Loaded />
-    </RunTexts>
-  )
-}
-
-function Loaded() {
   const t = useT()
   const cluster = useClusterId()
-  const nodes = useNodes()
-  const found = useUpdates(nodes.rows)
-  const offered = useOffered()
-  const { updates, news, isLoading } = found
-  const secure = updates.filter(({ name }) => (news.found.get(name)?.fixes.length ?? 0) > 0).length
+  const tab = useTab(updateTabs)
+  const facts = useNodes()
+  const nodes = sortRows(
+    facts.rows.filter(({ ghost }) => !ghost),
+    ({ name }) => name,
+    false,
+  )
+  const found = useUpdates(nodes)
+  const [choice, setChoice] = useState<GuestChoice>('migrate')
+  const tabs = tabsOfUpdates(t, cluster).map((one) =>
+    one.key === 'packages' ? { ...one, count: found.updates.length } : one,
+  )
+  const options = choices.map((value) => ({ value, label: t(`updates:guests-${value}`) }))
   return (
     <>
-      <PageHead
-        title={t('updates:title')}
-        lead={
-          isLoading
-            ? null
-            : updates.length === 0
-              ? found.failed.length > 0
-                ? t('updates:unread')
-                : t(
-                    found.missed.length > 0
-                      ? 'updates:old'
-                      : found.unrefreshed.length > 0
-                        ? 'updates:unrefreshed'
-                        : 'updates:none',
-                  )
-              : `${t('updates:count', { count: updates.length })}${secure > 0 ? t('updates:secure', { count: secure }) : ''}`
-        }
-        aside={
-          updates.length > 0 &&
-          offered.has('cluster-update') && (
-            <ButtonLink look="primary" {...paths.askRun(cluster, { runbook: 'cluster-update' })}>
-              {t('updates:all')}
-            </ButtonLink>
-          )
-        }
-      />
-      <FactsFrame facts={nodes}>
-        <Section label={t('updates:nodes')}>
-          <div className="grid gap-4">
-            <NodeTable
-              nodes={sortRows(
-                nodes.rows.filter(({ ghost }) => !ghost),
-                ({ name }) => name,
-                false,
-              )}
-              found={found}
-            />
-            {offered.has('packages-refresh') && <Refresh found={found} />}
-          </div>
-        </Section>
-        {isLoading ? (
-          <Loading rows={4} />
-        ) : (
-          updates.length > 0 && (
-            <Section label={t('updates:packages')} small={news.isReading ? t('updates:reading') : null}>
-              <ul>
-                {byWeight(updates, ({ name }) => news.found.get(name) ?? undefined).map((update) => (
-                  <UpdateItem
-                    key={update.name}
-                    update={update}
-                    news={news.found.get(update.name)}
-                    everywhere={update.nodes.length === found.told.size}
-                  />
-                ))}
-              </ul>
-            </Section>
-          )
+      <Head found={found} isLoading={facts.isLoading || found.isLoading} choice={choice} />
+      <PageTabs tabs={tabs} current={tab} />
+      <FactsFrame facts={facts}>
+        {tab === 'available' && (
+          <Section
+            label={t('updates:nodes')}
+            small={nodes.length > 1 && t('updates:inOrder')}
+            action={
+              nodes.length > 1 && (
+                <Segmented label={t('updates:runningGuests')} value={choice} options={options} onChange={setChoice} />
+              )
+            }
+          >
+            <NodeTable nodes={nodes} found={found} choice={choice} />
+          </Section>
         )}
+        {tab === 'packages' && <PackageList found={found} />}
+        {tab === 'repositories' &&
+          nodes
+            .filter(({ state }) => state === 'online')
+            .map((node) => <RepositoriesSection key={node.id} node={node} named />)}
+        {tab === 'history' && <UpdateHistory />}
       </FactsFrame>
     </>
   )
 }
 
-/** The lists are as old as the last time that the node has fetched them, which it does once a day by itself. */
-function Refresh({ found: { refresh } }: { found: Updates }) {
-  const t = useT()
-  const here = useRunHere()
-  const isDone = here.run !== null && isOver(here.run)
-  useEffect(() => {
-    if (isDone) refresh()
-    // oxlint-disable-next-line react/exhaustive-deps -- once, when it has ended
-  }, [isDone])
-  return (
-    <div className="flex flex-wrap items-center gap-3">
-      <Button
-        size="small"
-        busy={here.busy || (here.run !== null && !isDone)}
-        onClick={() => here.press({ runbook: 'packages-refresh', input: {} })}
-      >
-        {t('updates:refresh')}
-      </Button>
-      {here.run && <RunResult run={here.run} />}
-      <FormError error={here.error} />
-    </div>
-  )
-}
-
-function NodeTable({
-  nodes,
-  found: { told, failed, missed, unrefreshed, isLoading },
-}: {
-  nodes: readonly NodeRow[]
-  found: Updates
-}) {
+function Head({ found, isLoading, choice }: { found: Updates; isLoading: boolean; choice: GuestChoice }) {
   const t = useT()
   const cluster = useClusterId()
-  const lines = nodes.map((node): NodeLine => {
-    const updates = told.get(node.name)
-    const after = updates?.find(({ Package }) => Package === 'pve-manager')?.Version ?? node.version
-    return {
-      node,
-      after: updates ? after : null,
-      // Whether an empty list is up to date is only known with the log of the refresh.
-      count: isLoading && updates?.length === 0 ? null : (updates?.length ?? null),
-      isUnread: failed.includes(node.name),
-      isOld: missed.some((one) => one.node === node.name),
-      isUnrefreshed: unrefreshed.includes(node.name),
-    }
-  })
-  const columns = useMemo(() => nodeColumns(t, cluster), [t, cluster])
-  const versions = new Set(lines.flatMap(({ after }) => after ?? []))
+  const offered = useOffered()
+  const { perform, busy } = usePerform()
+  const { updates, news } = found
+  const secure = updates.filter(({ name }) => news.found.get(name)?.fixes.length).length
+  const count = new Set(updates.flatMap(({ nodes }) => nodes)).size
+  const title = isLoading
+    ? t('updates:checking')
+    : count === 0
+      ? sayNoUpdates(found, t)
+      : t('updates:nodesHave', { count })
+  const packages = `${t('updates:count', { count: updates.length })}${secure > 0 ? t('updates:secure', { count: secure }) : ''}`
+  // A node fetches its package lists by itself only once a day.
+  const refresh = { label: t('updates:refresh'), target: { start: { runbook: 'packages-refresh', input: {} } } }
   return (
     <>
-      <DataTable label={t('updates:nodes')} rows={lines} keyOf={({ node }) => node.id} columns={columns} />
-      {missed.map(({ node, repository }) => (
-        <State key={node} mark="warn" tone="warn" wrap>
-          {t('updates:notFetched', { node, repository })}
-        </State>
-      ))}
-      {versions.size > 1 && (
-        <State mark="warn" tone="warn" wrap>
-          {t('updates:differ')}
-        </State>
-      )}
+      <Crumbs label={t('updates:title')}>{t('updates:title')}</Crumbs>
+      <PageHead
+        title={title}
+        lead={count > 0 ? packages : '\u00a0'}
+        aside={
+          <span className="inline-flex flex-wrap gap-2">
+            {offered.has('packages-refresh') && (
+              <Button busy={busy !== null} onClick={() => perform(refresh)}>
+                {refresh.label}
+              </Button>
+            )}
+            {offered.has('cluster-update') && (
+              <ButtonLink
+                look={count > 0 ? 'primary' : 'plain'}
+                {...paths.planRun(cluster, toSearch({ runbook: 'cluster-update', input: { guests: choice } }))}
+              >
+                {t('updates:all')}
+              </ButtonLink>
+            )}
+          </span>
+        }
+      />
     </>
   )
 }

@@ -1,29 +1,50 @@
-import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { NodeStateText } from '../../facts/index.ts'
 import type { T } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type Column, Quote, Unknown } from '../../ui/index.ts'
+import { type Column, cx, inSentence, Quote, Tag, Unknown } from '../../ui/index.ts'
+import { minutesOf, type Outage } from './estimate.ts'
+import type { NodeLine } from './use-node-lines.ts'
 
-export type NodeLine = {
-  node: NodeRow
-  /** pve-manager once it is updated; null while nothing is known. */
-  after: string | null
-  count: number | null
-  isUnread: boolean
-  /** Its last refresh did not reach every repository. */
-  isOld: boolean
-  /** PVE knows of no refresh. */
-  isUnrefreshed: boolean
+export const phaseLooks = {
+  migrate: 'bg-line-2',
+  install: 'bg-ink-2',
+  reboot: 'inset-ring-[1.5px] inset-ring-ink-2',
+}
+const tagsAtMost = 2
+const namesAtMost = 3
+
+function sayOutage({ guests, minutes }: Outage, t: T): string {
+  const names =
+    guests.length > namesAtMost
+      ? t('updates:guests', { count: guests.length })
+      : guests.map(({ name, id }) => inSentence(name ?? id, 30)).join(t('comma'))
+  return t('updates:outage', { names, minutes })
 }
 
-export const nodeColumns = (t: T, cluster: string): Column<NodeLine>[] => [
+function Lane({ line: { estimate, startsAt }, total }: { line: NodeLine; total: number }) {
+  if (!estimate) return null
+  const share = (minutes: number) => `${(minutes / total) * 100}%`
+  return (
+    <span aria-hidden="true" className="flex h-2.5 gap-px" style={{ paddingInlineStart: share(startsAt) }}>
+      <span className="flex gap-px" style={{ width: `${(minutesOf(estimate) / (total - startsAt)) * 100}%` }}>
+        {estimate.phases.map(({ kind, minutes }, index) => (
+          // oxlint-disable-next-line react/no-array-index-key -- guests migrate twice, and phases keep their order
+          <i key={index} className={cx('rounded-[1px]', phaseLooks[kind])} style={{ flexGrow: minutes }} />
+        ))}
+      </span>
+    </span>
+  )
+}
+
+/** `total`: the minutes that all nodes take. */
+export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLine>[] => [
   {
     id: 'node',
     head: t('nodes:node'),
-    width: '12rem',
+    width: '8rem',
     cell: ({ node: { name } }) => (
-      <Link {...paths.node(cluster, name)}>
+      <Link {...paths.node(cluster, name, 'updates')}>
         <Quote text={name} max={63} />
       </Link>
     ),
@@ -31,6 +52,7 @@ export const nodeColumns = (t: T, cluster: string): Column<NodeLine>[] => [
   {
     id: 'version',
     head: 'pve-manager',
+    width: '9.5rem',
     onPhone: 'below',
     cell: ({ node: { version }, after }) => (
       <>
@@ -48,6 +70,7 @@ export const nodeColumns = (t: T, cluster: string): Column<NodeLine>[] => [
     id: 'count',
     head: t('updates:packages'),
     onPhone: 'beside',
+    width: '8rem',
     cell: ({ node, count, isUnread, isOld, isUnrefreshed }) => {
       if (count === 0 && (isOld || isUnrefreshed))
         return <Unknown why={t(isOld ? 'updates:old' : 'updates:unrefreshed')} />
@@ -55,5 +78,40 @@ export const nodeColumns = (t: T, cluster: string): Column<NodeLine>[] => [
       if (node.state !== 'online') return <NodeStateText node={node} />
       return isUnread ? <Unknown why={t('updates:unread')} /> : '…'
     },
+  },
+  {
+    id: 'secure',
+    head: t('updates:securityFixes'),
+    onPhone: 'below',
+    width: '15rem',
+    cell: ({ secure }) =>
+      secure.length === 0 ? (
+        <span className="text-ink-3 max-sm:hidden">–</span>
+      ) : (
+        <span className="flex flex-wrap items-center gap-1">
+          {secure.slice(0, tagsAtMost).map((name) => (
+            <Tag key={name} text={name} />
+          ))}
+          {secure.length > tagsAtMost && <span className="text-xs text-ink-3">+{secure.length - tagsAtMost}</span>}
+        </span>
+      ),
+  },
+  {
+    id: 'downtime',
+    head: t('updates:downtime'),
+    onPhone: 'below',
+    cell: ({ hasWork, estimate, hasNoPlan }) => {
+      if (!hasWork) return <span className="text-ink-3 max-sm:hidden">–</span>
+      if (!estimate) return hasNoPlan ? <Unknown why={t('updates:noEstimate')} /> : '…'
+      return estimate.outages.map((outage) => sayOutage(outage, t)).join(' · ') || t('updates:noDowntime')
+    },
+  },
+  {
+    id: 'order',
+    head: total > 0 ? t('updates:takes', { minutes: Math.ceil(total) }) : t('updates:order'),
+    onPhone: 'never',
+    from: 'lg',
+    width: '14rem',
+    cell: (line) => <Lane line={line} total={total} />,
   },
 ]

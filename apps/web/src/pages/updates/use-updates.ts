@@ -3,6 +3,7 @@ import { readFetches } from '@steward/pve-format'
 import { useQueries } from '@tanstack/react-query'
 import { pve } from '../../api/index.ts'
 import { useClusterId } from '../../facts/index.ts'
+import type { T } from '../../messages/index.ts'
 import { mergeUpdates, type Update } from './arrange.ts'
 import { newsIn, type News } from './changelog.ts'
 
@@ -30,13 +31,20 @@ export function useUpdates(nodes: readonly NodeRow[]) {
     unrefreshed: fetched.unrefreshed,
     updates,
     news,
+    isComplete: nodes.length > 0 && nodes.every(({ name }) => told.has(name)),
     failed: online.filter((_, at) => lists[at]?.error).map(({ name }) => name),
     // Without the logs, an empty list would look like a node that is up to date.
     isLoading: lists.some(({ isPending }) => isPending) || fetched.isLoading,
-    refresh: () => void Promise.all([...lists.map((list) => list.refetch()), ...fetched.refresh()]),
   }
 }
 export type Updates = ReturnType<typeof useUpdates>
+
+/** An empty list only means "up to date" if every node was read after a good refresh. */
+export function sayNoUpdates({ failed, missed, unrefreshed, isComplete }: Updates, t: T): string {
+  if (failed.length > 0 || !isComplete) return t('updates:unread')
+  if (missed.length > 0) return t('updates:old')
+  return t(unrefreshed.length > 0 ? 'updates:unrefreshed' : 'updates:none')
+}
 
 /**
  * PVE calls a refresh successful that has fetched nothing, so the log of each node's last one is read. On a busy node,
@@ -66,7 +74,6 @@ function useMissed(nodes: readonly NodeRow[]) {
     /** No refresh is known, so an empty list says nothing. */
     unrefreshed: names.filter((name) => last.every(({ node }) => node !== name)),
     isLoading: [...tasks, ...logs].some(({ isPending }) => isPending),
-    refresh: () => tasks.map((task) => task.refetch()),
   }
 }
 

@@ -4,8 +4,9 @@ import { api, q, toApiError, useAdministers } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../facts/index.ts'
 import { loadVersionTexts, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
-import { Button, Empty, Entries, LateTexts, Loading, PageHead, Section, SelectField } from '../../ui/index.ts'
+import { Button, Empty, Entries, LateTexts, Loading, Section, SelectField } from '../../ui/index.ts'
 import { VersionEntry } from '../../versions/index.ts'
+import { ActivityHead } from '../activity/index.ts'
 
 /** The changed settings of the whole cluster, the newest first. */
 export const AllVersionsPage = () => (
@@ -44,8 +45,8 @@ function Loaded() {
   const versions = found.data?.pages.flatMap((page) => page.versions) ?? stored.data?.versions
   return (
     <>
-      <PageHead
-        title={t('versions:title')}
+      <ActivityHead
+        tab="versions"
         lead={t('versions:lead')}
         aside={
           <Button look="quiet" icon="restart" busy={found.isFetching} onClick={() => void found.refetch()}>

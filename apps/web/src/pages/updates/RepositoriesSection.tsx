@@ -1,4 +1,7 @@
+import type { NodeRow } from '@steward/contracts'
 import type { Repositories, Subscription } from '@steward/pve-format'
+import { useQuery } from '@tanstack/react-query'
+import { pve } from '../../api/index.ts'
 import { PveAnswer, useClusterId } from '../../facts/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -6,7 +9,6 @@ import { useOffered } from '../../runs/index.ts'
 import { ButtonLink, Disclosure, inSentence, type MarkName, Quote, Section, State, type Tone } from '../../ui/index.ts'
 import { MirrorLines } from './MirrorLines.tsx'
 import { judgeRepositories, type RepositoryIssue } from './repositories.ts'
-import { type NodeParts, nodeRight } from './use-node-parts.ts'
 
 const drawn: Readonly<Record<RepositoryIssue, { mark: MarkName; tone: Tone }>> = {
   'enterprise-unpaid': { mark: 'warn', tone: 'warn' },
@@ -15,22 +17,25 @@ const drawn: Readonly<Record<RepositoryIssue, { mark: MarkName; tone: Tone }>> =
   unread: { mark: 'unknown', tone: 'unknown' },
 }
 
-export function RepositoriesSection({ parts, node }: { parts: NodeParts; node: string }) {
+/** `named`: it stands among those of other nodes. */
+export function RepositoriesSection({ node: { name, version }, named = false }: { node: NodeRow; named?: boolean }) {
   const t = useT()
-  const subscription = parts.subscription.data?.data
-  const release = parts.status.data?.data.pveversion.split('/')[1]
+  const cluster = useClusterId()
+  const node = inSentence(name)
+  const repositories = useQuery({ ...pve(cluster, 'nodeRepositories', { node: name }), staleTime: 60_000 })
+  const subscription = useQuery({ ...pve(cluster, 'nodeSubscription', { node: name }), staleTime: 60_000 }).data?.data
   return (
     <Section
-      label={t('node:repositories')}
+      label={named ? node : t('node:repositories')}
       small={subscription && `${t('node:subscription')}: ${subscriptionWords(subscription, t)}`}
     >
-      <PveAnswer query={parts.repositories} right={nodeRight(node)} node={node}>
+      <PveAnswer query={repositories} right={{ privilege: 'Sys.Audit', path: `/nodes/${name}` }} node={node}>
         {(told) => <Repositories told={told} subscription={subscription?.status} node={node} />}
       </PveAnswer>
-      {release !== undefined && (
+      {version !== null && (
         <div className="pt-3 text-sm">
           <Disclosure summary={t('node:mirrors')}>
-            <MirrorLines release={release} node={node} />
+            <MirrorLines release={version} node={node} />
           </Disclosure>
         </div>
       )}

@@ -1,9 +1,9 @@
 import type { QuorumFacts } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useClusterId } from '../facts/index.ts'
-import { useT } from '../messages/index.ts'
-import { paths } from '../routes/index.ts'
-import { ButtonLink, Section } from '../ui/index.ts'
+import { useClusterId } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { ButtonLink, Section } from '../../ui/index.ts'
 
 /** The way from one node to several. */
 export function MembersSection({ quorum }: { quorum: QuorumFacts }) {

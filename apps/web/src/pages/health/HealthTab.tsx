@@ -12,7 +12,7 @@ import {
 } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { type MarkName, PageHead, Quote, RuleTexts, Section, State, type Tone } from '../../ui/index.ts'
+import { type MarkName, Quote, RuleTexts, Section, State, type Tone } from '../../ui/index.ts'
 import { ComputeLines, NetworkLines, StorageLines } from './lines.tsx'
 import { type Layer, layerOf, layers } from './layers.ts'
 
@@ -23,18 +23,13 @@ const lines: Readonly<Record<Layer, () => ReactNode>> = {
 }
 
 /** Compute, network and storage side by side, each with the problems that the rules have found there. */
-export function HealthPage() {
-  const t = useT()
-  const nodes = useNodes()
+export function HealthTab() {
   return (
-    <>
-      <PageHead title={t('health:title')} lead={t('health:lead')} />
-      <FactsFrame facts={nodes}>
-        <RuleTexts rows={4}>
-          <Layers />
-        </RuleTexts>
-      </FactsFrame>
-    </>
+    <FactsFrame facts={useNodes()}>
+      <RuleTexts rows={4}>
+        <Layers />
+      </RuleTexts>
+    </FactsFrame>
   )
 }
 
@@ -45,12 +40,12 @@ function Layers() {
   const { grave, notices } = openProblems(findings.rows, now)
   const open = [...grave, ...notices]
   return (
-    <div className="grid gap-x-10 lg:grid-cols-3">
+    <div className="grid gap-x-10 pt-3 lg:grid-cols-3">
       {layers.map((layer) => {
         const own = open.filter(({ rows: [first] }) => first !== undefined && layerOf(first) === layer)
         const Lines = lines[layer]
         return (
-          <Section key={layer} label={t(`health:${layer}`)} heavy>
+          <Section key={layer} label={t(`health:${layer}`)} bare>
             <div className="grid gap-4">
               {findings.isLoading ? (
                 <State mark="unknown" tone="unknown">

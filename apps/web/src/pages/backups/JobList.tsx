@@ -1,0 +1,75 @@
+import type { GuestRow } from '@steward/contracts'
+import type { BackupJob } from '@steward/pve-format'
+import { useQuery } from '@tanstack/react-query'
+import { pve, useNow } from '../../api/index.ts'
+import { GuestLinks, PvePart, rootRight, useClusterId, useGuests } from '../../facts/index.ts'
+import { formatMoment } from '../../format/index.ts'
+import { type T, useSpeech, useT } from '../../messages/index.ts'
+import { Dotted, Empty, inSentence, Quote, Section, State } from '../../ui/index.ts'
+import { guestsOfJob } from './job-guests.ts'
+
+export function JobList() {
+  const t = useT()
+  const jobs = useQuery({ ...pve(useClusterId(), 'backupJobs', {}), staleTime: 60_000 })
+  const guests = useGuests().rows
+  return (
+    <PvePart query={jobs} right={rootRight}>
+      {(rows) => {
+        if (rows.length === 0)
+          return (
+            <div className="pt-4">
+              <Empty title={t('cluster:backupsNone')}>{t('cluster:backupsNoneWhy')}</Empty>
+            </div>
+          )
+        const covered = new Set(rows.flatMap((job) => guestsOfJob(job, guests)))
+        const others = guests.filter((guest) => !guest.template && !covered.has(guest))
+        return (
+          <>
+            {others.length > 0 && (
+              <Section label={t('cluster:noJob')}>
+                <GuestLinks guests={others} />
+              </Section>
+            )}
+            {rows.map((job) => (
+              <Job key={job.id} job={job} guests={guestsOfJob(job, guests)} />
+            ))}
+          </>
+        )
+      }}
+    </PvePart>
+  )
+}
+
+function Job({ job, guests }: { job: BackupJob; guests: readonly GuestRow[] }) {
+  const { t, locale } = useSpeech()
+  const now = useNow()
+  const next = job['next-run']
+  return (
+    <Section label={<Quote text={job.comment?.trim() || job.id} max={60} />}>
+      <p className="pb-1.5 text-sm text-ink-2">
+        <Dotted>
+          {[
+            job.enabled === 0 && <State mark="off">{t('cluster:jobOff')}</State>,
+            <Quote key="schedule" text={job.schedule ?? '?'} max={60} />,
+            t('cluster:jobTarget', { storage: inSentence(job.storage ?? '?', 63) }),
+            selectionOf(job, t),
+            job.node !== undefined && t('cluster:jobNode', { node: inSentence(job.node) }),
+            job.enabled !== 0 && next !== undefined && t('cluster:jobNext', { time: formatMoment(next, locale, now) }),
+          ]}
+        </Dotted>
+      </p>
+      {guests.length > 0 ? (
+        <GuestLinks guests={guests} />
+      ) : (
+        <p className="text-sm text-ink-3">{t('cluster:noGuests')}</p>
+      )}
+    </Section>
+  )
+}
+
+/** null for a list of VMIDs: the names below say it. */
+function selectionOf({ all, exclude, pool }: BackupJob, t: T): string | null {
+  if (exclude) return t('cluster:allBut', { ids: inSentence(exclude, 120) })
+  if (all === 1) return t('cluster:allGuests')
+  return pool === undefined ? null : t('cluster:poolGuests', { pool: inSentence(pool) })
+}

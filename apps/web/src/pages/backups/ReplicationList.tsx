@@ -1,0 +1,55 @@
+import type { PassThroughReplies } from '@steward/pve-format'
+import { useQuery } from '@tanstack/react-query'
+import { pve, useNow } from '../../api/index.ts'
+import { GuestLinks, PvePart, rootRight, shownState, useClusterId, useFindings, useGuests } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { type Column, DataTable, Empty, Quote, State } from '../../ui/index.ts'
+import { OwnProblems } from '../findings/index.ts'
+
+type Job = PassThroughReplies['replicationJobs'][number]
+
+/** PVE's schedule for a job that has none. */
+const defaultSchedule = '*/15'
+
+export function ReplicationList() {
+  const t = useT()
+  const jobs = useQuery({ ...pve(useClusterId(), 'replicationJobs', {}), staleTime: 60_000 })
+  const guests = useGuests().rows
+  const now = useNow()
+  const problems = useFindings().rows.filter(
+    (row) => row.rule.startsWith('replication-') && shownState(row, now) === 'open',
+  )
+  const guestOf = ({ guest }: Job) => guests.find(({ vmid }) => vmid === guest) ?? { id: String(guest), name: null }
+  const columns: Column<Job>[] = [
+    { id: 'guest', head: t('cluster:guest'), width: '16rem', cell: (job) => <GuestLinks guests={[guestOf(job)]} /> },
+    {
+      id: 'target',
+      head: t('cluster:replicationTarget'),
+      onPhone: 'beside',
+      cell: ({ target }) => <Quote text={target} max={63} />,
+    },
+    {
+      id: 'schedule',
+      head: t('cluster:schedule'),
+      onPhone: 'below',
+      cell: ({ schedule = defaultSchedule, disable }) =>
+        disable === 1 ? <State mark="off">{t('cluster:jobOff')}</State> : <Quote text={schedule} max={60} mono />,
+    },
+  ]
+  return (
+    <div className="pt-3">
+      <PvePart query={jobs} right={rootRight}>
+        {(rows) =>
+          rows.length === 0 ? (
+            <Empty title={t('cluster:replicationNone')}>{t('cluster:replicationNoneWhy')}</Empty>
+          ) : (
+            <>
+              <OwnProblems rows={problems} />
+              <DataTable label={t('shell:tab-replication')} columns={columns} rows={rows} keyOf={({ id }) => id} />
+            </>
+          )
+        }
+      </PvePart>
+    </div>
+  )
+}

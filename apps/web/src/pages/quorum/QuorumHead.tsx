@@ -1,0 +1,79 @@
+import type { ClusterFacts } from '@steward/contracts'
+import { StaleNote, useNodes, VotesFigure, whyUnknown } from '../../facts/index.ts'
+import { formatClock } from '../../format/index.ts'
+import { Clauses, Crumbs, Mark, inSentence, PageHead } from '../../ui/index.ts'
+import { useT } from '../../messages/index.ts'
+import { headOf, isUp } from './judge.ts'
+
+const levels = { fine: 'levelFine', critical: 'levelCritical', warn: 'levelWarn', unknown: 'levelUnknown' } as const
+
+/** The head of all tabs of Cluster. */
+export function QuorumHead({ facts }: { facts: ClusterFacts }) {
+  const t = useT()
+  const nodes = useNodes()
+  const { quorum } = facts
+  const isOld = nodes.isStale || facts.connection.state !== 'connected'
+  const head = headOf(facts)
+  // Old values may be shown, but nothing is called fine by them.
+  const level = isOld && head.level === 'fine' ? 'unknown' : head.level
+  const lastKnown = t(`quorum:head-${head.key}`)
+  const isAway = facts.connection.state === 'away' && quorum.state !== 'single-node' && quorum.state !== 'unknown'
+  const title = isAway ? t('quorum:head-unknown') : lastKnown
+  return (
+    <>
+      <Crumbs label={t('cluster:title')}>
+        <span role="img" aria-label={t(`overview:${levels[level]}`)}>
+          <Mark name={level === 'fine' ? 'run' : level} />
+        </span>
+        {t('cluster:title')}
+      </Crumbs>
+      <PageHead
+        title={title}
+        size="headline"
+        lead={isAway ? t('quorum:lead-away', { lastKnown }) : <Lead facts={facts} />}
+        aside={
+          <>
+            {quorum.votes.length > 0 && <Figure facts={facts} />}
+            {isOld && nodes.readAt !== null && <StaleNote readAt={nodes.readAt} />}
+          </>
+        }
+      >
+        <Clauses text={title} />
+      </PageHead>
+    </>
+  )
+}
+
+function Lead({ facts }: { facts: ClusterFacts }) {
+  const t = useT()
+  const { present, expected, needed, unknown } = facts.quorum
+  const { key } = headOf(facts)
+  // Also the state of a cluster that was just created, whose node does answer.
+  if (key === 'unknown' && unknown === 'not-read-yet') return t('cluster:lead-reading')
+  if (key === 'unknown')
+    return unknown === null ? t('quorum:lead-unknownBare') : t('quorum:lead-unknown', { why: whyUnknown(unknown, t) })
+  return t(`quorum:lead-${key}`, { present: present ?? '?', total: expected ?? '?', needed: needed ?? '?' })
+}
+
+/** The votes, labelled if a node is missing, and the node whose view it is. */
+function Figure({ facts: { quorum } }: { facts: ClusterFacts }) {
+  const t = useT()
+  const isWhole = quorum.votes.every(({ present }) => present === true)
+  const leader =
+    quorum.views.find(({ quorate }) => quorate === true) ?? quorum.views.find(({ quorate }) => quorate !== null)
+  const note = (node: string) => {
+    const present = quorum.votes.find((vote) => vote.node === node)?.present
+    if (present === false && quorum.views.some((view) => view.node === node && isUp(view))) return t('quorum:noteApart')
+    return t(present === true ? 'quorum:noteHere' : present === false ? 'quorum:noteGone' : 'quorum:noteUnknown')
+  }
+  return (
+    <>
+      <VotesFigure quorum={quorum} large={quorum.votes.length <= 5} {...(isWhole ? {} : { note })} />
+      {leader?.readAt && (
+        <p className="text-xs text-ink-3">
+          {t('quorum:asSeenBy', { node: inSentence(leader.node), time: formatClock(leader.readAt, true) })}
+        </p>
+      )}
+    </>
+  )
+}

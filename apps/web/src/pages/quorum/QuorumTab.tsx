@@ -1,0 +1,63 @@
+import type { ClusterFacts } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { partOf, rootRight, useClusterId, useGuests } from '../../facts/index.ts'
+import { Forbidden } from '../../ui/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { LinksSection } from './LinksSection.tsx'
+import { MembersSection } from './MembersSection.tsx'
+import { MixedVersions } from './MixedVersions.tsx'
+import { QdeviceSection } from './QdeviceSection.tsx'
+import { QuorumNotes } from './QuorumNotes.tsx'
+import { RightNow } from './RightNow.tsx'
+import { StepsSection } from './StepsSection.tsx'
+import { ViewsSection } from './ViewsSection.tsx'
+import { VotersSection } from './VotersSection.tsx'
+
+export function QuorumTab({ facts }: { facts: ClusterFacts }) {
+  const { quorum } = facts
+  const guests = useGuests()
+  if (quorum.state === 'single-node')
+    return (
+      <>
+        <MembersSection quorum={quorum} />
+        <MixedVersions />
+      </>
+    )
+  if (quorum.state === 'unknown' || quorum.unknown === 'no-right') return <NotKnown facts={facts} />
+  const isCut = quorum.state === 'lost' || quorum.state === 'split'
+  return (
+    <>
+      {isCut && <RightNow split={quorum.state === 'split'} isBlind={!guests.isLoading && guests.rows.length === 0} />}
+      <StepsSection quorum={quorum} />
+      <QuorumNotes facts={facts} />
+      <VotersSection quorum={quorum} />
+      <MembersSection quorum={quorum} />
+      <ViewsSection quorum={quorum} />
+      <QdeviceSection quorum={quorum} isRead={(partOf(facts, 'qdevice')?.readAt ?? null) !== null} />
+      <LinksSection />
+      <MixedVersions />
+    </>
+  )
+}
+
+function NotKnown({ facts: { quorum } }: { facts: ClusterFacts }) {
+  const t = useT()
+  const cluster = useClusterId()
+  // Either the API token or the user lacks the permission. The page of the permission check shows which.
+  if (quorum.unknown === 'no-right')
+    return (
+      <Forbidden>
+        {t('guest:right', rootRight)}{' '}
+        <Link className="link" {...paths.permissions(cluster)}>
+          {t('overview:to-permissions')}
+        </Link>
+      </Forbidden>
+    )
+  return (
+    <>
+      <ViewsSection quorum={quorum} />
+      <LinksSection />
+    </>
+  )
+}

@@ -1,0 +1,2 @@
+export { QuorumHead } from './QuorumHead.tsx'
+export { QuorumTab } from './QuorumTab.tsx'

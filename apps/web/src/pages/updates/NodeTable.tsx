@@ -1,0 +1,52 @@
+import type { NodeRow } from '@steward/contracts'
+import { useClusterId } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { cx, DataTable, State } from '../../ui/index.ts'
+import { minutesOf } from './estimate.ts'
+import { nodeColumns, phaseLooks } from './node-columns.tsx'
+import { type GuestChoice, useNodeLines } from './use-node-lines.ts'
+import type { Updates } from './use-updates.ts'
+
+const phases = ['migrate', 'install', 'reboot'] as const
+
+type Props = { nodes: readonly NodeRow[]; found: Updates; choice: GuestChoice }
+
+/** The nodes in the order of their update, with the downtime to expect. */
+export function NodeTable({ nodes, found, choice }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const lines = useNodeLines(nodes, found, choice)
+  const total = lines.reduce((sum, { estimate }) => sum + (estimate ? minutesOf(estimate) : 0), 0)
+  const versions = new Set(lines.flatMap(({ after }) => after ?? []))
+  return (
+    <div className="grid grid-cols-1 gap-3">
+      <DataTable
+        label={t('updates:nodes')}
+        rows={lines}
+        keyOf={({ node }) => node.id}
+        columns={nodeColumns(t, cluster, total)}
+      />
+      {found.missed.map(({ node, repository }) => (
+        <State key={node} mark="warn" tone="warn" wrap>
+          {t('updates:notFetched', { node, repository })}
+        </State>
+      ))}
+      {versions.size > 1 && (
+        <State mark="warn" tone="warn" wrap>
+          {t('updates:differ')}
+        </State>
+      )}
+      {total > 0 && (
+        <p className="flex flex-wrap items-center gap-x-4.5 border-t border-line pt-3 text-xs text-ink-3">
+          <span className="me-auto">{t('updates:estimated')}</span>
+          {phases.map((kind) => (
+            <span key={kind} className="flex items-center gap-2 max-lg:hidden">
+              <i className={cx('h-2.5 w-4.5 rounded-[1px]', phaseLooks[kind])} />
+              {t(`updates:phase-${kind}`)}
+            </span>
+          ))}
+        </p>
+      )}
+    </div>
+  )
+}

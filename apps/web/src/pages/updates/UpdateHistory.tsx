@@ -1,0 +1,31 @@
+import { useQuery } from '@tanstack/react-query'
+import { q, toApiError } from '../../api/index.ts'
+import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { loadVersionTexts, useT } from '../../messages/index.ts'
+import { Entries, LateTexts, Loading } from '../../ui/index.ts'
+import { VersionEntry } from '../../versions/index.ts'
+
+/** The packages that have changed on the nodes, through Steward or not. */
+export function UpdateHistory() {
+  const t = useT()
+  const found = useQuery(q('listVersions', { params: { cluster: useClusterId() }, query: { group: 'nodes' } }))
+  if (found.error) return <ErrorNotice error={toApiError(found.error)} onAgain={() => void found.refetch()} />
+  const versions = found.data?.versions.filter(({ kind }) => kind === 'packages')
+  return (
+    <div className="pt-4">
+      {!versions ? (
+        <Loading rows={4} />
+      ) : versions.length === 0 ? (
+        <p className="text-sm text-ink-2">{t('updates:noHistory')}</p>
+      ) : (
+        <LateTexts load={loadVersionTexts} fallback={<Loading rows={4} />}>
+          <Entries>
+            {versions.map((version) => (
+              <VersionEntry key={version.id} version={version} named atMost={4} />
+            ))}
+          </Entries>
+        </LateTexts>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,39 @@
+import type { GuestRow } from '@steward/contracts'
+
+/** Rules of thumb, in minutes. Steward cannot know the speed of mirrors, disks and firmware. */
+const minutes = { migration: 0.5, containerRestart: 1, install: 1, perPackage: 0.05, reboot: 5 }
+
+export type Phase = { kind: 'migrate' | 'install' | 'reboot'; minutes: number }
+export type Outage = { guests: readonly GuestRow[]; minutes: number }
+export type Estimate = { phases: readonly Phase[]; outages: readonly Outage[] }
+
+type Given = {
+  running: readonly GuestRow[]
+  /** Whether it leaves the node before the update, and returns afterwards. */
+  moves: (guest: GuestRow) => boolean
+  packages: number
+  reboots: boolean
+}
+
+/** How long the update of one node takes, and which guests are off for how long. */
+export function estimateUpdate({ running, moves, packages, reboots }: Given): Estimate {
+  const moving = running.filter(moves)
+  const migrate: Phase = { kind: 'migrate', minutes: moving.length * minutes.migration }
+  const phases: Phase[] = [
+    migrate,
+    { kind: 'install', minutes: packages === 0 ? 0 : minutes.install + packages * minutes.perPackage },
+    { kind: 'reboot', minutes: reboots ? minutes.reboot : 0 },
+    migrate,
+  ]
+  const outages: Outage[] = [
+    { guests: reboots ? running.filter((guest) => !moves(guest)) : [], minutes: minutes.reboot },
+    // A container restarts on the way there and on the way back.
+    { guests: moving.filter(({ kind }) => kind === 'lxc'), minutes: 2 * minutes.containerRestart },
+  ]
+  return {
+    phases: phases.filter((phase) => phase.minutes > 0),
+    outages: outages.filter(({ guests }) => guests.length > 0),
+  }
+}
+
+export const minutesOf = ({ phases }: Estimate): number => phases.reduce((sum, phase) => sum + phase.minutes, 0)

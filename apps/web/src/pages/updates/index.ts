@@ -1,0 +1,1 @@
+export { NodeUpdates } from './NodeUpdates.tsx'

@@ -1,0 +1,90 @@
+import type { NodeRow, RunPlan } from '@steward/contracts'
+import { useQueries } from '@tanstack/react-query'
+import { q } from '../../api/index.ts'
+import { useClusterId, useGuests, useOwnFindings } from '../../facts/index.ts'
+import { type Estimate, estimateUpdate, minutesOf } from './estimate.ts'
+import type { Updates } from './use-updates.ts'
+
+export type GuestChoice = 'migrate' | 'shutdown'
+
+export type NodeLine = {
+  node: NodeRow
+  /** pve-manager once it is updated; null while nothing is known. */
+  after: string | null
+  count: number | null
+  /** The packages with security fixes. */
+  secure: readonly string[]
+  isUnread: boolean
+  /** Its last refresh did not reach every repository. */
+  isOld: boolean
+  /** PVE knows of no refresh. */
+  isUnrefreshed: boolean
+  hasWork: boolean
+  /** null while its plan is being made, or if it cannot be made. */
+  estimate: Estimate | null
+  hasNoPlan: boolean
+  /** Minutes from the start of the whole update. */
+  startsAt: number
+}
+
+function targetsOf({ input }: RunPlan): object {
+  const targets = typeof input === 'object' && input !== null && 'targets' in input ? input.targets : null
+  return typeof targets === 'object' && targets !== null ? targets : {}
+}
+
+/** The nodes in the order of the update, each with what its own plan would do to its guests. */
+export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: GuestChoice): NodeLine[] {
+  const cluster = useClusterId()
+  const guests = useGuests().rows
+  const findings = useOwnFindings()
+  // As in the run, the node of Steward's own guest is last.
+  const own = guests.find(({ runsSteward }) => runsSteward)?.node
+  const ordered = nodes.toSorted(
+    (a, b) => Number(a.name === own) - Number(b.name === own) || (a.name < b.name ? -1 : 1),
+  )
+  const updatesOf = (node: NodeRow) => found.updates.filter((update) => update.nodes.includes(node.name))
+  const reboots = (node: NodeRow) =>
+    updatesOf(node).some(({ kernel }) => kernel) ||
+    findings.node(node).some(({ rule }) => rule === 'node-kernel-not-running')
+  const working = ordered.filter((node) => updatesOf(node).length > 0 || reboots(node))
+  const options = working.map(({ name: node }) => ({
+    ...q('planRun', { params: { cluster }, body: { runbook: 'node-update', input: { node, guests: choice } } }),
+    staleTime: 60_000,
+    retry: false,
+  }))
+  // One after another: each plan asks about every guest of its node.
+  const plans = useQueries({ queries: options.map((one) => ({ ...one, enabled: false })) })
+  useQueries({ queries: options.slice(0, plans.filter(({ isPending }) => !isPending).length + 1) })
+  const hasOthers = nodes.filter(({ state }) => state === 'online').length > 1
+  const estimateOf = (node: NodeRow): Estimate | null => {
+    const plan = plans[working.indexOf(node)]?.data
+    if (!plan) return null
+    const targets = targetsOf(plan)
+    // HA moves its guests itself, except those that the plan starts again.
+    const stays = (vmid: string) => plan.steps.some(({ id }) => id === `on-${vmid}`)
+    return estimateUpdate({
+      running: guests.filter((guest) => guest.node === node.name && guest.state === 'running'),
+      moves: ({ id, ha }) => id in targets || (ha !== null && hasOthers && choice === 'migrate' && !stays(id)),
+      packages: updatesOf(node).length,
+      reboots: reboots(node),
+    })
+  }
+  const estimates = ordered.map(estimateOf)
+  return ordered.map((node, index) => {
+    const updates = found.told.get(node.name)
+    return {
+      node,
+      after: updates ? (updates.find(({ Package }) => Package === 'pve-manager')?.Version ?? node.version) : null,
+      // Whether an empty list is up to date is only known with the log of the refresh.
+      count: found.isLoading && updates?.length === 0 ? null : (updates?.length ?? null),
+      secure: updatesOf(node).flatMap(({ name }) => (found.news.found.get(name)?.fixes.length ? [name] : [])),
+      isUnread: found.failed.includes(node.name),
+      isOld: found.missed.some((one) => one.node === node.name),
+      isUnrefreshed: found.unrefreshed.includes(node.name),
+      hasWork: working.includes(node),
+      estimate: estimates[index] ?? null,
+      hasNoPlan: plans[working.indexOf(node)]?.isError === true,
+      startsAt: estimates.slice(0, index).reduce((sum, one) => sum + (one ? minutesOf(one) : 0), 0),
+    }
+  })
+}

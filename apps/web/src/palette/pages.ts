@@ -1,0 +1,85 @@
+import type { LinkOptions } from '@tanstack/react-router'
+import { createActions } from '../actions/index.ts'
+import type { T } from '../messages/index.ts'
+import { paths, placesOf, tabsOfActivity, tabsOfBackups, tabsOfCluster, tabsOfUpdates } from '../routes/index.ts'
+import { toSearch } from '../runs/index.ts'
+import type { IconName, PageTab } from '../ui/index.ts'
+import type { Result } from './result.ts'
+import type { Source } from './things.ts'
+
+export type User = { administers: boolean; isFrozen: boolean }
+
+function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Result[] {
+  const { cluster, hasOwnGuests, offered } = context
+  const page = (name: string, icon: IconName, link: LinkOptions, kind: Result['kind'] = 'page') => ({
+    kind,
+    name,
+    icon,
+    target: { link },
+  })
+  const tabs = (place: string, list: readonly PageTab[]) =>
+    list.map(({ label, link }) => page(`${place} › ${label}`, 'paper', link))
+  const setting = (name: string, link: LinkOptions) => page(`${t('shell:settings')} › ${name}`, 'settings', link)
+  const run = (runbook: string, name: string, link: LinkOptions) =>
+    offered.has(runbook) ? [page(name, 'plus', link, 'action')] : []
+  const own = [
+    ...placesOf(cluster, hasOwnGuests)
+      .flat()
+      .map(({ key, icon, link }) => page(t(`shell:${key}`), icon, link)),
+    setting(t('shell:language'), paths.settings()),
+    setting(t('shell:theme'), paths.settings()),
+    page(t('shell:permissions'), 'lock', paths.permissions(cluster)),
+    page(t('shell:about'), 'paper', paths.about()),
+  ]
+  const others = [
+    ...tabs(t('shell:cluster'), tabsOfCluster(t, cluster)),
+    ...tabs(t('shell:backups'), tabsOfBackups(t, cluster)),
+    ...tabs(t('shell:updates'), tabsOfUpdates(t, cluster)),
+    ...tabs(t('shell:history'), tabsOfActivity(t, cluster)),
+    page(t('palette:rules'), 'problem', paths.rules(cluster)),
+    setting(t('palette:clusters'), paths.clusterSettings()),
+    setting(t('palette:certificate'), paths.certificate()),
+    setting(t('palette:ownBackup'), paths.ownBackup()),
+    setting(t('palette:audit'), paths.audit()),
+    page(t('palette:boards'), 'board', paths.boards()),
+    ...createActions({ ...context, t }).map(({ label, icon, off, target }) => ({
+      kind: 'action' as const,
+      name: label,
+      icon,
+      off,
+      target,
+    })),
+    ...run(
+      'backup-job-create',
+      t('actions:create-backup-job'),
+      paths.askRun(cluster, { runbook: 'backup-job-create' }),
+    ),
+    ...run(
+      'cluster-update',
+      t('updates:all'),
+      paths.planRun(cluster, toSearch({ runbook: 'cluster-update', input: {} })),
+    ),
+    ...(administers
+      ? [
+          page(t(isFrozen ? 'shell:thaw' : 'shell:freeze'), 'lock', paths.freeze(cluster), 'action'),
+          page(t('palette:newBoard'), 'plus', paths.board('new'), 'action'),
+          page(t('palette:newNotification'), 'plus', paths.notificationTarget('new'), 'action'),
+          page(t('shell:addCluster'), 'plus', paths.addCluster(), 'action'),
+        ]
+      : []),
+  ]
+  return (hasOwnGuests ? own : [...own, ...others]).map((result, index) => ({
+    ...result,
+    key: `page ${index}`,
+    also: [],
+  }))
+}
+
+/** Places, tabs, settings, and the actions that need no object. */
+export function pagesOf(source: Source, user: User): Result[] {
+  const translated = listIn(source.other, source, user)
+  return listIn(source.context.t, source, user).map((result, index) => ({
+    ...result,
+    also: [translated[index]?.name ?? ''],
+  }))
+}

@@ -1,0 +1,50 @@
+import type { GuestRow, NodeRow } from '@steward/contracts'
+import { guestRow } from '@steward/contracts/testing'
+import { expect, test } from 'vitest'
+import { guestActions } from '../actions/index.ts'
+import { testContext } from '../actions/test-context.ts'
+import { loadPageTexts, loadTexts } from '../messages/index.ts'
+import { pagesOf } from './pages.ts'
+import { search, searchGuestsFor } from './search.ts'
+import { thingsOf, verbsOf } from './things.ts'
+
+await Promise.all([loadPageTexts('en'), loadPageTexts('zh-CN')])
+const nodes = ['alder', 'birch'].map((name) => ({ name, state: 'online' }) as NodeRow)
+const source = { context: { ...(await testContext('en')), nodes }, other: await loadTexts('zh-CN') }
+const jellyfin: GuestRow = { ...guestRow(103), name: 'jellyfin', node: 'alder', kind: 'qemu', state: 'running' }
+const things = thingsOf([jellyfin, { ...jellyfin, id: '111', vmid: 111, name: 'taxes', state: 'stopped' }], source)
+const others = [...pagesOf(source, { administers: true, isFrozen: false }), ...verbsOf(source)]
+const first = (typed: string) => search(typed, things, others)[0]
+
+test.each([
+  ['snap jelly', 'Take snapshot: jellyfin'],
+  ['jelly snap', 'Take snapshot: jellyfin'],
+  ['restart 103', 'Reboot: jellyfin'],
+  ['shut down jellyfin', 'Shutdown: jellyfin'],
+  ['重启jellyfin', 'Reboot: jellyfin'],
+  ['reboot birch', 'Reboot: birch'],
+  ['migrate jellyfin birch', 'Migrate to birch: jellyfin'],
+  ['birch disks', 'birch › Disks'],
+  ['jellyfin', 'jellyfin'],
+  ['restore', 'Restore …'],
+  ['backups', 'Backups'],
+  ['仲裁', 'Cluster › Quorum'],
+])('%s finds %s', (typed, name) => {
+  expect(first(typed)?.name).toBe(name)
+})
+
+test('every action of the menu is found by its name', () => {
+  for (const { label } of guestActions(jellyfin, source.context))
+    expect(search(`${label} jellyfin`, things, others).map(({ name }) => name)).toContain(`${label}: jellyfin`)
+})
+
+test('a verb alone asks for the guests that it applies to', () => {
+  expect(first('start')?.target).toEqual({ verb: 'start' })
+  expect(searchGuestsFor('start', '', things).map(({ name }) => name)).toEqual(['taxes'])
+})
+
+test('even a harmless action opens its plan', () => {
+  expect(first('start taxes')?.target).toEqual({
+    confirm: { runbook: 'guest-power', input: { vmid: 111, action: 'start' } },
+  })
+})

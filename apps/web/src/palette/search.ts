@@ -1,0 +1,37 @@
+import { match, rank, wordsOf } from './rank.ts'
+import type { Result, Thing } from './result.ts'
+
+const shownAtMost = 14
+const expandedAtMost = 5
+/** A part of a name, or a whole id. */
+const namesThing = 40
+
+/** The results for a verb, a thing or both, in groups by kind. The best result is first. */
+export function search(typed: string, things: readonly Thing[], others: readonly Result[]): Result[] {
+  const words = wordsOf(typed)
+  const named = (words.length > 1 ? things : [])
+    .map((thing) => {
+      const points = words.map((word) => match({ ...thing, also: thing.also.slice(0, 1) }, word))
+      return { thing, points: points.filter((one) => one >= namesThing).reduce((sum, one) => sum + one, 0) }
+    })
+    .filter(({ points }) => points > 0)
+    .toSorted((a, b) => b.points - a.points)
+    .slice(0, expandedAtMost)
+  const more = named.flatMap(({ thing }) => thing.more?.() ?? [])
+  const found = rank([...others, ...things, ...more], typed, shownAtMost)
+  return [...Map.groupBy(found, ({ kind }) => kind).values()].flat()
+}
+
+/** After a verb alone: the guests that it applies to. */
+export function searchGuestsFor(verb: string, typed: string, things: readonly Thing[]): Result[] {
+  const guests = things.filter(({ kind }) => kind === 'guest')
+  const ranked =
+    wordsOf(typed).length === 0 ? guests.toSorted((a, b) => (a.name < b.name ? -1 : 1)) : rank(guests, typed, Infinity)
+  const found: Result[] = []
+  for (const guest of ranked) {
+    const action = guest.more?.().find((result) => result.verb === verb)
+    if (action) found.push({ ...guest, target: action.target, off: action.off ?? null })
+    if (found.length === 2 * shownAtMost) break
+  }
+  return found
+}

@@ -1,0 +1,180 @@
+import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
+import {
+  type Action,
+  type ActionContext,
+  guestActions,
+  guestVerbs,
+  nodeActions,
+  storageActions,
+} from '../actions/index.ts'
+import type { T } from '../messages/index.ts'
+import { guestTabs, paths, tabsOfNode, tabsOfStorage } from '../routes/index.ts'
+import { cleanText, type PageTab } from '../ui/index.ts'
+import type { Result, Thing } from './result.ts'
+
+/** `other` has the texts of the other language, once they are loaded. */
+export type Source = { context: ActionContext; other: T }
+
+const withSynonyms = [
+  'reboot',
+  'shutdown',
+  'delete',
+  'rescue',
+  'migrate',
+  'restore',
+  'snapshots',
+  'console',
+  'memory',
+  'backup',
+  'activity',
+] as const
+
+function synonymsOf(id: string, { context, other }: Source): string[] {
+  const known = withSynonyms.find((name) => name === id.replace(/^node-/, ''))
+  return known ? [context.t, other].flatMap((t) => t(`palette:words-${known}`).split(' ')) : []
+}
+
+type Lists = { actions: (context: ActionContext) => Action[]; tabs: (t: T) => PageTab[] }
+
+function moreOf(
+  { key, name, also: [id = name] }: Result,
+  { actions, tabs }: Lists,
+  source: Source,
+): ReturnType<NonNullable<Thing['more']>> {
+  const { context, other } = source
+  const { t } = context
+  const plain = cleanText(name, 63).plain
+  const otherLabels = new Map(actions({ ...context, t: other }).map((action) => [action.id, action.label]))
+  const otherTabs = tabs(other)
+  return [
+    ...actions(context).flatMap(({ id: verb, label, icon, off, target }) => {
+      const also = [label, otherLabels.get(verb) ?? '', name, id, ...synonymsOf(verb, source)]
+      // The last choice is the form with all options.
+      const choices = 'choices' in target && off === null ? target.choices.slice(0, -1) : []
+      const last = 'choices' in target ? (target.choices.at(-1)?.target ?? target) : target
+      return [{ label, target: last }, ...choices].map((choice, index) => ({
+        key: `${key} ${verb} ${index}`,
+        verb: index === 0 ? verb : '',
+        kind: 'action' as const,
+        name: t('actions:withReason', { what: choice.label, reason: plain }),
+        also,
+        icon,
+        off,
+        // A search result is easily mistaken, so even a harmless action shows its plan.
+        ...('start' in choice.target || 'confirm' in choice.target
+          ? {
+              target: { confirm: 'start' in choice.target ? choice.target.start : choice.target.confirm },
+              note: t('palette:opensPlan'),
+            }
+          : { target: choice.target }),
+      }))
+    }),
+    ...tabs(t).flatMap(({ key: tab, label, link }, index) =>
+      tab === 'summary'
+        ? []
+        : [
+            {
+              key: `${key} tab ${tab}`,
+              verb: `tab ${tab}`,
+              kind: 'page' as const,
+              name: `${plain} › ${label}`,
+              also: [otherTabs[index]?.label ?? '', name, id, ...synonymsOf(tab, source)],
+              icon: 'paper' as const,
+              target: { link },
+            },
+          ],
+    ),
+  ]
+}
+
+/** The tabs and the settings of a guest. Without a guest: those of all kinds. */
+function pagesOfGuest(t: T, cluster: string, guest?: GuestRow): PageTab[] {
+  const id = guest?.id ?? ''
+  return guestTabs.map((key) => ({ key, label: t(`shell:tab-${key}`), link: paths.guest(cluster, id, key) }))
+}
+
+export function guestResult(t: T, cluster: string, guest: GuestRow): Result {
+  const { id, name, node, tags, kind, address } = guest
+  return {
+    key: `guest ${cluster} ${id}`,
+    kind: 'guest',
+    name: name ?? id,
+    also: [id, node, ...tags, ...(address?.text.split(/[\s,]+/) ?? [])],
+    icon: kind === 'qemu' ? 'pc' : 'box',
+    about: t('palette:guest', { kind: kind === 'qemu' ? 'VM' : 'CT', id, node }),
+    note: address?.text ?? '',
+    target: { link: paths.guest(cluster, id) },
+  }
+}
+
+export const nodeResult = (cluster: string, { name }: NodeRow): Result => ({
+  key: `node ${cluster} ${name}`,
+  kind: 'node',
+  name,
+  also: [],
+  icon: 'node',
+  target: { link: paths.node(cluster, name) },
+})
+
+export function thingsOf(guests: readonly GuestRow[], source: Source): Thing[] {
+  const { t, cluster, nodes, storages, hasOwnGuests } = source.context
+  const thing = (result: Result, lists: Lists): Thing => ({ ...result, more: () => moreOf(result, lists, source) })
+  const ofGuests = guests.map((guest) =>
+    thing(guestResult(t, cluster, guest), {
+      actions: (context) => guestActions(guest, context),
+      tabs: (say) => pagesOfGuest(say, cluster, guest),
+    }),
+  )
+  if (hasOwnGuests) return ofGuests
+  const ofStorage = (row: StorageRow) =>
+    thing(
+      {
+        key: `storage ${row.id}`,
+        kind: 'storage',
+        name: row.storage,
+        also: [row.storage, row.node],
+        icon: 'storage',
+        about: t('palette:storage', { node: row.node }),
+        target: { link: paths.storage(cluster, row.node, row.storage) },
+      },
+      { actions: (context) => storageActions(row, context), tabs: (say) => tabsOfStorage(say, cluster, row) },
+    )
+  return [
+    ...ofGuests,
+    ...nodes.map((node) =>
+      thing(nodeResult(cluster, node), {
+        actions: (context) => nodeActions(node, context),
+        tabs: (say) => tabsOfNode(say, cluster, node.name),
+      }),
+    ),
+    ...storages.map(ofStorage),
+  ]
+}
+
+/** A verb or a setting alone asks for the guest. */
+export function verbsOf(source: Source): Result[] {
+  const { context, other } = source
+  const { t, cluster, hasOwnGuests } = context
+  const result = (verb: string, id: string, label: string, otherLabel: string): Omit<Result, 'icon' | 'kind'> => ({
+    key: `verb ${verb}`,
+    name: t('palette:verb', { action: label }),
+    also: [label, otherLabel, ...synonymsOf(id, source)],
+    note: t('palette:chooseGuest'),
+    target: { verb },
+  })
+  const otherPages = pagesOfGuest(other, cluster)
+  return [
+    ...guestVerbs
+      .filter(({ forOwners }) => forOwners ?? !hasOwnGuests)
+      .map(({ id, icon }): Result => ({
+        ...result(id, id, t(`actions:${id}`), other(`actions:${id}`)),
+        kind: 'action',
+        icon,
+      })),
+    ...pagesOfGuest(t, cluster).flatMap(({ key, label }, index): Result[] =>
+      key === 'summary'
+        ? []
+        : [{ ...result(`tab ${key}`, key, label, otherPages[index]?.label ?? ''), kind: 'action', icon: 'pencil' }],
+    ),
+  ]
+}
