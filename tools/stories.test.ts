@@ -34,7 +34,7 @@ function readingsOf({ resources, prefix, node }: Story): Readings {
     answers,
     nodeDetails: new Map(),
     guestConfigs: new Map(),
-    agentAddresses: new Map(),
+    reportedAddresses: new Map(),
   }
 }
 

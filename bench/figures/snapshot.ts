@@ -82,7 +82,7 @@ function build(text: string, now: number, before: Picture): Picture {
       answers: [],
       nodeDetails: new Map(),
       guestConfigs: new Map(),
-      agentAddresses: new Map(),
+      reportedAddresses: new Map(),
     },
     before,
   )

@@ -191,7 +191,7 @@ function readingsOf(moment: Moment, first: Recording, before: Picture): Readings
     answers: answersOf(moment, now, before),
     nodeDetails: new Map(),
     guestConfigs: new Map(),
-    agentAddresses: new Map(),
+    reportedAddresses: new Map(),
   }
 }
 

@@ -55,6 +55,7 @@ import { createVersionReads } from './versions/read.ts'
 import { changedBy } from './versions/related.ts'
 import type { Log } from './log.ts'
 import type { OwnInput } from '@steward/diagnostics'
+import { webPageStore } from './store/web-pages.ts'
 import { guestIdentityStore } from './store/guest-identities.ts'
 
 export type AppDeps = {
@@ -139,6 +140,7 @@ export async function createParts(deps: AppDeps) {
   })
   const freezes = freezeStore(database)
   const identities = guestIdentityStore(database)
+  const webPages = webPageStore(database)
   const registry = await createRegistry({
     clock,
     log,
@@ -147,6 +149,7 @@ export async function createParts(deps: AppDeps) {
     findings: findingStore(database),
     freezes,
     identities,
+    webPages,
     connections: connectionStore(database, seal),
     own: ownInput({ ownData, notifications, releases, devices, runs }),
     renumbered: (cluster) => readRenumbered(runs.store, cluster),
@@ -168,7 +171,7 @@ export async function createParts(deps: AppDeps) {
     async onRemoved(id) {
       // Its tickets must never be sent to another cluster that later gets the same id.
       await sessions.forgetCluster(id, 'ending')
-      for (const part of [runs, drafts, notifications, history, versions, identities, boardTokens])
+      for (const part of [runs, drafts, notifications, history, versions, identities, webPages, boardTokens])
         await part.forget(id)
       await freezes.save(id, null)
       if (registry.first() === null) door.reopen()

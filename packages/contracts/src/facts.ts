@@ -42,8 +42,14 @@ export type GuestKind = 'qemu' | 'lxc'
 /** Why a guest is off on purpose. null until its configuration was read. */
 export type OffOnPurpose = 'template' | 'not-started-at-boot' | 'stopped-by-person' | 'marked'
 
-/** `toldAt`: when the guest agent last reported it (Unix seconds); null if it is in the configuration. */
+/** `toldAt`: when the container or the VM's agent last reported it; null if it is in the configuration. */
 export type GuestAddress = { text: string; toldAt: number | null }
+
+/**
+ * `at`: the newest backup that succeeded. If it is null and nothing has `failed`, all backup storages were read, and the
+ * guest has no backup. `failed`: the latest attempt failed.
+ */
+export type LastBackup = { at: number | null; failed: boolean }
 
 export type GuestRow = {
   /** The VMID as text: unique in a cluster. */
@@ -63,7 +69,16 @@ export type GuestRow = {
   runsSteward?: true
   /** It was running when its node failed, and has not run since. */
   lostWithNode: boolean
+  /** The first of `addresses`. */
   address: GuestAddress | null
+  /** The last known IP addresses, the most useful one first. */
+  addresses: readonly GuestAddress[]
+  /** The link to its web page (http or https), which a user has confirmed and which is still in its notes. */
+  webPage: string | null
+  /** A link that was derived from its notes or name. It is untrusted, and only shown for confirmation. */
+  proposedWebPage: string | null
+  /** null: not known, which does not mean that it has none. */
+  lastBackup: LastBackup | null
   /** PVE's config lock, with any of PVE's words ("backup", "migrate", "suspended" …). */
   lock: string | null
   tags: string[]

@@ -26,6 +26,7 @@ import { guestMigrate } from './guest/migrate.ts'
 import { guestPower } from './guest/power.ts'
 import { guestPutBack } from './guest/put-back.ts'
 import { guestNotes } from './guest/notes.ts'
+import { guestWebPage } from './guest/web-page.ts'
 import { guestForceStop } from './guest/force-stop.ts'
 import { guestRollback } from './guest/rollback.ts'
 import { guestSnapshot, guestSnapshotDelete } from './guest/snapshot.ts'
@@ -101,6 +102,7 @@ export const runbooks: readonly Runbook[] = [
   networkPutBack,
   guestCpuLimit,
   guestNotes,
+  guestWebPage,
   nodeNotes,
   guestWanted,
   guestsWanted,

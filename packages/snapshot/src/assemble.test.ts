@@ -84,7 +84,9 @@ describe('guests', () => {
       read(
         {
           resources: [node('alder'), guest(100)],
-          guestConfigs: new Map([['100', { startsAtBoot: true, address, readAt: 10_000 }]]),
+          guestConfigs: new Map([
+            ['100', { startsAtBoot: true, addresses: [{ text: address, toldAt: null }], readAt: 10_000 }],
+          ]),
         },
         before,
       )
@@ -161,13 +163,13 @@ describe('guests', () => {
     const created = { ...rollback, type: 'qmcreate' }
     expect(read({ resources, tasks: [stop, created] }, blind).guests.get('102')?.offOnPurpose).toBeNull()
     const swept = read(
-      { resources, guestConfigs: new Map([['100', { startsAtBoot: false, address: null, readAt: 1 }]]) },
+      { resources, guestConfigs: new Map([['100', { startsAtBoot: false, addresses: [], readAt: 1 }]]) },
       blind,
     )
     expect(swept.guests.get('100')?.offOnPurpose).toBe('not-started-at-boot')
     // A person wanted it to run.
     const start = { ...stop, upid: 'UPID:z', id: '100', type: 'qmstart', status: "bridge 'vmbr9' does not exist" }
-    const guestConfigs = new Map([['100', { startsAtBoot: false, address: null, readAt: 1 }]])
+    const guestConfigs = new Map([['100', { startsAtBoot: false, addresses: [], readAt: 1 }]])
     expect(read({ resources, guestConfigs, tasks: [start] }, swept).guests.get('100')?.offOnPurpose).toBeNull()
   })
 
@@ -277,7 +279,7 @@ test('a load that is no longer reported is unknown, while constant values are ke
 })
 
 describe('a guest that is off in the first reading after a gap', () => {
-  const guestConfigs = new Map([['100', { startsAtBoot: false, address: null, readAt: 0 }]])
+  const guestConfigs = new Map([['100', { startsAtBoot: false, addresses: [], readAt: 0 }]])
   const before = read({ resources: [node('alder'), guest(100, { uptime: 4000 })], guestConfigs })
   const after = (uptime: number) => {
     const resources = [node('alder', { uptime }), guest(100, { status: 'stopped', uptime: 0 })]

@@ -1,5 +1,5 @@
 import type { GuestAddress } from '@steward/contracts'
-import { toGuests, type GuestConfigFacts } from './guests.ts'
+import { toGuests, type GuestConfigFacts, type GuestExtras } from './guests.ts'
 import { waitForNew } from './new-storages.ts'
 import { toNodes } from './nodes.ts'
 import { withOwnRows } from './own-rows.ts'
@@ -32,7 +32,8 @@ export type Readings = {
   answers: readonly NodeAnswer[]
   nodeDetails: ReadonlyMap<string, PveNodeStatus>
   guestConfigs: ReadonlyMap<string, GuestConfigFacts>
-  agentAddresses: ReadonlyMap<string, GuestAddress>
+  reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
+  extras?: GuestExtras
   /** Reserved bytes of each storage, neither used nor available, by `node/storage`. Absent if not read. */
   reserved?: ReadonlyMap<string, number>
   /** By node: tasks that failed in the last day, and those after them, which PVE's own list may no longer have. */
@@ -124,7 +125,8 @@ export function assemble(
     before: before.guests,
     motion: before.memory.guests,
     configs: readings.guestConfigs,
-    agentAddresses: readings.agentAddresses,
+    reportedAddresses: readings.reportedAddresses,
+    extras: readings.extras,
     stoppedByPerson,
     failedToStart,
     lostWithNode: before.memory.lostWithNode,

@@ -1,11 +1,33 @@
-import type { GuestAddress, GuestRow, GuestState, NodeRow, OffOnPurpose, UnknownReason } from '@steward/contracts'
+import type {
+  GuestAddress,
+  LastBackup,
+  GuestRow,
+  GuestState,
+  NodeRow,
+  OffOnPurpose,
+  UnknownReason,
+} from '@steward/contracts'
+import { mergeAddresses, proposalOf, type WebPageHints } from './guest-links.ts'
 import { follow, type Motion } from './motion.ts'
 import type { PveResource } from '@steward/pve-format'
 import type { Presence } from './presence.ts'
 import { settleBytes, settleLoad, settleRate } from './settle.ts'
 
 /** The values that Steward keeps from a guest's configuration. */
-export type GuestConfigFacts = { startsAtBoot: boolean; address: string | null; runsSteward?: boolean; readAt: number }
+export type GuestConfigFacts = {
+  startsAtBoot: boolean
+  addresses: readonly GuestAddress[]
+  webPage?: WebPageHints | undefined
+  runsSteward?: boolean
+  readAt: number
+}
+
+/** The parts of a guest's row that PVE's lists and configurations do not have, by VMID. */
+export type GuestExtras = {
+  /** The link that a user has confirmed for the present guest. */
+  confirmedPage(id: string): string | null
+  lastBackup(id: string): LastBackup | null
+}
 
 export type GuestContext = {
   /** Unix seconds at which the resources were read. */
@@ -14,8 +36,9 @@ export type GuestContext = {
   before: ReadonlyMap<string, GuestRow>
   motion: ReadonlyMap<string, Motion>
   configs: ReadonlyMap<string, GuestConfigFacts>
-  /** Addresses that guest agents have reported when they were asked. */
-  agentAddresses: ReadonlyMap<string, GuestAddress>
+  /** Addresses that containers and guest agents have reported. */
+  reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
+  extras: GuestExtras | undefined
   /** Guests whose last power task was a stop or shutdown that a person requested. */
   stoppedByPerson: ReadonlySet<string>
   /** Guests whose last power task was a start that failed. */
@@ -115,6 +138,10 @@ function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined
   const seen = stateOf(raw, context.nodes.get(identity.node))
   const template = raw.template === undefined ? (before?.template ?? false) : Boolean(raw.template)
   const numbers = seen.state === 'unknown' || seen.state === 'stopped' ? noNumbers : numbersOf(raw, moved, before)
+  const config = context.configs.get(identity.id)
+  const addresses = mergeAddresses(config?.addresses, context.reportedAddresses.get(identity.id))
+  const written = config?.webPage?.written ?? null
+  const isConfirmed = written !== null && written === context.extras?.confirmedPage(identity.id)
   // Without spreads, V8 makes one object of the exact size. Thousands of rows are made for each reading.
   return {
     id: identity.id,
@@ -134,9 +161,13 @@ function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined
         : seen.unknown === 'node-offline' || seen.unknown === 'node-silent'
           ? (before?.offOnPurpose ?? null)
           : null,
-    address: addressOf(identity.id, context),
+    address: addresses[0] ?? null,
+    addresses,
+    webPage: isConfirmed ? written : null,
+    proposedWebPage: isConfirmed ? null : proposalOf(config?.webPage, addresses[0]),
+    lastBackup: context.extras?.lastBackup(identity.id) ?? null,
     // A restored copy may have the same MAC address, but cannot run beside the original.
-    ...(context.configs.get(identity.id)?.runsSteward && raw.status !== 'stopped' && { runsSteward: true as const }),
+    ...(config?.runsSteward && raw.status !== 'stopped' && { runsSteward: true as const }),
     lock: raw.lock ?? null,
     tags: before && before.tags.join(';') === (raw.tags ?? '') ? before.tags : tagsOf(raw.tags).slice(),
     pool: raw.pool ?? null,
@@ -202,12 +233,6 @@ function numbersOf(raw: PveResource, moved: Motion | undefined, before: GuestRow
 
 /** 0 means that PVE could not read the value, because every guest uses some memory and space (PVE/LXC.pm vmstatus). */
 const known = (bytes: number | undefined) => (bytes === 0 ? undefined : bytes)
-
-/** A configured address is certain; one from an agent may be outdated. */
-function addressOf(id: string, { configs, agentAddresses }: GuestContext): GuestAddress | null {
-  const fixed = configs.get(id)?.address ?? null
-  return fixed === null ? (agentAddresses.get(id) ?? null) : { text: fixed, toldAt: null }
-}
 
 function purposeOf(id: string, template: boolean, context: GuestContext): OffOnPurpose | null {
   if (template) return 'template'

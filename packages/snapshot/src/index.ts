@@ -1,6 +1,6 @@
 export { assemble, emptyPicture, type Readings } from './assemble.ts'
 export type { Picture } from './picture.ts'
-export type { GuestConfigFacts } from './guests.ts'
+export type { GuestConfigFacts, GuestExtras } from './guests.ts'
 export { releaseOf } from './nodes.ts'
 export { diffRows, isSameBut } from './patch.ts'
 export { judgeQuorum, type NodeAnswer } from './quorum.ts'

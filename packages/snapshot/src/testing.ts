@@ -49,7 +49,7 @@ const readings = (values: Partial<Readings>): Readings => ({
   answers: [],
   nodeDetails: new Map(),
   guestConfigs: new Map(),
-  agentAddresses: new Map(),
+  reportedAddresses: new Map(),
   ...values,
 })
 export const read = (values: Partial<Readings>, before: Picture = emptyPicture) => assemble(readings(values), before)

@@ -4,7 +4,7 @@ import { checkFeatures } from './features.ts'
 import { fullAccess, accessFilterOf, may, type Rights } from './visibility.ts'
 
 const guest = (id: string, pool: string | null = null) =>
-  ({ id, vmid: Number(id), pool, node: 'a', address: null }) as GuestRow
+  ({ id, vmid: Number(id), pool, node: 'a', address: null, addresses: [] as GuestRow['addresses'] }) as GuestRow
 const auditor: Rights = Object.fromEntries(
   ['/', '/vms', '/nodes', '/storage'].map((path) => [path, { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 }]),
 )
@@ -46,9 +46,12 @@ describe('rights', () => {
   })
 
   test('data from a guest agent is visible only with the right to ask the agent', () => {
-    const told = { ...guest('100'), address: { text: '192.0.2.7', toldAt: 5 } }
+    const address = { text: '192.0.2.7', toldAt: 5 }
+    const told = { ...guest('100'), address, addresses: [address], proposedWebPage: 'http://192.0.2.7:8096/' }
     const seenBy = (rights: Rights['']) => accessFilterOf('a@pve', { '/vms': rights ?? {} }, new Set()).row.guests(told)
-    expect(seenBy({ 'VM.Audit': 1 })?.address).toBeNull()
+    expect(seenBy({ 'VM.Audit': 1 })).toMatchObject({ address: null, addresses: [], proposedWebPage: null })
+    const auditor = accessFilterOf('a@pve', { '/vms': { 'VM.Audit': 1 } }, new Set())
+    expect(auditor.row.guests({ ...told, kind: 'lxc' })?.addresses).toEqual([address])
     expect(seenBy({ 'VM.Audit': 1, 'VM.GuestAgent.Audit': 1 })?.address?.text).toBe('192.0.2.7')
     // The right to run commands in a guest includes the lesser agent rights.
     expect(seenBy({ 'VM.Audit': 1, 'VM.GuestAgent.Unrestricted': 1 })?.address?.text).toBe('192.0.2.7')

@@ -155,10 +155,16 @@ function seesGuest(rights: Rights, denied: ReadonlySet<string>, row: GuestRow): 
 }
 
 /** PVE has a separate right for data from the agent; before 9 it was VM.Monitor. */
+export const agentRights = ['VM.GuestAgent.Audit', 'VM.Monitor']
+
+/** The addresses of a container need no more than VM.Audit. */
 function withoutAgent(rights: Rights, row: GuestRow): GuestRow {
-  if (row.address === null || row.address.toldAt === null) return row
-  const path = `/vms/${row.id}`
-  return may(rights, path, 'VM.GuestAgent.Audit') || may(rights, path, 'VM.Monitor') ? row : { ...row, address: null }
+  if (row.kind === 'lxc' || row.addresses.every(({ toldAt }) => toldAt === null)) return row
+  if (agentRights.some((privilege) => may(rights, `/vms/${row.id}`, privilege))) return row
+  const addresses = row.addresses.filter(({ toldAt }) => toldAt === null)
+  // A proposal may have been made from the address.
+  const isRevealing = row.addresses.some(({ text, toldAt }) => toldAt !== null && row.proposedWebPage?.includes(text))
+  return { ...row, addresses, address: addresses[0] ?? null, proposedWebPage: isRevealing ? null : row.proposedWebPage }
 }
 
 function seesStorage(rights: Rights, denied: ReadonlySet<string>, row: StorageRow): boolean {

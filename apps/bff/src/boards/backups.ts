@@ -3,6 +3,7 @@ import type { BackupJob } from '@steward/pve-format'
 import type { PveApi } from '@steward/pve-client'
 import { seconds, type Clock } from '../clock.ts'
 import type { Log } from '../log.ts'
+import { readBackupRuns, type BackupRun } from '../readers/backup-runs.ts'
 import type { Renumbered } from '../runs/renumbered.ts'
 import type { Seen } from './seen.ts'
 
@@ -19,11 +20,6 @@ const everySec = 300
 const freshSec = 3 * 3600
 /** A job with many guests takes hours, and may have to wait for another. */
 const lateSec = 12 * 3600
-/** Per node: older tasks say nothing about the present. */
-const tasksAtMost = 40
-const logsAtMost = 4
-const linesAtOnce = 5000
-const pagesAtMost = 6
 
 type Deps = {
   clock: Clock
@@ -36,13 +32,10 @@ type Known = {
   backups: Backups | null
   readAt: number
   askedAt: number
-  logs: Map<string, ReadonlyMap<string, boolean>>
+  runs: readonly BackupRun[]
 }
 
-/**
- * The reading token does not see the archives, so the tasks are read. PVE names the guest of a task with a single
- * backup; for several guests, only the task's log does.
- */
+/** The reading token does not see the archives, so the tasks are read. */
 export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps): BackupWatch {
   const known = new Map<string, Known>()
 
@@ -51,20 +44,20 @@ export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps
     if (!api || !picture) return
     const guests = new Map<string, LastBackup>()
     const nodes = [...picture.nodes.values()].filter(({ state }) => state === 'online')
-    const logs: Known['logs'] = new Map()
+    const runs: BackupRun[] = []
     const moved = (await renumbered?.(cluster)) ?? []
     for (const { name } of nodes)
-      for (const run of await runsOn(api, name, { before: one.logs, logs }))
-        note(guests, byPresentVmid(run, name, moved), run.at)
+      runs.push(...(await readBackupRuns(api, name, { known: one.runs, renumbered: moved })))
+    for (const run of runs) note(guests, run.results, run.at)
     const jobs = new Map<string, BackupJobNow>()
     for (const job of (await api.call('clusterBackup', {})).data)
       jobs.set(job.id, await jobNow(api, job, { guests, all: [...picture.guests.values()], now: seconds(clock) }))
-    Object.assign(one, { backups: { guests, jobs }, readAt: seconds(clock), logs })
+    Object.assign(one, { backups: { guests, jobs }, readAt: seconds(clock), runs })
   }
 
   return (cluster) => {
     const now = seconds(clock)
-    const one = known.get(cluster) ?? { backups: null, readAt: 0, askedAt: 0, logs: new Map() }
+    const one = known.get(cluster) ?? { backups: null, readAt: 0, askedAt: 0, runs: [] }
     known.set(cluster, one)
     if (Math.abs(now - one.askedAt) >= everySec) {
       one.askedAt = now
@@ -74,55 +67,8 @@ export function createBackupWatch({ clock, log, reader, seen, renumbered }: Deps
   }
 }
 
-type Run = { at: number; results: ReadonlyMap<string, boolean> }
-type Logs = Pick<Known, 'logs'> & { before: Known['logs'] }
-
-/** Finished backups of a node, the newest first. */
-async function runsOn(api: PveApi, node: string, { before, logs }: Logs): Promise<Run[]> {
-  const { data } = await api.call('nodeTasks', { node, typefilter: 'vzdump', limit: tasksAtMost })
-  const runs: Run[] = []
-  let read = 0
-  for (const { upid, id, status, endtime } of data) {
-    if (endtime === undefined) continue
-    const isOk = status === 'OK' || (status?.startsWith('WARNINGS') ?? false)
-    if (id) {
-      runs.push({ at: endtime, results: new Map([[id, isOk]]) })
-      continue
-    }
-    if (read === logsAtMost) continue
-    read += 1
-    const results = before.get(upid) ?? (await readLog(api, node, upid))
-    logs.set(upid, results)
-    runs.push({ at: endtime, results })
-  }
-  return runs
-}
-
-async function readLog(api: PveApi, node: string, upid: string): Promise<ReadonlyMap<string, boolean>> {
-  const results = new Map<string, boolean>()
-  for (let page = 0; page < pagesAtMost; page += 1) {
-    const { data } = await api.call('taskLog', { node, upid, start: page * linesAtOnce, limit: linesAtOnce })
-    for (const { t } of data) {
-      const [, done, failed] = /^(?:INFO: Finished Backup of VM (\d+)|ERROR: Backup of VM (\d+) failed)/.exec(t) ?? []
-      const vmid = done ?? failed
-      if (vmid !== undefined) results.set(vmid, done !== undefined)
-    }
-    if (data.length < linesAtOnce) break
-  }
-  return results
-}
-
-/** A node keeps its tasks when it joins a cluster, in which their VMIDs may belong to other guests. */
-const byPresentVmid = ({ at, results }: Run, node: string, renumbered: readonly Renumbered[]): Run['results'] =>
-  new Map(
-    [...results].map(([vmid, isOk]) => {
-      const moved = renumbered.find((one) => one.node === node && String(one.from) === vmid && at <= one.at)
-      return [moved ? String(moved.to) : vmid, isOk]
-    }),
-  )
-
 /** Runs of several nodes come in any order, and a guest may have moved. */
-function note(guests: Map<string, LastBackup & { at?: number }>, results: Run['results'], at: number) {
+function note(guests: Map<string, LastBackup & { at?: number }>, results: BackupRun['results'], at: number) {
   for (const [vmid, isOk] of results) {
     const before = guests.get(vmid)
     const isNewest = at >= (before?.at ?? 0)

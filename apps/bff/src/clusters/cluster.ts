@@ -33,6 +33,8 @@ import { toStored, type UserAccess } from './user-access.ts'
 import { createClusterViews, type ClusterView } from './views.ts'
 import { createGuestIdentities, type GuestIdentities } from './guest-identities.ts'
 import type { GuestIdentityStore } from '../store/guest-identities.ts'
+import type { WebPageStore } from '../store/web-pages.ts'
+import { createWebPages, type WebPages } from './web-pages.ts'
 
 const pictureSaveMs = 5 * 60_000
 const newsLifeMs = 30 * 24 * 3600_000
@@ -45,6 +47,7 @@ export type ClusterDeps = {
   findings: FindingStore
   freezes: FreezeStore
   identities: GuestIdentityStore
+  webPages: WebPageStore
   /** Another connected cluster that this single node has joined. */
   joined(record: StoredConnection): { cluster: string; name: string } | null
   /** Rule input from Steward itself, in addition to the token's readings. */
@@ -72,6 +75,7 @@ export type Cluster = {
   setUserAccess(viewer: UserAccess, keep: boolean): Promise<void>
   readonly newObjects: NewObjects
   readonly identities: GuestIdentities
+  readonly webPages: WebPages
   /** Shows new objects up to this count, after the access of everybody who watches has been read again. */
   showNewObjects(upTo: number): void
   /** The poller that the reading token fills; null in sign-in mode. */
@@ -117,6 +121,8 @@ export type Cluster = {
   noteGuest(guest: { vmid: number; status: string }): void
   /** A run has written to a guest, so earlier readings of it are outdated. */
   noteWritten(vmid: string): void
+  /** Makes new pictures at once, after a change to data that Steward adds to the rows. */
+  showChange(): void
   /** Sends a changed run to everybody who has this cluster open. */
   publishRun(record: RunRecord): void
   prune(): void
@@ -160,6 +166,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       }
     },
   })
+  const guestSince = (vmid: string) => identities.reused().get(vmid) ?? 0
+  const webPages = await createWebPages(id, deps.webPages, guestSince)
   const pollers = createPollers({
     clock,
     log,
@@ -171,6 +179,8 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     reading: divided.own,
     newObjects,
     userAccess,
+    confirmedPage: webPages.confirmed,
+    guestSince,
     record: () => record,
     own: () => deps.own(id),
     renumbered: () => deps.renumbered(id),
@@ -237,6 +247,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     realms: null,
     newObjects,
     identities,
+    webPages,
     api: (auth) => createApi(divided.of(auth), auth),
     reader: () => pollers.reader(),
     attend: (user) => pollers.attend(user),
@@ -353,6 +364,9 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
     },
     noteWritten(vmid) {
       for (const poller of pollers.all()) poller.noteWritten(vmid)
+    },
+    showChange() {
+      for (const poller of pollers.all()) poller.showNow()
     },
     publishRun: createRunNews((message) => views.publish('', message)),
     prune() {

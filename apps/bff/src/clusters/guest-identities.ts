@@ -96,7 +96,7 @@ export async function createGuestIdentities<Source extends Poller>(
     const isChanged = last.kind !== kind || (name !== null && last.name !== name) || last.pool !== pool
     const isBack = watch.guests !== null && !watch.guests.has(id)
     const isRemoved = removedAt > (open?.removedAt ?? last.removedAt)
-    const { facts, outdatedAt, agentAddresses } = poller.gathered()
+    const { facts, outdatedAt, reportedAddresses } = poller.gathered()
     if (!isRemoved && !isBack && (open || !isChanged)) {
       // After a start, all configurations are read anyway. Those on a node that is off cannot be.
       if (watch.guests === null && isThere(poller.picture().nodes.get(row.node)))
@@ -112,7 +112,7 @@ export async function createGuestIdentities<Source extends Poller>(
       isSuspect: true,
     })
     outdatedAt.set(id, Math.max(seconds(clock), (outdatedAt.get(id) ?? 0) + 1))
-    agentAddresses.delete(id)
+    reportedAddresses.delete(id)
   }
 
   function confirm(poller: Source, watch: Watch, row: GuestRow) {

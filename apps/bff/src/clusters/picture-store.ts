@@ -4,6 +4,7 @@ import { z } from 'zod'
 
 const row = <T extends { id: string }>() =>
   z.custom<T>((value) => typeof value === 'object' && value !== null && 'id' in value && typeof value.id === 'string')
+const link = z.string().nullable()
 const Packed = z.object({
   format: z.literal(1),
   guests: z.array(row<GuestRow>()),
@@ -13,6 +14,7 @@ const Packed = z.object({
   stoppedByPerson: z.array(z.string()),
   lostWithNode: z.array(z.string()).default([]),
   configs: z.array(z.tuple([z.string(), z.boolean(), z.string().nullable(), z.number()])).default([]),
+  webPages: z.array(z.tuple([z.string(), z.object({ written: link, likely: link, usual: link })])).default([]),
 })
 
 /** The last picture as text, so that the last known state can be shown after a restart even if PVE does not answer. */
@@ -25,9 +27,24 @@ export function packPicture(picture: Picture, configs: ReadonlyMap<string, Guest
     tasks: [...picture.tasks.values()],
     stoppedByPerson: [...picture.memory.stoppedByPerson],
     lostWithNode: [...picture.memory.lostWithNode],
-    configs: [...configs].map(([id, { startsAtBoot, address, readAt }]) => [id, startsAtBoot, address, readAt]),
+    configs: [...configs].map(([id, { startsAtBoot, addresses, readAt }]) => [
+      id,
+      startsAtBoot,
+      addresses[0]?.text ?? null,
+      readAt,
+    ]),
+    webPages: [...configs].flatMap(([id, { webPage }]) => (webPage ? [[id, webPage]] : [])),
   })
 }
+
+/** Earlier releases did not store these. */
+const withNewFields = (guest: GuestRow): GuestRow => ({
+  ...guest,
+  addresses: guest.addresses ?? (guest.address ? [guest.address] : []),
+  webPage: guest.webPage ?? null,
+  proposedWebPage: guest.proposedWebPage ?? null,
+  lastBackup: guest.lastBackup ?? null,
+})
 
 /** null if it has another format; then Steward starts without a picture. No reading is later than `now` (Unix seconds). */
 export function unpackPicture(stored: { at: number; text: string }, now = Infinity) {
@@ -35,9 +52,10 @@ export function unpackPicture(stored: { at: number; text: string }, now = Infini
   if (!parsed.success) return null
   const byId = <T extends { id: string }>(rows: readonly T[]) => new Map(rows.map((item) => [item.id, item]))
   const { guests, nodes, storages, tasks, stoppedByPerson, lostWithNode, configs } = parsed.data
+  const webPages = new Map(parsed.data.webPages)
   const picture: Picture = {
     ...emptyPicture,
-    guests: byId(guests),
+    guests: byId(guests.map(withNewFields)),
     nodes: byId(nodes),
     // Earlier releases did not store it.
     storages: byId(storages.map((storage) => ({ ...storage, free: storage.free ?? null }))),
@@ -52,12 +70,21 @@ export function unpackPicture(stored: { at: number; text: string }, now = Infini
     picture,
     readAt: Math.min(stored.at, now),
     gathered: {
+      reportedAddresses: new Map(
+        [...picture.guests.values()].flatMap(({ id, addresses }) => {
+          const reported = addresses.filter(({ toldAt }) => toldAt !== null)
+          return reported.length === 0 ? [] : [[id, reported] as const]
+        }),
+      ),
       guestConfigs: new Map(
         configs.map(([id, startsAtBoot, address, readAt]) => [
           id,
           {
             startsAtBoot,
-            address,
+            addresses:
+              picture.guests.get(id)?.addresses.filter(({ toldAt }) => toldAt === null) ??
+              (address === null ? [] : [{ text: address, toldAt: null }]),
+            webPage: webPages.get(id),
             runsSteward: picture.guests.get(id)?.runsSteward ?? false,
             readAt: readAt > now ? 0 : readAt,
           },

@@ -1,6 +1,6 @@
 import type { OwnInput } from '@steward/diagnostics'
 import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
-import { may } from '../access/visibility.ts'
+import { agentRights, may } from '../access/visibility.ts'
 import { seconds, type Clock } from '../clock.ts'
 import { createDiagnosis, loadFindings, type Diagnosis } from '../diagnosis/diagnosis.ts'
 import type { Hub } from '../live/hub.ts'
@@ -33,6 +33,8 @@ type Deps = {
   record: () => StoredConnection
   own(): OwnInput
   renumbered(): Promise<readonly Renumbered[]>
+  confirmedPage: (vmid: string) => string | null
+  guestSince: (vmid: string) => number
   ticketOf(user: string): PveAuth | null
   /** When a user or a program last asked for the data of this poller (monotonic clock). */
   askedAt(poller: ClusterPoller): number
@@ -56,6 +58,8 @@ export function createPollers(deps: Deps) {
     prefix: string,
     restored: Parameters<typeof createClusterPoller>[0]['restored'],
   ): ClusterPoller {
+    // In sign-in mode, nobody gets data that was read with the ticket of another user.
+    const viewerOf = prefix === sharedPrefix ? signedInWith : () => null
     const poller: ClusterPoller = createClusterPoller({
       cluster: { id, name: record().name },
       api: createApi(deps.reading, auth),
@@ -68,7 +72,10 @@ export function createPollers(deps: Deps) {
       figuresWanted: () => clock.monotonic() - deps.askedAt(poller) < askedMs,
       onPicture: (from) => deps.onPicture(from),
       wantedAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
-      backupViewerOf: (storage) => (prefix === sharedPrefix ? backupViewerOf(storage) : null),
+      backupViewerOf: (storage) => viewerOf(`/storage/${storage}`, ['Datastore.Allocate']),
+      agentViewerOf: (vmid) => viewerOf(`/vms/${vmid}`, agentRights),
+      confirmedPage: deps.confirmedPage,
+      guestSince: deps.guestSince,
       isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,
       renumbered: () => deps.renumbered(),
       onHistory: () => deps.onHistory(prefix),
@@ -77,10 +84,10 @@ export function createPollers(deps: Deps) {
     return poller
   }
 
-  /** PVE's API with the session of a person who may see all backups of a storage. */
-  function backupViewerOf(storage: string): PveApi | null {
+  /** PVE's API with the session of a user who has one of these privileges, which the reading token lacks. */
+  function signedInWith(path: string, privileges: readonly string[]): PveApi | null {
     for (const { user, rights } of deps.userAccess.values()) {
-      const auth = may(rights, `/storage/${storage}`, 'Datastore.Allocate') ? deps.ticketOf(user) : null
+      const auth = privileges.some((privilege) => may(rights, path, privilege)) ? deps.ticketOf(user) : null
       if (auth) return createApi(deps.reading, auth)
     }
     return null

@@ -36,7 +36,7 @@ const pictureOf = (...resources: Parameters<typeof assemble>[0]['resources'] & o
       answers: [],
       nodeDetails: new Map(),
       guestConfigs: new Map(),
-      agentAddresses: new Map(),
+      reportedAddresses: new Map(),
     },
     emptyPicture,
   )
@@ -83,7 +83,7 @@ const readings = {
   answers: [],
   nodeDetails: new Map(),
   guestConfigs: new Map(),
-  agentAddresses: new Map(),
+  reportedAddresses: new Map(),
 }
 
 test('guests whose configuration was not read are named with the reason, except templates', () => {

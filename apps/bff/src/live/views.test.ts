@@ -32,7 +32,7 @@ const picture = (now: number, guests: PveResource[], before = emptyPicture) =>
       answers: [],
       nodeDetails: new Map(),
       guestConfigs: new Map(),
-      agentAddresses: new Map(),
+      reportedAddresses: new Map(),
     },
     before,
   )

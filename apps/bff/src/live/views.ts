@@ -14,6 +14,8 @@ export type Shown = Pick<Picture, 'guests' | 'nodes' | 'storages' | 'tasks'> & {
   /** VMIDs that may have passed to another guest: addresses and problems may be those of the former one. */
   unconfirmed?: Pick<ReadonlySet<string>, 'has'>
 }
+const nothingRemembered = { address: null, addresses: [], webPage: null, proposedWebPage: null, lastBackup: null }
+
 type Lists = { [N in CollectionName]: ReadonlyMap<string, Collections[N]> }
 type AnyPatch = { collection: CollectionName; patch: Patch<Collections[CollectionName]> }
 
@@ -63,10 +65,7 @@ export function createView(access: AccessFilter, shown: Shown, readAt: number | 
     const names = createRedactor(source, { guests, storages }, source.nodes.keys())
     return {
       guests: new Map(
-        [...guests].map(([id, row]) => [
-          id,
-          row.address && isUnconfirmed(source, id) ? { ...row, address: null } : row,
-        ]),
+        [...guests].map(([id, row]) => [id, isUnconfirmed(source, id) ? { ...row, ...nothingRemembered } : row]),
       ),
       storages,
       nodes,

@@ -1,14 +1,14 @@
 import { passThrough, type PassThroughName, type PassThroughReply } from '@steward/contracts'
 import { PveError, type PveApi, type PveReply } from '@steward/pve-client'
-import { agentAddresses, type PassThroughReplies, withoutStorage } from '@steward/pve-format'
+import { type GuestInterface, type PassThroughReplies, withoutStorage } from '@steward/pve-format'
 import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 
 type Params = { node: string; kind: 'qemu' | 'lxc'; vmid: number; storage: string; upid: string }
 type Query = Record<string, string>
 type Read<Data> = (api: PveApi, params: Params, query: Query, onAddress: OnAddress) => Promise<PveReply<Data>>
-/** An address that a person has read from an agent can then be shown in lists, which never ask agents. */
-export type OnAddress = (vmid: number, address: string) => void
+/** Addresses that a user has just read from a guest are newer than those in the lists. */
+export type OnAddress = (vmid: number, devices: readonly GuestInterface[]) => void
 
 const timeframe = (query: Query) => {
   const known = (['hour', 'day', 'week', 'month', 'year'] as const).find((name) => name === query['timeframe'])
@@ -41,12 +41,15 @@ const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
   async guestAgentNetwork(api, { node, vmid }, _, onAddress) {
     const reply = await api.call('agentNetworkInterfaces', { node, vmid })
     // If the agent fails, the reply contains its error instead of a list.
-    const [address] = Array.isArray(reply.data.result) ? agentAddresses(reply.data.result) : []
-    if (address !== undefined) onAddress(vmid, address)
+    if (Array.isArray(reply.data.result)) onAddress(vmid, reply.data.result)
     return reply
   },
   guestAgentOs: (api, { node, vmid }) => api.call('agentOsinfo', { node, vmid }),
-  containerInterfaces: (api, { node, vmid }) => api.call('lxcInterfaces', { node, vmid }),
+  async containerInterfaces(api, { node, vmid }, _, onAddress) {
+    const reply = await api.call('lxcInterfaces', { node, vmid })
+    onAddress(vmid, reply.data ?? [])
+    return reply
+  },
   guestTasks: (api, { node }, query) =>
     api.call('nodeTasks', {
       node,

@@ -12,6 +12,7 @@ import type { createConnection } from './connection.ts'
 import { readers, type Reader } from './definitions.ts'
 import type { Gathered } from './gathered.ts'
 import { createRestingGuests } from './guest-figures.ts'
+import { createLastBackups } from './last-backups.ts'
 import { createLivePicture } from './live-picture.ts'
 import { emptyReadings, mainAnswer, notingVia } from './main-answer.ts'
 import { hasUnlistedGuest, outdatedLists } from './outdated-lists.ts'
@@ -41,6 +42,10 @@ export type ListDeps = {
   figuresWanted(): boolean
   /** When a fresh picture is needed, even if the next reading is due much later (Unix seconds). */
   wantedAt(): number
+  /** The link to a guest's web page that a user has confirmed. */
+  confirmedPage?: (vmid: string) => string | null
+  /** When the guest replaced another one with its VMID (Unix seconds); 0 if it is the first. */
+  guestSince?: (vmid: string) => number
   onPicture: () => void
   restored: { picture: Picture; readAt: number } | null
 }
@@ -71,7 +76,16 @@ type State = {
 export function createClusterLists(deps: ListDeps, { gathered, parts, connection, confirmedGuests, signal }: State) {
   const { clock, api } = deps
   const nowSec = () => seconds(clock)
-  let readings = emptyReadings(gathered)
+  const lastBackup = createLastBackups({
+    gathered,
+    picture: (): Picture => picture.latest(),
+    restored: deps.restored?.picture,
+    since: deps.guestSince ?? (() => 0),
+  })
+  let readings: Readings = {
+    ...emptyReadings(gathered),
+    extras: { confirmedPage: deps.confirmedPage ?? (() => null), lastBackup },
+  }
   /** The nodes that are online, and since when (Unix seconds). */
   let membership = { online: '', since: 0 }
   /** Why the node that was asked could not report on the cluster, if it gave a reason. */

@@ -33,9 +33,10 @@ export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
   onPicture(poller: ClusterPoller): void
   onHistory(): void
   backupViewerOf: RoundContext['backupViewerOf']
+  agentViewerOf?: RoundContext['agentViewerOf']
   isRuleOff?: RoundContext['isRuleOff']
   renumbered?: RoundContext['renumbered']
-  restored: { picture: Picture; readAt: number; gathered: Pick<Gathered, 'guestConfigs'> } | null
+  restored: { picture: Picture; readAt: number; gathered: Pick<Gathered, 'guestConfigs' | 'reportedAddresses'> } | null
 }
 
 /** Reads one cluster with one account and keeps the picture up to date, however many browsers are open. */
@@ -62,6 +63,8 @@ export type ClusterPoller = {
   noteWritten(vmid: string): void
   /** Another guest has this VMID now: everything about it is read again. */
   forgetGuest(vmid: string): void
+  /** Makes a new picture at once. */
+  showNow(): void
   /** A page was opened: looks at once for lists that are due now. */
   attend(): void
   /** Reads soon, e.g. after the token or an address was changed. */
@@ -83,12 +86,13 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   let pauseEnds = endOfPause()
   const pause = (ms: number) => clock.sleep(ms, pauseEnds)
   const gathered = nothingGathered()
-  const parts = createPartStates([...readers.map(({ part }) => part), ...rounds.map(({ part }) => part)])
+  const parts = createPartStates([...readers.map(({ part }) => part), ...rounds.flatMap(({ part }) => part ?? [])])
   const connection = createConnection(transport, nowSec)
   const confirmedGuests = createConfirmedGuests(() => clock.monotonic())
   if (deps.restored) {
     parts.of('resources').readAt = deps.restored.readAt
     for (const [id, config] of deps.restored.gathered.guestConfigs) gathered.guestConfigs.set(id, config)
+    for (const [id, list] of deps.restored.gathered.reportedAddresses) gathered.reportedAddresses.set(id, list)
   }
   const lists = createClusterLists(
     { ...deps, onPicture: () => deps.onPicture(poller) },
@@ -114,6 +118,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     context: () => ({
       api: deps.api,
       backupViewerOf: deps.backupViewerOf,
+      agentViewerOf: deps.agentViewerOf,
       isRuleOff: deps.isRuleOff,
       renumbered: deps.renumbered,
       signal: stop.signal,
@@ -126,7 +131,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
       showNow,
     }),
     onRead({ id, part }) {
-      Object.assign(parts.of(part), { readAt: nowSec(), error: null, failures: 0 })
+      if (part !== null) Object.assign(parts.of(part), { readAt: nowSec(), error: null, failures: 0 })
       if (part === 'history') deps.onHistory()
       else if (id === lostViewRound.id) showNow()
       else lists.noteNews({ of: part === 'diagnosis' ? 'rules' : 'picture', canWait: true })
@@ -259,9 +264,11 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     noteWritten: (vmid) => configs.noteWritten(vmid),
     forgetGuest(vmid) {
       forgetGuestFacts(gathered.facts, vmid)
-      gathered.agentAddresses.delete(vmid)
+      gathered.reportedAddresses.delete(vmid)
       schedule.forget(vmid)
+      lists.noteNews({ of: 'picture', canWait: false })
     },
+    showNow,
     attend: endPauses,
     wake() {
       for (const state of parts.all()) Object.assign(state, { nextAtMs: 0, failures: 0 })

@@ -1,7 +1,17 @@
 import type { CallReply } from '@steward/pve-client'
 import { agentEnabled, type GuestConfig } from '@steward/diagnostics'
-import { fixedAddress, isEnabled, isRawKey, rawSettings, type ConfigValues } from '@steward/pve-format'
-import type { Picture } from '@steward/snapshot'
+import {
+  fixedAddresses,
+  isEnabled,
+  isRawKey,
+  likelyWebPage,
+  nameIn,
+  rawSettings,
+  usualWebPage,
+  webPageIn,
+  type ConfigValues,
+} from '@steward/pve-format'
+import type { GuestConfigFacts, Picture } from '@steward/snapshot'
 import { noRightRetryMs } from './backoff.ts'
 import { noteMissing, noteRead, TooEarly } from './fact-store.ts'
 import { facts, intervalsOf } from './facts.ts'
@@ -55,12 +65,19 @@ async function readConfig({ id, due = '' }: Target, { api, signal, picture, gath
   gathered.configReadAs.set(id, due)
   gathered.guestConfigs.set(id, {
     startsAtBoot: isEnabled(values, 'onboot'),
-    address: fixedAddress(values),
+    addresses: fixedAddresses(values).map((text) => ({ text, toldAt: null })),
+    webPage: webPageHints(values),
     runsSteward: isOwnMachine(values),
     readAt: nowSec(),
   })
   if (agentEnabled(config)) gathered.agentEnabled.add(id)
   else gathered.agentEnabled.delete(id)
+}
+
+function webPageHints(values: ConfigValues): GuestConfigFacts['webPage'] {
+  const [notes, name] = [values['description'] ?? '', nameIn(values) ?? '']
+  const hints = { written: webPageIn(notes), likely: likelyWebPage(notes, name), usual: usualWebPage(name) }
+  return (hints.written ?? hints.likely ?? hints.usual) === null ? undefined : hints
 }
 
 const unchangedRawLines = (last: ConfigValues | undefined, { digest }: ConfigValues): ConfigValues | null =>

@@ -27,7 +27,7 @@ const picture = assemble(
     answers: [],
     nodeDetails: new Map(),
     guestConfigs: new Map(),
-    agentAddresses: new Map(),
+    reportedAddresses: new Map(),
   },
   emptyPicture,
 )

@@ -2,6 +2,7 @@ import type { GuestAddress } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import type { PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigFacts, NodeAnswer } from '@steward/snapshot'
+import type { BackupRun } from './backup-runs.ts'
 import { createFactStore, emptyPart, type FactPart, type FactStore } from './fact-store.ts'
 
 /** Lists that are read for their versions, by their calls. */
@@ -32,8 +33,14 @@ export type Gathered = {
   outdatedAt: Map<string, number>
   /** The end of the last task that changed a guest's configuration. PVE's list drops a task after 25 newer ones. */
   changedAt: Map<string, number>
-  /** Kept when a person asked an agent for them; lists never ask. */
-  agentAddresses: Map<string, GuestAddress>
+  /** The last addresses that each container or guest agent has reported. They stay while the guest is off. */
+  reportedAddresses: Map<string, readonly GuestAddress[]>
+  /** When a VM's agent last failed to report them (Unix seconds). */
+  agentFailedAt: Map<string, number>
+  /** When PVE last refused the reading account the question to a VM's agent (Unix seconds). */
+  agentRefusedAt: Map<string, number>
+  /** The finished backup tasks of each node. */
+  backupRuns: FactPart<readonly BackupRun[]>
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
   reserved: Map<string, number>
   /** Each node's failed tasks of the last day, and later tasks of the same objects. */
@@ -65,7 +72,10 @@ export const nothingGathered = (): Gathered => ({
   configReadAs: new Map(),
   outdatedAt: new Map(),
   changedAt: new Map(),
-  agentAddresses: new Map(),
+  reportedAddresses: new Map(),
+  agentFailedAt: new Map(),
+  agentRefusedAt: new Map(),
+  backupRuns: emptyPart(),
   reserved: new Map(),
   failures: new Map(),
   answers: new Map(),

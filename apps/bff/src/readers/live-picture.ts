@@ -55,6 +55,8 @@ export function createLivePicture({ clock, transport, parts, gathered, main, bef
   function followGuests(before: Picture['guests']) {
     for (const key of gathered.guestConfigs.keys())
       if (before.size > 0 && !before.has(key)) gathered.guestConfigs.delete(key)
+    for (const key of gathered.reportedAddresses.keys())
+      if (before.size > 0 && !before.has(key)) gathered.reportedAddresses.delete(key)
     for (const { id, lock, startedAt } of picture.guests.values()) {
       const last = before.get(id)
       const isNew = before.size > 0 && !last

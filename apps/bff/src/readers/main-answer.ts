@@ -17,7 +17,7 @@ export const emptyReadings = (gathered: Gathered): Readings => ({
   answers: [],
   nodeDetails: gathered.nodeDetails,
   guestConfigs: gathered.guestConfigs,
-  agentAddresses: gathered.agentAddresses,
+  reportedAddresses: gathered.reportedAddresses,
   reserved: gathered.reserved,
   failures: gathered.failures,
 })

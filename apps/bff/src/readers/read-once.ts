@@ -28,8 +28,8 @@ export type ReadOnceDeps = {
 /** Four at once leave one of a node's three API workers free even if all of them reach the same node. */
 const atOnce = 4
 const ofGuests: readonly FactName[] = ['guestConfigs', 'snapshots', 'agents', 'cloudInit']
-/** The rules need neither. */
-const unneeded = ['history', 'storageRoom']
+/** The rules need none of these. */
+const unneeded = ['history', 'storageRoom', 'addresses', 'backupRuns']
 const wanted = rounds.filter((round) => !unneeded.includes(round.id) && !versionRounds.includes(round))
 
 /** Its calls have their own time limits. */

@@ -198,7 +198,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       const again = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
       settle({ nextAtMs: clock.monotonic() + (refused ? round.refusedRetryMs : again) })
       // A single guest or node that cannot be read is not a failure of the whole part.
-      if (mostFail(round.part)) deps.onMostFailed(round.part, error)
+      if (round.part !== null && mostFail(round.part)) deps.onMostFailed(round.part, error)
     }
   }
 

@@ -13,6 +13,8 @@ export type RoundContext = {
    * see them.
    */
   backupViewerOf: (storage: string) => PveApi | null
+  /** PVE's API with the session of a signed-in user who may ask this VM's guest agent. */
+  agentViewerOf?: ((vmid: string) => PveApi | null) | undefined
   /** Whether a user has switched this rule off. */
   isRuleOff?: ((rule: string) => boolean) | undefined
   /** The guests that got another VMID when their node joined. */
@@ -46,7 +48,8 @@ export type Target = { id: string; due?: string }
 /** One part that is read target by target, each in its own interval. */
 export type Round = {
   id: string
-  part: PartName
+  /** null: its failures are not reported, because each value shows its own age or that it is not known. */
+  part: PartName | null
   everySec: Intervals
   /** Instead, in a cluster with up to a hundred guests. */
   everySecOfFew?: Intervals

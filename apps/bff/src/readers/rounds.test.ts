@@ -94,8 +94,8 @@ test('a configuration is read at once after a change', () => {
       qdevice: null,
       answers: [],
     }
-    const { nodeDetails, guestConfigs, agentAddresses } = nothingGathered()
-    const picture = assemble({ ...readings, nodeDetails, guestConfigs, agentAddresses }, emptyPicture)
+    const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
+    const picture = assemble({ ...readings, nodeDetails, guestConfigs, reportedAddresses }, emptyPicture)
     return sweep?.targets({ ...context, picture })
   }
   expect(targets([])).toEqual([{ id: '101' }])
@@ -164,10 +164,10 @@ test('a node whose view is unknown is asked at once, beside the others', () => {
 })
 
 function pictureOf(status: string, ...guests: NonNullable<Parameters<typeof assemble>[0]['resources']>) {
-  const { nodeDetails, guestConfigs, agentAddresses } = nothingGathered()
+  const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
   const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status }, ...guests]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
-  return assemble({ now: 1000, resources, ...nothing, nodeDetails, guestConfigs, agentAddresses }, emptyPicture)
+  return assemble({ now: 1000, resources, ...nothing, nodeDetails, guestConfigs, reportedAddresses }, emptyPicture)
 }
 
 test('a stopped service stays the reason while the node takes seconds to say so again', async () => {

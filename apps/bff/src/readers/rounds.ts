@@ -1,3 +1,5 @@
+import { addressRound } from './address-round.ts'
+import { backupRunsRound } from './backup-runs.ts'
 import { configRound } from './config-round.ts'
 import { factRounds } from './fact-rounds.ts'
 import { detailsRound, failuresRound, historyRound } from './node-rounds.ts'
@@ -16,6 +18,11 @@ export const rounds: readonly Round[] = [
   historyRound,
   configRound,
   ...versionRounds,
-  ...factRounds,
+  ...factRounds.filter(({ last }) => !last),
+  // Users look for these in the list of guests, so they come before the facts that no one waits for.
+  backupRunsRound,
+  ...factRounds.filter(({ id }) => id === 'newestBackups'),
+  addressRound,
+  ...factRounds.filter(({ id, last }) => last && id !== 'newestBackups'),
   storageRoom,
 ]

@@ -10,6 +10,7 @@ import { grantFor } from '../access/grants.ts'
 import { readNodeLoss } from '../lookups/node-loss.ts'
 import { mayCompress } from '../plugins/compression.ts'
 import { readThrough } from '../pass-through/pass-through.ts'
+import { noteAddresses } from '../readers/address-round.ts'
 import type { Runs } from '../runs/area.ts'
 import { readRenumbered } from '../runs/renumbered.ts'
 import type { Sessions } from '../sessions/sessions.ts'
@@ -167,11 +168,10 @@ export function installPictureRoutes(app: FastifyInstance, deps: Deps) {
           path,
           query: plainQuery(request.query),
           clock: deps.clock,
-          onAddress: (vmid, text) =>
-            cluster
-              .clusterView(user)
-              ?.poller.gathered()
-              .agentAddresses.set(String(vmid), { text, toldAt: seconds(deps.clock) }),
+          onAddress(vmid, devices) {
+            const gathered = cluster.clusterView(user)?.poller.gathered()
+            if (gathered) noteAddresses(gathered, String(vmid), { devices, at: seconds(deps.clock) })
+          },
         })
       } catch (error) {
         // The ticket has ended for PVE: forget it, so that the person is asked to sign in once and nothing is retried.

@@ -24,7 +24,7 @@ export async function lookQuickly(api: Pick<PveApi, 'call'>, clock: Clock): Prom
     answers: [{ node, status: status.data, ha: null, readAt: now, notAsked: null }],
     nodeDetails: gathered.nodeDetails,
     guestConfigs: gathered.guestConfigs,
-    agentAddresses: gathered.agentAddresses,
+    reportedAddresses: gathered.reportedAddresses,
   }
   const picture = assemble(readings, emptyPicture)
   return { picture: () => picture, readings: () => readings, gathered: () => gathered }

@@ -4,6 +4,7 @@ import type { ChannelService } from '../channel/service.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { ConnectionService } from '../connections/service.ts'
 import type { RunStore } from '../store/runs.ts'
+import { confirmWebPage } from './confirm-web-page.ts'
 import { outdatedBy } from './outdated-readings.ts'
 
 type Deps = {
@@ -27,6 +28,7 @@ export async function refreshAfter(run: RunRecord, cluster: Cluster, { store, ch
   const isUnnamed = endpoints.some((endpoint) => endpoint.node === shown)
   if (run.runbook === 'cluster-create' && run.state === 'succeeded' && name !== undefined && isUnnamed)
     await service.update(id, { name }, run)
+  await confirmWebPage(run, cluster)
   if (run.parent !== null) return
   const parts = await store.childrenOf(run.id)
   const outdated = outdatedBy([run, ...parts.map(({ record }) => record)]).slice(0, mostReadings)

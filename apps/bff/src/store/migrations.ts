@@ -209,4 +209,11 @@ export const migrations: Record<string, Migration> = {
     },
   },
   '0021-guest-identities': { up: createGuestIdentities },
+  '0022-web-pages': {
+    async up(db) {
+      await sql`create table web_pages (cluster text not null, vmid text not null, url text not null, guest_since integer not null, primary key (cluster, vmid)) strict`.execute(
+        db,
+      )
+    },
+  },
 }

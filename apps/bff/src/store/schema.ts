@@ -95,6 +95,8 @@ export type Tables = {
   }
   /** `pin` as a hash with its salt. */
   boards: { id: string; created_at: number; board: string; pin: string | null }
+  /** The confirmed links to the web pages of guests. */
+  web_pages: { cluster: string; vmid: string; url: string; guest_since: number }
   /** The sealed tokens for boards' actions. */
   board_access: { board: string; cluster: string; identity: string; token: string }
   board_embeds: {

@@ -22,6 +22,10 @@ const guest = {
   template: false,
   offOnPurpose: null,
   lostWithNode: false,
+  addresses: [],
+  webPage: null,
+  proposedWebPage: null,
+  lastBackup: null,
   address: null,
   lock: null,
 } as const

@@ -125,5 +125,6 @@ export const guestCases: readonly Case[] = [
     prepare: [{ type: 'guest-set', vmid: 118, config: { scsi0: 'local-lvm:vm-118-disk-0,size=8G' } }],
   },
   { runbook: 'guest-notes', scenario: 'healthy', input: { vmid: 101, notes: '# Web\n\nAsk *Ada*', before: '' } },
+  { runbook: 'guest-web-page', scenario: 'healthy', input: { vmid: 101, url: 'https://web.home.arpa/' } },
   { runbook: 'guest-cpu-limit', scenario: 'healthy', input: { vmid: 101, limit: '1.5' } },
 ]

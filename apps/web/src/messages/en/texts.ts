@@ -1,4 +1,5 @@
 import { actions } from './actions.ts'
+import { addresses } from './addresses.ts'
 import { cluster } from './cluster.ts'
 import { common } from './common.ts'
 import { errors } from './errors.ts'
@@ -12,6 +13,7 @@ export const en = {
   common,
   shell,
   actions,
+  addresses,
   facts,
   errors,
   overview,

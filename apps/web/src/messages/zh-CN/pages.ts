@@ -21,6 +21,7 @@ import { setup } from './setup.ts'
 import { storage } from './storage.ts'
 import { templates } from './templates.ts'
 import { updates } from './updates.ts'
+import { webPage } from './web-page.ts'
 import { yaml } from './yaml.ts'
 
 /** Texts of all other pages, fetched with the first of them. */
@@ -47,5 +48,6 @@ export const pages = {
   certificate,
   console,
   copy,
+  webPage,
   yaml,
 } satisfies Record<keyof typeof en, Record<string, string>>

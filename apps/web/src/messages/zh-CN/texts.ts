@@ -1,5 +1,6 @@
 import type { en } from '../en/texts.ts'
 import { actions } from './actions.ts'
+import { addresses } from './addresses.ts'
 import { cluster } from './cluster.ts'
 import { common } from './common.ts'
 import { errors } from './errors.ts'
@@ -13,6 +14,7 @@ export const zhCN = {
   common,
   shell,
   actions,
+  addresses,
   facts,
   errors,
   overview,

@@ -1,0 +1,38 @@
+import type { GuestRow } from '@steward/contracts'
+import { useT } from '../messages/index.ts'
+import { cx, Icon } from '../ui/index.ts'
+
+/** The server sends links in their standard form, in which the host is ASCII and ends at the first slash. */
+export const hostOf = (link: string): string => link.split('/')[2] ?? link
+
+const looks = {
+  plain: 'gap-1.5 text-ink-2 hover:text-accent hover:underline',
+  accent: 'link-action gap-1.5',
+  /** Only the arrow. */
+  icon: 'size-control justify-center rounded-md hover:bg-hover',
+}
+
+type Props = { guest: Pick<GuestRow, 'webPage'>; look?: keyof typeof looks }
+
+/** The confirmed link to a guest's web page, or nothing. */
+export function GuestWebLink({ guest: { webPage }, look = 'plain' }: Props) {
+  const t = useT()
+  if (webPage === null) return null
+  const host = hostOf(webPage)
+  return (
+    <a
+      href={webPage}
+      target="_blank"
+      rel="noopener noreferrer"
+      title={webPage}
+      aria-label={t('addresses:open', { host })}
+      data-apart
+      className={cx('tap relative inline-flex max-w-full min-w-0 items-center align-middle', looks[look])}
+    >
+      {look !== 'icon' && <span className="truncate">{host}</span>}
+      <span className="shrink-0 text-accent">
+        <Icon name="web" size={look === 'icon' ? 20 : 14} />
+      </span>
+    </a>
+  )
+}

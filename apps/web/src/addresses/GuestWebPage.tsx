@@ -1,0 +1,47 @@
+import type { GuestRow } from '@steward/contracts'
+import { lazy, Suspense, useState } from 'react'
+import { useSession } from '../api/index.ts'
+import { useT } from '../messages/index.ts'
+import { useOffered } from '../runs/index.ts'
+import { IconButton } from '../ui/index.ts'
+import { GuestWebLink, hostOf } from './GuestWebLink.tsx'
+
+const WebPageDialog = lazy(async () => ({ default: (await import('./WebPageDialog.tsx')).WebPageDialog }))
+
+/** A guest's web page in its head. A proposal is not a link: its dialog shows the whole address before it is confirmed. */
+export function GuestWebPage({ guest }: { guest: GuestRow }) {
+  const t = useT()
+  const [isOpen, setOpen] = useState(false)
+  const isSignedIn = useSession()?.session?.mode === 'signed-in'
+  const mayEdit = useOffered().has('guest-web-page') && isSignedIn && !guest.template
+  const { webPage, proposedWebPage } = guest
+  if (!mayEdit)
+    return webPage === null ? <span className="text-ink-3">–</span> : <GuestWebLink guest={guest} look="accent" />
+  const open = () => setOpen(true)
+  return (
+    <span className="inline-flex max-w-full items-center gap-x-1.5">
+      {webPage !== null ? (
+        <>
+          <GuestWebLink guest={guest} look="accent" />
+          <IconButton size="small" icon="pencil" label={t('webPage:edit')} onClick={open} />
+        </>
+      ) : (
+        <>
+          {proposedWebPage !== null && (
+            <span className="truncate text-ink-3" title={t('webPage:proposed')}>
+              {hostOf(proposedWebPage)}
+            </span>
+          )}
+          <button type="button" className="link-action tap relative" onClick={open}>
+            {t(proposedWebPage === null ? 'webPage:add' : 'webPage:confirm')}
+          </button>
+        </>
+      )}
+      {isOpen && (
+        <Suspense>
+          <WebPageDialog guest={guest} onClose={() => setOpen(false)} />
+        </Suspense>
+      )}
+    </span>
+  )
+}

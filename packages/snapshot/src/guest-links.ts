@@ -1,0 +1,38 @@
+import type { GuestAddress } from '@steward/contracts'
+import { plainAddress } from '@steward/pve-format'
+
+/** What a guest's configuration says about its web page. */
+export type WebPageHints = {
+  /** The link on Steward's own line of the notes. */
+  written: string | null
+  /** Another link in the notes that probably leads to the guest. */
+  likely: string | null
+  /** The usual page of the application that it is named after; `*` stands for its address. */
+  usual: string | null
+}
+
+const none: readonly GuestAddress[] = []
+/** Unchanged lists remain the same objects, so that thousands of rows are compared quickly. */
+const merged = new WeakMap<readonly GuestAddress[], { fixed: readonly GuestAddress[]; all: readonly GuestAddress[] }>()
+
+/** IPv4 first. A configured address is certain, so it comes before a reported one, which may be outdated. */
+export function mergeAddresses(fixed = none, reported = none): readonly GuestAddress[] {
+  if (reported.length === 0) return fixed
+  if (fixed.length === 0) return reported
+  const known = merged.get(reported)
+  if (known?.fixed === fixed) return known.all
+  const configured = new Set(fixed.map(({ text }) => plainAddress(text)))
+  const all = [...fixed, ...reported.filter(({ text }) => !configured.has(plainAddress(text)))].toSorted(
+    (a, b) => Number(a.text.includes(':')) - Number(b.text.includes(':')),
+  )
+  merged.set(reported, { fixed, all })
+  return all
+}
+
+/** The link to offer for a guest that has no confirmed one. */
+export function proposalOf(hints: WebPageHints | undefined, address: GuestAddress | undefined): string | null {
+  if (!hints) return null
+  const inNotes = hints.written ?? hints.likely
+  if (inNotes !== null || hints.usual === null || !address) return inNotes
+  return hints.usual.replace('*', address.text.includes(':') ? `[${address.text}]` : address.text)
+}
