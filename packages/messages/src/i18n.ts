@@ -62,6 +62,12 @@ function numberOf(one: string, many: string, params: Params): unknown {
   return typeof params[name] === 'number' ? params[name] : params['count']
 }
 
+/** Every count has its thousands grouped, "4,378", without each text having to ask for it. */
+const withGroupedCounts = (words: TextTree[string]): TextTree[string] =>
+  Object.fromEntries(
+    Object.entries(words).map(([key, text]) => [key, text.replaceAll('{{count}}', '{{count, number}}')]),
+  )
+
 export function addTexts(instance: i18n, locale: Locale, texts: TextTree): void {
-  for (const [area, words] of Object.entries(texts)) instance.addResourceBundle(locale, area, words)
+  for (const [area, words] of Object.entries(texts)) instance.addResourceBundle(locale, area, withGroupedCounts(words))
 }
