@@ -73,7 +73,22 @@ export type JudgementFacts = {
   unchecked: { part: string; reason: string; message: string; rules: number }[]
   /** The problems could not be saved in Steward's data directory; Steward keeps trying. */
   saveFailed: boolean
+  /** Absent in data that a browser has kept from an earlier release. */
+  meters?: MeterLimits
 }
+
+/** `root`, `memory` and `cpu` are those of a node. */
+export type MeterKind =
+  | 'storage'
+  | 'zfsPool'
+  | 'thinPool'
+  | 'root'
+  | 'memory'
+  | 'cpu'
+  | 'containerMemory'
+  | 'containerDisk'
+/** The percentages from which the rules warn, and from which the problem is critical; null: never. */
+export type MeterLimits = Partial<Record<MeterKind, { warn: number | null; critical: number | null }>>
 
 export type RuleProfile = 'home' | 'production'
 export type RuleSetting = { name: string; unit: string; value: number; standard: number; min: number; max: number }

@@ -3,6 +3,7 @@ export { readAppliance, withoutStorage, type Appliance, type ApplianceDisk, type
 export { readFetches } from './apt-log.ts'
 export { backupLimit, backupsDeletedBy, readBackupName, readKeep, type BackupName, type Keep } from './backups.ts'
 export { bootDevices, parseBootOrder, printBootOrder, systemDisk } from './boot-order.ts'
+export { type News, newsIn } from './changelog.ts'
 export type { ConfigValues } from './config.ts'
 export { numbered } from './config.ts'
 export { readConfigText } from './config-text.ts'

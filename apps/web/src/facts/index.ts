@@ -25,7 +25,7 @@ export { bucketOf, countGuests, runningOf, type GuestCounts } from './guest-coun
 export { guestState, isAway, isInError, sayMemory, whyUnknown } from './guest-state.ts'
 export { GuestLinks } from './GuestLinks.tsx'
 export { nodeState } from './node-state.ts'
-export { aboutFill, fullMark, type OwnFindings, share, toneOf, useOwnFindings } from './own-findings.ts'
+export { type OwnFindings, share, toneOf, useOwnFindings } from './own-findings.ts'
 export { OwnTasksNote } from './OwnTasksNote.tsx'
 export { guestName, mayHideGuests, partOf, type Picture, seesOwnTasksOnly } from './picture.ts'
 export { nameOf, openProblems, type Problem, problemsOf, sayProblem } from './problems.ts'

@@ -9,7 +9,8 @@ export function nodeState(node: Judged, t: T): StateWords {
   if (node.ghost) return { mark: 'warn', tone: 'warn', word: t('facts:nodeGhost'), reason }
   if (node.state === 'offline' && node.unknown === 'node-silent')
     return { mark: 'critical', tone: 'critical', word: t('facts:why-node-silent'), reason: null }
-  if (node.state === 'offline') return { mark: 'critical', tone: 'critical', word: t('facts:node-offline'), reason }
+  if (node.state === 'offline')
+    return { mark: 'critical', tone: 'critical', word: t('facts:node-offline'), reason: null }
   if (node.state === 'cut-off') return { mark: 'critical', tone: 'critical', word: t('facts:node-cut-off'), reason }
   if (node.unknown === 'starting') return { mark: 'busy', tone: 'plain', word: t('facts:nodeStarting'), reason: null }
   if (node.state === 'unknown') return { mark: 'unknown', tone: 'unknown', word: t('facts:node-unknown'), reason }

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import type { KeyboardEvent } from 'react'
-import { guestName, guestState, nodeState, useClusterId } from '../facts/index.ts'
+import { guestName, guestState, nodeState, useClusterId, useOwnFindings } from '../facts/index.ts'
 import { formatCount, formatPercent } from '../format/index.ts'
 import { type T, useT } from '../messages/index.ts'
 import { cx, inSentence, Mark } from '../ui/index.ts'
@@ -34,8 +34,8 @@ export function FrameDrawing({ frame, detail, onKey, onFocus }: Props) {
         {gone && <rect className="fill-[url(#hatch)] opacity-60" x={x} y={y} width={width} height={height} />}
         {!gone && (
           <>
-            <Wall x={x} frame={frame} fraction={node.cpu} />
-            <Wall x={x + width - frame.wall} frame={frame} fraction={memoryShare(node)} />
+            <Wall x={x} frame={frame} kind="cpu" fraction={node.cpu} />
+            <Wall x={x + width - frame.wall} frame={frame} kind="memory" fraction={memoryShare(node)} />
           </>
         )}
         <Votes frame={frame} />
@@ -70,12 +70,23 @@ export function FrameDrawing({ frame, detail, onKey, onFocus }: Props) {
 }
 
 /** A side wall is a gauge, filled from the ground. */
-function Wall({ x, frame, fraction }: { x: number; frame: Frame; fraction: number | null }) {
+function Wall({
+  x,
+  frame,
+  kind,
+  fraction,
+}: {
+  x: number
+  frame: Frame
+  kind: 'cpu' | 'memory'
+  fraction: number | null
+}) {
+  const { tone } = useOwnFindings().meter(kind, fraction)
   const { y, height, wall } = frame
   if (fraction === null || frame.node.stalledSince !== null)
     return <rect className="fill-[url(#hatch)]" x={x} y={y} width={wall} height={height} />
   const filled = height * Math.max(0, Math.min(1, fraction))
-  const paint = fraction >= 0.97 ? 'fill-critical' : fraction >= 0.9 ? 'fill-warn' : 'fill-ink-2'
+  const paint = tone === 'critical' ? 'fill-critical' : tone === 'warn' ? 'fill-warn' : 'fill-ink-2'
   return (
     <>
       <rect className="fill-line" x={x} y={y} width={wall} height={height} />

@@ -1,4 +1,4 @@
-import { aboutFill, type FoldedStorage, fullMark, toneOf, useOwnFindings } from '../facts/index.ts'
+import { type FoldedStorage, useOwnFindings } from '../facts/index.ts'
 import { percentFigure } from '../format/index.ts'
 import { cx, inSentence } from '../ui/index.ts'
 import { fitText } from './fit-text.ts'
@@ -10,7 +10,7 @@ const paints = { critical: 'fill-critical', warn: 'fill-warn' }
 /** A storage under the frames: name, fill, a tick at the threshold. */
 export function Tank({ storage, x, y, width }: Props) {
   const { fraction } = storage
-  const tone = toneOf(useOwnFindings().storage(storage), ...aboutFill)
+  const { tone } = useOwnFindings().meter('storage', fraction)
   const said = fraction === null ? '?' : `${percentFigure(fraction).value} %`
   return (
     <g aria-hidden="true">
@@ -32,7 +32,7 @@ export function Tank({ storage, x, y, width }: Props) {
 
 export function TankBar({ storage, x, y, width, height }: Props & { height: number }) {
   const { fraction } = storage
-  const tone = toneOf(useOwnFindings().storage(storage), ...aboutFill)
+  const { tone, mark } = useOwnFindings().meter('storage', fraction)
   if (fraction === null) return <rect className="fill-[url(#hatch)]" x={x} y={y} width={width} height={height} />
   return (
     <>
@@ -44,7 +44,9 @@ export function TankBar({ storage, x, y, width, height }: Props & { height: numb
         width={width * Math.min(1, fraction)}
         height={height}
       />
-      {height > 3 && <path className="stroke-ink-3" d={`M${x + width * fullMark} ${y - 2}v${height + 4}`} />}
+      {height > 3 && mark !== undefined && (
+        <path className="stroke-ink-3" d={`M${x + width * mark} ${y - 2}v${height + 4}`} />
+      )}
     </>
   )
 }

@@ -7,7 +7,7 @@ type Props = {
   fraction: number | null
   tone?: 'warn' | 'critical' | undefined
   /** A tick at a threshold, 0..1. */
-  mark?: number
+  mark?: number | undefined
   label: string
   /** The real value may be higher. */
   isMinimum?: boolean
@@ -43,11 +43,11 @@ export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props)
 }
 
 /** A figure with its unit set smaller; "?" when it is not known. */
-export function FigureText({ figure }: { figure: { value: string; unit: string } | null }) {
+export function FigureText({ figure, tone }: { figure: { value: string; unit: string } | null; tone?: Props['tone'] }) {
   if (!figure) return <span className="text-ink-3">?</span>
   return (
     <>
-      {figure.value}
+      {tone ? <span className={cx('font-semibold', toneText[tone])}>{figure.value}</span> : figure.value}
       <span className="ms-[0.18em] text-[0.86em] text-ink-3">{figure.unit}</span>
     </>
   )

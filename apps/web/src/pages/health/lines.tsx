@@ -7,7 +7,6 @@ import {
   foldStorages,
   NodeStateText,
   share,
-  toneOf,
   useCluster,
   useClusterId,
   useGuests,
@@ -49,8 +48,7 @@ export function ComputeLines() {
         >
           {node.state === 'online' ? (
             <MeterPair
-              fraction={share(node.memory, node.memoryMax)}
-              tone={toneOf(findings.node(node), 'node-memory-high')}
+              {...findings.meter('memory', share(node.memory, node.memoryMax))}
               label={t('overview:memoryUsed', { node: inSentence(node.name) })}
             />
           ) : (
@@ -134,9 +132,8 @@ export function StorageLines() {
           }
         >
           <MeterPair
-            fraction={storage.fraction}
+            {...findings.meter('storage', storage.fraction)}
             isMinimum={!storage.isExact}
-            tone={toneOf(findings.storage(storage))}
             label={t('health:used', { storage: inSentence(storage.storage) })}
           />
         </Line>

@@ -1,15 +1,15 @@
-import type { FindingRow, NodeRow } from '@steward/contracts'
+import type { MeterKind, NodeRow } from '@steward/contracts'
 import type { ReactNode } from 'react'
 import { formatPercent, formatSize, percentFigure } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Dotted, Meter, Readout, Readouts, Unknown } from '../../ui/index.ts'
-import { share, toneOf, whyUnknown } from '../../facts/index.ts'
+import { share, useOwnFindings, whyUnknown } from '../../facts/index.ts'
 import type { NodeParts } from './use-node-parts.ts'
 
 /** The four main figures. Some come with the live list of nodes, the others only from the node itself. */
-type Props = { node: NodeRow; parts: NodeParts; findings: readonly FindingRow[] }
+type Props = { node: NodeRow; parts: NodeParts }
 
-export function NodeNow({ node, parts, findings }: Props) {
+export function NodeNow({ node, parts }: Props) {
   const t = useT()
   // Earlier replies no longer apply once the node is unreachable.
   const told = parts.mayAsk && parts.status.error === null ? parts.status.data?.data : undefined
@@ -24,17 +24,13 @@ export function NodeNow({ node, parts, findings }: Props) {
   const loadReason = parts.status.error ? 'read-failed' : 'not-read-yet'
   return (
     <Readouts old={isOld}>
-      <Share name={t('node:cpu')} fraction={node.cpu}>
+      <Share name={t('node:cpu')} fraction={node.cpu} kind="cpu">
         {[
           cores !== null && t('node:cores', { count: cores }),
           ioWait !== null && t('node:ioWait', { percent: formatPercent(ioWait) }),
         ]}
       </Share>
-      <Share
-        name={t('node:memory')}
-        fraction={share(node.memory, node.memoryMax)}
-        tone={toneOf(findings, 'node-memory-high', 'node-swap-heavy')}
-      >
+      <Share name={t('node:memory')} fraction={share(node.memory, node.memoryMax)} kind="memory">
         {[
           used(node.memory, node.memoryMax),
           node.arc !== undefined && t('nodes:arc', { size: formatSize(node.arc) }),
@@ -44,11 +40,7 @@ export function NodeNow({ node, parts, findings }: Props) {
             t('node:swap', { used: swapUsed === null ? '?' : formatSize(swapUsed), max: formatSize(swapMax) }),
         ]}
       </Share>
-      <Share
-        name={t('node:root')}
-        fraction={share(node.rootUsed, node.rootMax)}
-        tone={toneOf(findings, 'node-root-filling')}
-      >
+      <Share name={t('node:root')} fraction={share(node.rootUsed, node.rootMax)} kind="root">
         {[used(node.rootUsed, node.rootMax)]}
       </Share>
       <Readout
@@ -73,11 +65,12 @@ const loadWords = (load: readonly number[], t: ReturnType<typeof useT>): string 
 type ShareProps = {
   name: string
   fraction: number | null
-  tone?: ReturnType<typeof toneOf>
+  kind: MeterKind
   children: readonly ReactNode[]
 }
 
-function Share({ name, fraction, tone, children }: ShareProps) {
+function Share({ name, fraction, kind, children }: ShareProps) {
+  const { tone } = useOwnFindings().meter(kind, fraction)
   const figure = fraction === null ? null : percentFigure(fraction)
   return (
     <Readout label={name} figure={figure?.value ?? null} unit={figure?.unit} tone={tone}>

@@ -121,7 +121,7 @@ function Summary({ node, parts, tabs }: TabProps & { tabs: readonly PageTab[] })
   return (
     <>
       <OwnProblems rows={findings} />
-      {isLost ? <LostNode node={node} /> : <NodeNow node={node} parts={parts} findings={findings} />}
+      {isLost ? <LostNode node={node} /> : <NodeNow node={node} parts={parts} />}
       <TabRows tabs={tabs} />
       {parts.mayAsk && <NodeCharts node={node} />}
       {!isLost && <NodeGuests node={node} />}

@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { NodeRowActions } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
-import { nodeState, NodeStateText, type OwnFindings, share, toneOf, UpFor } from '../../facts/index.ts'
+import { nodeState, NodeStateText, type OwnFindings, share, UpFor } from '../../facts/index.ts'
 import { formatAge, formatCount, formatMoment, percentFigure } from '../../format/index.ts'
 import { type T, useSpeech } from '../../messages/index.ts'
 import { type Column, FigureText, inSentence, MeterPair, Quote, Sparkline } from '../../ui/index.ts'
@@ -30,7 +30,10 @@ export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Colum
             width={140}
           />
           <span className="min-w-11 text-end whitespace-nowrap">
-            <FigureText figure={node.cpu === null ? null : percentFigure(node.cpu)} />
+            <FigureText
+              figure={node.cpu === null ? null : percentFigure(node.cpu)}
+              tone={findings.meter('cpu', node.cpu).tone}
+            />
           </span>
         </span>
       ),
@@ -47,7 +50,7 @@ export function nodeColumns(t: T, cluster: string, findings: OwnFindings): Colum
             <span className="w-19 flex-none text-ink-3 sm:hidden">{t('nodes:memory')}</span>
             <MeterPair
               fraction={fraction}
-              tone={toneOf(findings.node(node), 'node-memory-high')}
+              tone={findings.meter('memory', fraction).tone}
               label={t('overview:memoryUsed', { node: inSentence(node.name) })}
             />
           </span>

@@ -2,13 +2,10 @@ import type { StorageRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import {
-  aboutFill,
   foldByName,
   foldStorages,
-  fullMark,
   type OwnFindings,
   type StorageLine,
-  toneOf,
   useClusterId,
   useOwnFindings,
   whyUnknown,
@@ -61,11 +58,7 @@ const fullest = (folded: readonly StorageLine[]) =>
     .slice(0, shownAtMost)
 
 /** One line may combine the storages that several nodes have under the same name. */
-const fillTone = (findings: OwnFindings, { parts }: StorageLine) =>
-  toneOf(
-    parts.flatMap((part) => findings.storage(part)),
-    ...aboutFill,
-  )
+const fillTone = (findings: OwnFindings, { fraction }: StorageLine) => findings.meter('storage', fraction).tone
 
 function toColumns(t: T, cluster: string, findings: OwnFindings): Column<StorageLine>[] {
   return [
@@ -99,7 +92,6 @@ function toColumns(t: T, cluster: string, findings: OwnFindings): Column<Storage
           fraction={line.fraction}
           isMinimum={!line.isExact}
           tone={fillTone(findings, line)}
-          mark={fullMark}
           label={t('overview:filledOf', { storage: inSentence(line.storage) })}
         />
       ),

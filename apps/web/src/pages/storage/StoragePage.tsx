@@ -3,16 +3,7 @@ import { capacityOf, filledPart } from '@steward/pve-format'
 import { Link, Navigate, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { StorageActions } from '../../actions/index.ts'
-import {
-  aboutFill,
-  FactsFrame,
-  fullMark,
-  toneOf,
-  useClusterId,
-  useOwnFindings,
-  useStorages,
-  whyUnknown,
-} from '../../facts/index.ts'
+import { FactsFrame, useClusterId, useOwnFindings, useStorages, whyUnknown } from '../../facts/index.ts'
 import { formatPercent, formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths, storageTabs, tabsOfStorage, useAddress, useTab } from '../../routes/index.ts'
@@ -94,7 +85,7 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
       {tab === 'summary' && (
         <>
           <OwnProblems rows={found} />
-          <Fill row={row} fraction={fraction} tone={row.unknown === null ? toneOf(found, ...aboutFill) : undefined} />
+          <Fill row={row} fraction={fraction} />
           <TabRows tabs={tabs} />
           <StorageChart row={row} />
           <StorageViews row={row} views={views} />
@@ -157,9 +148,10 @@ function Head({ row }: { row: StorageRow }) {
   )
 }
 
-type FillProps = { row: StorageRow; fraction: number | null; tone: ReturnType<typeof toneOf> }
+type FillProps = { row: StorageRow; fraction: number | null }
 
-function Fill({ row, fraction, tone }: FillProps) {
+function Fill({ row, fraction }: FillProps) {
+  const { tone, mark } = useOwnFindings().meter('storage', fraction)
   const t = useT()
   const { used, free } = row
   const max = capacityOf(row)
@@ -176,13 +168,7 @@ function Fill({ row, fraction, tone }: FillProps) {
           <FigureText figure={fraction === null ? null : meterFigure(fraction, free === null)} />
         </p>
         <div className="grid content-start gap-2">
-          <Meter
-            fraction={fraction}
-            isMinimum={free === null}
-            tone={tone}
-            mark={fullMark}
-            label={t('storage:filled')}
-          />
+          <Meter fraction={fraction} isMinimum={free === null} tone={tone} mark={mark} label={t('storage:filled')} />
           {used !== null && max !== null ? (
             <p className="text-sm">
               {t(row.free === null ? 'storage:usedOfAtMost' : 'storage:usedOf', {

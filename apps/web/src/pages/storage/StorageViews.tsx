@@ -2,15 +2,7 @@ import type { StorageRow } from '@steward/contracts'
 import { capacityOf, filledPart } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import {
-  aboutFill,
-  fullMark,
-  type OwnFindings,
-  toneOf,
-  useClusterId,
-  useOwnFindings,
-  whyUnknown,
-} from '../../facts/index.ts'
+import { type OwnFindings, useClusterId, useOwnFindings, whyUnknown } from '../../facts/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -78,13 +70,11 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
     head: t('storage:filled'),
     onPhone: 'below',
     cell: (row) => {
-      const { unknown, storage } = row
+      const { storage } = row
       return (
         <MeterPair
-          fraction={filledPart(row)}
+          {...findings.meter('storage', filledPart(row))}
           isMinimum={row.free === null}
-          tone={unknown === null ? toneOf(findings.storage(row), ...aboutFill) : undefined}
-          mark={fullMark}
           label={t('overview:filledOf', { storage: inSentence(storage) })}
         />
       )

@@ -1,13 +1,13 @@
 import type { StorageRow } from '@steward/contracts'
-import { aboutFill, type FoldedStorage, foldStorages, type OwnFindings, toneOf } from '../../facts/index.ts'
+import { type FoldedStorage, foldStorages, type OwnFindings } from '../../facts/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
 /** A storage as people count them, with what each node says about it. */
 export type StorageLine = FoldedStorage & {
   content: readonly string[]
   views: readonly StorageRow[]
-  /** As grave as what the rules found about its fill. */
-  fill: ReturnType<typeof toneOf>
+  /** The colour of its meter. */
+  fill: ReturnType<OwnFindings['meter']>['tone']
 }
 
 export function toLines(rows: readonly StorageRow[], findings: OwnFindings): StorageLine[] {
@@ -21,7 +21,7 @@ export function toLines(rows: readonly StorageRow[], findings: OwnFindings): Sto
       ...folded,
       views: own,
       content: own.find(({ content }) => content.length > 0)?.content ?? [],
-      fill: toneOf(findings.storage(folded), ...aboutFill),
+      fill: findings.meter('storage', folded.fraction).tone,
     }
   })
 }

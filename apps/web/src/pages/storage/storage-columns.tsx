@@ -1,6 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { fullMark, type OwnFindings, whyUnknown } from '../../facts/index.ts'
+import { type OwnFindings, whyUnknown } from '../../facts/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -43,12 +43,10 @@ export function storageColumns(t: T, cluster: string, findings: OwnFindings): Co
       head: t('storage:filled'),
       onPhone: 'below',
       width: '17rem',
-      cell: ({ fraction, isExact, storage, fill }) => (
+      cell: ({ fraction, isExact, storage }) => (
         <MeterPair
-          fraction={fraction}
+          {...findings.meter('storage', fraction)}
           isMinimum={!isExact}
-          tone={fill}
-          mark={fullMark}
           label={t('overview:filledOf', { storage: inSentence(storage) })}
         />
       ),

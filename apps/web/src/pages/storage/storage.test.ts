@@ -1,4 +1,4 @@
-import type { FindingRow, StorageRow } from '@steward/contracts'
+import type { StorageRow } from '@steward/contracts'
 import { guestRow as guest } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
 import { arrangeVolumes, filterVolumes, ownerOf, shortName, totalsOf } from './content.ts'
@@ -19,27 +19,6 @@ const row = (node: string, storage: string, given: Partial<StorageRow> = {}): St
   free: null,
   ...given,
 })
-const found: FindingRow = {
-  id: 'storage-filling:storage/alder/b',
-  rule: 'storage-filling',
-  area: 'storage',
-  severity: 'warning',
-  subject: { kind: 'storage', id: 'alder/b' },
-  params: {},
-  evidence: [],
-  fix: '',
-  state: 'open',
-  under: null,
-  firstSeenAt: 1,
-  since: 1,
-  confirmedAt: 1,
-  severityChangedAt: null,
-  resolvedAt: null,
-  unseenSince: null,
-  snooze: null,
-  onPurpose: null,
-  flaps: 0,
-}
 const nothingFound = ownFindings([], 1)
 
 test('a shared storage is one line, a local one a line for each node', () => {
@@ -61,8 +40,7 @@ test('a shared storage is one line, a local one a line for each node', () => {
 })
 
 test('what is not known is neither full nor available', () => {
-  const full95 = { storage: 'b', node: 'alder' }
-  const findings = ownFindings([{ ...found, rule: 'storage-filling', params: full95 }], 1)
+  const findings = ownFindings([], 1, { storage: { warn: 85, critical: 95 } })
   const rows = [row('alder', 'a', { unknown: 'no-right', used: null, max: null }), row('alder', 'b', { used: 95 })]
   const [lost, full] = toLines(rows, findings)
   expect(lost && stateOf(lost)).toBe('unknown')

@@ -1,7 +1,7 @@
+import type { News } from '@steward/pve-format'
 import { useT } from '../../messages/index.ts'
 import { Badge, Disclosure, inSentence, Quote, Tag } from '../../ui/index.ts'
 import type { Update } from './arrange.ts'
-import type { News } from './changelog.ts'
 
 type Props = { update: Update; news: News | null | undefined; everywhere: boolean }
 

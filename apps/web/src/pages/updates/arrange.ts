@@ -1,5 +1,4 @@
-import type { PackageUpdate } from '@steward/pve-format'
-import type { News } from './changelog.ts'
+import type { News, PackageUpdate } from '@steward/pve-format'
 
 /** One package, whichever nodes wait for it. */
 export type Update = {

@@ -1,11 +1,10 @@
 import type { NodeRow } from '@steward/contracts'
-import { readFetches } from '@steward/pve-format'
+import { type News, newsIn, readFetches } from '@steward/pve-format'
 import { useQueries } from '@tanstack/react-query'
 import { pve } from '../../api/index.ts'
 import { useClusterId } from '../../facts/index.ts'
 import type { T } from '../../messages/index.ts'
 import { mergeUpdates, type Update } from './arrange.ts'
-import { newsIn, type News } from './changelog.ts'
 
 /** A node fetches each changelog from its vendor, and has three workers for everybody. */
 const readAtOnce = 2
