@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline'
 import { programs } from '../programs.ts'
 import { createChildren, withParent } from './children.ts'
 import { writeDemoHistory } from './history.ts'
+import { confirmDemoWebPages } from './web-pages.ts'
 
 /**
  * The demo: a simulated home lab and Steward connected to it. Both end together, and the data folder is temporary. The
@@ -26,6 +27,7 @@ export async function demo(args: readonly string[]): Promise<void> {
   const simulator = start(programs.simulator, ['--dispatcher', programs.dispatcher, ...args], {})
   const { control } = await readyLine(simulator)
   await writeDemoHistory(dataDir)
+  await confirmDemoWebPages(dataDir)
   const steward = start(programs.server, [], {
     STEWARD_DATA_DIR: dataDir,
     STEWARD_DEMO_CONTROL_URL: control,

@@ -37,7 +37,7 @@ export function GuestAddress({ guest: { address, addresses, state }, copy = 'alw
       >
         {address.text}
       </span>
-      {isOld && <span className="text-xs text-ink-3">{t('addresses:age', { age })}</span>}
+      {isOld && <span className="shrink-1000 truncate text-xs text-ink-3">{t('addresses:age', { age })}</span>}
       {copy !== 'never' && (
         <span
           className={cx(

@@ -15,6 +15,7 @@ const places = {
   name: 'font-medium max-sm:order-1 max-sm:min-w-0 max-sm:text-lg max-sm:[&>a:not([data-apart])]:after:absolute max-sm:[&>a:not([data-apart])]:after:inset-0',
   beside: 'tabular-nums max-sm:order-2 max-sm:text-end max-sm:text-ink-2',
   below: 'tabular-nums max-sm:order-3 max-sm:col-span-full max-sm:text-ink-2',
+  actions: 'max-sm:relative max-sm:z-1 max-sm:order-2',
   never: 'tabular-nums max-sm:hidden',
   pick: 'max-sm:hidden max-sm:group-data-picking/table:absolute max-sm:group-data-picking/table:inset-0 max-sm:group-data-picking/table:z-2 max-sm:group-data-picking/table:block',
 }
@@ -33,7 +34,7 @@ export type Column<Row> = {
   from?: keyof typeof widths
   /**
    * Its place on a phone, where a row is a card: none = the card's name, `beside` = at the right of the name, `below` =
-   * a line of its own, `never` = waits for the page of details, `pick` = a tick, while one selects. Heads vanish there, so
+   * a line of its own, `actions` = buttons at the right, above the card's link, `never` = waits for the page of details, `pick` = a tick, while one selects. Heads vanish there, so
    * values `below` must make sense without it.
    */
   onPhone?: keyof typeof places
@@ -49,6 +50,8 @@ export type DataTableProps<Row> = {
   keyOf: (row: Row) => string
   /** 30 px rows for thousands instead of 38 px. */
   dense?: boolean
+  /** Columns keep their `width` whatever the rows contain, and those without one share the rest. Not with `from`. */
+  fixed?: boolean
   /** Kept by the page (in the address); without it the table keeps its own. */
   sort?: Sort | undefined
   onSort?: (sort: Sort) => void
@@ -153,7 +156,10 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           <td
             colSpan={columns.length}
             role="cell"
-            className="h-8.5 border-line-2 pb-1.25 align-bottom text-ink-2 border-b max-sm:block max-sm:h-auto max-sm:pt-4"
+            className={cx(
+              'border-b border-line-2 pb-1.5 align-bottom text-ink-2 max-sm:block max-sm:h-auto max-sm:pt-3',
+              dense || index === 0 ? 'h-8.5' : 'h-11',
+            )}
           >
             {groupHead?.(line.group, line.rows)}
           </td>
@@ -182,7 +188,12 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
   }
   return (
     <table
-      className="group/table w-full text-sm leading-snug max-sm:block"
+      className={cx(
+        'group/table w-full text-sm leading-snug max-sm:block',
+        props.fixed && 'table-fixed',
+        // The first group's heading has its own line.
+        props.groupOf && '[&_th]:border-b-0',
+      )}
       role="table"
       aria-label={label}
       aria-rowcount={lines.length + 1}

@@ -239,7 +239,12 @@ const interfaces = (call: Call): Row[] => {
       hwaddr: mac,
       'hardware-address': mac,
       inet: `${address}/24`,
-      'ip-addresses': [{ 'ip-address': address, 'ip-address-type': 'inet', prefix: '24' }],
+      'ip-addresses': [address, ...guest.addresses.slice(1)].map((one) => ({
+        'ip-address': one,
+        ...(one.includes(':')
+          ? { 'ip-address-type': 'inet6', prefix: '64' }
+          : { 'ip-address-type': 'inet', prefix: '24' }),
+      })),
     },
   ]
 }

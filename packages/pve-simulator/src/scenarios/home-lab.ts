@@ -1,3 +1,4 @@
+import { withNotes } from './home-lab-notes.ts'
 import type { Scenario } from './scenario.ts'
 import {
   backupsOf,
@@ -209,7 +210,7 @@ export const homeLab: Scenario = () => ({
       ],
     }),
   ],
-  guests,
+  guests: guests.map(withNotes),
   access: {
     realms: [{ realm: 'sso', comment: 'Home SSO', clientId: 'pve', usernameClaim: 'preferred_username' }],
     users: [{ userid: 'lena@sso', comment: 'Lena' }],

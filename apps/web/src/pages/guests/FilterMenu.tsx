@@ -10,7 +10,8 @@ import { ValueWord } from './ValueWord.tsx'
 /** Every value that occurs, with how often; a tick takes it into the filter. */
 export function FilterMenu({ view }: { view: GuestView }) {
   const t = useT()
-  const choices = useMemo(() => countChoices(view.facts.rows), [view.facts.rows])
+  const { all, hasProblem } = view
+  const choices = useMemo(() => countChoices(all, hasProblem), [all, hasProblem])
   return (
     <div className="grid gap-3 px-2.5 py-2">
       {filterKeys.map((key) => {
@@ -43,7 +44,7 @@ export function FilterMenu({ view }: { view: GuestView }) {
 
 type Counts = Map<string, number>
 
-function countChoices(guests: GuestView['facts']['rows']): Record<FilterKey, Counts> {
+function countChoices(guests: GuestView['all'], hasProblem: GuestView['hasProblem']): Record<FilterKey, Counts> {
   const found = {
     state: new Map(),
     node: new Map(),
@@ -54,6 +55,7 @@ function countChoices(guests: GuestView['facts']['rows']): Record<FilterKey, Cou
   const add = (counts: Counts, value: string) => counts.set(value, (counts.get(value) ?? 0) + 1)
   for (const guest of guests) {
     add(found.state, bucketOf(guest))
+    if (hasProblem(guest)) add(found.state, 'problems')
     if (guest.lock !== null) add(found.state, 'locked')
     add(found.node, guest.node)
     add(found.kind, guest.kind)

@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { countGuests, nodeState, useClusterId } from '../../facts/index.ts'
+import { nodeState, useClusterId } from '../../facts/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -8,7 +8,7 @@ import { Quote, State } from '../../ui/index.ts'
 import type { Grouping } from './arrange.ts'
 import { stateFilters } from './filter.ts'
 
-const nameLook = 'font-semibold text-ink max-sm:text-lg'
+const nameLook = 'text-base font-semibold text-ink'
 
 export type GroupHeadProps = {
   group: string
@@ -17,20 +17,15 @@ export type GroupHeadProps = {
   node: NodeRow | undefined
 }
 
-/** A group's name, how many of it run, and why its values are unknown when they are. */
+/** A group's name, its size, and why its values are unknown when they are. */
 export function GroupHead({ group, members, grouping, node }: GroupHeadProps) {
   const t = useT()
-  const counts = countGuests(members)
   const said = node && grouping === 'node' ? nodeState(node, t) : null
   return (
     <span className="flex flex-wrap items-baseline gap-x-2.5 gap-y-0.5">
       <GroupName group={group} grouping={grouping} />
       <span className="text-ink-3">
-        {t('guests:groupCount', {
-          count: counts.all,
-          all: formatCount(counts.all),
-          running: formatCount(counts.running),
-        })}
+        {t('guests:groupCount', { count: members.length, all: formatCount(members.length) })}
       </span>
       {said && said.mark !== 'ok' && (
         <State mark={said.mark} tone={said.tone}>

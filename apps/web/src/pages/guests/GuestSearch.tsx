@@ -1,48 +1,14 @@
-import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
+import { type KeyboardEvent, type RefObject, useEffect } from 'react'
 import { useT } from '../../messages/index.ts'
-import { buttonClass, FilterBar, Icon, PickBox, Popover, searchFrame, searchInput, useTyped } from '../../ui/index.ts'
-import { groupings } from './arrange.ts'
-import { FilterMenu } from './FilterMenu.tsx'
-import { type FilterKey, filterKeys, takeTokens, valuesOf } from './filter.ts'
+import { cx, Icon, searchFrame, searchInput, useTyped } from '../../ui/index.ts'
+import { type FilterKey, filterKeys, takeTokens, valuesOf, viewOf } from './filter.ts'
 import { nameLinks } from './guest-columns.tsx'
 import type { GuestView } from './use-guest-view.ts'
 import { ValueWord } from './ValueWord.tsx'
 
-export function GuestSearch({ view }: { view: GuestView }) {
+/** The search field, with the active filters in it. */
+export function GuestSearch({ view, ref: input }: { view: GuestView; ref: RefObject<HTMLInputElement | null> }) {
   const t = useT()
-  const grouping = useMemo(() => groupings.map((value) => ({ value, label: t(`guests:group-${value}`) })), [t])
-  return (
-    <FilterBar>
-      <Words view={view} />
-      <Popover
-        side="end"
-        className={buttonClass({ size: 'field' })}
-        label={t('guests:filter')}
-        trigger={
-          <>
-            <Icon name="list" size={14} />
-            {t('guests:filter')}
-          </>
-        }
-      >
-        {() => <FilterMenu view={view} />}
-      </Popover>
-      <PickBox
-        label={t('guests:groupBy')}
-        value={view.grouping}
-        options={grouping}
-        onPick={(value) => {
-          const chosen = groupings.find((one) => one === value)
-          if (chosen) view.setGrouping(chosen)
-        }}
-      />
-    </FilterBar>
-  )
-}
-
-function Words({ view }: { view: GuestView }) {
-  const t = useT()
-  const input = useRef<HTMLInputElement>(null)
   const [words, setWords] = useTyped(view.search.q ?? '')
   useSlashKey(input)
   const type = (text: string) => {
@@ -65,7 +31,7 @@ function Words({ view }: { view: GuestView }) {
     if (event.key === 'Backspace' && words === '') takeLast(view)
   }
   return (
-    <div className={searchFrame}>
+    <div className={cx(searchFrame, 'flex-wrap gap-y-0 sm:min-h-control')}>
       <Icon name="search" size={14} />
       {filterKeys.map((key) => (
         <Token key={key} name={key} view={view} />
@@ -97,7 +63,8 @@ function takeLast(view: GuestView) {
 function Token({ name, view }: { name: FilterKey; view: GuestView }) {
   const t = useT()
   const values = valuesOf(view.search[name])
-  if (values.length === 0) return null
+  // A view shows its own filter.
+  if (values.length === 0 || (name === 'state' && viewOf(view.search) !== undefined)) return null
   return (
     <span className="inline-flex h-6 max-w-full items-center gap-1.25 overflow-hidden rounded-sm bg-sunk px-1.75 whitespace-nowrap">
       <span className="text-ink-3">{t(`guests:key-${name}`)}</span>
@@ -119,7 +86,7 @@ function Token({ name, view }: { name: FilterKey; view: GuestView }) {
   )
 }
 
-function useSlashKey(input: React.RefObject<HTMLInputElement | null>) {
+function useSlashKey(input: RefObject<HTMLInputElement | null>) {
   useEffect(() => {
     const onKey = (event: globalThis.KeyboardEvent) => {
       const inField = event.target instanceof HTMLElement && /^(INPUT|TEXTAREA|SELECT)$/.test(event.target.tagName)

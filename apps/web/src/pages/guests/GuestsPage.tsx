@@ -1,80 +1,88 @@
-import type { GuestRow, NodeRow } from '@steward/contracts'
-import { type KeyboardEvent, useMemo } from 'react'
-import { countGuests, FactsFrame, useClusterId, useNodes, useOwnFindings } from '../../facts/index.ts'
-import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
-import { Button, ButtonLink, DataTable, Empty, PageHead, RunTexts, Sums } from '../../ui/index.ts'
-import { useOffered } from '../../runs/index.ts'
+import { Link } from '@tanstack/react-router'
+import { useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { BulkBar, CreateMenu } from '../../actions/index.ts'
 import { useSession } from '../../api/index.ts'
-import { groupOf } from './arrange.ts'
-import { GroupHead, type GroupHeadProps } from './GroupHead.tsx'
-import { actsColumn, guestColumns, nameLinks, pickColumn, pickInputs } from './guest-columns.tsx'
-import { GuestSearch } from './GuestSearch.tsx'
+import { FactsFrame, useClusterId } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { useOffered } from '../../runs/index.ts'
+import {
+  Button,
+  buttonClass,
+  ButtonLink,
+  Empty,
+  Icon,
+  IconButton,
+  PageHead,
+  Popover,
+  popoverItem,
+  RunTexts,
+} from '../../ui/index.ts'
+import { useColumnChoice } from './column-choice.ts'
+import { FilterMenu } from './FilterMenu.tsx'
+import { GuestTable } from './GuestTable.tsx'
+import { Groupings, GuestTools } from './GuestTools.tsx'
 import { savePointGuests } from './save-point-guests.ts'
 import { type GuestView, useGuestView } from './use-guest-view.ts'
 import { type Picks, usePicks } from './use-picks.ts'
-import { formatCount } from '../../format/index.ts'
-
-function SavePointLink({ shown, picked }: { shown: readonly GuestRow[]; picked: readonly string[] }) {
-  const t = useT()
-  const cluster = useClusterId()
-  const chosen = savePointGuests(shown, picked)
-  return (
-    <ButtonLink icon="clock" {...paths.askRun(cluster, { runbook: 'save-point', ...chosen })}>
-      {t('guests:savePoint')}
-    </ButtonLink>
-  )
-}
+import { useIsPhone } from './use-room.ts'
 
 export function GuestsPage() {
   const t = useT()
   const view = useGuestView()
-  const nodes = useNodes()
-  const { facts, rows } = view
   const picks = usePicks(view)
-  const offered = useOffered()
-  const signedIn = useSession()?.session?.mode === 'signed-in'
-  const canPick = offered.has('guest-power') && signedIn
-  const isEmpty = facts.rows.length === 0
+  const columns = useColumnChoice()
+  const isPhone = useIsPhone()
+  const searchField = useRef<HTMLInputElement>(null)
+  const [isSearching, setSearching] = useState(false)
+  const canPick = useIsOffered('guest-power')
+  const isEmpty = view.all.length === 0
+  const canSave = useIsOffered('save-point') && !isEmpty
+  const canCreate = useIsOffered('vm-create')
+  const savePoint = paths.askRun(useClusterId(), { runbook: 'save-point', ...savePointGuests(view.rows, picks.chosen) })
+  const search = () => {
+    // Phones only open their keyboard during the press.
+    flushSync(() => setSearching(true))
+    searchField.current?.focus()
+  }
   return (
     <>
-      <PageHead
-        title={t('guests:title')}
-        lead={<GuestSums all={facts.rows} shown={rows} view={view} />}
-        aside={
-          signedIn && (offered.has('save-point') || offered.has('vm-create')) ? (
-            <span className="inline-flex flex-wrap gap-2">
-              {offered.has('save-point') && !isEmpty && <SavePointLink shown={rows} picked={picks.chosen} />}
-              {offered.has('vm-create') && <CreateMenu look="primary" />}
-            </span>
-          ) : undefined
-        }
-      />
-      <FactsFrame facts={facts}>
+      <div className="flex items-start justify-between gap-4 max-sm:-mb-2">
+        <PageHead title={t('guests:title')} />
+        {isPhone ? (
+          <div className="-me-2 -mt-2 flex">
+            {picks.selecting ? (
+              <Button onClick={() => picks.setSelecting(false)}>{t('guests:selectEnd')}</Button>
+            ) : (
+              <IconButton icon="search" label={t('guests:search')} onClick={search} />
+            )}
+            <PhoneMenu view={view} picks={canPick ? picks : null} savePoint={canSave ? savePoint : null} />
+            {canCreate && <CreateMenu look="quiet" short />}
+          </div>
+        ) : (
+          <div className="flex gap-2">
+            {canSave && <ButtonLink {...savePoint}>{t('guests:savePoint')}</ButtonLink>}
+            {canCreate && <CreateMenu look="primary" />}
+          </div>
+        )}
+      </div>
+      <FactsFrame facts={view.facts}>
         {isEmpty ? (
           <Empty title={t('guests:none')}>{t('guests:noneWhy')}</Empty>
         ) : (
           <>
-            <GuestSearch view={view} />
-            {canPick && (
-              <div className="mb-3 sm:hidden">
-                <Button onClick={() => picks.setSelecting(!picks.selecting)} aria-pressed={picks.selecting}>
-                  {t(picks.selecting ? 'guests:selectEnd' : 'guests:selectSome')}
-                </Button>
-              </div>
-            )}
-            {rows.length === 0 ? (
+            <GuestTools
+              view={view}
+              columns={columns}
+              isPhone={isPhone}
+              isSearching={isSearching}
+              searchField={searchField}
+            />
+            {view.rows.length === 0 ? (
               <Empty title={t('guests:noneFits')} action={<Button onClick={view.clear}>{t('guests:clear')}</Button>} />
             ) : (
-              // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- arrow keys among the links of the table
-              <div
-                // The bar at the foot must not hide the last of them.
-                className={picks.selecting && picks.chosen.length > 0 ? 'max-sm:pb-30' : undefined}
-                onKeyDown={walkRows}
-              >
-                <GuestTable view={view} nodes={nodes.rows} picks={canPick ? picks : null} />
-              </div>
+              <GuestTable view={view} chosen={columns.chosen} isPhone={isPhone} picks={canPick ? picks : null} />
             )}
             {picks.chosen.length > 0 && (
               <RunTexts>
@@ -88,82 +96,50 @@ export function GuestsPage() {
   )
 }
 
-type TableProps = { view: GuestView; nodes: readonly NodeRow[]; picks: Picks | null }
-
-function GuestTable({ view, nodes, picks }: TableProps) {
-  const t = useT()
-  const cluster = useClusterId()
-  const { rows, grouping } = view
-  const findings = useOwnFindings()
-  const plain = useMemo(() => guestColumns({ t, cluster, grouping, findings }), [t, cluster, grouping, findings])
-  const picking = picks?.picking
-  const columns = useMemo(
-    () => (picking ? [pickColumn(t, picking), ...plain, actsColumn(t)] : plain),
-    [t, plain, picking],
-  )
-  const grouped = useMemo(() => {
-    if (grouping === 'none') return {}
-    const byName = new Map(nodes.map((node) => [node.name, node]))
-    return {
-      groupOf: (guest: GuestRow) => groupOf(guest, grouping),
-      groupHead: (group: string, members: readonly GuestRow[]) =>
-        groupHead({ group, members, grouping, node: byName.get(group) }),
-    }
-  }, [grouping, nodes])
-  return (
-    <DataTable<GuestRow>
-      label={t('guests:title')}
-      dense
-      arranged
-      columns={columns}
-      rows={rows}
-      keyOf={(guest) => guest.id}
-      sort={view.sort}
-      onSort={view.setSort}
-      isOld={({ unknown }) => unknown !== null}
-      isPicked={({ id }) => picking?.selected.has(id) ?? false}
-      picking={picks?.selecting ?? false}
-      {...grouped}
-    />
-  )
+function useIsOffered(runbook: string): boolean {
+  const isSignedIn = useSession()?.session?.mode === 'signed-in'
+  return useOffered().has(runbook) && isSignedIn
 }
 
-const groupHead = (props: GroupHeadProps) => <GroupHead {...props} />
+type MenuProps = { view: GuestView; picks: Picks | null; savePoint: ReturnType<typeof paths.askRun> | null }
 
-/** Arrow keys go from one guest to the next, or from one tick to the next; Enter and Space are the element's own. */
-function walkRows(event: KeyboardEvent<HTMLDivElement>) {
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-  if (step === undefined) return
-  const among = document.activeElement instanceof HTMLInputElement ? pickInputs : nameLinks
-  const stops = [...event.currentTarget.querySelectorAll<HTMLElement>(among)]
-  const at = stops.findIndex((stop) => stop === document.activeElement)
-  const next = at < 0 ? undefined : stops[at + step]
-  if (!next) return
-  event.preventDefault()
-  next.focus()
-  if (event.shiftKey && next instanceof HTMLInputElement && !next.checked) next.click()
-}
-
-const shownStates = ['trouble', 'running', 'unknown', 'stopped', 'paused', 'off', 'templates'] as const
-
-/** How many are shown, and of which states; each is the way to only those. */
-function GuestSums({ all, shown, view }: { all: readonly GuestRow[]; shown: readonly GuestRow[]; view: GuestView }) {
+/** On a phone, everything that is rarely needed waits behind one button. */
+function PhoneMenu({ view, picks, savePoint }: MenuProps) {
   const t = useT()
-  const counts = useMemo(() => countGuests(shown), [shown])
-  if (all.length === 0) return null
   return (
-    <Sums
-      shown={t(shown.length === all.length ? 'guests:shownAll' : 'guests:shownOf', {
-        shown: formatCount(shown.length),
-        all: formatCount(all.length),
-      })}
-      sums={shownStates.map((bucket) => ({
-        key: bucket,
-        count: counts[bucket],
-        words: t(`overview:n-${bucket}`, { count: counts[bucket] }),
-        tone: bucket === 'trouble' ? 'critical' : bucket === 'unknown' ? 'unknown' : 'plain',
-        onPick: () => view.setValues('state', [bucket]),
-      }))}
-    />
+    <Popover
+      side="end"
+      className={buttonClass({ look: 'quiet', square: true })}
+      label={t('guests:filterAndMore')}
+      trigger={<Icon name="filter" />}
+    >
+      {(close) => (
+        <div className="grid divide-y divide-line">
+          <div className="empty:hidden">
+            {picks && !picks.selecting && (
+              <button
+                type="button"
+                className={popoverItem}
+                onClick={() => {
+                  picks.setSelecting(true)
+                  close()
+                }}
+              >
+                {t('guests:selectSome')}
+              </button>
+            )}
+            {savePoint && (
+              <Link {...savePoint} className={popoverItem}>
+                {t('guests:savePoint')}
+              </Link>
+            )}
+          </div>
+          <FilterMenu view={view} />
+          <div>
+            <Groupings view={view} onChosen={close} />
+          </div>
+        </div>
+      )}
+    </Popover>
   )
 }

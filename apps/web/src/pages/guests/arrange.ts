@@ -2,11 +2,15 @@ import type { GuestRow } from '@steward/contracts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 import { bucketOf } from '../../facts/index.ts'
 
-export const groupings = ['node', 'pool', 'tag', 'state', 'none'] as const
+const groupings = ['node', 'pool', 'tag', 'state', 'none'] as const
 export type Grouping = (typeof groupings)[number]
 
+/** A single node needs no heading. */
+export const groupingsFor = (nodes: number): readonly Grouping[] =>
+  groupings.filter((grouping) => grouping !== 'node' || nodes > 1)
+
 export const toGrouping = (text: string | undefined, nodes: number): Grouping =>
-  groupings.find((grouping) => grouping === text) ?? (nodes > 1 ? 'node' : 'none')
+  groupingsFor(nodes).find((grouping) => grouping === text) ?? (nodes > 1 ? 'node' : 'none')
 
 /** The group of a guest; '' for those that belong to none. A guest with several tags belongs to its first. */
 export function groupOf(guest: GuestRow, grouping: Grouping): string {
@@ -34,6 +38,9 @@ const values: Readonly<Record<string, (guest: GuestRow) => SortValue>> = {
   pool: (guest) => guest.pool,
   // 192.168.1.9 comes before 192.168.1.10.
   address: ({ address }) => address && address.text.replaceAll(/\d+/g, (part) => part.padStart(3, '0')),
+  web: ({ webPage }) => webPage?.split('/')[2] ?? null,
+  // Failures and guests without a backup come first.
+  backup: ({ lastBackup }) => lastBackup && (lastBackup.failed ? -1 : (lastBackup.at ?? 0)),
   tags: (guest) => guest.tags[0] ?? null,
   cpu: (guest) => guest.cpu,
   memory: (guest) => (guest.memory === null || !guest.memoryMax ? null : guest.memory / guest.memoryMax),

@@ -15,6 +15,7 @@ export const filterKeys = ['state', 'node', 'tag', 'pool', 'kind'] as const
 export type FilterKey = (typeof filterKeys)[number]
 
 export const stateFilters = [
+  'problems',
   'running',
   'stopped',
   'off',
@@ -42,7 +43,8 @@ function haystackOf(guest: GuestRow): string {
     guest.pool,
     guest.lock,
     guest.ha,
-    guest.address?.text ?? null,
+    guest.webPage?.split('/')[2] ?? null,
+    ...guest.addresses.map(({ text }) => text),
     ...guest.tags,
   ]
   const made = parts
@@ -53,22 +55,40 @@ function haystackOf(guest: GuestRow): string {
   return made
 }
 
+/** Templates have their own page, but saved addresses may still ask for them here. */
+export const asksForTemplates = ({ state, q = '' }: GuestFilter): boolean =>
+  valuesOf(state).includes('templates') || /(^|\s)state:\S*templates/i.test(q)
+
+/** The views above the list, each with its filter of states. */
+export const views = { all: undefined, problems: 'problems', stopped: 'stopped,off' } as const
+export const viewNames = ['all', 'problems', 'stopped'] as const
+export const viewOf = ({ state }: GuestFilter) => viewNames.find((name) => views[name] === state)
+
 type Test = (guest: GuestRow) => boolean
 
 /** Rows that pass every key and contain every word. `key:value` in the words works like a key; `-` in front turns around. */
-export function filterGuests(guests: readonly GuestRow[], filter: GuestFilter): readonly GuestRow[] {
+export function filterGuests(
+  guests: readonly GuestRow[],
+  filter: GuestFilter,
+  hasProblem: Test = () => false,
+): readonly GuestRow[] {
+  const words = (filter.q ?? '').toLowerCase().split(/\s+/)
   const tests = [
-    ...filterKeys.flatMap((key) => keyTest(key, valuesOf(filter[key]))),
-    ...(filter.q ?? '').toLowerCase().split(/\s+/).flatMap(wordTest),
+    ...filterKeys.flatMap((key) => keyTest(key, valuesOf(filter[key]), hasProblem)),
+    ...words.flatMap((word) => wordTest(word, hasProblem)),
   ]
   if (tests.length === 0) return guests
   return guests.filter((guest) => tests.every((test) => test(guest)))
 }
 
-function keyTest(key: FilterKey | 'lock', values: readonly string[]): Test[] {
+function keyTest(key: FilterKey | 'lock', values: readonly string[], hasProblem: Test): Test[] {
   if (values.length === 0) return []
   const wanted = new Set(values.map((value) => value.toLowerCase()))
-  return [(guest) => fieldsOf(guest, key).some((value) => wanted.has(value.toLowerCase()))]
+  const wantsProblems = key === 'state' && wanted.has('problems')
+  return [
+    (guest) =>
+      (wantsProblems && hasProblem(guest)) || fieldsOf(guest, key).some((value) => wanted.has(value.toLowerCase())),
+  ]
 }
 
 function fieldsOf(guest: GuestRow, key: FilterKey | 'lock'): readonly string[] {
@@ -93,14 +113,14 @@ function fieldsOf(guest: GuestRow, key: FilterKey | 'lock'): readonly string[] {
 const isFilterKey = (key: string): key is FilterKey => filterKeys.some((known) => known === key)
 const isKey = (key: string): key is FilterKey | 'lock' => key === 'lock' || isFilterKey(key)
 
-function wordTest(word: string): Test[] {
+function wordTest(word: string, hasProblem: Test): Test[] {
   if (word === '' || word === '-') return []
   if (word.startsWith('-')) {
-    const inner = wordTest(word.slice(1))
+    const inner = wordTest(word.slice(1), hasProblem)
     return [(guest) => !inner.every((test) => test(guest))]
   }
   const [key, value] = splitOnce(word)
-  if (value !== '' && isKey(key)) return keyTest(key, valuesOf(value))
+  if (value !== '' && isKey(key)) return keyTest(key, valuesOf(value), hasProblem)
   return [(guest) => haystackOf(guest).includes(word)]
 }
 

@@ -1,26 +1,14 @@
-import type { GuestAddress, GuestRow } from '@steward/contracts'
-import { Link } from '@tanstack/react-router'
-import type { ChangeEvent } from 'react'
-import { useNow } from '../../api/index.ts'
-import { GuestStateText, type OwnFindings, sayMemory, UpFor } from '../../facts/index.ts'
-import { formatAge, formatPercent, percentFigure, sizeFigure } from '../../format/index.ts'
-import { type T, useSpeech } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
+import type { GuestRow } from '@steward/contracts'
+import type { ChangeEvent, ReactNode } from 'react'
 import { GuestRowActions } from '../../actions/index.ts'
-import { Badge, cleanText, type Column, FigureText, Icon, Quote, Tag } from '../../ui/index.ts'
-import { FindingMark } from '../findings/index.ts'
+import { GuestAddress, GuestWebLink } from '../../addresses/index.ts'
+import type { T } from '../../messages/index.ts'
+import { cleanText, type Column, Quote } from '../../ui/index.ts'
 import type { Grouping } from './arrange.ts'
+import { columnWidths, type Layout, slimWidth } from './column-choice.ts'
+import { Backup, Cpu, Disk, Memory, Name, Nothing, PhoneLine, StateAndAge, Tags } from './guest-cells.tsx'
 
-const memoryOf = (guest: GuestRow) =>
-  guest.memory === null || !guest.memoryMax ? null : guest.memory / guest.memoryMax
-
-/** "?" is not known, "–" does not apply to a guest that is off. */
-function Load({ guest, fraction }: { guest: GuestRow; fraction: number | null }) {
-  if (guest.unknown === null && isOff(guest)) return <span className="text-ink-3">–</span>
-  return <FigureText figure={fraction === null ? null : percentFigure(fraction)} />
-}
-
-const isOff = (guest: GuestRow) => guest.state === 'stopped' || guest.state === 'suspended' || guest.template
+const rem = (width: number) => `${width}rem`
 
 /** The rows are already in order; this only makes the heading clickable. */
 const sorted = () => null
@@ -36,7 +24,7 @@ const shiftHeld = ({ nativeEvent }: ChangeEvent): boolean =>
   (nativeEvent instanceof MouseEvent || nativeEvent instanceof KeyboardEvent) && nativeEvent.shiftKey
 
 /** The elements that the arrow keys move between. */
-export const nameLinks = 'tbody td > a:not([data-apart])'
+export const nameLinks = 'tbody a[data-name]'
 export const pickInputs = 'tbody input[type="checkbox"]'
 
 const pickLook =
@@ -53,7 +41,7 @@ export function pickColumn(t: T, { selected, onPick, allSelected, onAll }: Picki
       </label>
     ),
     onPhone: 'pick',
-    width: '2rem',
+    width: rem(columnWidths.pick),
     cell: ({ id, name }) => (
       <label className={pickLook}>
         <input
@@ -67,192 +55,88 @@ export function pickColumn(t: T, { selected, onPick, allSelected, onAll }: Picki
   }
 }
 
-/** Frequent actions, without leaving the list. */
-export const actsColumn = (t: T): Column<GuestRow> => ({
-  id: 'acts',
-  head: t('guests:acts'),
-  onPhone: 'never',
-  align: 'end',
-  width: '11rem',
-  cell: (guest) => <GuestRowActions guest={guest} />,
-})
+type Around = { t: T; grouping: Grouping; canAct: boolean }
 
-type Around = { t: T; cluster: string; grouping: Grouping; findings: OwnFindings }
+const cut = (text: string) => (
+  <span className="block truncate">
+    <Quote text={text} max={63} />
+  </span>
+)
 
-export function guestColumns({ t, cluster, grouping, findings }: Around): Column<GuestRow>[] {
-  const place: Column<GuestRow> =
-    grouping === 'node'
-      ? {
-          id: 'pool',
-          from: 'lg',
-          head: t('guests:pool'),
-          onPhone: 'never',
-          sortBy: sorted,
-          cell: ({ pool }) => (pool === null ? null : <Quote text={pool} max={40} />),
-        }
-      : {
-          id: 'node',
-          from: 'lg',
-          head: t('overview:node'),
-          onPhone: 'never',
-          sortBy: sorted,
-          cell: ({ node }) => <Quote text={node} max={63} />,
-        }
+export function guestColumns({ names, isSlim }: Layout, { t, grouping, canAct }: Around): Column<GuestRow>[] {
+  const cells: Record<Layout['names'][number], (guest: GuestRow) => ReactNode> = {
+    node: ({ node }) => cut(node),
+    id: ({ id }) => id,
+    address: (guest) => <GuestAddress guest={guest} copy="hover" />,
+    web: (guest) => (guest.webPage === null ? <Nothing /> : <GuestWebLink guest={guest} />),
+    tags: ({ tags }) => <Tags tags={tags} />,
+    pool: ({ pool }) => (pool === null ? <Nothing /> : cut(pool)),
+    cpu: (guest) => <Cpu guest={guest} isSlim={isSlim} />,
+    memory: (guest) => <Memory guest={guest} isSlim={isSlim} />,
+    disk: (guest) => <Disk guest={guest} />,
+    backup: (guest) => <Backup guest={guest} />,
+  }
+  const acts: Column<GuestRow> = {
+    id: 'acts',
+    head: t('guests:acts'),
+    headCell: <span className="sr-only">{t('guests:acts')}</span>,
+    onPhone: 'never',
+    width: rem(columnWidths.acts),
+    // A long label reaches into the free space at the left.
+    cell: (guest) => (
+      <span className="flex justify-end">
+        <GuestRowActions guest={guest} />
+      </span>
+    ),
+  }
   return [
     {
       id: 'name',
       head: t('guests:name'),
-      width: '16rem',
       sortBy: sorted,
-      cell: (guest) => (
-        <>
-          <Link
-            {...paths.guest(cluster, guest.id)}
-            className="inline-block max-w-88 truncate align-middle max-sm:max-w-[calc(100%-1.75rem)]"
-            preload={false}
-          >
-            <Quote text={guest.name ?? guest.id} max={63} />
-          </Link>
-          {guest.runsSteward && (
-            <span className="ms-2 align-middle" title={t('guests:stewardWhy')}>
-              <Badge kind="ok">{t('guests:steward')}</Badge>
-            </span>
-          )}
-          <FindingMark rows={findings.guest(guest)} />
-        </>
-      ),
-    },
-    {
-      id: 'id',
-      head: t('guests:id'),
-      onPhone: 'beside',
-      width: '5.5rem',
-      sortBy: sorted,
-      cell: ({ id, kind }) => (
-        <span className="text-ink-2">
-          <span className="text-ink-3">{t(kind === 'qemu' ? 'guests:vm' : 'guests:ct')}</span> {id}
-        </span>
-      ),
+      cell: (guest) => <Name guest={guest} />,
     },
     {
       id: 'state',
       head: t('overview:state'),
-      onPhone: 'below',
-      width: '17rem',
-      sortBy: sorted,
-      cell: (guest) => <StateCell guest={guest} t={t} inNode={grouping === 'node'} />,
-    },
-    place,
-    {
-      id: 'address',
-      from: 'lg',
-      head: t('guests:address'),
       onPhone: 'never',
+      width: rem(columnWidths.state),
       sortBy: sorted,
-      cell: ({ address }) => address && <Address {...address} t={t} />,
+      cell: (guest) => <StateAndAge guest={guest} inNode={grouping === 'node'} />,
     },
-    {
-      id: 'tags',
-      from: 'lg',
-      head: t('guests:tags'),
+    ...names.map((id): Column<GuestRow> => ({
+      id,
+      head: id === 'node' ? t('overview:node') : t(`guests:${id}`),
       onPhone: 'never',
+      width: rem(isSlim && (id === 'cpu' || id === 'memory') ? slimWidth : columnWidths[id]),
       sortBy: sorted,
-      cell: ({ tags }) => <Tags tags={tags} />,
-    },
-    {
-      id: 'cpu',
-      head: t('guests:cpu'),
-      onPhone: 'never',
-      align: 'end',
-      sortBy: sorted,
-      cell: (guest) => <Load guest={guest} fraction={guest.cpu} />,
-    },
-    {
-      id: 'memory',
-      head: t('overview:memory'),
-      onPhone: 'never',
-      align: 'end',
-      sortBy: sorted,
-      cell: (guest) => {
-        const fraction = memoryOf(guest)
-        return fraction !== null && fraction > 1 ? sayMemory(fraction, t) : <Load guest={guest} fraction={fraction} />
-      },
-    },
-    {
-      id: 'disk',
-      from: 'lg',
-      head: t('guests:disk'),
-      onPhone: 'never',
-      align: 'end',
-      sortBy: sorted,
-      // PVE says 0 for a guest without a boot disk.
-      cell: ({ diskMax }) =>
-        diskMax === 0 ? (
-          <span className="text-ink-3">–</span>
-        ) : (
-          <FigureText figure={diskMax === null ? null : sizeFigure(diskMax)} />
-        ),
-    },
-    {
-      id: 'up',
-      from: 'lg',
-      head: t('overview:upFor'),
-      onPhone: 'never',
-      align: 'end',
-      sortBy: sorted,
-      cell: (guest) =>
-        guest.unknown === null && isOff(guest) ? (
-          <span className="text-ink-3">–</span>
-        ) : (
-          <UpFor since={guest.startedAt} />
-        ),
-    },
+      cell: cells[id],
+    })),
+    ...(canAct ? [acts] : []),
   ]
 }
 
-/** An address from the guest agent may be old, so its age is shown beside it. */
-function Address({ text, toldAt, t }: GuestAddress & { t: T }) {
-  const { locale } = useSpeech()
-  const now = useNow()
-  return (
-    <span className="font-mono text-xs whitespace-nowrap" title={toldAt === null ? undefined : t('guests:addressTold')}>
-      <Quote text={text} max={39} />
-      {toldAt !== null && <span className="font-sans text-ink-3"> {formatAge(now - toldAt, locale)}</span>}
-    </span>
-  )
-}
-
-const tagsShown = 3
-
-function Tags({ tags }: { tags: readonly string[] }) {
-  return (
-    <span className="flex gap-1 whitespace-nowrap">
-      {tags.slice(0, tagsShown).map((tag) => (
-        <Tag key={tag} text={tag} />
-      ))}
-      {tags.length > tagsShown && <span className="text-ink-3 text-xs"> +{tags.length - tagsShown}</span>}
-    </span>
-  )
-}
-
-/** On a phone the second line also carries the load, in words, because the heads are gone. */
-function StateCell({ guest, t, inNode }: { guest: GuestRow; t: T; inNode: boolean }) {
-  const knowsLoad = guest.unknown === null && !isOff(guest) && guest.cpu !== null
-  return (
-    <span className="flex items-center gap-x-3.5 gap-y-1.5 max-sm:flex-wrap">
-      {/* The reason why a node's guests are unknown is shown once, at the head of the group. */}
-      <span className="min-w-0 sm:max-w-60 sm:truncate">
-        <GuestStateText guest={guest} withReason={!(inNode && guest.unknown !== null)} />
+/** On a phone a guest has two lines, with its web page and its actions beside them. */
+export const phoneColumns = ({ t, grouping, canAct }: Around): Column<GuestRow>[] => [
+  {
+    id: 'name',
+    head: t('guests:name'),
+    cell: (guest) => (
+      <>
+        <Name guest={guest} />
+        <PhoneLine guest={guest} inNode={grouping === 'node'} />
+      </>
+    ),
+  },
+  {
+    id: 'acts',
+    head: t('guests:acts'),
+    onPhone: 'actions',
+    cell: (guest) => (
+      <span className="-my-1 flex items-center gap-1.5 pe-1">
+        {guest.state === 'running' && <GuestWebLink guest={guest} look="icon" />}
+        {canAct && <GuestRowActions guest={guest} />}
       </span>
-      {guest.lock !== null && <Icon name="lock" size={12} />}
-      {knowsLoad && guest.cpu !== null && (
-        <span className="sm:hidden text-ink-3">
-          {t('overview:cellLoad', {
-            cpu: formatPercent(guest.cpu),
-            memory: sayMemory(memoryOf(guest), t),
-          })}
-        </span>
-      )}
-    </span>
-  )
-}
+    ),
+  },
+]

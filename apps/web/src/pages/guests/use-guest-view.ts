@@ -1,10 +1,11 @@
+import type { GuestRow } from '@steward/contracts'
 import { useNavigate, useSearch } from '@tanstack/react-router'
-import { useDeferredValue, useMemo } from 'react'
-import { useClusterId, useGuests } from '../../facts/index.ts'
+import { useCallback, useDeferredValue, useMemo } from 'react'
+import { bucketOf, toneOf, useClusterId, useGuests, useOwnFindings } from '../../facts/index.ts'
 import { paths } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
 import { arrangeGuests, fromSort, type Grouping, toGrouping, toSort } from './arrange.ts'
-import { filterGuests, type FilterKey, type GuestFilter, valuesOf } from './filter.ts'
+import { asksForTemplates, filterGuests, type FilterKey, type GuestFilter, valuesOf, views } from './filter.ts'
 
 type Search = GuestFilter & { sort?: string; group?: string }
 
@@ -24,9 +25,29 @@ export function useGuestView() {
   // The first rows are shown at once: until then the list would say that it has none.
   const rows = settledRows.length === 0 ? facts.rows : settledRows
   const { q, state, node, tag, pool, kind } = useDeferredValue(search)
+  const findings = useOwnFindings()
+  const hasProblem = useCallback(
+    (guest: GuestRow) =>
+      bucketOf(guest) === 'trouble' || guest.lastBackup?.failed === true || toneOf(findings.guest(guest)) !== undefined,
+    [findings],
+  )
+  const withTemplates = asksForTemplates(withoutEmpty({ q, state }))
+  const all = useMemo(() => (withTemplates ? rows : rows.filter(({ template }) => !template)), [rows, withTemplates])
+  const inAnyState = useMemo(
+    () => filterGuests(all, withoutEmpty({ q, node, tag, pool, kind }), hasProblem),
+    [all, q, node, tag, pool, kind, hasProblem],
+  )
   const shown = useMemo(
-    () => filterGuests(rows, withoutEmpty({ q, state, node, tag, pool, kind })),
-    [rows, q, state, node, tag, pool, kind],
+    () => filterGuests(inAnyState, withoutEmpty({ state }), hasProblem),
+    [inAnyState, state, hasProblem],
+  )
+  const counts = useMemo(
+    () => ({
+      all: inAnyState.length,
+      problems: inAnyState.filter(hasProblem).length,
+      stopped: filterGuests(inAnyState, { state: views.stopped }).length,
+    }),
+    [inAnyState, hasProblem],
   )
   const nodes = useMemo(() => new Set(facts.rows.map((guest) => guest.node)).size, [facts.rows])
   const grouping = toGrouping(search.group, nodes)
@@ -37,7 +58,12 @@ export function useGuestView() {
   return {
     facts,
     search,
+    /** Before filtering. */
+    all,
     rows: arranged,
+    counts,
+    nodes,
+    hasProblem,
     grouping,
     sort,
     setSort: (next: Sort) => change({ sort: fromSort(next) }),
@@ -56,7 +82,7 @@ export function useGuestView() {
 
 export type GuestView = ReturnType<typeof useGuestView>
 
-function withoutEmpty(filter: { [K in keyof GuestFilter]: GuestFilter[K] | undefined }): GuestFilter {
+function withoutEmpty(filter: { [K in keyof GuestFilter]?: GuestFilter[K] | undefined }): GuestFilter {
   const given: GuestFilter = {}
   for (const key of ['q', 'state', 'node', 'tag', 'pool', 'kind'] as const) {
     const value = filter[key]

@@ -82,7 +82,7 @@ export function Fields() {
         <PickBox
           label={t('guests:groupBy')}
           value="node"
-          options={[{ value: 'node', label: t('guests:group-node') }]}
+          options={[{ value: 'node', label: t('guests:key-node') }]}
           onPick={() => undefined}
         />
       </FilterBar>

@@ -1,0 +1,86 @@
+import type { GuestRow } from '@steward/contracts'
+import { type KeyboardEvent, useMemo } from 'react'
+import { useNodes } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { DataTable } from '../../ui/index.ts'
+import { groupOf } from './arrange.ts'
+import { type ColumnName, fitColumns } from './column-choice.ts'
+import { GroupHead, type GroupHeadProps } from './GroupHead.tsx'
+import { guestColumns, nameLinks, phoneColumns, pickColumn, pickInputs } from './guest-columns.tsx'
+import type { GuestView } from './use-guest-view.ts'
+import type { Picks } from './use-picks.ts'
+import { useWidth } from './use-room.ts'
+
+const denseAbove = 50
+
+/** `picks` is null for users who may not change guests. */
+type Props = { view: GuestView; chosen: readonly ColumnName[]; isPhone: boolean; picks: Picks | null }
+
+export function GuestTable({ view, chosen, isPhone, picks }: Props) {
+  const t = useT()
+  const nodes = useNodes().rows
+  const [frame, width] = useWidth()
+  const { rows, grouping } = view
+  const showsNode = view.nodes > 1 && grouping !== 'node'
+  const picking = picks?.picking
+  const columns = useMemo(() => {
+    const around = { t, grouping, canAct: picking !== undefined }
+    const layout = fitColumns(showsNode ? ['node', ...chosen] : chosen, width ?? 0)
+    return [
+      ...(picking ? [pickColumn(t, picking)] : []),
+      ...(isPhone ? phoneColumns(around) : guestColumns(layout, around)),
+    ]
+  }, [t, grouping, picking, showsNode, chosen, width, isPhone])
+  const grouped = useMemo(() => {
+    if (grouping === 'none') return {}
+    const byName = new Map(nodes.map((node) => [node.name, node]))
+    return {
+      groupOf: (guest: GuestRow) => groupOf(guest, grouping),
+      groupHead: (group: string, members: readonly GuestRow[]) =>
+        groupHead({ group, members, grouping, node: byName.get(group) }),
+    }
+  }, [grouping, nodes])
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- arrow keys among the links of the table
+    <div
+      ref={frame}
+      // The bar at the foot must not hide the last guest.
+      className={picks?.selecting && picks.chosen.length > 0 ? 'max-sm:pb-30' : undefined}
+      onKeyDown={walkRows}
+    >
+      {width !== null && (
+        <DataTable<GuestRow>
+          label={t('guests:title')}
+          dense={view.all.length > denseAbove}
+          fixed
+          arranged
+          columns={columns}
+          rows={rows}
+          keyOf={(guest) => guest.id}
+          sort={view.sort}
+          onSort={view.setSort}
+          isOld={({ unknown }) => unknown !== null}
+          isPicked={({ id }) => picking?.selected.has(id) ?? false}
+          picking={picks?.selecting ?? false}
+          {...grouped}
+        />
+      )}
+    </div>
+  )
+}
+
+const groupHead = (props: GroupHeadProps) => <GroupHead {...props} />
+
+/** Arrow keys go from one guest to the next, or from one tick to the next; Enter and Space are the element's own. */
+function walkRows(event: KeyboardEvent<HTMLDivElement>) {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+  if (step === undefined) return
+  const among = document.activeElement instanceof HTMLInputElement ? pickInputs : nameLinks
+  const stops = [...event.currentTarget.querySelectorAll<HTMLElement>(among)]
+  const at = stops.findIndex((stop) => stop === document.activeElement)
+  const next = at < 0 ? undefined : stops[at + step]
+  if (!next) return
+  event.preventDefault()
+  next.focus()
+  if (event.shiftKey && next instanceof HTMLInputElement && !next.checked) next.click()
+}

@@ -1,0 +1,73 @@
+import { useState } from 'react'
+
+/** The columns that users can switch on and off, in their order. */
+export const columnNames = ['id', 'address', 'web', 'tags', 'pool', 'cpu', 'memory', 'disk', 'backup'] as const
+export type ColumnName = (typeof columnNames)[number]
+export type ColumnChoice = { chosen: readonly ColumnName[]; toggle: (name: ColumnName) => void }
+
+const usual: readonly ColumnName[] = ['address', 'web', 'cpu', 'memory', 'backup']
+const storageKey = 'steward.guest-columns'
+
+function remembered(): readonly ColumnName[] {
+  try {
+    const names = localStorage.getItem(storageKey)?.split(',')
+    return names ? columnNames.filter((name) => names.includes(name)) : usual
+  } catch {
+    return usual
+  }
+}
+
+/** The chosen columns, remembered in this browser. */
+export function useColumnChoice(): ColumnChoice {
+  const [chosen, setChosen] = useState(remembered)
+  const toggle = (name: ColumnName) => {
+    const next = columnNames.filter((one) => chosen.includes(one) !== (one === name))
+    setChosen(next)
+    try {
+      localStorage.setItem(storageKey, next.join(','))
+    } catch {
+      // Without storage, the choice lasts until the page is left.
+    }
+  }
+  return { chosen, toggle }
+}
+
+/** In rem. */
+export const columnWidths = {
+  pick: 1.875,
+  name: 12.5,
+  state: 8,
+  node: 6.5,
+  id: 5,
+  address: 10.5,
+  web: 10.25,
+  tags: 9.5,
+  pool: 6.5,
+  cpu: 6.25,
+  memory: 10.25,
+  disk: 4.75,
+  backup: 5.75,
+  acts: 6.5,
+}
+/** CPU and memory without their meters. */
+export const slimWidth = 4.25
+
+export type Layout = { names: readonly (ColumnName | 'node')[]; isSlim: boolean }
+
+/** A column that a user has switched on outlasts the usual ones. */
+const leastNeededFirst = ['cpu', 'memory', 'node', 'backup', 'web', 'disk', 'pool', 'tags', 'id', 'address'] as const
+
+/** The columns that fit into this width (rem). The meters are the first to go. */
+export function fitColumns(wanted: Layout['names'], width: number): Layout {
+  const { pick, name, state, acts } = columnWidths
+  const fits = ({ names, isSlim }: Layout) =>
+    names.reduce(
+      (sum, one) => sum + (isSlim && (one === 'cpu' || one === 'memory') ? slimWidth : columnWidths[one]),
+      pick + name + state + acts,
+    ) <= width
+  let layout: Layout = { names: wanted, isSlim: false }
+  if (!fits(layout)) layout = { names: wanted, isSlim: true }
+  for (const dropped of leastNeededFirst)
+    if (!fits(layout)) layout = { names: layout.names.filter((one) => one !== dropped), isSlim: true }
+  return layout
+}
