@@ -31,7 +31,14 @@ export type TileSubject =
       /** The guest was removed, and another one has its VMID. Ignored when saving. */
       isReplaced?: true
     }
-  | { cluster: ''; kind: 'url'; id: string; isOpened: boolean }
+  | {
+      cluster: ''
+      kind: 'url'
+      id: string
+      isOpened: boolean
+      /** The address is this guest's web page. It is only requested while that is confirmed, and is unknown otherwise. */
+      pageOf?: { cluster: string; vmid: string } | undefined
+    }
 
 /** The actions that a tile may offer for its guests. PVE's permission for them would allow more; Steward does not. */
 export const tileActions = ['start', 'restart', 'shutdown'] as const

@@ -15,7 +15,8 @@ function state(
 ) {
   const { readAt = now - 5, work = null, isCaredFor = false } = more
   const guests = [
-    guest('1'),
+    guest('1', { webPage: 'https://films.example' }),
+    guest('6', { webPage: null, proposedWebPage: 'https://films.example' }),
     guest('2', { state: 'stopped' }),
     guest('3', { lostWithNode: true, unknown: 'node-offline' }),
     guest('5', { lostWithNode: true, unknown: 'starting' }),
@@ -39,6 +40,14 @@ function state(
     },
   )
 }
+
+test('the web page of a guest is only requested while it is confirmed', () => {
+  const pageOf = (vmid: string, id: string) =>
+    state([{ cluster: '', kind: 'url', id, isOpened: true, pageOf: { cluster: 'home', vmid } }])
+  expect(pageOf('1', 'https://films.example')).toBe('works')
+  expect(pageOf('6', 'https://films.example')).toBe('unknown')
+  expect(pageOf('1', 'https://former.example')).toBe('unknown')
+})
 
 test('a tile shows the worst state of its objects', () => {
   expect(state([of('guest', '1')])).toBe('works')

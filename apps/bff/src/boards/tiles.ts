@@ -42,6 +42,8 @@ export function backupOf({ watches }: Pick<BoardTile, 'watches'>, backups: Backu
 function stateOfOne(subject: TileSubject, question: Question): TileState {
   const { seen, workOn, stopsNode = () => false, answers, backups, now } = question
   if (subject.kind === 'url') {
+    const { pageOf } = subject
+    if (pageOf && seen(pageOf.cluster)?.guests.get(pageOf.vmid)?.webPage !== subject.id) return 'unknown'
     const works = answers(subject.id, subject.isOpened)
     return works === null ? 'unknown' : works ? 'works' : 'broken'
   }

@@ -21,6 +21,7 @@ export const addressRound: Round = {
   everySecOfFew: { watched: 900, idle: 2 * hour },
   slow: true,
   last: true,
+  early: true,
   refusedRetryMs: noRightRetryMs * 15,
   targets: addressTargets,
   async read({ id }, context) {

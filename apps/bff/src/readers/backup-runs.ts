@@ -21,6 +21,7 @@ export const backupRunsRound: Round = {
   everySec: { watched: 6 * 3600, idle: 6 * 3600 },
   slow: true,
   last: true,
+  early: true,
   refusedRetryMs: noRightRetryMs * 15,
   targets({ picture }) {
     const ends = new Map<string, number>()

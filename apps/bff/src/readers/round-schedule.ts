@@ -101,6 +101,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   const takeNext = (kind: RoundKind) => async () => {
     if (!deps.isConnected()) return
     if (hurried.has(kind)) return maySendAll(kind) ? readAllDue(kind) : undefined
+    if (kind === 'slow' && !hasReadEarly && hurried.size === 0) return readEarly()
     const watched = deps.watched()
     for (let left = watched ? 1 : quietTurns; left > 0 && deps.budget.hasRoom(clock.monotonic(), watched); left -= 1) {
       const next = nextDue[kind]()
@@ -140,6 +141,27 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
       firstLook = () => ({})
       closeBudget()
     }
+  }
+
+  let hasReadEarly = false
+
+  /** Otherwise a new user would see empty columns in the list of guests for a minute. */
+  async function readEarly() {
+    hasReadEarly = true
+    if (deps.picture().guests.size > fewGuests) return
+    const closeBudget = deps.budget.open()
+    await readAtOnce({
+      clock,
+      signal: context().signal,
+      due() {
+        const now = context()
+        const due = rounds.flatMap((round) => (round.early ? dueOf(turnsOf(round, now)) : []))
+        return Map.groupBy(due, ({ target }) => nodeOf(target.id, now))
+      },
+      read,
+      mayGoOn: deps.isConnected,
+    }).finally(closeBudget)
+    context().showNow?.()
   }
 
   const dueOf = (turns: readonly Turn[]) => turns.filter((turn) => dueAt(turn) <= clock.monotonic())

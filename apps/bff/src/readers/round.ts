@@ -59,6 +59,8 @@ export type Round = {
   urgent?: true
   /** Never read at once, but in its turn, after everything else: no user waits for it. */
   last?: true
+  /** Although `last`, it is read at once after the first look in a cluster with up to a hundred guests. */
+  early?: true
   targets(context: RoundContext): readonly Target[]
   read(target: Target, context: RoundContext): Promise<void>
   /** After PVE refused a target for lack of rights, it is tried again this much later. */

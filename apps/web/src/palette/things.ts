@@ -94,12 +94,12 @@ function pagesOfGuest(t: T, cluster: string, guest?: GuestRow): PageTab[] {
 }
 
 export function guestResult(t: T, cluster: string, guest: GuestRow): Result {
-  const { id, name, node, tags, kind, address } = guest
+  const { id, name, node, tags, kind, address, addresses } = guest
   return {
     key: `guest ${cluster} ${id}`,
     kind: 'guest',
     name: name ?? id,
-    also: [id, node, ...tags, ...(address?.text.split(/[\s,]+/) ?? [])],
+    also: [id, node, ...tags, ...addresses.map(({ text }) => text)],
     icon: kind === 'qemu' ? 'pc' : 'box',
     about: t('palette:guest', { kind: kind === 'qemu' ? 'VM' : 'CT', id, node }),
     note: address?.text ?? '',

@@ -55,7 +55,15 @@ const typedBoard = z.object({
                 id: z.string().min(1).max(200),
                 guestSince: moment.optional(),
               }),
-              z.object({ cluster: z.literal(''), kind: z.literal('url'), id: webAddress, isOpened: z.boolean() }),
+              z.object({
+                cluster: z.literal(''),
+                kind: z.literal('url'),
+                id: webAddress,
+                isOpened: z.boolean(),
+                pageOf: z
+                  .object({ cluster: z.string().min(1).max(200), vmid: z.string().regex(/^\d{1,9}$/) })
+                  .optional(),
+              }),
             ]),
           )
           .min(1)

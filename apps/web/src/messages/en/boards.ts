@@ -73,6 +73,7 @@ export const boards = {
   urlAdd: 'Check and add',
   urlClosed:
     '{{url}} is in your own network, or has no encryption. Steward asks such addresses only when you allow it. It sends nothing but the question whether the page is there.',
+  urlOfGuest: 'Also check {{url}}',
   urlOpen: 'Allow this address',
   urlSilent: 'No answer',
   urlAnyway: 'Add it all the same',

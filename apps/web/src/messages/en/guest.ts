@@ -191,9 +191,7 @@ export const guest = {
   mtuOfBridge: 'MTU of the bridge',
   noBridge: 'none',
   addresses: 'IP addresses',
-  askAgent: 'Get IP addresses',
-  askContainer: 'Get IP addresses',
-  askWhy: 'Queried only on request',
+  askNow: 'Refresh IP addresses',
   askedNone: 'No IP addresses',
   'agentNo-notConfigured':
     'Guest agent disabled. Enable it in PVE, install it in the guest, then shut down and start the guest.',

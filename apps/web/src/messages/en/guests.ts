@@ -1,10 +1,7 @@
 export const guests = {
   title: 'Guests',
   savePoint: 'Create save point',
-  steward: 'runs this dashboard',
   stewardWhy: 'Steward runs in this guest',
-  shownAll: 'Total: {{all}}',
-  shownOf: '{{shown}} of {{all}} shown',
   mine: 'My guests',
   mineRunning: '{{running}} of {{all}} running',
   mineUnknown: '{{running}} of {{all}} running, {{count}} unknown',

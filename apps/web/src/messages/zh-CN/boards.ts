@@ -73,6 +73,7 @@ export const boards = translationOf<typeof en>()({
   url: '网址',
   urlAdd: '检查并添加',
   urlClosed: '{{url}} 位于你的内部网络，或未加密。只有经你允许，Steward 才会访问此类地址，并且只询问页面是否存在。',
+  urlOfGuest: '同时检查 {{url}}',
   urlOpen: '允许此地址',
   urlSilent: '无响应',
   urlAnyway: '仍然添加',

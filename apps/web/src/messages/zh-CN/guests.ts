@@ -4,10 +4,7 @@ import type { guests as english } from '../en/guests.ts'
 export const guests = translationOf<typeof english>()({
   title: '客户机',
   savePoint: '创建还原点',
-  steward: '运行此面板',
   stewardWhy: 'Steward 运行在该客户机中',
-  shownAll: '共 {{all}} 台',
-  shownOf: '显示 {{all}} 台中的 {{shown}} 台',
   mine: '我的客户机',
   mineRunning: '{{running}}/{{all}} 台运行中',
   mineUnknown: '{{running}}/{{all}} 台运行中，{{count}} 台状态未知',

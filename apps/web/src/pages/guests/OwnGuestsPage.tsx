@@ -1,12 +1,13 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
+import { GuestAddress, GuestWebLink } from '../../addresses/index.ts'
 import { useSession } from '../../api/index.ts'
 import { countGuests, FactsFrame, GuestStateText, useClusterId, useGuests } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { GuestActions } from '../../actions/index.ts'
 import { RunsNow } from '../../runs/index.ts'
-import { cleanText, CopyButton, Empty, Entries, Entry, PageHead, Quote, RunTexts, Section } from '../../ui/index.ts'
+import { cleanText, Empty, Entries, Entry, PageHead, Quote, RunTexts, Section } from '../../ui/index.ts'
 
 /** For who uses guests and does not run the cluster: how they are, and what can be done with them. */
 export function OwnGuestsPage() {
@@ -64,12 +65,8 @@ function OwnGuest({ guest }: { guest: GuestRow }) {
       </p>
       <p className="flex flex-wrap items-center gap-x-4 text-sm text-ink-2">
         <GuestStateText guest={guest} withReason />
-        {guest.address && (
-          <span className="inline-flex items-center font-mono">
-            {guest.address.text}
-            <CopyButton text={guest.address.text} />
-          </span>
-        )}
+        {guest.address && <GuestAddress guest={guest} />}
+        <GuestWebLink guest={guest} look="accent" />
       </p>
     </Entry>
   )

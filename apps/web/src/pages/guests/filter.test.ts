@@ -1,8 +1,8 @@
 import type { GuestRow } from '@steward/contracts'
 import { guestRow as guest } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { arrangeGuests, toSort } from './arrange.ts'
-import { filterGuests, takeTokens } from './filter.ts'
+import { arrangeGuests, toGrouping, toSort } from './arrange.ts'
+import { asksForTemplates, filterGuests, takeTokens } from './filter.ts'
 
 const guests = [
   guest(100, { name: 'web', tags: ['prod'] }),
@@ -25,6 +25,26 @@ test('keys are joined by and, their values by or', () => {
   expect(ids(filterGuests(guests, { state: 'trouble,off' }))).toEqual(['102', '103'])
   expect(ids(filterGuests(guests, { state: 'locked' }))).toEqual(['101'])
   expect(ids(filterGuests(guests, { kind: 'lxc' }))).toEqual(['102'])
+})
+
+test('every address and the web page are searched', () => {
+  const addresses = ['192.168.1.5', 'fd00::5'].map((text) => ({ text, toldAt: 1 }))
+  const known = [...guests, guest(104, { addresses, webPage: 'https://films.lan/' })]
+  for (const q of ['1.5', 'fd00::5', 'films']) expect(ids(filterGuests(known, { q }))).toEqual(['104'])
+})
+
+test('guests with problems can be combined with other states', () => {
+  expect(ids(filterGuests(guests, { state: 'problems,off' }, ({ id }) => id === '100'))).toEqual(['100', '102'])
+})
+
+test('templates are only listed for an address that asks for them', () => {
+  expect(asksForTemplates({ state: 'running,templates' })).toBe(true)
+  expect(asksForTemplates({ q: 'debian state:templates' })).toBe(true)
+  expect(asksForTemplates({ q: '-state:templates', state: 'stopped' })).toBe(false)
+})
+
+test('a single node has no heading', () => {
+  expect([toGrouping('node', 1), toGrouping(undefined, 3)]).toEqual(['none', 'node'])
 })
 
 test('complete key words become tokens', () => {

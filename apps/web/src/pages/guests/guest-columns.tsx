@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import type { ChangeEvent, ReactNode } from 'react'
 import { GuestRowActions } from '../../actions/index.ts'
-import { GuestAddress, GuestWebLink } from '../../addresses/index.ts'
+import { GuestAddress, GuestWebLink, GuestWebPage } from '../../addresses/index.ts'
 import type { T } from '../../messages/index.ts'
 import { cleanText, type Column, Quote } from '../../ui/index.ts'
 import type { Grouping } from './arrange.ts'
@@ -68,7 +68,14 @@ export function guestColumns({ names, isSlim }: Layout, { t, grouping, canAct }:
     node: ({ node }) => cut(node),
     id: ({ id }) => id,
     address: (guest) => <GuestAddress guest={guest} copy="hover" />,
-    web: (guest) => (guest.webPage === null ? <Nothing /> : <GuestWebLink guest={guest} />),
+    web: (guest) =>
+      guest.webPage !== null ? (
+        <GuestWebLink guest={guest} />
+      ) : guest.proposedWebPage !== null ? (
+        <GuestWebPage guest={guest} />
+      ) : (
+        <Nothing />
+      ),
     tags: ({ tags }) => <Tags tags={tags} />,
     pool: ({ pool }) => (pool === null ? <Nothing /> : cut(pool)),
     cpu: (guest) => <Cpu guest={guest} isSlim={isSlim} />,

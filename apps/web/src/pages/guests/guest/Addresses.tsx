@@ -2,33 +2,55 @@ import type { GuestRow } from '@steward/contracts'
 import type { AgentInterfaces, GuestInterface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { pve, toApiError } from '../../../api/index.ts'
+import { pve, toApiError, useNow } from '../../../api/index.ts'
 import { PvePart, useClusterId } from '../../../facts/index.ts'
-import { formatClock } from '../../../format/index.ts'
-import { type T, useT } from '../../../messages/index.ts'
+import { formatAge, formatClock } from '../../../format/index.ts'
+import { type T, useSpeech, useT } from '../../../messages/index.ts'
 import { Button, CopyButton, inSentence, KeyValues, Quote, Unknown } from '../../../ui/index.ts'
 import { readAgent, refusalOf, type Told } from './agent.ts'
 import { addressOf } from './use-guest.ts'
 
-/** Addresses as the guest itself reports them, read only on request. */
+/** All known addresses with their age. On request the guest is asked now, which also shows why it reports none. */
 export function Addresses({ guest }: { guest: GuestRow }) {
   const t = useT()
   const [asked, setAsked] = useState(false)
-  const isVm = guest.kind === 'qemu'
   return (
     <div className="grid content-start gap-2 pt-6">
       <h3 className="text-sm font-medium">{t('guest:addresses')}</h3>
       {asked ? (
         <Answer guest={guest} />
       ) : (
-        <div className="flex flex-wrap items-center gap-2">
-          <Button onClick={() => setAsked(true)} off={whyNot(guest, t)}>
-            {t(isVm ? 'guest:askAgent' : 'guest:askContainer')}
-          </Button>
-          {isVm && guest.state === 'running' && <span className="text-xs text-ink-2">{t('guest:askWhy')}</span>}
-        </div>
+        <>
+          {guest.addresses.length > 0 && <Known guest={guest} />}
+          <div>
+            <Button size="small" icon="restart" onClick={() => setAsked(true)} off={whyNot(guest, t)}>
+              {t('guest:askNow')}
+            </Button>
+          </div>
+        </>
       )}
     </div>
+  )
+}
+
+function Known({ guest }: { guest: GuestRow }) {
+  const t = useT()
+  const { locale } = useSpeech()
+  const now = useNow()
+  return (
+    <ul className="grid gap-1 text-sm">
+      {guest.addresses.map(({ text, toldAt }) => (
+        <li key={text} className="flex flex-wrap items-center gap-x-1.5 tabular-nums wrap-anywhere">
+          {text}
+          <CopyButton text={text} short />
+          <span className="text-xs text-ink-3">
+            {toldAt === null
+              ? t('addresses:configured')
+              : t('addresses:reported', { age: formatAge(now - toldAt, locale) })}
+          </span>
+        </li>
+      ))}
+    </ul>
   )
 }
 
@@ -109,7 +131,7 @@ function ToldList({ told }: { told: readonly Told[] }) {
         value: addresses.map((address) => (
           <span key={address} className="flex flex-wrap items-center gap-x-2">
             <Quote text={address} max={64} mono />
-            <CopyButton text={address.replace(/\/\d+$/, '')} />
+            <CopyButton text={address.replace(/\/\d+$/, '')} short />
           </span>
         )),
         raw: inSentence(mac ?? '', 40),

@@ -5,18 +5,22 @@ import { FormError } from '../../../facts/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, cleanText, Quote, State, TextField } from '../../../ui/index.ts'
 
+type Address = { url: string; pageOf?: { cluster: string; vmid: string } | undefined }
+/** `pages`: the confirmed web pages of the tile's guests. */
+type Props = { pages: readonly Address[]; onAdd: (subject: TileSubject) => void }
+
 /** Tests a web address first. Addresses in the local network need the user's confirmation, for each one. */
-export function AddAddress({ onAdd }: { onAdd: (subject: TileSubject) => void }) {
+export function AddAddress({ pages, onAdd }: Props) {
   const t = useT()
   const [typed, setTyped] = useState('')
-  const [found, setFound] = useState<(UrlReply & { url: string; isOpened: boolean }) | null>(null)
-  const submit = useSubmit(async (url: string, isOpened: boolean) => {
+  const [found, setFound] = useState<(UrlReply & Address & { isOpened: boolean }) | null>(null)
+  const submit = useSubmit(async ({ url, pageOf }: Address, isOpened: boolean) => {
     const reply = await api.tryUrl({ body: { url, isOpened } })
-    if (reply.result !== 'answers') return setFound({ ...reply, url, isOpened })
-    add(url, isOpened)
+    if (reply.result !== 'answers') return setFound({ ...reply, url, pageOf, isOpened })
+    add({ url, pageOf }, isOpened)
   })
-  const add = (id: string, isOpened: boolean) => {
-    onAdd({ cluster: '', kind: 'url', id, isOpened })
+  const add = ({ url: id, pageOf }: Address, isOpened: boolean) => {
+    onAdd({ cluster: '', kind: 'url', id, isOpened, ...(pageOf && { pageOf }) })
     setTyped('')
     setFound(null)
   }
@@ -37,15 +41,22 @@ export function AddAddress({ onAdd }: { onAdd: (subject: TileSubject) => void })
             setFound(null)
           }}
         />
-        <Button busy={submit.busy} onClick={() => typed.trim() && submit.run(url, false)}>
+        <Button busy={submit.busy} onClick={() => typed.trim() && submit.run({ url }, false)}>
           {t('boards:urlAdd')}
         </Button>
       </div>
+      {pages.map((page) => (
+        <div key={page.url}>
+          <Button look="quiet" icon="plus" wrap onClick={() => submit.run(page, false)}>
+            {t('boards:urlOfGuest', { url: cleanText(page.url, 120).plain })}
+          </Button>
+        </div>
+      ))}
       <FormError error={submit.error} />
       {found?.result === 'closed' && (
         <div className="grid justify-items-start gap-2 text-sm">
           <p>{t('boards:urlClosed', { url: cleanText(found.url, 120).plain })}</p>
-          <Button busy={submit.busy} onClick={() => submit.run(found.url, true)}>
+          <Button busy={submit.busy} onClick={() => submit.run(found, true)}>
             {t('boards:urlOpen')}
           </Button>
         </div>
@@ -55,7 +66,7 @@ export function AddAddress({ onAdd }: { onAdd: (subject: TileSubject) => void })
           <State mark="warn" tone="warn">
             {t('boards:urlSilent')} <Quote text={found.told} max={120} mono />
           </State>
-          <Button onClick={() => add(found.url, found.isOpened)}>{t('boards:urlAnyway')}</Button>
+          <Button onClick={() => add(found, found.isOpened)}>{t('boards:urlAnyway')}</Button>
         </div>
       )}
     </div>

@@ -21,6 +21,11 @@ export function Watches({ watches, choices, onChange }: Props) {
     const chosen = all.find((one) => keyOf(one) === key)
     if (chosen) onChange([...watches, { cluster: chosen.cluster, kind: chosen.kind, id: chosen.id }])
   }
+  const pages = choices.guests.flatMap((guest) => {
+    const { cluster, id: vmid, webPage: url } = guest
+    const isOffered = url && taken.has(keyOf(guest)) && !watches.some(({ id }) => id === url)
+    return isOffered ? [{ url, pageOf: { cluster, vmid } }] : []
+  })
   return (
     <div className="grid content-start gap-2">
       {watches.length > 0 && (
@@ -51,7 +56,7 @@ export function Watches({ watches, choices, onChange }: Props) {
           </optgroup>
         ))}
       </SelectField>
-      <AddAddress onAdd={(address) => onChange([...watches, address])} />
+      <AddAddress pages={pages} onAdd={(address) => onChange([...watches, address])} />
     </div>
   )
 }

@@ -5,7 +5,11 @@ import { cleanText } from '../../../ui/index.ts'
 import { isSuggested } from './suggest.ts'
 
 /** A possible subject of a tile, with its name in the console. */
-export type Choice = Exclude<TileSubject, { kind: 'url' }> & { name: string; runsSteward?: boolean }
+export type Choice = Exclude<TileSubject, { kind: 'url' }> & {
+  name: string
+  runsSteward?: boolean
+  webPage?: string | null
+}
 export const keyOf = ({ cluster, kind, id }: Pick<TileSubject, 'cluster' | 'kind' | 'id'>) => `${cluster} ${kind} ${id}`
 
 /** The subjects of all clusters with an API token: a board needs their state without a sign-in. */
@@ -23,8 +27,9 @@ export function useSubjects() {
     replies.flatMap(({ data }, at) => (data?.rows ?? []).map((row) => ({ row, cluster: clusters[at]?.id ?? '' })))
   const owned = rowsOf<GuestRow>(guests).filter(({ row }) => !row.template)
   const choices = {
-    guests: owned.map(({ row: { id, name, runsSteward = false }, cluster }): Choice => ({
+    guests: owned.map(({ row: { id, name, runsSteward = false, webPage }, cluster }): Choice => ({
       runsSteward,
+      webPage,
       cluster,
       kind: 'guest',
       id,
