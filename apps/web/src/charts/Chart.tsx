@@ -12,7 +12,7 @@ import {
 import { cx } from '../ui/index.ts'
 import { type ChartEvent, ChartMarks } from './ChartMarks.tsx'
 import { scaleTop } from './scale.ts'
-import { lastRead, nearestRow, type Table } from './series.ts'
+import { lastRead, nearestRow, type Table, thinned } from './series.ts'
 
 const Plot = lazy(() => import('./Plot.tsx').then((module) => ({ default: module.Plot })))
 
@@ -40,6 +40,9 @@ type Props = {
   low?: boolean
 }
 
+/** Five minutes each in a day. */
+const pointsAtMost = 300
+
 type Cursor = readonly [time: number | null, move: (time: number | null) => void]
 const CursorContext = createContext<Cursor | null>(null)
 
@@ -58,7 +61,8 @@ export function ChartGrid({ wide = false, children }: { wide?: boolean; children
 
 /** One measure over time. The drawing library is loaded when a chart is shown. */
 export function Chart(props: Props) {
-  const { name, help, table, lines = [], format, formatTime, notRead, max, isBinary = false, limit } = props
+  const { name, help, lines = [], format, formatTime, notRead, max, isBinary = false, limit } = props
+  const table = useMemo(() => thinned(props.table, pointsAtMost), [props.table])
   const ownCursor = useState<number | null>(null)
   const [cursor, move] = use(CursorContext) ?? ownCursor
   const top = useMemo(() => max || scaleTop(table, isBinary), [max, table, isBinary])

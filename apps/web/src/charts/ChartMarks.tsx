@@ -1,5 +1,5 @@
 import { serverNow } from '../api/index.ts'
-import { useT } from '../messages/index.ts'
+import { useSpeech } from '../messages/index.ts'
 import { cx } from '../ui/index.ts'
 import { labelledTimes } from './scale.ts'
 
@@ -28,7 +28,7 @@ const timeLooks = [
 
 /** The scale, times, events and cursor of a chart. They are text, so they follow the theme and need no library. */
 export function ChartMarks({ from, to, top, cursor, format, formatTime, events = [], namesEvents = true }: Props) {
-  const t = useT()
+  const { t, locale } = useSpeech()
   const share = (time: number) => (time - from) / (to - from)
   const at = (time: number) => ({ left: `${share(time) * 100}%` })
   const shown =
@@ -43,6 +43,8 @@ export function ChartMarks({ from, to, top, cursor, format, formatTime, events =
     const next = shown[index + 1]
     return namesEvents && (!next || share(next.time) - share(event.time) > 2 * labelRoom)
   }
+  // Both ends of a day show the same clock.
+  const isDay = Math.round((to - from) / 86_400) === 1 && /^\d\d:\d\d$/.test(formatTime(from))
   const endsNow = serverNow() - to < (to - from) / 12
   return (
     <div className="@container pointer-events-none absolute inset-0 text-2xs whitespace-nowrap text-ink-3">
@@ -66,6 +68,7 @@ export function ChartMarks({ from, to, top, cursor, format, formatTime, events =
             className={cx('absolute top-full mt-1', timeLooks[index])}
             style={at(time)}
           >
+            {time === from && isDay && `${new Date(from * 1000).toLocaleDateString(locale, { weekday: 'short' })} `}
             {time === to && endsNow ? t('now') : formatTime(time)}
           </span>
         ))}

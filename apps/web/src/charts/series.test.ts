@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { gapsOf, toTable } from './series.ts'
+import { gapsOf, thinned, toTable } from './series.ts'
 
 test('absent keys are gaps', () => {
   const table = toTable([{ time: 60, cpu: 0.1 }, { time: 120 }, { time: 180, cpu: 0.3 }], ['cpu'])
@@ -26,4 +26,11 @@ test('readings come in any order, and nothing read is one gap', () => {
     ).values,
   ).toEqual([[1, 2]])
   expect(gapsOf(toTable([{ time: 60 }, { time: 120 }], ['a']))).toEqual([{ from: 60, to: 120 }])
+})
+
+test('many rows are averaged, and a gap stays a gap', () => {
+  expect(thinned({ times: [0, 2, 4, 6, 8], values: [[1, 3, 5, null, 7]] }, 3)).toEqual({
+    times: [1, 5, 8],
+    values: [[2, null, 7]],
+  })
 })

@@ -88,3 +88,16 @@ export function nearestRow({ times }: Table, time: number): number | null {
   const distances = times.map((other) => Math.abs(other - time))
   return times.length === 0 ? null : distances.indexOf(Math.min(...distances))
 }
+
+/** Averages neighbouring rows, so that a line has no more points than the chart has room for. Gaps stay gaps. */
+export function thinned(table: Table, rowsAtMost: number): Table {
+  const size = Math.ceil(table.times.length / rowsAtMost)
+  if (size <= 1) return table
+  const starts = table.times.flatMap((_, row) => (row % size === 0 ? [row] : []))
+  const mean = (values: readonly (number | null)[]) =>
+    values.includes(null) ? null : values.reduce<number>((sum, value) => sum + (value ?? 0), 0) / values.length
+  return {
+    times: starts.map((row) => mean(table.times.slice(row, row + size)) ?? 0),
+    values: table.values.map((column) => starts.map((row) => mean(column.slice(row, row + size)))),
+  }
+}

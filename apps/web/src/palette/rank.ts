@@ -2,6 +2,8 @@ export type Found = {
   key: string
   kind: 'page' | 'node' | 'guest' | 'storage' | 'action'
   name: string
+  /** The guest, node or storage that an action or a tab belongs to. */
+  subject?: string
   also: readonly string[]
 }
 
@@ -25,8 +27,8 @@ function score(text: string, word: string): number {
 }
 
 /** Id, tags, node and the name in the other language count as well. A complete one counts almost as much as the name. */
-export function match({ name, also }: Found, word: string): number {
-  let best = score(name, word)
+export function match({ name, subject = '', also }: Found, word: string): number {
+  let best = Math.max(score(name, word), score(subject, word))
   for (const text of also) {
     const points = score(text, word)
     best = Math.max(best, points === 100 ? 90 : points / 2)

@@ -48,7 +48,7 @@ function moreOf(
   const otherTabs = tabs(other)
   return [
     ...actions(context).flatMap(({ id: verb, label, icon, off, target }) => {
-      const also = [label, otherLabels.get(verb) ?? '', name, id, ...synonymsOf(verb, source)]
+      const also = [label, otherLabels.get(verb) ?? '', id, ...synonymsOf(verb, source)]
       // The last choice is the form with all options.
       const choices = 'choices' in target && off === null ? target.choices.slice(0, -1) : []
       const last = 'choices' in target ? (target.choices.at(-1)?.target ?? target) : target
@@ -57,6 +57,7 @@ function moreOf(
         verb: index === 0 ? verb : '',
         kind: 'action' as const,
         name: t('actions:withReason', { what: choice.label, reason: plain }),
+        subject: name,
         also,
         icon,
         off,
@@ -78,7 +79,8 @@ function moreOf(
               verb: `tab ${tab}`,
               kind: 'page' as const,
               name: `${plain} › ${label}`,
-              also: [otherTabs[index]?.label ?? '', name, id, ...synonymsOf(tab, source)],
+              subject: name,
+              also: [label, otherTabs[index]?.label ?? '', id, ...synonymsOf(tab, source)],
               icon: 'paper' as const,
               target: { link },
             },

@@ -36,7 +36,9 @@ export function Section({ label, small, action, heavy = false, bare = false, chi
             </small>
           )}
         </h2>
-        {action !== undefined && <div className="ms-auto side-labels:ms-0">{action}</div>}
+        {action !== undefined && (
+          <div className="ms-auto side-labels:ms-0 sm:not-pointer-coarse:[--spacing-control:1.625rem]">{action}</div>
+        )}
       </div>
       <div className="min-w-0">{children}</div>
     </section>

@@ -3,7 +3,7 @@ import { capacityOf } from '@steward/pve-format'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { pve } from '../../api/index.ts'
-import { Chart, toSpan, toTable, useBackupEvents } from '../../charts/index.ts'
+import { Chart, toSpan, toTable } from '../../charts/index.ts'
 import { PveAnswer, useClusterId } from '../../facts/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -36,7 +36,6 @@ export function StorageChart({ row }: { row: StorageRow }) {
   const formatTime = useChartTime(span)
   const readings = history.data?.data
   const table = useMemo(() => toTable(readings ?? [], ['used']), [readings])
-  const backups = useBackupEvents(row.node)
   if (!mayAsk) return null
   const chart = (
     <Chart
@@ -48,7 +47,6 @@ export function StorageChart({ row }: { row: StorageRow }) {
       notRead={t('node:notRead')}
       max={capacityOf(row)}
       isBinary
-      events={row.content.includes('backup') ? backups : []}
     />
   )
   return (

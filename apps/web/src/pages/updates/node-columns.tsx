@@ -83,7 +83,7 @@ export const nodeColumns = (t: T, cluster: string, total: number): Column<NodeLi
     id: 'secure',
     head: t('updates:securityFixes'),
     onPhone: 'below',
-    width: '15rem',
+    width: '11rem',
     cell: ({ secure }) =>
       secure.length === 0 ? (
         <span className="text-ink-3 max-sm:hidden">–</span>

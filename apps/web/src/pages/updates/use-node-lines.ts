@@ -77,7 +77,13 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: 
       after: updates ? (updates.find(({ Package }) => Package === 'pve-manager')?.Version ?? node.version) : null,
       // Whether an empty list is up to date is only known with the log of the refresh.
       count: found.isLoading && updates?.length === 0 ? null : (updates?.length ?? null),
-      secure: updatesOf(node).flatMap(({ name }) => (found.news.found.get(name)?.fixes.length ? [name] : [])),
+      secure: [
+        ...new Set(
+          updatesOf(node).flatMap(({ name, kernel }) =>
+            found.news.found.get(name)?.fixes.length ? [kernel ? 'kernel' : name] : [],
+          ),
+        ),
+      ],
       isUnread: found.failed.includes(node.name),
       isOld: found.missed.some((one) => one.node === node.name),
       isUnrefreshed: found.unrefreshed.includes(node.name),
