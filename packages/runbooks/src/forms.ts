@@ -27,3 +27,4 @@ export function findForm(runbook: string): RunForm | null {
   return book && formOf(book)
 }
 export { shellWord } from './shell-words.ts'
+export { cloneName } from './guest/clone-name.ts'

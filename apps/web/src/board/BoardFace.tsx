@@ -92,7 +92,7 @@ const looks: Readonly<Record<TileState, string>> = {
   unknown: 'border-dashed border-line-control bg-hatch',
 }
 const marks: Readonly<Record<TileState, { sign: string; tone: string }>> = {
-  works: { sign: '✓', tone: 'text-ok' },
+  works: { sign: '✓', tone: 'text-ink-2' },
   'cared-for': { sign: '…', tone: 'text-warn' },
   off: { sign: '○', tone: 'text-ink-2' },
   broken: { sign: '✕', tone: 'text-critical' },
@@ -115,15 +115,17 @@ function Tile({ tile, photo, words, locale, onOpen }: TileProps) {
   const says = pressed?.state === 'running' ? words.doing[pressed.action] : words[state]
   const isSince = isTold && !pressed && since !== null
   const isHelped = state !== 'works' && help !== ''
-  // From three metres one reads how it is, from half of that what it is, and the rest at the wall.
+  // The name is largest and "works" is plain, so that the one failure stands out.
   return (
     <li className={`@container-[size] relative min-h-20 overflow-hidden rounded-lg border-2 ${looks[state]}`}>
       <div className="flex h-full flex-col justify-center-safe gap-[3cqh] px-[6cqw] text-[clamp(0.9375rem,min(18cqh,10cqw),5rem)] leading-tight">
-        <p className="flex min-w-0 items-center gap-[0.4em] text-[0.75em] font-semibold">
+        <p className="flex min-w-0 items-center gap-[0.4em] font-semibold">
           <TilePicture name={picture} photo={photo} />
-          <span className="truncate">{name}</span>
+          <span className="line-clamp-2 wrap-anywhere">{name}</span>
         </p>
-        <p className={`flex items-baseline gap-[0.4em] font-semibold ${tone}`}>
+        <p
+          className={`flex items-baseline gap-[0.4em] ${state === 'works' ? 'text-[max(0.62em,0.875rem)]' : 'text-[max(0.85em,0.875rem)] font-semibold'} ${tone}`}
+        >
           <span aria-hidden>{sign}</span>
           <span>{says}</span>
         </p>

@@ -1,11 +1,15 @@
 import { fillIn, type FormField as FormFieldOf } from '@steward/runbooks/forms'
-import { type ComponentType, useState } from 'react'
+import { type ComponentType, useId, useState } from 'react'
 import { FormError, Resting } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
-import { sayRun, type Wanted } from '../runs/index.ts'
-import { Button, cx, inSentence, Loading, PageHead, Section } from '../ui/index.ts'
+import { sayRun, useRunPlace, type Wanted } from '../runs/index.ts'
+import { Button, ButtonLink, cx, FormBar, Icon, inSentence, Loading, PageHead } from '../ui/index.ts'
 import { DraftList } from './DraftList.tsx'
 import { FormField } from './FormField.tsx'
+import { LiveResult } from './LiveResult.tsx'
+import { makesGuests } from './new-guests.ts'
+import { isRare, sayFolded } from './say-values.ts'
+import { StepList } from './StepList.tsx'
 import type { DraftState } from './use-draft.ts'
 import { useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
@@ -28,6 +32,8 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   const { about, keeper } = state
   const steps = useFormSteps({ form, vmid, way, state })
   const [showsAll, setShowsAll] = useState(false)
+  const [isTypingText, setTypingText] = useState(false)
+  const id = useId()
   const { step, submit, wanted } = steps
   const resting = submit.error?.body?.node
   const failed =
@@ -44,55 +50,103 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
 
   if (!step) return null
   const { before, fields, isLast } = steps
-  const whole = isLast ? fillIn(form, about).problems[''] : undefined
+  const { problems } = fillIn(form, about)
+  const whole = isLast ? problems[''] : undefined
+  const mayFinish = !isLast && Object.keys(problems).length === 0
+  const isWizard = form.steps.length > 1
+  const hasResult = makesGuests.has(form.runbook)
   const name = inSentence(about.guest?.name ?? vmid ?? '', 63)
   return (
     <>
       <PageHead
         title={sayRun(t, { key: form.title, params: { name } })}
-        size="headline"
-        lead={lead ?? t('run:askLead')}
+        lead={lead ?? (isWizard ? undefined : t('run:askLead'))}
+        aside={
+          <span className="inline-flex flex-wrap items-center gap-x-3">
+            <Kept state={keeper.state} onNewer={() => location.reload()} />
+            <Cancel />
+          </span>
+        }
       />
       {way.at === 0 && draft === null && keeper.state === 'none' && (
         <DraftList
           runbook={form.runbook}
           guest={vmid}
-          onOpen={(id) => {
-            way.named(id)
-            onOpen(id)
+          onOpen={(opened) => {
+            way.named(opened)
+            onOpen(opened)
           }}
         />
       )}
-      <Section
-        label={sayRun(t, { key: step.title })}
-        {...(form.steps.length > 1 && { small: t('run:askStep', { at: steps.number, all: steps.count }) })}
-        heavy
+      <form
+        className={cx(
+          'grid grid-cols-1 gap-x-11 border-t-2 border-ink pt-6.5 max-md:pt-4',
+          isWizard && 'md:grid-cols-[12.5rem_minmax(0,1fr)]',
+          hasResult && 'xl:grid-cols-[12.5rem_minmax(0,1fr)_22rem]',
+        )}
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault()
+          steps.press()
+        }}
       >
-        <form
-          className={cx(
-            'grid content-start gap-4',
-            fields.some(({ kind }) => kind === 'image') ? 'max-w-200' : 'max-w-120',
-          )}
-          noValidate
-          onSubmit={(event) => {
-            event.preventDefault()
-            steps.press()
-          }}
+        {isWizard && <StepList steps={steps.list} about={about} onGo={way.go} />}
+        <section
+          className="grid max-w-160 content-start gap-x-4 gap-y-5 sm:grid-cols-2"
+          aria-labelledby={id}
+          onFocus={({ target }) =>
+            setTypingText(fields.some((field) => field.kind === 'text' && field.name === target.getAttribute('name')))
+          }
+          onBlur={() => setTypingText(false)}
         >
+          <h2
+            id={id}
+            className={cx(
+              'col-span-full text-xl leading-tight font-medium tracking-snug',
+              isWizard ? 'max-md:sr-only' : 'sr-only',
+            )}
+          >
+            {sayRun(t, { key: step.title })}
+          </h2>
           <Fields fields={fields} state={state} showsAll={showsAll} onShowAll={setShowsAll} />
-          {failed}
-          <div className="flex flex-wrap items-center gap-2">
-            {before !== undefined && <Button onClick={() => way.go(before)}>{t('run:askBack')}</Button>}
-            <Button look="primary" type="submit" busy={steps.isBusy} off={whole ? sayRun(t, whole) : null}>
-              {isLast ? t('run:askPlan') : t('next')}
+        </section>
+        {hasResult && <LiveResult form={form} about={about} isPaused={isTypingText} />}
+        <div className={cx('mt-7 *:mb-3', isWizard && 'md:col-start-2')}>{failed}</div>
+        <FormBar indented={isWizard}>
+          <Button
+            look={mayFinish ? 'plain' : 'primary'}
+            type="submit"
+            busy={steps.isBusy}
+            off={whole ? sayRun(t, whole) : null}
+          >
+            {isLast ? t('run:askPlan') : t('next')}
+          </Button>
+          {before !== undefined && <Button onClick={() => way.go(before)}>{t('run:askBack')}</Button>}
+          {/* Last, so that no button moves when it appears. */}
+          {mayFinish && (
+            <Button look="primary" busy={steps.isBusy} onClick={steps.finish}>
+              {t('run:askPlan')}
             </Button>
-            <Kept state={keeper.state} onNewer={() => location.reload()} />
-          </div>
-        </form>
-      </Section>
+          )}
+        </FormBar>
+      </form>
     </>
   )
 }
+
+/** To the place that the form belongs to. Its draft is kept. */
+function Cancel() {
+  const t = useT()
+  const place = useRunPlace()
+  return (
+    <ButtonLink look="quiet" {...place.link}>
+      {t('cancel')}
+    </ButtonLink>
+  )
+}
+
+/** Two of these fit side by side. */
+const shortKinds = new Set<FormFieldOf['kind']>(['number', 'vmid', 'address', 'name', 'secret', 'tags', 'pool'])
 
 type FieldsProps = {
   fields: readonly FormFieldOf[]
@@ -105,20 +159,29 @@ type FieldsProps = {
 function Fields({ fields, state, showsAll, onShowAll }: FieldsProps) {
   const t = useT()
   const { about, control, fill, formState } = state
-  const isRare = ({ rare = false }: FormFieldOf) => (typeof rare === 'function' ? rare(about) : rare)
-  const rare = fields.filter(isRare)
+  const rare = fields.filter((field) => isRare(field, about))
   // An error is never hidden.
   const isOpen = showsAll || rare.some((field) => formState.errors[field.name] !== undefined)
   const toField = (field: FormFieldOf) => (
-    <FormField key={field.name} field={field} control={control} about={about} onFill={fill} />
+    <div key={field.name} className={cx('min-w-0', !shortKinds.has(field.kind) && 'col-span-full')}>
+      <FormField field={field} control={control} about={about} onFill={fill} />
+    </div>
   )
   return (
     <>
-      {fields.filter((field) => !isRare(field)).map(toField)}
+      {fields.filter((field) => !rare.includes(field)).map(toField)}
       {rare.length > 0 && (
-        <details open={isOpen} onToggle={({ currentTarget }) => onShowAll(currentTarget.open)}>
-          <summary className="cursor-pointer text-sm font-medium text-accent">{t('run:askAll')}</summary>
-          <div className="grid gap-4 pt-4">{rare.map(toField)}</div>
+        <details
+          className="group col-span-full min-w-0"
+          open={isOpen}
+          onToggle={({ currentTarget }) => onShowAll(currentTarget.open)}
+        >
+          <summary className="flex min-h-control cursor-pointer items-center gap-2 text-sm group-open:*:[svg]:rotate-90">
+            <Icon name="right" size={14} />
+            <span className="flex-none font-medium">{t('run:askAll')}</span>{' '}
+            <span className="w-0 flex-1 truncate text-ink-3 group-open:hidden">{sayFolded(rare, about, t)}</span>
+          </summary>
+          <div className="grid gap-x-4 gap-y-5 pt-3 sm:grid-cols-2">{rare.map(toField)}</div>
         </details>
       )}
     </>

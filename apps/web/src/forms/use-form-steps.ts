@@ -1,4 +1,4 @@
-import { fieldsOf, fillIn, isShown, type RunForm } from '@steward/runbooks/forms'
+import { fieldsOf, fillIn, isShown, type FormField, type RunForm } from '@steward/runbooks/forms'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { api, q, queryClient, toApiError, useSubmit } from '../api/index.ts'
 import { useClusterId } from '../facts/index.ts'
@@ -9,6 +9,13 @@ import type { RunFormState } from './use-run-form.ts'
 import { planStep, type Way } from './use-way.ts'
 
 type Options = { form: RunForm; vmid: string | undefined; way: Way; state: RunFormState }
+
+export type ListedStep = {
+  index: number
+  title: RunForm['steps'][number]['title']
+  fields: readonly FormField[]
+  state: 'done' | 'now' | 'later'
+}
 
 /** The steps of a form, one after another, and the plan at their end. */
 export function useFormSteps({ form, vmid, way, state }: Options) {
@@ -27,25 +34,39 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
   // A step that has nothing to ask is left out.
   const steps = [...form.steps.keys()].filter((index) => index === at || askedIn(index).length > 0)
   const after = steps.find((index) => index > at)
+  const isRight = () =>
+    trigger(
+      fields.map(({ name }) => name),
+      { shouldFocus: true },
+    )
   const next = usePatience(async () => {
-    const names = fields.map(({ name }) => name)
-    if (!(await trigger(names, { shouldFocus: true }))) return
+    if (!(await isRight())) return
     if (after === undefined) return submit.run()
     await keeper.flush()
     way.go(after)
   })
+  const finish = usePatience(async () => {
+    if (await isRight()) submit.run()
+  })
+  const list = form.steps.flatMap(({ title }, index): ListedStep[] =>
+    steps.includes(index)
+      ? [{ index, title, fields: askedIn(index), state: index < at ? 'done' : index === at ? 'now' : 'later' }]
+      : [],
+  )
   return {
     wanted,
     submit,
     /** undefined at the plan. */
     step: form.steps[at],
     fields,
-    number: steps.indexOf(at) + 1,
-    /** The plan is the last one. */
-    count: steps.length + 1,
+    list,
     before: steps.findLast((index) => index < at),
     isLast: after === undefined,
-    isBusy: submit.busy || next.waits,
+    isBusy: submit.busy || next.waits || finish.waits,
+    /** To the plan, with the values that the later steps have. */
+    finish: () => {
+      if (!submit.busy) finish.press()
+    },
     press: () => {
       if (!submit.busy) next.press()
     },

@@ -6,6 +6,7 @@ import { say } from '../say.ts'
 import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from './addresses.ts'
 import { exists, quorum, responsive, unlocked } from './checks.ts'
 import { allAddresses, waysOf } from './clone-addresses.ts'
+import { cloneName } from './clone-name.ts'
 import { snippetStorages, sourceChecks, spaceForCloudInit, spaceForCopies } from './clone-sources.ts'
 import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
 import { ClonesInput, cloudInitIn, isUntouchedImage, tinyDisk, type ClonesWanted as Wanted } from './clones-form.ts'
@@ -103,14 +104,6 @@ const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Facts): 
   hasOwnDisk(config) ||
   !linkedStorages(config).every((storage) => storages[storage]?.linkable ?? false)
 
-/** "#" in the name becomes the number; without it, a number is only added if there are several clones. */
-const nameOf = ({ name, count }: Wanted, at: number): string =>
-  name.includes('#')
-    ? name.replaceAll(/#+/g, (marks) => String(at + 1).padStart(marks.length, '0'))
-    : count === 1
-      ? name
-      : `${name}-${at + 1}`
-
 /**
  * A clone keeps the format of its source, and a raw file does not support snapshots. PVE ignores the format on storages
  * without files.
@@ -125,7 +118,7 @@ function cloneOf(wanted: Wanted, facts: Facts, at: number): Clone {
   return {
     vmid,
     newid: facts.vmids[at] ?? 0,
-    name: nameOf(wanted, at),
+    name: cloneName(wanted, at),
     ...(isFull(wanted, facts) && { full: { storage: storage ?? null, ...formatFor(storage, facts) } }),
     ...(target !== undefined && { target }),
     ...(pool !== undefined && { pool }),

@@ -3,8 +3,6 @@ export const boards = {
   about: 'a page for a shared tablet, in everyday words',
   lead: 'A board shows the household whether things work. It knows only the names that you give here, and does only what you allow.',
   boards: 'Boards',
-  none: 'No board yet',
-  noneWhy: 'A board is made in two minutes from the running guests',
   add: 'Add board',
   newTitle: 'New board',
   gone: 'This board no longer exists',
@@ -133,4 +131,7 @@ export const boards = {
   deviceName: 'Name of the device',
   deviceFirst: 'Kitchen tablet',
   approve: 'Pair',
+  create: 'Create board',
+  createAndPair: 'Create board and pair',
+  pairLater: 'now or later',
 } as const

@@ -6,8 +6,6 @@ export const boards = translationOf<typeof en>()({
   about: '用于共用平板的页面，使用日常用语',
   lead: '看板向家人显示各项服务是否正常。它只包含你在此处填写的名称，只能执行你允许的操作。',
   boards: '看板',
-  none: '还没有看板',
-  noneWhy: '用正在运行的客户机，两分钟即可创建看板',
   add: '添加看板',
   newTitle: '新建看板',
   gone: '此看板已不存在',
@@ -129,4 +127,7 @@ export const boards = translationOf<typeof en>()({
   deviceName: '设备名称',
   deviceFirst: '厨房平板',
   approve: '配对',
+  create: '创建看板',
+  createAndPair: '创建看板并配对',
+  pairLater: '现在或以后',
 })

@@ -26,10 +26,7 @@ export function AskPage() {
   return (
     <RunTexts fallback={<Loading rows={4} />}>
       {step !== 'plan' && (
-        <RunCrumbs
-          templates={runbook.startsWith('template-')}
-          {...(vmid !== undefined && !vmid.includes(',') && { subject: { kind: 'guest', id: vmid } })}
-        />
+        <RunCrumbs {...(vmid !== undefined && !vmid.includes(',') && { subject: { kind: 'guest', id: vmid } })} />
       )}
       <FactsFrame facts={guests}>
         {runbook === 'guests-wanted' ? (

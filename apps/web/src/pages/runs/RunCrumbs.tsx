@@ -3,30 +3,23 @@ import { Link } from '@tanstack/react-router'
 import { useClusterId, useGuests } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runName } from '../../runs/index.ts'
+import { runName, useRunPlace } from '../../runs/index.ts'
 import { Crumbs, Icon, Quote } from '../../ui/index.ts'
 
 type Props = {
   subject?: RunSubject
   id?: number
   parent?: number | null
-  /** It makes a template, and there is a page of all of them. */
-  templates?: boolean
 }
 
-/** Runs › what it works on › the run, or the bigger run that it belongs to. */
-export function RunCrumbs({ subject, id, parent, templates = false }: Props) {
+/** Its place › what it works on › the run, or the bigger run that it belongs to. */
+export function RunCrumbs({ subject, id, parent }: Props) {
   const t = useT()
+  const place = useRunPlace()
   const cluster = useClusterId()
   return (
     <Crumbs label={t('run:title')}>
-      <Link {...paths.runs(cluster)}>{t('run:title')}</Link>
-      {templates && (
-        <>
-          <Icon name="right" size={12} />
-          <Link {...paths.templates(cluster)}>{t('templates:title')}</Link>
-        </>
-      )}
+      <Link {...place.link}>{t(`shell:${place.key}`)}</Link>
       {parent !== undefined && parent !== null && (
         <>
           <Icon name="right" size={12} />

@@ -1,10 +1,10 @@
-import { useRouter } from '@tanstack/react-router'
+import { Link, type LinkOptions, useRouter } from '@tanstack/react-router'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { LanguageChoice, ThemeChoice } from '../../shell/index.ts'
 import { leave, useSession, useSubmit } from '../../api/index.ts'
-import { ButtonLink, Button, Icon, KeyValues, PageHead, Quote, Section } from '../../ui/index.ts'
+import { Button, Icon, KeyValues, PageHead, Quote, Section } from '../../ui/index.ts'
 import { OwnSessions } from './OwnSessions.tsx'
 import { FormError } from '../../facts/index.ts'
 
@@ -12,50 +12,35 @@ export function SettingsPage() {
   const { t, locale } = useSpeech()
   const state = useSession()
   const session = state?.session
+  const pages: readonly { name: string; about: string; link: LinkOptions }[] = [
+    { name: t('settings:clusters'), about: t('settings:clustersAbout'), link: paths.clusterSettings() },
+    { name: t('boards:title'), about: t('boards:about'), link: paths.boards() },
+    { name: t('notifications:title'), about: t('notifications:about'), link: paths.notifications() },
+    { name: t('settings:certificate'), about: t('settings:certificateAbout'), link: paths.certificate() },
+    { name: t('ownData:title'), about: t('ownData:about'), link: paths.ownBackup() },
+    { name: t('settings:audit'), about: t('settings:auditAbout'), link: paths.audit() },
+    { name: t('about:updates'), about: t('about:updatesSmall'), link: paths.about() },
+  ]
   return (
     <>
       <PageHead title={t('settings:title')} />
-      <Section label={t('settings:clusters')} small={t('settings:clustersAbout')} heavy>
-        <ButtonLink {...paths.clusterSettings()}>
-          {t('settings:clusters')}
-          <Icon name="right" size={14} />
-        </ButtonLink>
-      </Section>
-      <Section label={t('boards:title')} small={t('boards:about')}>
-        <ButtonLink {...paths.boards()}>
-          {t('boards:title')}
-          <Icon name="right" size={14} />
-        </ButtonLink>
-      </Section>
-      <Section label={t('notifications:title')} small={t('notifications:about')}>
-        <ButtonLink {...paths.notifications()}>
-          {t('notifications:title')}
-          <Icon name="right" size={14} />
-        </ButtonLink>
-      </Section>
-      <Section label={t('settings:certificate')} small={t('settings:certificateAbout')}>
-        <ButtonLink {...paths.certificate()}>
-          {t('settings:certificate')}
-          <Icon name="right" size={14} />
-        </ButtonLink>
-      </Section>
-      <Section label={t('ownData:title')} small={t('ownData:about')}>
-        <ButtonLink {...paths.ownBackup()}>
-          {t('ownData:title')}
-          <Icon name="right" size={14} />
-        </ButtonLink>
-      </Section>
-      <Section label={t('settings:audit')} small={t('settings:auditAbout')}>
-        <ButtonLink {...paths.audit()}>
-          {t('settings:audit')}
-          <Icon name="right" size={14} />
-        </ButtonLink>
-      </Section>
-      <Section label={t('about:updates')} small={t('about:updatesSmall')}>
-        <ButtonLink {...paths.about()}>
-          {t('about:updates')}
-          <Icon name="right" size={14} />
-        </ButtonLink>
+      <Section label="Steward" heavy>
+        <ul>
+          {pages.map(({ name, about, link }) => (
+            <li
+              key={name}
+              className="relative flex min-h-11 items-center gap-x-4 border-line py-1.5 not-first:border-t hover:bg-hover"
+            >
+              <span className="grid flex-1 items-baseline gap-x-4 sm:grid-cols-[12rem_1fr]">
+                <Link {...link} className="font-medium after:absolute after:inset-0">
+                  {name}
+                </Link>
+                <span className="text-sm text-ink-3">{about}</span>
+              </span>
+              <Icon name="right" size={14} />
+            </li>
+          ))}
+        </ul>
       </Section>
       <Section label={t('settings:thisBrowser')}>
         <KeyValues

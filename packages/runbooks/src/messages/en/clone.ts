@@ -4,7 +4,7 @@ export const clone = {
   'clone.title_one': 'Clone {{name}} ({{vmid}})',
   'clone.title_other': 'Clone {{name}} ({{vmid}}) {{count}} times',
   'clone.title-one': 'Clone {{source}} to {{name}} ({{vmid}})',
-  'clone.step-what': 'Clone',
+  'clone.step-what': 'Names and place',
   'clone.step-machine': 'Hardware',
   'clone.step-access': 'Access and network',
   'clone.source': 'Source',

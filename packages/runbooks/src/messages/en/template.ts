@@ -9,7 +9,7 @@ export const template = {
   'outside.slow': '{{host}} did not answer in time',
   'outside.too-large': '{{host}}: reply too large',
   'image.user': 'user {{user}}',
-  'image.trouble-no-agent': 'No guest agent inside, PVE shows no IP address',
+  'image.trouble-no-agent': 'The guest agent can be installed in step 4',
   'image.trouble-static-address': 'Ignores a static IP address until the first reboot',
   'image.trouble-user-sles': 'The default user is sles, not opensuse',
   'image.trouble-rolling': 'Rolling release, changes every few days',

@@ -5,7 +5,7 @@ export const clone = translationOf<typeof english>()({
   'clone.form': '克隆 {{name}}',
   'clone.title_other': '克隆 {{name}}（{{vmid}}），共 {{count}} 个',
   'clone.title-one': '将 {{source}} 克隆为 {{name}}（{{vmid}}）',
-  'clone.step-what': '克隆',
+  'clone.step-what': '名称和位置',
   'clone.step-machine': '硬件',
   'clone.step-access': '登录与网络',
   'clone.source': '来源',

@@ -11,7 +11,7 @@ export const template = translationOf<typeof english>()({
   'outside.slow': '{{host}} 响应超时',
   'outside.too-large': '{{host}} 的响应过大',
   'image.user': '用户 {{user}}',
-  'image.trouble-no-agent': '不含 Guest Agent，PVE 不显示 IP 地址',
+  'image.trouble-no-agent': '可在第 4 步安装 Guest Agent',
   'image.trouble-static-address': '首次重启前不使用静态 IP 地址',
   'image.trouble-user-sles': '默认用户是 sles，而不是 opensuse',
   'image.trouble-rolling': '滚动发行版，每隔几天更新',

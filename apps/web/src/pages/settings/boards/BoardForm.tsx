@@ -1,13 +1,14 @@
 import type { Board, BoardTile } from '@steward/contracts'
-import { useNavigate } from '@tanstack/react-router'
+import { useNavigate, useSearch } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
 import { api, invalidate, q, queryClient, useSubmit } from '../../../api/index.ts'
 import { FormError } from '../../../facts/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { newKey } from '../../../runs/index.ts'
-import { Button, Loading, Section, SelectField, TextField } from '../../../ui/index.ts'
+import { Button, CheckField, FormBar, Loading, Section, SelectField, TextField } from '../../../ui/index.ts'
 import { NoticeList } from './NoticeList.tsx'
+import { PairFields, usePairing } from './PairFields.tsx'
 import { Preview } from './Preview.tsx'
 import { suggestTiles } from './suggest.ts'
 import { TileList } from './TileList.tsx'
@@ -17,6 +18,12 @@ import { useSubjects } from './use-subjects.ts'
 export function NewBoard() {
   const { running, isLoading } = useSubjects()
   return isLoading ? <Loading rows={6} /> : <BoardForm saved={null} first={() => suggestTiles(running, newKey)} />
+}
+
+/** A token that cannot be made is no reason to stop: the board's page says so, and offers other ways. */
+async function makeTokens(board: string): Promise<void> {
+  const missing = (await api.listBoardAccess({ params: { board } })).filter(({ state }) => state !== 'ready')
+  await Promise.allSettled(missing.map(({ cluster }) => api.makeBoardAccess({ params: { board, cluster } })))
 }
 
 type Props = { saved: Board | null; /** The tiles of a new one. */ first?: () => BoardTile[] }
@@ -37,7 +44,14 @@ export function BoardForm({ saved, first = () => [] }: Props) {
       },
   )
   const [pin, setPin] = useState('')
-  const change = (part: Partial<Board>) => setBoard({ ...board, ...part })
+  const pairing = usePairing(useSearch({ strict: false }).code)
+  const [makesToken, setMakesToken] = useState(true)
+  const pairs = saved === null && pairing.code.trim() !== ''
+  const [isSaved, setSaved] = useState(false)
+  const change = (part: Partial<Board>) => {
+    setBoard({ ...board, ...part })
+    setSaved(false)
+  }
   const allowsActions = board.tiles.some(({ actions }) => actions.length > 0)
   const isWhole =
     board.name.trim() !== '' && board.tiles.every(({ name, watches }) => name.trim() && watches.length > 0)
@@ -49,11 +63,14 @@ export function BoardForm({ saved, first = () => [] }: Props) {
       params: { board: id },
       body: { ...typed, notices, version, ...(allowsActions && pin !== '' && { pin }) },
     })
-    await invalidate('listBoards', 'listBoardAccess')
-    // Its permissions for guests are set up after it has been saved.
-    await navigate(allowsActions ? paths.board(id) : paths.boards())
-    if (saved) setBoard({ ...board, version: version + 1, hasPin: board.hasPin || pin !== '' })
+    // If the code is wrong, the next press saves this version again.
+    setBoard({ ...board, version: version + 1, hasPin: board.hasPin || pin !== '' })
     setPin('')
+    setSaved(true)
+    if (saved === null && allowsActions && makesToken) await makeTokens(id)
+    if (pairs) await pairing.pair(id)
+    await invalidate('listBoards', 'listBoardAccess')
+    if (saved === null) await navigate(paths.board(id))
   })
   const others = async () =>
     (await queryClient.fetchQuery({ ...q('listBoards'), staleTime: 0 })).find(({ id }) => id === board.id)
@@ -63,13 +80,20 @@ export function BoardForm({ saved, first = () => [] }: Props) {
   }
   return (
     <form onSubmit={onSubmit}>
-      <Section label={t('boards:preview')} heavy>
-        <Preview board={board} isWhole={isWhole} />
-      </Section>
-      <Section label={t('boards:board')}>
-        <div className="grid max-w-136 content-start gap-4">
+      <Section label={t('boards:board')} heavy>
+        <div className="grid max-w-136 content-start gap-4 sm:grid-cols-2">
           <OwnFields board={board} onChange={change} pin={allowsActions ? pin : null} onPin={setPin} />
         </div>
+      </Section>
+      {saved === null && (
+        <Section label={t('boards:pair')} small={t('boards:pairLater')}>
+          <div className="grid max-w-136 content-start gap-4">
+            <PairFields pairing={pairing} />
+          </div>
+        </Section>
+      )}
+      <Section label={t('boards:preview')}>
+        <Preview board={board} isWhole={isWhole} />
       </Section>
       <Section label={t('boards:tiles')}>
         <TileList tiles={board.tiles} onChange={(tiles) => change({ tiles })} />
@@ -77,14 +101,29 @@ export function BoardForm({ saved, first = () => [] }: Props) {
       <Section label={t('boards:notices')}>
         <NoticeList notices={board.notices} onChange={(notices) => change({ notices })} />
       </Section>
-      <Section label="">
-        <div className="grid gap-4">
+      {saved === null && allowsActions && (
+        <Section label={t('boards:access')}>
+          <p className="py-1.5 text-sm text-ink-2">{t('boards:accessLead')}</p>
+          <CheckField
+            label={t('boards:accessMake')}
+            checked={makesToken}
+            onChange={({ target }) => setMakesToken(target.checked)}
+          />
+        </Section>
+      )}
+      <FormBar>
+        <div className="grid gap-2">
           {!isWhole && <p className="text-sm text-ink-2">{t('boards:notYet')}</p>}
           <FormError error={submit.error} />
           <div className="flex flex-wrap items-center gap-2">
             <Button type="submit" look="primary" busy={submit.busy}>
-              {t('save')}
+              {t(saved ? 'save' : pairs ? 'boards:createAndPair' : 'boards:create')}
             </Button>
+            {saved && submit.error === null && isSaved && (
+              <span className="text-sm text-ink-3" role="status">
+                {t('saved')}
+              </span>
+            )}
             {submit.error?.code === 'board-changed' && (
               <>
                 <Button
@@ -102,7 +141,7 @@ export function BoardForm({ saved, first = () => [] }: Props) {
             )}
           </div>
         </div>
-      </Section>
+      </FormBar>
     </form>
   )
 }

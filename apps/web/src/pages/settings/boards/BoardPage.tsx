@@ -4,10 +4,10 @@ import { api, invalidate, q, toApiError } from '../../../api/index.ts'
 import { ErrorNotice } from '../../../facts/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { cleanText, Loading, PageHead, Section } from '../../../ui/index.ts'
+import { cleanText, Crumbs, Loading, PageHead, Section } from '../../../ui/index.ts'
 import { ConfirmDialog } from '../ConfirmDialog.tsx'
-import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
 import { Access } from './Access.tsx'
+import { Devices, PairForm } from './Devices.tsx'
 import { Embeds } from './Embeds.tsx'
 import { BoardForm, NewBoard } from './BoardForm.tsx'
 
@@ -24,20 +24,23 @@ export function BoardPage() {
   const name = board && cleanText(board.name, 60).plain
   return (
     <>
-      <SettingsCrumbs>
+      <Crumbs label={t('boards:title')}>
         <Link {...paths.boards()}>{t('boards:title')}</Link>
-      </SettingsCrumbs>
+      </Crumbs>
       <PageHead title={name ?? t(isThere ? 'boards:newTitle' : 'boards:gone')} />
       {query.error && !query.data ? (
         <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
       ) : query.isPending ? (
         <Loading rows={6} />
       ) : (
-        isThere && (board ? <BoardForm key={id} saved={board} /> : <NewBoard />)
+        id === 'new' && <NewBoard />
       )}
       {board && name !== undefined && (
         <>
+          <Devices boards={[board]} />
+          <PairForm key={`pair ${id}`} boards={[board]} />
           {board.tiles.some(({ actions }) => actions.length > 0) && <Access board={board} />}
+          <BoardForm key={id} saved={board} />
           <Embeds board={board} />
           <Section label={t('boards:remove')}>
             <ConfirmDialog

@@ -7,8 +7,8 @@ import { formatMoment } from '../../../format/index.ts'
 import { type T, useSpeech } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { ButtonLink, type Column, DataTable, Empty, Icon, PageHead, Quote, Section, State } from '../../../ui/index.ts'
-import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
 import { PveSection } from './PveSection.tsx'
+import { TargetForm } from './TargetForm.tsx'
 import { UnsentSection } from './UnsentSection.tsx'
 
 const Outcome = ({ t, row: { state, tries, answer }, at }: { t: T; row: Notification; at?: string }) => (
@@ -101,6 +101,7 @@ export function NotificationsPage() {
     error: targets.data === undefined && targets.error ? toApiError(targets.error) : null,
     again: () => void targets.refetch(),
   }
+  const isFirst = targets.data?.length === 0
   const add = (
     <ButtonLink {...paths.notificationTarget('new')} look="primary">
       <Icon name="plus" size={14} />
@@ -109,11 +110,15 @@ export function NotificationsPage() {
   )
   return (
     <>
-      <SettingsCrumbs />
-      <PageHead title={t('notifications:title')} lead={t('notifications:lead')} aside={targets.data && add} />
+      <PageHead
+        title={t('notifications:title')}
+        lead={t('notifications:lead')}
+        aside={targets.data && !isFirst && add}
+      />
       <FactsFrame facts={facts}>
-        <Section label={t('notifications:targets')} heavy>
-          {targets.data?.length === 0 ? (
+        {isFirst && <TargetForm target={null} />}
+        <Section label={t('notifications:targets')} heavy={!isFirst}>
+          {isFirst ? (
             <Empty title={t('notifications:none')}>{t('notifications:noneWhy')}</Empty>
           ) : (
             <DataTable

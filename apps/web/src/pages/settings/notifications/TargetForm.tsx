@@ -6,7 +6,7 @@ import { FormError } from '../../../facts/index.ts'
 import { useSpeech } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { newKey } from '../../../runs/index.ts'
-import { Button, CheckField, Mark, Quote, Section } from '../../../ui/index.ts'
+import { Button, CheckField, FormBar, Mark, Quote, Section } from '../../../ui/index.ts'
 import { RouteFields } from './RouteFields.tsx'
 import { SentFields } from './SentFields.tsx'
 import { ServiceFields } from './ServiceFields.tsx'
@@ -68,6 +68,10 @@ export function TargetForm({ target }: { target: NotificationTarget | null }) {
             checked={choices.enabled}
             onChange={(event) => change({ enabled: event.target.checked })}
           />
+        </div>
+      </Section>
+      <FormBar>
+        <div className="grid gap-2">
           <FormError error={save.error ?? test.error} />
           {reply && (
             <p className="flex gap-1.75 text-sm *:[svg]:mt-[0.25em]" role="status">
@@ -88,7 +92,7 @@ export function TargetForm({ target }: { target: NotificationTarget | null }) {
             </Button>
           </div>
         </div>
-      </Section>
+      </FormBar>
     </form>
   )
 }

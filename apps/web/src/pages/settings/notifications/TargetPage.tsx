@@ -6,9 +6,8 @@ import { api, invalidate, q, toApiError } from '../../../api/index.ts'
 import { ErrorNotice } from '../../../facts/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { cleanText, Loading, PageHead, Section } from '../../../ui/index.ts'
+import { cleanText, Crumbs, Loading, PageHead, Section } from '../../../ui/index.ts'
 import { ConfirmDialog } from '../ConfirmDialog.tsx'
-import { SettingsCrumbs } from '../SettingsCrumbs.tsx'
 import { TargetForm } from './TargetForm.tsx'
 
 const route = getRouteApi('/inside/settings/notifications/$target')
@@ -22,9 +21,9 @@ export function TargetPage() {
   const isThere = id === 'new' || target !== undefined
   return (
     <>
-      <SettingsCrumbs>
+      <Crumbs label={t('notifications:title')}>
         <Link {...paths.notifications()}>{t('notifications:title')}</Link>
-      </SettingsCrumbs>
+      </Crumbs>
       <PageHead
         title={target ? cleanText(target.name, 60).plain : t(isThere ? 'notifications:newTitle' : 'notifications:gone')}
       />

@@ -1,0 +1,36 @@
+import { addressAfter } from '@steward/pve-format'
+import { type About, cloneName } from '@steward/runbooks/forms'
+
+/** The wizards that make guests, and so show a result while they are filled in. */
+export const makesGuests: ReadonlySet<string> = new Set([
+  'guest-clones',
+  'vm-create',
+  'container-create',
+  'template-create',
+  'disk-import',
+])
+
+export type NewGuest = { name: string; node: string | null; address: string | null; memory: number | null }
+
+const countAtMost = 50
+
+/** The guests that the typed values would make, also while other fields are still wrong. */
+export function newGuestsOf(runbook: string, { typed, guest: source }: Pick<About, 'typed' | 'guest'>): NewGuest[] {
+  const text = (name: string) => {
+    const value = typed[name]
+    return typeof value === 'string' && value.trim() !== '' ? value.trim() : null
+  }
+  const name = text('name')
+  // A disk may also be imported into an existing VM.
+  if (name === null || (runbook === 'disk-import' && source !== null)) return []
+  const count = Math.min(countAtMost, Math.max(1, Math.floor(Number(text('count'))) || 1))
+  const first = text('ip') ?? (typed['network'] === 'dhcp' ? null : text('address'))
+  const memory = Number(text('memory')) * 1024 ** 2 || (source?.memoryMax ?? null)
+  return Array.from({ length: count }, (_, index) => ({
+    name: cloneName({ name, count }, index),
+    node: text('target') ?? text('node') ?? source?.node ?? null,
+    address: first === null ? null : (addressAfter(first, index)?.split('/')[0] ?? null),
+    // A template never runs.
+    memory: runbook === 'template-create' ? null : memory,
+  }))
+}

@@ -1,0 +1,54 @@
+import { findImage } from '@steward/images'
+import type { About, FormField } from '@steward/runbooks/forms'
+import type { T } from '../messages/index.ts'
+import { sayRun } from '../runs/index.ts'
+import { inSentence } from '../ui/index.ts'
+
+export const isRare = ({ rare = false }: FormField, about: About): boolean =>
+  typeof rare === 'function' ? rare(about) : rare
+
+/** These values need no label. */
+const selfEvident = new Set<FormField['kind']>([
+  'name',
+  'address',
+  'node',
+  'storage',
+  'bridge',
+  'file',
+  'listed-template',
+])
+
+/** A field's value in a few words; null if it is empty, off or secret. */
+export function sayValue(field: FormField, { typed }: About, t: T): string | null {
+  const value = typed[field.name] ?? ''
+  const label = sayRun(t, { key: field.label })
+  if (typeof value === 'boolean') return value ? label : null
+  const text = (typeof value === 'string' ? value : value.join(', ')).trim()
+  if (text === '' || field.kind === 'secret' || field.kind === 'certificate') return null
+  if (field.kind === 'keys')
+    return t('run:askKeys', { count: text.split('\n').filter((line) => line.trim() !== '').length })
+  if (field.kind === 'choice' || field.kind === 'image') {
+    const chosen = (field.kind === 'choice' ? field.choices : field.more).find((choice) => choice.value === text)
+    return chosen ? sayRun(t, { key: chosen.label }) : (findImage(text)?.name ?? null)
+  }
+  const shown = inSentence(text, 40)
+  if (selfEvident.has(field.kind)) return shown
+  return t('run:askValue', {
+    label,
+    value: field.kind === 'number' && field.unit ? `${shown}\u00a0${field.unit}` : shown,
+  })
+}
+
+/** The line of the folded fields: those that are set first, then the others with their default. */
+export function sayFolded(fields: readonly FormField[], about: About, t: T): string {
+  const unset = (field: FormField) =>
+    t('actions:withReason', {
+      what: sayRun(t, { key: field.label }),
+      reason: t(field.kind === 'switch' ? 'run:askOff' : 'run:askDefault'),
+    })
+  const values = fields.map((field) => sayValue(field, about, t))
+  return [
+    ...values.filter((value) => value !== null),
+    ...fields.filter((_, index) => values[index] === null).map(unset),
+  ].join(' · ')
+}

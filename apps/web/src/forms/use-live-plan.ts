@@ -1,0 +1,41 @@
+import type { RunPlan } from '@steward/contracts'
+import { type About, fieldsOf, fillIn, type RunForm } from '@steward/runbooks/forms'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useEffect, useState } from 'react'
+import { type ApiError, api, toApiError } from '../api/index.ts'
+import { useClusterId } from '../facts/index.ts'
+
+const typingMs = 700
+/** The checks only ask whether there is a password, so the typed one stays in the browser until the plan is requested. */
+const anyPassword = 'not-the-password'
+
+type LivePlan = { plan: RunPlan | null; error: ApiError | null; isOutdated: boolean; isComplete: boolean }
+
+/** The plan of what is typed so far. `isPaused`: a URL or an account is being typed, which a plan would look up. */
+export function useLivePlan(form: RunForm, about: About, isPaused: boolean): LivePlan {
+  const cluster = useClusterId()
+  const { input, problems } = fillIn(form, about)
+  for (const { name, kind } of fieldsOf(form)) if (kind === 'secret' && name in input) input[name] = anyPassword
+  const latest = Object.keys(problems).length === 0 ? JSON.stringify(input) : null
+  const [asked, setAsked] = useState<string | null>(null)
+  useEffect(() => {
+    if (isPaused) return undefined
+    const timer = setTimeout(setAsked, typingMs, latest)
+    return () => clearTimeout(timer)
+  }, [latest, isPaused])
+  const query = useQuery({
+    queryKey: ['livePlan', cluster, form.runbook, asked],
+    queryFn: ({ signal }) =>
+      api.planRun({ params: { cluster }, body: { runbook: form.runbook, input: JSON.parse(asked ?? '') } }, signal),
+    enabled: asked !== null,
+    placeholderData: keepPreviousData,
+    staleTime: 30_000,
+    retry: false,
+  })
+  return {
+    plan: latest === null ? null : (query.data ?? null),
+    error: query.error && latest === asked ? toApiError(query.error) : null,
+    isOutdated: latest !== asked || query.isPlaceholderData,
+    isComplete: latest !== null,
+  }
+}

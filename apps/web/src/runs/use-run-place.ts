@@ -1,0 +1,17 @@
+import { useLocation, useSearch } from '@tanstack/react-router'
+import { useHasOwnGuests } from '../api/index.ts'
+import { useClusterId } from '../facts/index.ts'
+import { currentPlace, paths, type Place, placesOf } from '../routes/index.ts'
+
+/** The place of the navigation that the open form, plan or run belongs to. */
+export function useRunPlace(): Place {
+  const cluster = useClusterId()
+  const hasOwnGuests = useHasOwnGuests(cluster)
+  const pathname = useLocation({ select: (location) => location.pathname })
+  const { runbook } = useSearch({ strict: false })
+  const key = currentPlace({ pathname, runbook, hasOwnGuests })
+  const place = placesOf(cluster, hasOwnGuests)
+    .flat()
+    .find((one) => one.key === key)
+  return place && key !== 'history' ? place : { key: 'runs', icon: 'play', link: paths.runs(cluster) }
+}
