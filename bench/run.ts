@@ -5,6 +5,7 @@ import { fanout } from './figures/fanout.ts'
 import { firstLooks } from './figures/first-look.ts'
 import { guests } from './figures/guests.ts'
 import { history } from './figures/history.ts'
+import { guestPageCalls, layoutShift, navigation } from './figures/navigation.ts'
 import { notices } from './figures/notice.ts'
 import { notificationDelay } from './figures/notifications.ts'
 import { memory, requests, startTime } from './figures/process.ts'
@@ -36,6 +37,9 @@ const all = [
   guests,
   webList,
   formOpen,
+  navigation,
+  layoutShift,
+  guestPageCalls,
   boardTile,
   consoleEcho,
   runs,

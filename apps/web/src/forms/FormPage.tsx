@@ -1,5 +1,6 @@
 import { fillIn, type FormField as FormFieldOf } from '@steward/runbooks/forms'
 import { type ComponentType, useId, useState } from 'react'
+import { createPortal } from 'react-dom'
 import { FormError, Resting } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { sayRun, useRunPlace, type Wanted } from '../runs/index.ts'
@@ -11,7 +12,7 @@ import { makesGuests } from './new-guests.ts'
 import { isRare, sayFolded } from './say-values.ts'
 import { StepList } from './StepList.tsx'
 import type { DraftState } from './use-draft.ts'
-import { useFormSteps } from './use-form-steps.ts'
+import { type ListedStep, useFormSteps } from './use-form-steps.ts'
 import { type FormStart, type RunFormState, useRunForm } from './use-run-form.ts'
 import { planStep, useWay } from './use-way.ts'
 
@@ -60,6 +61,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
     <>
       <PageHead
         title={sayRun(t, { key: form.title, params: { name } })}
+        keepsAside
         lead={lead ?? (isWizard ? undefined : t('run:askLead'))}
         aside={
           <span className="inline-flex flex-wrap items-center gap-x-3">
@@ -90,7 +92,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           steps.press()
         }}
       >
-        {isWizard && <StepList steps={steps.list} about={about} onGo={way.go} />}
+        {isWizard && <StepList steps={steps.list} about={about} onGo={steps.go} />}
         <section
           className="grid max-w-160 content-start gap-x-4 gap-y-5 sm:grid-cols-2"
           aria-labelledby={id}
@@ -110,6 +112,7 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
           </h2>
           <Fields fields={fields} state={state} showsAll={showsAll} onShowAll={setShowsAll} />
         </section>
+        <LaterDefaults steps={steps.list} state={state} />
         {hasResult && <LiveResult form={form} about={about} isPaused={isTypingText} />}
         <div className={cx('mt-7 *:mb-3', isWizard && 'md:col-start-2')}>{failed}</div>
         <FormBar indented={isWizard}>
@@ -134,6 +137,24 @@ export function FormPage({ Plan, onOpen, lead, ...start }: Props) {
   )
 }
 
+/** A bridge is chosen once its node has listed them. So these fields of later steps are drawn outside the page. */
+function LaterDefaults({
+  steps,
+  state: { control, about, fill },
+}: {
+  steps: readonly ListedStep[]
+  state: RunFormState
+}) {
+  const [outside] = useState(() => document.createElement('div'))
+  const fields = steps.flatMap((step) =>
+    step.state === 'later' ? step.fields.filter(({ kind }) => kind === 'bridge') : [],
+  )
+  return createPortal(
+    fields.map((field) => <FormField key={field.name} field={field} control={control} about={about} onFill={fill} />),
+    outside,
+  )
+}
+
 /** To the place that the form belongs to. Its draft is kept. */
 function Cancel() {
   const t = useT()
@@ -145,8 +166,10 @@ function Cancel() {
   )
 }
 
-/** Two of these fit side by side. */
 const shortKinds = new Set<FormFieldOf['kind']>(['number', 'vmid', 'address', 'name', 'secret', 'tags', 'pool'])
+/** Two of these fit side by side. */
+const isShort = (field: FormFieldOf): boolean =>
+  shortKinds.has(field.kind) || (field.kind === 'text' && /^(user|github|gitlab|name)$/.test(field.name))
 
 type FieldsProps = {
   fields: readonly FormFieldOf[]
@@ -163,7 +186,7 @@ function Fields({ fields, state, showsAll, onShowAll }: FieldsProps) {
   // An error is never hidden.
   const isOpen = showsAll || rare.some((field) => formState.errors[field.name] !== undefined)
   const toField = (field: FormFieldOf) => (
-    <div key={field.name} className={cx('min-w-0', !shortKinds.has(field.kind) && 'col-span-full')}>
+    <div key={field.name} className={cx('min-w-0', !isShort(field) && 'col-span-full')}>
       <FormField field={field} control={control} about={about} onFill={fill} />
     </div>
   )
@@ -192,7 +215,11 @@ function Kept({ state, onNewer }: { state: DraftState; onNewer: () => void }) {
   const t = useT()
   if (state === 'none') return null
   if (state !== 'changed-elsewhere')
-    return <span className="text-sm text-ink-3">{t(state === 'saved' ? 'run:draftSaved' : 'run:draftNotSaved')}</span>
+    return (
+      <span className={cx('text-sm text-ink-3', state === 'saved' && 'max-sm:sr-only')}>
+        {t(state === 'saved' ? 'run:draftSaved' : 'run:draftNotSaved')}
+      </span>
+    )
   return (
     <span className="text-sm">
       {t('errors:draft-changed')}{' '}

@@ -16,7 +16,7 @@ type Props = {
 }
 
 /** The images that most people want. */
-const shownFirst = 6
+const shownFirst = 4
 
 /** Cloud images as cards: description, size, user name and known problem. */
 export function ImageField({ label, error, more, value, onChange }: Props) {

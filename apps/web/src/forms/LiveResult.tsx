@@ -21,7 +21,7 @@ export function LiveResult({ form, about, isPaused }: { form: RunForm; about: Ab
     form.runbook === 'guest-clones'
       ? isOutdated
         ? ''
-        : plan?.steps[index]?.title.params?.['vmid']
+        : plan?.steps.filter(({ title }) => title.key === 'clone.title-one')[index]?.title.params?.['vmid']
       : about.typed['newid']
   return (
     <aside

@@ -10,7 +10,7 @@ type Props = { steps: readonly ListedStep[]; about: About; onGo: (index: number)
 
 const valuesAtMost = 4
 
-/** The steps of a wizard with the values that were chosen. Finished steps lead back. */
+/** The steps of a wizard with the values that were chosen. Each can be opened. */
 export function StepList({ steps, about, onGo }: Props) {
   const t = useT()
   return (
@@ -19,8 +19,13 @@ export function StepList({ steps, about, onGo }: Props) {
         const values = fields.flatMap((field) => (isRare(field, about) ? [] : (sayValue(field, about, t) ?? [])))
         const name = <Title isNow={state === 'now'}>{sayRun(t, { key: title })}</Title>
         return (
-          <Item key={index} number={place + 1} state={state} values={values.slice(0, valuesAtMost).join(t('comma'))}>
-            {state === 'done' ? (
+          <Item
+            key={index}
+            number={place + 1}
+            state={state}
+            values={[...new Set(values)].slice(0, valuesAtMost).join(t('comma'))}
+          >
+            {state !== 'now' ? (
               <button
                 type="button"
                 className="link-quiet cursor-pointer text-start after:absolute after:inset-0 max-md:after:-inset-2.75"

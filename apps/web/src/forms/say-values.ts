@@ -19,8 +19,8 @@ const selfEvident = new Set<FormField['kind']>([
 ])
 
 /** A field's value in a few words; null if it is empty, off or secret. */
-export function sayValue(field: FormField, { typed }: About, t: T): string | null {
-  const value = typed[field.name] ?? ''
+export function sayValue(field: FormField, about: About, t: T): string | null {
+  const value = about.typed[field.name] ?? ''
   const label = sayRun(t, { key: field.label })
   if (typeof value === 'boolean') return value ? label : null
   const text = (typeof value === 'string' ? value : value.join(', ')).trim()
@@ -29,10 +29,12 @@ export function sayValue(field: FormField, { typed }: About, t: T): string | nul
     return t('run:askKeys', { count: text.split('\n').filter((line) => line.trim() !== '').length })
   if (field.kind === 'choice' || field.kind === 'image') {
     const chosen = (field.kind === 'choice' ? field.choices : field.more).find((choice) => choice.value === text)
+    if (chosen && isRare(field, about))
+      return t('actions:withReason', { what: label, reason: sayRun(t, { key: chosen.label }) })
     return chosen ? sayRun(t, { key: chosen.label }) : (findImage(text)?.name ?? null)
   }
   const shown = inSentence(text, 40)
-  if (selfEvident.has(field.kind)) return shown
+  if (selfEvident.has(field.kind) || field.name === 'name') return shown
   return t('run:askValue', {
     label,
     value: field.kind === 'number' && field.unit ? `${shown}\u00a0${field.unit}` : shown,

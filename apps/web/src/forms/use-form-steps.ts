@@ -63,6 +63,11 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
     before: steps.findLast((index) => index < at),
     isLast: after === undefined,
     isBusy: submit.busy || next.waits || finish.waits,
+    /** A later step only opens once this one is right. */
+    go: (index: number) => {
+      if (index < at) way.go(index)
+      else void isRight().then((is) => is && way.go(index))
+    },
     /** To the plan, with the values that the later steps have. */
     finish: () => {
       if (!submit.busy) finish.press()

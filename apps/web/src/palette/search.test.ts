@@ -11,8 +11,22 @@ import { thingsOf, verbsOf } from './things.ts'
 await Promise.all([loadPageTexts('en'), loadPageTexts('zh-CN')])
 const nodes = ['alder', 'birch'].map((name) => ({ name, state: 'online' }) as NodeRow)
 const source = { context: { ...(await testContext('en')), nodes }, other: await loadTexts('zh-CN') }
-const jellyfin: GuestRow = { ...guestRow(103), name: 'jellyfin', node: 'alder', kind: 'qemu', state: 'running' }
-const things = thingsOf([jellyfin, { ...jellyfin, id: '111', vmid: 111, name: 'taxes', state: 'stopped' }], source)
+const jellyfin: GuestRow = {
+  ...guestRow(103),
+  name: 'jellyfin',
+  node: 'alder',
+  kind: 'qemu',
+  state: 'running',
+  addresses: [
+    { text: '192.168.1.23', toldAt: 1 },
+    { text: 'fd00::23', toldAt: 1 },
+  ],
+  webPage: 'https://films.home.arpa/',
+}
+const things = thingsOf(
+  [jellyfin, { ...jellyfin, id: '111', vmid: 111, name: 'taxes', state: 'stopped', addresses: [], webPage: null }],
+  source,
+)
 const others = [...pagesOf(source, { administers: true, isFrozen: false }), ...verbsOf(source)]
 const first = (typed: string) => search(typed, things, others)[0]
 
@@ -26,6 +40,8 @@ test.each([
   ['migrate jellyfin birch', 'Migrate to birch: jellyfin'],
   ['birch disks', 'birch › Disks'],
   ['jellyfin', 'jellyfin'],
+  ['fd00::23', 'jellyfin'],
+  ['films', 'Open films.home.arpa'],
   ['restore', 'Restore …'],
   ['backups', 'Backups'],
   ['仲裁', 'Cluster › Quorum'],

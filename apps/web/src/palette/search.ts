@@ -9,7 +9,7 @@ const namesThing = 40
 /** The results for a verb, a thing or both, in groups by kind. The best result is first. */
 export function search(typed: string, things: readonly Thing[], others: readonly Result[]): Result[] {
   const words = wordsOf(typed)
-  const named = (words.length > 1 ? things : [])
+  const named = (words.length > 1 ? things.filter(({ more }) => more) : [])
     .map((thing) => {
       const points = words.map((word) => match({ ...thing, also: thing.also.slice(0, 1) }, word))
       return { thing, points: points.filter((one) => one >= namesThing).reduce((sum, one) => sum + one, 0) }

@@ -7,9 +7,10 @@ import {
   nodeActions,
   storageActions,
 } from '../actions/index.ts'
+import { hostOf } from '../addresses/index.ts'
 import type { T } from '../messages/index.ts'
 import { guestTabs, paths, tabsOfNode, tabsOfStorage } from '../routes/index.ts'
-import { cleanText, type PageTab } from '../ui/index.ts'
+import { cleanText, inSentence, type PageTab } from '../ui/index.ts'
 import type { Result, Thing } from './result.ts'
 
 /** `other` has the texts of the other language, once they are loaded. */
@@ -109,6 +110,22 @@ export function guestResult(t: T, cluster: string, guest: GuestRow): Result {
   }
 }
 
+function webPageOf({ id, name, webPage }: GuestRow, { context: { t }, other }: Source): Result[] {
+  if (webPage === null) return []
+  const host = hostOf(webPage)
+  return [
+    {
+      key: `web ${id}`,
+      kind: 'guest',
+      name: t('palette:openWeb', { host }),
+      also: [name ?? id, host, t('palette:webOf', { name: '' }), other('palette:openWeb', { host: '' })],
+      icon: 'web',
+      note: t('palette:webOf', { name: inSentence(name ?? id, 63) }),
+      target: { url: webPage },
+    },
+  ]
+}
+
 export const nodeResult = (cluster: string, { name }: NodeRow): Result => ({
   key: `node ${cluster} ${name}`,
   kind: 'node',
@@ -127,7 +144,8 @@ export function thingsOf(guests: readonly GuestRow[], source: Source): Thing[] {
       tabs: (say) => pagesOfGuest(say, cluster, guest),
     }),
   )
-  if (hasOwnGuests) return ofGuests
+  const webPages = guests.flatMap((guest) => webPageOf(guest, source))
+  if (hasOwnGuests) return [...ofGuests, ...webPages]
   const ofStorage = (row: StorageRow) =>
     thing(
       {
@@ -143,6 +161,7 @@ export function thingsOf(guests: readonly GuestRow[], source: Source): Thing[] {
     )
   return [
     ...ofGuests,
+    ...webPages,
     ...nodes.map((node) =>
       thing(nodeResult(cluster, node), {
         actions: (context) => nodeActions(node, context),

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query'
-import { Outlet, useMatches, useParams } from '@tanstack/react-router'
+import { Outlet, useMatches, useParams, useRouter } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect, useState } from 'react'
 import { lastKnown, noteInput, q, toApiError, useLiveStream, useSession, useSignInRequest } from '../api/index.ts'
 import { ClusterContext, currentCluster } from '../facts/index.ts'
@@ -27,7 +27,30 @@ function followInput(): () => void {
   return () => stop.abort()
 }
 
+const mostOpened = [
+  '/inside/c/$cluster/guests/$vmid/{-$tab}',
+  '/inside/c/$cluster/guests',
+  '/inside/c/$cluster/nodes/$node/{-$tab}',
+] as const
+
+/** The pages that are opened most are loaded at the first sign of a user. A finger cannot point at a link in advance. */
+function usePreloadedPages(): void {
+  const router = useRouter()
+  useEffect(() => {
+    const stop = new AbortController()
+    const preload = () => {
+      stop.abort()
+      for (const id of mostOpened)
+        void Promise.resolve(router.loadRouteChunk(router.routesById[id])).catch(() => undefined)
+    }
+    for (const type of ['pointermove', 'touchstart', 'keydown'])
+      addEventListener(type, preload, { signal: stop.signal, passive: true })
+    return () => stop.abort()
+  }, [router])
+}
+
 export function Shell() {
+  usePreloadedPages()
   const t = useT()
   const session = useSession()
   const params = useParams({ strict: false })

@@ -16,6 +16,8 @@ type Props = {
   size?: keyof typeof sizes
   lead?: ReactNode
   aside?: ReactNode
+  /** The aside is small enough to stay beside the title on a phone. */
+  keepsAside?: boolean
 }
 
 export function useWindowTitle(title: string): void {
@@ -25,10 +27,16 @@ export function useWindowTitle(title: string): void {
 }
 
 /** The page's one h1, which takes the focus after a change of page, and the window's title. */
-export function PageHead({ title, children, size = 'title', lead, aside }: Props) {
+export function PageHead({ title, children, size = 'title', lead, aside, keepsAside = false }: Props) {
   useWindowTitle(title)
   return (
-    <div className="grid items-end gap-x-6 gap-y-3 pb-5 has-[+[data-tabs]]:pb-3 max-sm:pb-4 sm:grid-cols-[minmax(0,1fr)_auto]">
+    <div
+      className={cx(
+        'grid items-end gap-x-6 gap-y-3 pb-5 has-[+[data-tabs]]:pb-3 max-sm:pb-4 sm:grid-cols-[minmax(0,1fr)_auto]',
+        keepsAside &&
+          'max-sm:grid-cols-[minmax(0,1fr)_fit-content(45%)] max-sm:items-center max-sm:gap-x-2 max-sm:pb-2',
+      )}
+    >
       <div className="min-w-0">
         <h1
           className={cx('min-h-8 content-center font-medium text-balance focus:shadow-none', sizes[size])}
@@ -43,7 +51,7 @@ export function PageHead({ title, children, size = 'title', lead, aside }: Props
         )}
       </div>
       {aside !== undefined && (
-        <div className="min-h-control text-sm leading-[1.55] text-ink-3 sm:text-end">{aside}</div>
+        <div className="min-h-control text-sm empty:hidden leading-[1.55] text-ink-3 sm:text-end">{aside}</div>
       )}
     </div>
   )

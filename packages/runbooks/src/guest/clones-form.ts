@@ -158,17 +158,23 @@ export const ClonesInput = z
       .address({
         prefix: true,
         label: 'clone.ip6',
+        rare: true,
         help: 'clone.ip6-why',
         shown: takesAddress,
         refused: (address) => (address === '' || address.includes(':') ? null : say('clone.ip6-rule')),
       })
       .optional(),
     gateway6: field
-      .address({ label: 'clone.gateway6', shown: (about) => takesAddress(about) && chosen(about, 'ip6') !== '' })
+      .address({
+        label: 'clone.gateway6',
+        rare: true,
+        shown: (about) => takesAddress(about) && chosen(about, 'ip6') !== '',
+      })
       .optional(),
     auto6: field
       .toggle({
         label: 'clone.auto6',
+        rare: true,
         help: 'clone.auto6-why',
         shown: (about) => takesAddress(about) && chosen(about, 'ip6') === '',
       })
@@ -177,15 +183,22 @@ export const ClonesInput = z
       .address({
         prefix: true,
         label: 'clone.ip1',
+        rare: true,
         help: 'clone.ip1-why',
         shown: (about) => takesAddress(about) && 'net1' in (about.config ?? {}),
       })
       .optional(),
     nameserver: field
-      .nameservers({ label: 'clone.nameserver', help: 'clone.keys-why', shown: takesAddress })
+      .nameservers({ label: 'clone.nameserver', rare: true, help: 'clone.keys-why', shown: takesAddress })
       .optional(),
     domain: field
-      .guestName({ label: 'template.domain', help: 'clone.keys-why', remark: () => null, shown: takesAddress })
+      .guestName({
+        label: 'template.domain',
+        rare: true,
+        help: 'clone.keys-why',
+        remark: () => null,
+        shown: takesAddress,
+      })
       .optional(),
     start: field.toggle({ label: 'clone.start-after' }).default(true),
   })

@@ -38,7 +38,7 @@ export const guestClones = defineRunbook<Wanted, Facts>({
     steps: [
       { title: 'clone.step-what', fields: ['vmid', 'name', 'count', 'first', 'copy', 'storage', 'target'] },
       { title: 'clone.step-machine', fields: ['cores', 'memory', 'gib', 'tags', 'pool', 'start'] },
-      { title: 'clone.step-access', fields: ['user', 'keys', 'password', 'ip', 'gateway', ...more] },
+      { title: 'clone.step-access', fields: ['ip', 'gateway', 'user', 'password', 'keys', ...more] },
     ],
   },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),

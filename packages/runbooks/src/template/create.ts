@@ -28,7 +28,11 @@ export const templateCreate = defineRunbook<Input, Facts>({
     title: 'template.form',
     like: likeTemplate,
     steps: [
-      { title: 'template.step-image', fields: ['image', 'url', 'checksum', 'mirror'] },
+      // All that has no default is in the first step.
+      {
+        title: 'template.step-image',
+        fields: ['image', 'url', 'checksum', 'keys', 'github', 'password', 'mirror', 'gitlab'],
+      },
       { title: 'template.step-place', fields: ['node', 'storage', 'source', 'file'] },
       {
         title: 'template.step-machine',
@@ -36,7 +40,7 @@ export const templateCreate = defineRunbook<Input, Facts>({
       },
       {
         title: 'template.step-access',
-        fields: ['user', 'keys', 'github', 'password', 'agent', 'gitlab', 'dns', 'domain', 'upgrade'],
+        fields: ['user', 'agent', 'dns', 'domain', 'upgrade'],
       },
     ],
   },

@@ -66,4 +66,5 @@ export const cluster = {
   guest: 'Guest',
   replicationTarget: 'Target node',
   toQuorum: 'Quorum details',
+  lastBackup: 'Last backup',
 } as const satisfies Record<string, string>

@@ -66,4 +66,5 @@ export const cluster = translationOf<typeof english>()({
   guest: '客户机',
   replicationTarget: '目标节点',
   toQuorum: '仲裁详情',
+  lastBackup: '最近备份',
 })

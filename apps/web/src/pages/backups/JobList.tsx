@@ -2,10 +2,11 @@ import type { GuestRow } from '@steward/contracts'
 import type { BackupJob } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pve, useNow } from '../../api/index.ts'
-import { GuestLinks, PvePart, rootRight, useClusterId, useGuests } from '../../facts/index.ts'
+import { PvePart, rootRight, useClusterId, useGuests } from '../../facts/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { type T, useSpeech, useT } from '../../messages/index.ts'
 import { Dotted, Empty, inSentence, Quote, Section, State } from '../../ui/index.ts'
+import { JobGuests } from './JobGuests.tsx'
 import { guestsOfJob } from './job-guests.ts'
 
 export function JobList() {
@@ -27,7 +28,7 @@ export function JobList() {
           <>
             {others.length > 0 && (
               <Section label={t('cluster:noJob')}>
-                <GuestLinks guests={others} />
+                <JobGuests label={t('cluster:noJob')} guests={others} />
               </Section>
             )}
             {rows.map((job) => (
@@ -43,9 +44,10 @@ export function JobList() {
 function Job({ job, guests }: { job: BackupJob; guests: readonly GuestRow[] }) {
   const { t, locale } = useSpeech()
   const now = useNow()
+  const name = inSentence(job.comment?.trim() || job.id, 60)
   const next = job['next-run']
   return (
-    <Section label={<Quote text={job.comment?.trim() || job.id} max={60} />}>
+    <Section label={name}>
       <p className="pb-1.5 text-sm text-ink-2">
         <Dotted>
           {[
@@ -58,11 +60,7 @@ function Job({ job, guests }: { job: BackupJob; guests: readonly GuestRow[] }) {
           ]}
         </Dotted>
       </p>
-      {guests.length > 0 ? (
-        <GuestLinks guests={guests} />
-      ) : (
-        <p className="text-sm text-ink-3">{t('cluster:noGuests')}</p>
-      )}
+      <JobGuests label={name} guests={guests} />
     </Section>
   )
 }

@@ -1,0 +1,1 @@
+export { Backup as LastBackup } from './guest-cells.tsx'
