@@ -94,7 +94,7 @@ describe('guests', () => {
     expect(first.guests.get('100')?.address).toEqual({ text: '10.0.0.5', toldAt: null })
     expect(look('10.0.0.5', first).guests).toBe(first.guests)
     expect(diffRows(first.guests, look('10.0.0.6', first).guests)?.changed).toEqual([
-      { id: '100', address: { text: '10.0.0.6', toldAt: null } },
+      { id: '100', address: { text: '10.0.0.6', toldAt: null }, addresses: [{ text: '10.0.0.6', toldAt: null }] },
     ])
   })
 

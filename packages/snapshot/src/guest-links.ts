@@ -1,7 +1,7 @@
 import type { GuestAddress } from '@steward/contracts'
 import { plainAddress } from '@steward/pve-format'
 
-/** What a guest's configuration says about its web page. */
+/** The links that a guest's configuration suggests for its web page. */
 export type WebPageHints = {
   /** The link on Steward's own line of the notes. */
   written: string | null

@@ -58,7 +58,7 @@ export function createPollers(deps: Deps) {
     prefix: string,
     restored: Parameters<typeof createClusterPoller>[0]['restored'],
   ): ClusterPoller {
-    // In sign-in mode, nobody gets data that was read with the ticket of another user.
+    // In sign-in mode, a user never gets data that was read with another user's ticket.
     const viewerOf = prefix === sharedPrefix ? signedInWith : () => null
     const poller: ClusterPoller = createClusterPoller({
       cluster: { id, name: record().name },

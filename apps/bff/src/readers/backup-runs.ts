@@ -2,11 +2,9 @@ import type { PveApi } from '@steward/pve-client'
 import type { Renumbered } from '../runs/renumbered.ts'
 import { noRightRetryMs } from './backoff.ts'
 import { noteRead } from './fact-store.ts'
+import type { BackupRun } from './gathered.ts'
 import { isThere } from './own-views.ts'
 import type { Round } from './round.ts'
-
-/** A finished backup task. `at` is its end; `results` says by VMID whether each guest's backup succeeded. */
-export type BackupRun = { upid: string; startedAt: number; at: number; results: ReadonlyMap<string, boolean> }
 
 /** Per node: older tasks say nothing about the present. */
 const tasksAtMost = 40

@@ -2,13 +2,15 @@ import type { GuestAddress } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import type { PveNodeStatus, PveTask } from '@steward/pve-format'
 import type { GuestConfigFacts, NodeAnswer } from '@steward/snapshot'
-import type { BackupRun } from './backup-runs.ts'
 import { createFactStore, emptyPart, type FactPart, type FactStore } from './fact-store.ts'
 
 /** Lists that are read for their versions, by their calls. */
 export type VersionedLists = {
   readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules' | 'clusterConfigNodes']: FactPart<CallReply<Name>>
 }
+
+/** A finished backup task. `at` is its end; `results` says by VMID whether each guest's backup succeeded. */
+export type BackupRun = { upid: string; startedAt: number; at: number; results: ReadonlyMap<string, boolean> }
 
 /** Readings that are made node by node or guest by guest. */
 export type Gathered = {

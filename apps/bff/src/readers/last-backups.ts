@@ -1,7 +1,6 @@
 import type { LastBackup } from '@steward/contracts'
 import type { Picture } from '@steward/snapshot'
-import type { BackupRun } from './backup-runs.ts'
-import type { Gathered } from './gathered.ts'
+import type { BackupRun, Gathered } from './gathered.ts'
 import { backupStorages } from './newest-backups.ts'
 
 /** Everything that is known about the backups of one VMID. */
@@ -11,7 +10,7 @@ export type BackupEvidence = {
   /** When all backup storages had been listed; null if one has not been. */
   listedAt: number | null
   runs: readonly (Pick<BackupRun, 'startedAt' | 'at'> & { isOk: boolean })[]
-  /** What was known before Steward was restarted. */
+  /** The result from before Steward was restarted. */
   stored: LastBackup | null
   /** Earlier backups belong to a former guest with this VMID. */
   since: number
