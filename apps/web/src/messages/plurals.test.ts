@@ -51,8 +51,6 @@ const withTwo = new Set([
   'rules:even-votes-without-qdevice.detail',
   'rules:node-cores-overcommitted.says',
   'rules:node-cores-overcommitted.detail',
-  'rules:vcpus-over-node.detail',
-  'rules:snapshot-old.detail',
 ])
 
 /** The things that a text counts: "guests" in "{{count}} running guests". */

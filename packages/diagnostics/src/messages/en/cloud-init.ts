@@ -2,7 +2,7 @@
 export const cloudInit = {
   'cloud-init-disk-tiny.title': 'Small disk of a cloud image',
   'cloud-init-disk-tiny.says': '{{name}}: disk {{disk}} is only {{size}} GiB',
-  'cloud-init-disk-tiny.detail': 'Disk {{disk}} of guest {{guest}} has only {{size}} GiB',
+  'cloud-init-disk-tiny.detail': 'Cloud images come with a minimal disk, which has to be resized after the import',
   'cloud-init-disk-tiny.cost': 'First boot and updates can fail because the disk is full',
   'cloud-init-serial-missing.title': 'Cloud image without serial port',
   'cloud-init-serial-missing.says': '{{name}}: no serial port',
@@ -38,7 +38,7 @@ export const cloudInit = {
   'cloud-init-address-duplicate.cost': 'Connections are unreliable while both guests are running',
   'cloud-init-nameserver-comma.title': 'DNS servers separated by commas',
   'cloud-init-nameserver-comma.says': '{{name}}: DNS servers separated by commas',
-  'cloud-init-nameserver-comma.detail': 'DNS servers of guest {{guest}} are separated by commas. PVE requires spaces.',
+  'cloud-init-nameserver-comma.detail': 'PVE requires spaces between the addresses',
   'cloud-init-nameserver-comma.cost': 'Name resolution does not work in the guest',
   'cloud-init-nic-unconfigured.title': 'Network device without IP configuration',
   'cloud-init-nic-unconfigured.says': '{{name}}: no IP configuration for {{nics}}',

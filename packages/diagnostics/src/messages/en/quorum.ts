@@ -7,18 +7,17 @@ export const quorum = {
   'quorum-lost.says_one': 'No quorum: {{present}} of {{expected}} vote',
   'quorum-lost.says': 'No quorum: {{present}} of {{expected}} votes',
   'quorum-lost.says_ha': 'No quorum: HA resets {{nodes}} within a minute',
-  'quorum-lost.detail_one':
-    '{{present}} of {{expected}} vote present, {{needed}} needed. The configuration is read-only.',
-  'quorum-lost.detail': '{{present}} of {{expected}} votes present, {{needed}} needed. The configuration is read-only.',
+  'quorum-lost.detail_one': '{{needed}} vote is needed. Until it is present, the configuration is read-only.',
+  'quorum-lost.detail': '{{needed}} votes are needed. Until they are present, the configuration is read-only.',
   'quorum-lost.cost':
     'Guests keep running, but nothing can be started, changed or backed up. With HA, nodes are fenced.',
   'corosync-address-foreign.title': 'Wrong address in corosync.conf',
   'corosync-address-foreign.says': 'corosync.conf has a wrong address for {{node}}',
   'corosync-address-foreign.detail': 'The address {{address}} in corosync.conf is on no interface of {{node}}',
-  'corosync-address-foreign.cost': '{{node}} cannot connect to the cluster',
+  'corosync-address-foreign.cost': 'The node cannot connect to the cluster',
   'quorum-split.title': 'Cluster is split',
   'quorum-split.says': 'Cluster is split, no quorum on {{outside}}',
-  'quorum-split.detail': 'With quorum: {{inside}}. Without quorum: {{outside}}.',
+  'quorum-split.detail': 'The side with quorum is {{inside}}',
   'quorum-split.cost':
     'Nothing can be started or changed without quorum. HA resources are restarted on the other side.',
   'votes-fragile.title': 'One more failure breaks quorum',

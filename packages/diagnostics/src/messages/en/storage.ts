@@ -2,21 +2,18 @@
 export const storage = {
   'storage-unavailable.title': 'Storage unavailable',
   'storage-unavailable.says': 'Storage {{storage}} unavailable on {{nodes}}',
-  'storage-unavailable.detail': 'Storage {{storage}} is unavailable on {{nodes}}. Affected: {{names}}',
-  'storage-unavailable.detail_unused':
-    'Storage {{storage}} is unavailable on {{nodes}}. No guest there is known to use it.',
+  'storage-unavailable.detail': 'The storage is used by {{names}}',
+  'storage-unavailable.detail_unused': 'No guest there is known to use it',
   'storage-unavailable.cost': 'Starts, stops and backups hang or fail, later the node status stops updating',
   'storage-filling.title': 'Storage nearly full',
   'storage-filling.says': 'Storage {{storage}} is {{percent}} % full',
-  'storage-filling.detail': 'Storage {{storage}} on {{node}}: {{percent}} % used, {{free}} GiB free',
+  'storage-filling.detail': '{{free}} GiB are free, as seen from {{node}}',
   'storage-filling.cost': 'On a full storage, guests are paused and backups fail',
   'storage-full-soon.title': 'Storage full soon',
   'storage-full-soon.says': 'Storage {{storage}} full in about {{days}} days',
   'storage-full-soon.says_one': 'Storage {{storage}} full in about {{days}} day',
-  'storage-full-soon.detail_one':
-    'Storage {{storage}} on {{node}} is full in {{from}} to {{to}} day at the current growth',
-  'storage-full-soon.detail':
-    'Storage {{storage}} on {{node}} is full in {{from}} to {{to}} days at the current growth',
+  'storage-full-soon.detail_one': 'At the current growth, the space on {{node}} will last {{from}} to {{to}} day',
+  'storage-full-soon.detail': 'At the current growth, the space on {{node}} will last {{from}} to {{to}} days',
   'storage-full-soon.cost': 'On a full storage, guests are paused and backups fail',
   'storage-disabled-in-use.title': 'Disabled storage in use',
   'storage-disabled-in-use.says': 'Storage {{storage}} is disabled but in use',

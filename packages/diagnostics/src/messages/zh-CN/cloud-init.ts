@@ -4,7 +4,7 @@ import type { cloudInit as english } from '../en/cloud-init.ts'
 export const cloudInit = translationOf<typeof english>()({
   'cloud-init-disk-tiny.title': '云镜像的磁盘过小',
   'cloud-init-disk-tiny.says': '{{name}} 的磁盘 {{disk}} 只有 {{size}} GiB',
-  'cloud-init-disk-tiny.detail': '客户机 {{guest}} 的磁盘 {{disk}} 只有 {{size}} GiB',
+  'cloud-init-disk-tiny.detail': '云镜像自带的磁盘很小，导入后需要扩容',
   'cloud-init-disk-tiny.cost': '磁盘写满会导致首次启动和更新失败',
   'cloud-init-serial-missing.title': '云镜像没有串口',
   'cloud-init-serial-missing.says': '{{name}} 没有串口',
@@ -36,7 +36,7 @@ export const cloudInit = translationOf<typeof english>()({
   'cloud-init-address-duplicate.cost': '两台客户机同时运行时，连接不稳定',
   'cloud-init-nameserver-comma.title': 'DNS 服务器以逗号分隔',
   'cloud-init-nameserver-comma.says': '{{name}} 的 DNS 服务器以逗号分隔',
-  'cloud-init-nameserver-comma.detail': '客户机 {{guest}} 的 DNS 服务器以逗号分隔，PVE 要求使用空格。',
+  'cloud-init-nameserver-comma.detail': 'PVE 要求地址之间使用空格',
   'cloud-init-nameserver-comma.cost': '客户机无法解析域名',
   'cloud-init-nic-unconfigured.title': '网络设备没有 IP 配置',
   'cloud-init-nic-unconfigured.says': '{{name}} 的 {{nics}} 没有 IP 配置',

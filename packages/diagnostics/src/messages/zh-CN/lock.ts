@@ -13,15 +13,14 @@ export const lock = {
   'lock-held-long.cost': '任务结束前，客户机无法修改、迁移或备份',
   'lock-owner-unseen.title': '锁的持有者未知',
   'lock-owner-unseen.says': '{{name}} 已锁定（{{lock}}），持有者未知',
-  'lock-owner-unseen.detail':
-    '{{node}} 上的 {{name}} 已锁定（{{lock}}）。查看其他用户的任务需要节点上的 Sys.Audit 权限。',
+  'lock-owner-unseen.detail': '查看 {{node}} 上其他用户的任务需要该节点的 Sys.Audit 权限',
   'lock-owner-unseen.cost': '无法检查客户机能否解锁',
   'guest-hibernated-long.title': '客户机长时间休眠',
   'guest-hibernated-long.says': '{{name}} 已休眠 {{days}} 天',
-  'guest-hibernated-long.detail': '{{node}} 上的 {{name}} 已休眠 {{days}} 天',
+  'guest-hibernated-long.detail': '内存已保存到 {{node}} 的存储，在客户机恢复之前一直保留',
   'guest-hibernated-long.cost': '保存的内存占用存储空间',
   'container-mounted-long.title': '容器磁盘仍被挂载',
   'container-mounted-long.says': '{{name}} 的容器磁盘仍被挂载',
-  'container-mounted-long.detail': '{{node}} 上的 {{name}} 已锁定（mounted）',
+  'container-mounted-long.detail': '{{node}} 上执行过 pct mount，容器因此被锁定',
   'container-mounted-long.cost': '卸载磁盘之前，容器无法启动',
 } as const

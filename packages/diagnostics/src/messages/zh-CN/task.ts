@@ -4,11 +4,11 @@ import type { task as english } from '../en/task.ts'
 export const task = translationOf<typeof english>()({
   'task-failed-repeatedly.title': '任务反复失败',
   'task-failed-repeatedly.says': '{{about}} 的 {{type}} 失败 {{count}} 次',
-  'task-failed-repeatedly.detail': '{{node}} 上 {{about}} 的 {{type}} 连续失败 {{count}} 次。最近的错误：{{error}}',
+  'task-failed-repeatedly.detail': '{{node}} 上最近的错误：{{error}}',
   'task-failed-repeatedly.cost': '任务始终无法完成',
   'task-running-long.title': '任务运行时间过长',
   'task-running-long.says': '{{about}} 的 {{type}} 已运行 {{hours}} 小时',
-  'task-running-long.detail': '{{node}} 上 {{about}} 的 {{type}} 已运行 {{hours}} 小时',
+  'task-running-long.detail': '{{node}} 上的任务日志可显示任务是否仍有进展',
   'task-running-long.cost': '任务结束前，客户机或存储可能被锁定',
   'task-unconfirmed.title': '任务结果未知，节点离线',
   'task-unconfirmed.says': '{{about}} 的 {{type}} 结果未知：{{node}} 离线',
