@@ -40,6 +40,8 @@ export const routes = {
   listFindings: { method: 'GET', path: '/api/clusters/:cluster/findings' },
   listBackups: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/backups' },
   readStuck: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/stuck' },
+  readSummary: { method: 'GET', path: '/api/clusters/:cluster/summary' },
+  listClusterLines: { method: 'GET', path: '/api/clusters' },
   readHistory: { method: 'GET', path: '/api/clusters/:cluster/history' },
   /** Steward's own history, also of removed objects. */
   readPast: { method: 'GET', path: '/api/clusters/:cluster/past/:kind' },

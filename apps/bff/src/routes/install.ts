@@ -51,6 +51,7 @@ import { installPictureRoutes, pictureHandlers } from './picture.ts'
 import { installPveNotificationsRoute } from './pve-notifications.ts'
 import { runHandlers } from './runs.ts'
 import { sessionHandlers } from './session.ts'
+import { summaryHandlers } from './summary.ts'
 import { templateHandlers } from './templates.ts'
 import { installFileRoute, uploadHandlers } from './uploads.ts'
 import { versionHandlers } from './versions.ts'
@@ -102,6 +103,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...aboutHandlers({ ...parts, isDemo: demo !== null }),
     ...ownDataHandlers(parts),
     ...historyHandlers({ ...parts, store: history }),
+    ...summaryHandlers({ ...parts, store: history }),
     ...versionHandlers(parts),
     ...findingHandlers(parts),
     ...worldFileHandlers(parts),

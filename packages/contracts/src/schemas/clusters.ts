@@ -4,6 +4,8 @@ import type {
   BridgeGuests,
   Changes,
   ClusterFacts,
+  ClusterLine,
+  ClusterSummary,
   CollectionReply,
   GuestRow,
   NodeHistory,
@@ -34,6 +36,15 @@ export const clusters = {
     params: guestParams,
     response: reply<BackupsReply>(),
   },
+  /** Waiting updates, backup jobs, and the storage that fills first. */
+  readSummary: {
+    params: cluster,
+    /** `updatedAt`: when a change last installed packages (Unix seconds). Older lists of updates are read again. */
+    query: z.object({ updatedAt: z.coerce.number().int().min(0).optional() }),
+    response: reply<ClusterSummary>(),
+  },
+  /** The state of every cluster in which the user is signed in, and the names of the others. */
+  listClusterLines: { response: reply<ClusterLine[]>() },
   readHistory: { params: cluster, response: reply<NodeHistory[]>() },
   /** A copy for the demo; only for users who may see the whole cluster. */
   readWorld: { params: cluster, response: reply<WorldFile>() },

@@ -1,0 +1,62 @@
+import type { FastifyRequest } from 'fastify'
+import { may } from '../access/visibility.ts'
+import { AppError } from '../app-error.ts'
+import { type Clock, seconds } from '../clock.ts'
+import type { Registry } from '../clusters/registry.ts'
+import type { ClusterView } from '../clusters/views.ts'
+import type { HistoryStore } from '../store/history.ts'
+import { fillsFirst, jobsOf, stateOf } from '../summary/lookups.ts'
+import { createUpdatesWatch } from '../summary/updates.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; registry: Registry; clock: Clock; store: HistoryStore }
+
+/** Packages are installed in a node's shell, which PVE records as one of these tasks. */
+const changesPackages = new Set(['aptupdate', 'vncshell', 'spiceshell'])
+
+export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'listClusterLines'> {
+  const { requestAuth, registry, clock, store } = deps
+  const watchUpdates = createUpdatesWatch(clock)
+
+  function updatesOf(request: FastifyRequest, id: string, { view, poller }: ClusterView, updatedAt = 0) {
+    const cluster = registry.get(id)
+    const { user = '', auth } = requestAuth.require(request).holders.get(id) ?? {}
+    const rights = cluster.userAccess.get(user)?.rights ?? {}
+    const tasks = [...poller.picture().tasks.values()].filter(({ type }) => changesPackages.has(type))
+    return watchUpdates({
+      cluster: id,
+      nodes: view.rows('nodes'),
+      api: auth ? cluster.api(auth) : null,
+      mayList: (node) => may(rights, `/nodes/${node}`, 'Sys.Modify'),
+      changedAt: (node) => Math.max(updatedAt, ...tasks.map((task) => (task.node === node ? (task.endedAt ?? 0) : 0))),
+    })
+  }
+
+  function viewIfSignedIn(request: FastifyRequest, id: string): ClusterView | null {
+    try {
+      return requestAuth.clusterView(request, id).clusterView
+    } catch (error) {
+      if (error instanceof AppError && error.code === 'signed-out') return null
+      throw error
+    }
+  }
+
+  return {
+    async readSummary({ params: { cluster }, query }, { request }) {
+      const { clusterView } = requestAuth.clusterView(request, cluster)
+      return {
+        updates: updatesOf(request, cluster, clusterView, query.updatedAt),
+        jobs: jobsOf(clusterView),
+        fillsFirst: await fillsFirst({ clock, store, cluster, clusterView }),
+      }
+    },
+    listClusterLines(_, { request }) {
+      requestAuth.require(request)
+      return registry.all().map(({ record: { id, name } }) => {
+        const view = viewIfSignedIn(request, id)
+        return { id, name, state: view && stateOf(view, updatesOf(request, id, view), seconds(clock)) }
+      })
+    },
+  }
+}

@@ -1,0 +1,64 @@
+import {
+  type ClusterLine,
+  type ClusterSummary,
+  type JobSummary,
+  tallyBackups,
+  type UpdatesSummary,
+} from '@steward/contracts'
+import { covers, storageId } from '@steward/diagnostics'
+import { filledPart } from '@steward/pve-format'
+import type { ClusterView } from '../clusters/views.ts'
+import { type PastDeps, readPast } from '../history/past.ts'
+import { whole } from '../readers/fact-store.ts'
+
+/** As in PVE, jobs are only shown to users who may see the cluster itself. */
+export function jobsOf({ poller, view, facts }: ClusterView): JobSummary[] | null {
+  const jobs = poller.gathered().facts.backupJobs.read.get(whole)?.value
+  if (!jobs || facts().quorum.unknown === 'no-right') return null
+  return jobs
+    .filter(({ enabled }) => enabled !== 0)
+    .map((job) => ({
+      id: job.id,
+      comment: job.comment ?? null,
+      nextRun: job['next-run'] ?? null,
+      guests: view.rows('guests').flatMap((guest) => (covers(job, guest) ? [guest.id] : [])),
+    }))
+}
+
+/** Each forecast reads a month of history, and a large cluster has a hundred storages. */
+const forecastsAtMost = 8
+
+export async function fillsFirst(deps: PastDeps): Promise<ClusterSummary['fillsFirst']> {
+  const known = deps.clusterView.view.rows('storages').filter((row) => row.unknown === null && filledPart(row) !== null)
+  const fullest = [...new Map(known.map((row) => [storageId(row), row])).values()]
+    .toSorted((a, b) => (filledPart(b) ?? 0) - (filledPart(a) ?? 0))
+    .slice(0, forecastsAtMost)
+  const forecasts = await Promise.all(
+    fullest.map(async ({ id }) => {
+      const past = await readPast(deps, { kind: 'storage', id, days: 1 })
+      return (past?.series ?? []).flatMap(({ full }) => (full ? [{ id, days: full.days }] : []))
+    }),
+  )
+  return forecasts.flat().toSorted((a, b) => a.days - b.days)[0] ?? null
+}
+
+export function stateOf(clusterView: ClusterView, updates: UpdatesSummary, now: number): ClusterLine['state'] {
+  const { view, poller } = clusterView
+  const nodes = view.rows('nodes').filter(({ ghost }) => !ghost)
+  const guests = view.rows('guests').filter(({ template }) => !template)
+  return {
+    facts: clusterView.facts(),
+    readAt: poller.readAt(),
+    findings: view
+      .rows('findings')
+      .filter(({ severity, state }) => severity !== 'notice' && state !== 'resolved')
+      .map((row) => ({ ...row, evidence: [] })),
+    nodes: { online: nodes.filter(({ state }) => state === 'online').length, all: nodes.length },
+    guests: {
+      running: guests.filter(({ state, unknown }) => state === 'running' && unknown === null).length,
+      unknown: guests.filter(({ unknown }) => unknown !== null).length,
+    },
+    backups: tallyBackups(guests, jobsOf(clusterView), now),
+    updates,
+  }
+}
