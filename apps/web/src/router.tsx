@@ -157,6 +157,7 @@ const kit = createRoute({
 })
 
 const pages = [
+  page('clusters', () => import('./pages/clusters/AllClustersPage.tsx'), 'AllClustersPage'),
   page('settings', () => import('./pages/settings/SettingsPage.tsx'), 'SettingsPage'),
   page('settings/clusters', () => import('./pages/settings/ClustersPage.tsx'), 'ClustersPage'),
   page('settings/clusters/add', () => import('./pages/settings/AddClusterPage.tsx'), 'AddClusterPage'),

@@ -30,13 +30,13 @@ export {
   commandText,
   commandWords,
   failsWhole,
-  pveServices,
   type PveService,
   riskOf,
   shellCommandNames,
   timeoutSecOf,
   type ShellCommand,
 } from './channel/commands.ts'
+export { pveServices } from './channel/services.ts'
 export {
   defineRunbook,
   type FanOut,

@@ -57,6 +57,18 @@ test('one fact on seven guests is one entry', () => {
   expect(grave[0]?.rows).toHaveLength(7)
 })
 
+test('each hanging guest has its own row, and a few warnings keep theirs', () => {
+  const of = (rule: string, count: number) =>
+    Array.from({ length: count }, (_, id) =>
+      row({ id: `${rule}:${id}`, rule, subject: { kind: 'guest', id: `${id}` } }),
+    )
+  const { grave } = openProblems([...of('lock-left-over', 3), ...of('shutdown-stuck', 7)], 10)
+  expect(grave.map(({ rule, rows }) => `${rule} ${rows.length}`)).toEqual([
+    ...Array.from({ length: 7 }, () => 'shutdown-stuck 1'),
+    ...Array.from({ length: 3 }, () => 'lock-left-over 1'),
+  ])
+})
+
 test('two dead services of one node name it once', () => {
   const services = ['pve1/pvescheduler', 'pve2/pve-ha-lrm', 'pve2/pvescheduler']
   expect(namesOf(services.map((id) => row({ subject: { kind: 'node', id } })))).toEqual(['pve1', 'pve2'])
@@ -71,9 +83,11 @@ test('counts use the right plural, and Chinese lists use their own separator', a
   const expired = (days: number) => sayRule(en, 'certificate-expired', 'detail', { file: 'a.pem', node: 'alder', days })
   expect(expired(1)).toContain('1 day ago')
   expect(expired(2)).toContain('2 days ago')
-  expect(sayRule(en, 'backup-job-missing', 'detail', { guests: 1 })).toMatch(/^1 guest and/)
+  expect(sayRule(en, 'backup-job-missing', 'detail', { guests: 1 })).toMatch(/ 1 guest\. /)
   const old = { guest: '101', count: 1, days: 40 }
-  expect(sayRule(en, 'snapshot-old', 'detail', old)).toBe('Guest 101 has 1 old snapshot, made 40 days ago')
+  expect(sayRule(en, 'snapshot-old', 'detail', old)).toBe('1 snapshot is older than the rule allows')
+  expect(sayRule(zh, 'backup-job-missing', 'detail', { guests: 4378 })).toContain('4,378')
+  expect(zh('overview:moreGuests', { count: 4378 })).toContain('4,378')
   const split = { inside: 'alder, birch', outside: 'cedar' }
-  expect(sayRule(zh, 'quorum-split', 'detail', split)).toBe('有仲裁：alder、birch。无仲裁：cedar。')
+  expect(sayRule(zh, 'quorum-split', 'detail', split)).toBe('有仲裁的一方是 alder、birch')
 })

@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { type Locale, separateNames } from '@steward/messages'
-import { formatDuration } from '../format/index.ts'
+import { formatCount, formatDuration } from '../format/index.ts'
 import { localeOf, type T } from '../messages/index.ts'
 import { shortened } from '../ui/index.ts'
 
@@ -27,11 +27,15 @@ const sayer = (t: T): Saying => t as unknown as Saying
 /** PVE's messages often end with what to do. */
 const longestError = 300
 
+/** Amounts that can reach thousands. Other numbers may be ids. */
+const amounts = new Set(['guests', 'wanted', 'cores', 'memory', 'balloon', 'total', 'free', 'used', 'minutes', 'seconds'])
+const grouped = (name: string, value: number) => (value >= 1000 && amounts.has(name) ? formatCount(value) : value)
+
 const clean = (params: FindingRow['params'], locale: Locale = 'en') =>
   Object.fromEntries(
     Object.entries(params).map(([name, value]) => [
       name,
-      typeof value === 'string' ? separateNames(shortened(value, name === 'error' ? longestError : 80), locale) : value,
+      typeof value === 'string' ? separateNames(shortened(value, name === 'error' ? longestError : 80), locale) : grouped(name, value),
     ]),
   )
 

@@ -15,6 +15,7 @@ export {
   sayRule,
   sayStuck,
   withAge,
+  worstFirst,
   sayThreshold,
   shownState,
   stuckGuide,
@@ -28,7 +29,16 @@ export { nodeState } from './node-state.ts'
 export { type OwnFindings, share, toneOf, useOwnFindings } from './own-findings.ts'
 export { OwnTasksNote } from './OwnTasksNote.tsx'
 export { guestName, mayHideGuests, partOf, type Picture, seesOwnTasksOnly } from './picture.ts'
-export { nameOf, openProblems, type Problem, problemsOf, sayProblem } from './problems.ts'
+export {
+  nameOf,
+  openProblems,
+  type Problem,
+  problemsOf,
+  sayNames,
+  sayProblem,
+  withGuestNames,
+  worstCauseFirst,
+} from './problems.ts'
 export { PveAnswer } from './PveAnswer.tsx'
 export { auditRight, PvePart, rootRight } from './PvePart.tsx'
 export { readAhead } from './read-ahead.ts'
@@ -49,4 +59,5 @@ export {
   useStorages,
   useTasks,
 } from './use-facts.ts'
+export { useSummary } from './use-summary.ts'
 export { VotesFigure } from './VotesFigure.tsx'

@@ -1,8 +1,9 @@
 import type { FindingRow } from '@steward/contracts'
 import type { T } from '../messages/index.ts'
+import { inSentence } from '../ui/index.ts'
 import { sayRule, shownState, type ShownState, worstFirst } from './finding-words.ts'
 
-/** The same finding on several guests or nodes, which is one problem to know of and to solve. */
+/** One row of a list of problems: a finding, or the same finding on several guests or nodes. */
 export type Problem = {
   id: string
   rule: string
@@ -12,23 +13,47 @@ export type Problem = {
   rows: readonly FindingRow[]
 }
 
-/** Findings that are not a consequence of others, grouped by their rule and their shown state. Worst first. */
+/** Each of these guests needs its own Force stop. */
+const neverGrouped = new Set(['shutdown-stuck', 'guest-frozen'])
+/** From how many objects on they share a row. A shared row has no fix of its own, so graver problems stay apart longer. */
+const groupedFrom = { critical: 4, warning: 4, notice: 2 } as const
+
+/** Findings that are not a consequence of others, grouped by rule, severity and shown state. Worst first. */
 export function problemsOf(rows: readonly FindingRow[], now: number): Problem[] {
   const roots = rows.filter(({ under }) => under === null).toSorted(worstFirst)
-  const groups = Map.groupBy(roots, (row) => `${row.rule} ${shownState(row, now)}`)
+  const groups = Map.groupBy(roots, (row) => `${row.rule} ${row.severity} ${shownState(row, now)}`)
+  // The id stays the same when it is confirmed, so that a problem stays open on the page.
+  const toProblem = (first: FindingRow, members: readonly FindingRow[]): Problem => ({
+    id: first.id,
+    rule: first.rule,
+    severity: first.severity,
+    state: shownState(first, now),
+    rows: members,
+  })
   return [...groups.values()].flatMap((members) => {
     const [first] = members
-    // The same id when it is confirmed, so that a problem stays open on the page.
-    const id = first?.id ?? ''
-    return first
-      ? [{ id, rule: first.rule, severity: first.severity, state: shownState(first, now), rows: members }]
-      : []
+    const isGroup = first && !neverGrouped.has(first.rule) && namesOf(members).length >= groupedFrom[first.severity]
+    return isGroup ? [toProblem(first, members)] : members.map((row) => toProblem(row, [row]))
   })
+}
+
+/** Causes of much else, and what a user is waiting for right now. They must not be lost among old problems. */
+const urgent = ['quorum-lost', 'quorum-split', 'node-offline', 'node-hangs', 'shutdown-stuck', 'guest-frozen']
+const weight = { critical: 0, warning: 1, notice: 2 } as const
+
+/** By severity, then urgent ones, then those that cause most others. */
+export function worstCauseFirst(problems: readonly Problem[], all: readonly FindingRow[]): Problem[] {
+  const effects = Map.groupBy(all, ({ under, resolvedAt }) => (resolvedAt === null ? under : null))
+  const urgency = ({ rule }: Problem) => (urgent.includes(rule) ? urgent.indexOf(rule) : urgent.length)
+  const caused = ({ id }: Problem) => effects.get(id)?.length ?? 0
+  return problems.toSorted(
+    (a, b) => weight[a.severity] - weight[b.severity] || urgency(a) - urgency(b) || caused(b) - caused(a),
+  )
 }
 
 /** The open problems. All pages count with this function, so that they show the same number. */
 export function openProblems(rows: readonly FindingRow[], now: number) {
-  const problems = problemsOf(rows, now)
+  const problems = worstCauseFirst(problemsOf(rows, now), rows)
   const open = problems.filter(({ state }) => state === 'open')
   return {
     /** Seen only now: they may be over in a moment. */
@@ -40,15 +65,21 @@ export function openProblems(rows: readonly FindingRow[], now: number) {
 
 const namedUpTo = 3
 
-/** The headline: the finding's own sentence, or for several the name of the fact and whom it is about. */
+/** "web, db, mail and 4 more". `count`: how many there are, if `names` is only the beginning. */
+export function sayNames(t: T, names: readonly string[], count: number = names.length): string {
+  const shown = names.slice(0, namedUpTo).map((name) => inSentence(name, 40))
+  const params = { names: shown.join(t('comma')), count: count - shown.length }
+  return params.count > 0 ? t('findings:namesMore', params) : params.names
+}
+
+/** The title: the finding's own sentence, or for several the name of the fact and whom it is about. */
 export function sayProblem(t: T, { rule, rows }: Pick<Problem, 'rule' | 'rows'>): string {
   const [first] = rows
-  if (first && rows.length === 1) return sayRule(t, rule, 'says', first.params)
-  const all = namesOf(rows)
-  const names = all.slice(0, namedUpTo)
-  const more = all.length - names.length
-  const params = { title: sayRule(t, rule, 'title'), names: names.join(t('comma')), count: more }
-  return more > 0 ? t('findings:togetherMore', params) : t('findings:together', params)
+  if (!first || rows.length > 1)
+    return t('findings:together', { title: sayRule(t, rule, 'title'), names: sayNames(t, namesOf(rows)) })
+  const { names, count } = first.params
+  const isList = typeof names === 'string' && typeof count === 'number'
+  return sayRule(t, rule, 'says', { ...first.params, ...(isList && { names: sayNames(t, names.split(', '), count) }) })
 }
 
 type Named = Pick<FindingRow, 'subject' | 'params'>
@@ -58,11 +89,26 @@ export const namesOf = (rows: readonly Named[]): string[] => [
 ]
 
 /** The shortest distinct name of a finding's subject. It is untrusted and has to be cleaned where it is shown. */
-export function nameOf({ subject, params }: Named): string {
-  const [first = '', second = '', third] = subject.id.split('/')
+export function nameOf({ subject: { kind, id }, params }: Named): string {
+  const [first = '', second = '', third] = id.split('/')
   // A failed backup is a problem of its node, also if it was of a single guest.
-  if (third === 'vzdump' && /^\d+$/.test(second)) return `${second} (${first})`
-  if (subject.kind === 'guest') return typeof params['name'] === 'string' ? params['name'] : first
+  if (third === 'vzdump' && /^\d+$/.test(second)) return `${params['about'] ?? second} (${first})`
+  if (kind === 'guest') return String(params['name'] ?? first)
+  if (kind === 'task') return `${params['type']} ${params['about']}`
+  if (kind === 'job') return String(params['guest'] ?? first)
+  if (kind === 'steward') return String(params['target'] ?? params['device'] ?? (first === 'runs' ? `R-${second}` : 'Steward'))
   const { storage = first } = params
-  return subject.kind !== 'storage' || storage === first ? first : `${storage} (${first})`
+  return kind !== 'storage' || storage === first ? first : `${storage} (${first})`
+}
+
+/** The parameters in which rules give a guest by its VMID. */
+const vmidParams = ['guest', 'other', 'about', 'first', 'source']
+
+/** People know their guests by name. `names`: by VMID. */
+export function withGuestNames(row: FindingRow, names: ReadonlyMap<string, string | null>): FindingRow {
+  const named = vmidParams.flatMap((key) => {
+    const name = names.get(String(row.params[key]))
+    return name ? [[key, name] as const] : []
+  })
+  return named.length === 0 ? row : { ...row, params: { ...row.params, ...Object.fromEntries(named) } }
 }

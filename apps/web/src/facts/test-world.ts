@@ -1,4 +1,4 @@
-import type { ClusterFacts, GuestRow, NodeRow, QuorumFacts, StorageRow } from '@steward/contracts'
+import type { ClusterFacts, FindingRow, GuestRow, NodeRow, QuorumFacts, StorageRow } from '@steward/contracts'
 import type { Picture } from './picture.ts'
 
 const guestBase: Omit<GuestRow, 'id' | 'vmid' | 'name'> = {
@@ -135,3 +135,26 @@ export function testPicture(
     cluster,
   }
 }
+
+export const testFinding = (rule: string, more: Partial<FindingRow> = {}): FindingRow => ({
+  id: `${rule}:node/alder`,
+  rule,
+  area: 'node',
+  severity: 'warning',
+  subject: { kind: 'node', id: 'alder' },
+  params: {},
+  evidence: [],
+  fix: '',
+  state: 'open',
+  under: null,
+  firstSeenAt: 1,
+  since: 1,
+  confirmedAt: 1,
+  severityChangedAt: null,
+  resolvedAt: null,
+  unseenSince: null,
+  snooze: null,
+  onPurpose: null,
+  flaps: 0,
+  ...more,
+})

@@ -22,11 +22,7 @@ export function MapSection({ picture }: { picture: Picture }) {
   return (
     <Section
       label={t('overview:map')}
-      small={
-        <span className="block lg:mt-2">
-          <Segmented label={t('overview:mapSwitch')} value={view} options={options} onChange={setView} />
-        </span>
-      }
+      action={<Segmented label={t('overview:mapSwitch')} value={view} options={options} onChange={setView} />}
     >
       <div ref={ref} className="min-h-32">
         {picture.nodes.length === 0 && <Empty title={t('overview:mapNone')} />}

@@ -1,3 +1,3 @@
 export { PastSection } from './PastSection.tsx'
 export { ProblemLine } from './ProblemLine.tsx'
-export { stateWord } from './state-word.ts'
+export { sayChange } from './say-change.ts'

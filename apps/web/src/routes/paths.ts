@@ -11,6 +11,7 @@ const segmentOf = (tab: string | undefined): string | undefined => (tab === 'sum
 /** Every address of the app. `<Link {...paths.guest(cluster, '106')}>` is checked where it is used. */
 export const paths = {
   overview: (cluster: string) => ({ to: '/c/$cluster', params: { cluster } }) as const,
+  clusters: () => ({ to: '/clusters' }) as const,
   ownGuests: (cluster: string) => ({ to: '/c/$cluster/mine', params: { cluster } }) as const,
   guests: (cluster: string) => ({ to: '/c/$cluster/guests', params: { cluster } }) as const,
   guest: (cluster: string, vmid: string, tab?: GuestTab) =>

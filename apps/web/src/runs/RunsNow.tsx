@@ -6,10 +6,8 @@ const RunsAtWork = lazy(() => import('./RunsAtWork.tsx').then((module) => ({ def
 
 /** Runs that are under way, if any: their words and their code come only then. */
 export function RunsNow() {
-  // A clean-up that waits for its day is shown with what it will remove.
-  const runs = useRuns().rows.filter(
-    (run) => run.parent === null && !isOver(run) && !(run.follows && run.pausedFor === 'time'),
-  )
+  // The overview lists those that wait for their time under "Coming up".
+  const runs = useRuns().rows.filter((run) => run.parent === null && !isOver(run) && run.pausedFor !== 'time')
   if (runs.length === 0) return null
   return (
     <Suspense fallback={null}>

@@ -42,6 +42,14 @@ function Switch({ cluster }: { cluster: string }) {
     >
       {(close) => (
         <>
+          {known.length > 1 && (
+            <>
+              <Link {...paths.clusters()} className={popoverItem} onClick={close}>
+                {t('shell:allClusters')}
+              </Link>
+              <hr className="mx-2.5 my-1.5 border-t border-line" />
+            </>
+          )}
           {known.map(({ id, name: word, reachable }) => (
             <Link key={id} {...paths.overview(id)} className={popoverItem} onClick={close}>
               <Quote text={word} max={48} />

@@ -1,5 +1,5 @@
 import { useNow } from '../api/index.ts'
-import { openProblems, useFindings } from '../facts/index.ts'
+import { openProblems, useFindings, useSummary } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import type { PlaceKey } from '../routes/index.ts'
 import { useNeedsMe, useRuns } from '../runs/index.ts'
@@ -8,6 +8,7 @@ import { Badge, Mark } from '../ui/index.ts'
 /** The count beside a place of the navigation, where it has one. */
 export function PlaceCount({ place }: { place: PlaceKey }) {
   if (place === 'findings') return <ProblemCount />
+  if (place === 'updates') return <UpdateCount />
   return place === 'history' || place === 'runs' ? <WaitingRuns /> : null
 }
 
@@ -34,6 +35,17 @@ function ProblemCount() {
     <span className="inline-flex items-center gap-1.25 text-xs font-normal text-ink-3 max-lg:in-[[data-foot-bar]>a]:hidden">
       <Mark name="notice" />
       <Count count={notices.length} text={t('shell:noticeCount', { count: notices.length })} />
+    </span>
+  )
+}
+
+function UpdateCount() {
+  const t = useT()
+  const count = useSummary().summary?.updates.packages ?? 0
+  if (count === 0) return null
+  return (
+    <span className="text-xs font-normal text-ink-3">
+      <Count count={count} text={t('shell:updateCount', { count })} />
     </span>
   )
 }

@@ -1,23 +1,9 @@
 import * as z from 'zod'
 import { shellLine } from '../shell-words.ts'
 import { later } from '../text.ts'
+import { pveServices } from './services.ts'
 import { aptText, corosyncText, interfacesText, snippetText } from './texts.ts'
 
-/** Services that may be queried and restarted; none of them is the parent of a guest's process. */
-export const pveServices = [
-  'pvestatd',
-  'pvedaemon',
-  'pveproxy',
-  'pvescheduler',
-  'pve-ha-lrm',
-  'pve-ha-crm',
-  'corosync',
-  'corosync-qdevice',
-  'pve-cluster',
-  'pve-firewall',
-  'qmeventd',
-  'chrony',
-] as const
 export type PveService = (typeof pveServices)[number]
 
 const Kind = z.enum(['qemu', 'lxc'])

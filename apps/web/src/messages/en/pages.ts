@@ -2,6 +2,7 @@ import { about } from './about.ts'
 import { activity } from './activity.ts'
 import { boards } from './boards.ts'
 import { certificate } from './certificate.ts'
+import { clusters } from './clusters.ts'
 import { console } from './console.ts'
 import { copy } from './copy.ts'
 import { guest } from './guest.ts'
@@ -45,6 +46,7 @@ export const pages = {
   notifications,
   boards,
   certificate,
+  clusters,
   console,
   copy,
   webPage,

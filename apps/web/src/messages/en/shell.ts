@@ -129,4 +129,7 @@ export const shell = {
   'tab-changes': 'Changes',
   'tab-tasks': 'Tasks',
   'tab-versions': 'Versions',
+  allClusters: 'All clusters',
+  updateCount_one: '{{count}} package',
+  updateCount_other: '{{count}} packages',
 } as const

@@ -3,6 +3,7 @@ import { about } from './about.ts'
 import { activity } from './activity.ts'
 import { boards } from './boards.ts'
 import { certificate } from './certificate.ts'
+import { clusters } from './clusters.ts'
 import { console } from './console.ts'
 import { copy } from './copy.ts'
 import { guest } from './guest.ts'
@@ -46,6 +47,7 @@ export const pages = {
   notifications,
   boards,
   certificate,
+  clusters,
   console,
   copy,
   webPage,

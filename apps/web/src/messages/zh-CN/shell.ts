@@ -127,4 +127,6 @@ export const shell = translationOf<typeof english>()({
   'tab-changes': '操作记录',
   'tab-tasks': '任务',
   'tab-versions': '设置版本',
+  allClusters: '全部集群',
+  updateCount_other: '{{count}} 个软件包',
 })

@@ -2,40 +2,49 @@ import type { ReactNode, Ref } from 'react'
 import { cx } from '../../ui/index.ts'
 
 type Props = {
-  /** The badge with the severity, and since when. */
+  /** The badge with the severity. */
   flag: ReactNode
   since?: ReactNode
-  title?: ReactNode
+  title: ReactNode
+  /** One sentence. Phones only show it if it is `essential`. */
   detail?: ReactNode
+  essential?: boolean
   action?: ReactNode
+  menu?: ReactNode
   /** A link led here. */
   marked?: boolean
   ref?: Ref<HTMLElement>
   children?: ReactNode
 }
 
-/** How everything looks that wants a hand: how grave and since when, what it is, and one way on at the right edge. */
-export function FindingFrame({ flag, since, title, detail, action, marked = false, ref, children }: Props) {
+/** The row of a problem: flag and age, thing and fact, consequence, verb and menu. */
+export function FindingFrame(props: Props) {
+  const { flag, since, title, detail, essential = false, action, menu, marked = false, ref, children } = props
   return (
     <article
       ref={ref}
       className={cx(
-        'grid items-start gap-x-6 gap-y-2 border-t border-line py-4 first:border-t-0 sm:grid-cols-[6.75rem_minmax(0,1fr)_auto]',
+        '@container border-t border-line py-2.75',
         marked && 'scroll-my-24 ps-4 shadow-[inset_3px_0_var(--color-accent)]',
       )}
     >
-      <div className="max-sm:flex max-sm:items-baseline max-sm:gap-2">
-        {flag}
-        {since !== undefined && <span className="block text-xs leading-[1.45] text-ink-3 sm:mt-1.5">{since}</span>}
+      <div className="grid grid-cols-[minmax(0,1fr)_auto] items-center gap-x-3 gap-y-1 @min-[36rem]:grid-cols-[7.5rem_minmax(0,1fr)_auto] @min-[36rem]:gap-x-4">
+        <div className="flex flex-wrap items-center gap-x-2 text-xs text-ink-3">
+          {flag}
+          {since}
+        </div>
+        <div className="col-start-1 min-w-0 @min-[36rem]:col-start-2">
+          <h3 className="leading-[1.32] font-medium text-pretty wrap-anywhere @min-[36rem]:text-lg">{title}</h3>
+          {detail !== undefined && (
+            <div className={cx('text-sm text-pretty text-ink-2', !essential && 'max-sm:hidden')}>{detail}</div>
+          )}
+        </div>
+        <div className="col-start-2 row-span-2 row-start-1 flex items-center gap-x-1 @min-[36rem]:col-start-3 @min-[36rem]:row-span-1 @min-[36rem]:gap-x-2">
+          {action !== undefined && <span className="grid min-w-27">{action}</span>}
+          {menu ?? <span className="w-control max-sm:hidden" />}
+        </div>
       </div>
-      <div className="min-w-0">
-        {title !== undefined && <h3 className="text-lg leading-[1.4] font-medium text-pretty">{title}</h3>}
-        {detail !== undefined && (
-          <div className="mt-1 max-w-[74ch] text-sm text-pretty text-ink-2 zh:max-w-[46em]">{detail}</div>
-        )}
-        {children}
-      </div>
-      {action !== undefined && <div className="max-sm:*:w-full">{action}</div>}
+      <div className="@min-[36rem]:ps-34">{children}</div>
     </article>
   )
 }

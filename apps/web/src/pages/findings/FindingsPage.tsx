@@ -9,6 +9,7 @@ import {
   shownState,
   useClusterId,
   useFindings,
+  worstCauseFirst,
 } from '../../facts/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { ButtonLink, Button, Empty, FilterBar, PageHead, PickBox, RuleTexts, SearchBox } from '../../ui/index.ts'
@@ -35,7 +36,7 @@ function Findings() {
   const { search, settled, change } = useAddress()
   const now = useMinute()
   const roots = useMemo(() => arrange(facts.rows, settled, { t, now }), [facts.rows, settled, t, now])
-  const problems = useMemo(() => problemsOf(roots, now), [roots, now])
+  const problems = useMemo(() => worstCauseFirst(problemsOf(roots, now), facts.rows), [roots, now, facts.rows])
   const { grave, notices } = useMemo(() => openProblems(facts.rows, now), [facts.rows, now])
   const pending = facts.rows.filter(({ state }) => state === 'pending').length
   const areas = [...new Set(facts.rows.map((row) => row.area))].toSorted((a, b) => (a < b ? -1 : 1))
@@ -102,7 +103,7 @@ function Findings() {
                 }
               />
             )}
-            <div>
+            <div className="mb-5">
               {problems.map((problem) => (
                 <ProblemItem key={problem.id} problem={problem} all={facts.rows} marked={search.id} />
               ))}

@@ -17,7 +17,7 @@ export function OwnProblems({ rows }: { rows: readonly FindingRow[] }) {
     now,
   )
   return (
-    <Section label={t('findings:title')}>
+    <Section label={t('findings:title')} bare>
       <ProblemList problems={problems} all={all} />
     </Section>
   )

@@ -1,10 +1,18 @@
 import type { FindingRow } from '@steward/contracts'
-import { useState } from 'react'
-import { flagOf, type Problem, sayProblem } from '../../facts/index.ts'
+import { lazy, Suspense, useState } from 'react'
+import { flagOf, type Problem, sayProblem, sayRule } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Clauses, Badge } from '../../ui/index.ts'
+import { Badge, Button, Clauses, HelpTexts, Loading } from '../../ui/index.ts'
 import { FindingFrame } from './FindingFrame.tsx'
-import { FindingItem, SubjectLink, When } from './FindingItem.tsx'
+import { NetworkApplied } from './NetworkApplied.tsx'
+import { ProblemAge } from './ProblemAge.tsx'
+import { ProblemMenu } from './ProblemMenu.tsx'
+import { ProblemVerb } from './ProblemVerb.tsx'
+import { useNamedProblem } from './use-named.ts'
+import { goneNodeOf } from './use-network-change.ts'
+
+const loadDetails = () => import('./FindingDetails.tsx')
+const FindingDetails = lazy(async () => ({ default: (await loadDetails()).FindingDetails }))
 
 type Props = {
   problem: Problem
@@ -13,50 +21,56 @@ type Props = {
   marked?: string | undefined
 }
 
-/** One entry a fact. Where it holds for several guests or nodes they are listed, and opened each is a finding of its own. */
-export function ProblemItem({ problem, all, marked }: Props) {
-  const [only] = problem.rows
-  if (problem.rows.length === 1 && only) return <FindingItem row={only} all={all} marked={leadsTo(only, all, marked)} />
-  return <Several problem={problem} all={all} marked={marked} />
-}
-
 /** A link to a consequence opens its cause, which lists it. */
 const leadsTo = (row: FindingRow, all: readonly FindingRow[], marked: string | undefined): boolean =>
   marked !== undefined && (row.id === marked || all.some(({ id, under }) => id === marked && under === row.id))
 
-const namedAtMost = 12
+const intoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'center' })
 
-function Several({ problem, all, marked }: Props) {
+/** One row. Its title opens the details, or for several guests or nodes a row for each. */
+export function ProblemItem({ problem, all, marked }: Props) {
   const t = useT()
-  const { rows, severity, state } = problem
-  const [open, setOpen] = useState(rows.some((row) => leadsTo(row, all, marked)))
+  const named = useNamedProblem(problem)
+  const { rows, rule, severity, state } = problem
+  const isMarked = rows.some((row) => leadsTo(row, all, marked))
+  const [open, setOpen] = useState(isMarked)
   const [first] = rows
+  if (!first) return null
+  const isSingle = rows.length === 1
+  const goneNode = isSingle ? goneNodeOf(first) : null
+  const opener = { 'aria-expanded': open, onClick: () => setOpen(!open), onPointerEnter: () => void loadDetails() }
+  const otherwise = isSingle
+    ? t(state === 'resolved' ? 'findings:show' : 'findings:next')
+    : t('findings:showAll', { count: rows.length })
   return (
     <>
       <FindingFrame
+        {...(isMarked && isSingle && { marked: true, ref: intoView })}
         flag={<Badge kind={state === 'resolved' ? 'ok' : flagOf[severity]}>{t(`findings:severity-${severity}`)}</Badge>}
-        since={first && <When row={first} />}
-        title={<Clauses text={sayProblem(t, problem)} />}
-        detail={
-          !open && (
-            <span className="flex flex-wrap gap-x-4 gap-y-1">
-              {rows.slice(0, namedAtMost).map((row) => (
-                <SubjectLink key={row.id} row={row} />
-              ))}
-              {rows.length > namedAtMost && <span>{t('findings:andMore', { count: rows.length - namedAtMost })}</span>}
-            </span>
-          )
+        since={<ProblemAge row={first} />}
+        title={
+          <button type="button" className="tap link-quiet cursor-pointer text-start" {...opener}>
+            <Clauses text={sayProblem(t, named)} />
+          </button>
         }
-        action={
-          <Button onClick={() => setOpen(!open)} aria-expanded={open}>
-            {t(open ? 'findings:close' : 'findings:show')}
-          </Button>
-        }
-      />
-      {open && (
-        <div className="border-s border-line ps-6">
+        detail={sayRule(t, rule, 'cost', first.params)}
+        essential={open}
+        action={<ProblemVerb problem={problem} look="plain" otherwise={<Button {...opener}>{otherwise}</Button>} />}
+        menu={state === 'resolved' ? undefined : <ProblemMenu problem={named} />}
+      >
+        {goneNode !== null && <NetworkApplied node={goneNode} />}
+        {open && isSingle && (
+          <HelpTexts rows={4}>
+            <Suspense fallback={<Loading rows={4} />}>
+              <FindingDetails row={first} all={all} />
+            </Suspense>
+          </HelpTexts>
+        )}
+      </FindingFrame>
+      {open && !isSingle && (
+        <div className="border-s border-line ps-6 max-sm:ps-3">
           {rows.map((row) => (
-            <FindingItem key={row.id} row={row} all={all} marked={leadsTo(row, all, marked)} />
+            <ProblemItem key={row.id} problem={{ ...problem, id: row.id, rows: [row] }} all={all} marked={marked} />
           ))}
         </div>
       )}

@@ -5,6 +5,9 @@ import { Loading, RuleTexts } from '../../ui/index.ts'
 
 const ProblemItem = lazy(() => import('./ProblemItem.tsx').then((module) => ({ default: module.ProblemItem })))
 
+export const ProblemVerb = lazy(async () => ({ default: (await import('./ProblemVerb.tsx')).ProblemVerb }))
+export const ProblemMenu = lazy(async () => ({ default: (await import('./ProblemMenu.tsx')).ProblemMenu }))
+
 /** Problems on other pages than their own: their code and the words of the rules come with the first of them. */
 export function ProblemList({ problems, all }: { problems: readonly Problem[]; all: readonly FindingRow[] }) {
   return (

@@ -3,10 +3,10 @@ import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
 import { useClusterId, useStorages } from '../../facts/index.ts'
 import { formatMoment } from '../../format/index.ts'
-import { type T, useSpeech } from '../../messages/index.ts'
-import { stateWord } from '../../past/index.ts'
+import { useSpeech } from '../../messages/index.ts'
+import { sayChange } from '../../past/index.ts'
 import { paths } from '../../routes/index.ts'
-import { inSentence, Quote } from '../../ui/index.ts'
+import { Quote } from '../../ui/index.ts'
 
 export function ChangeList({ changes }: { changes: readonly PastChange[] }) {
   const { t, locale } = useSpeech()
@@ -26,24 +26,6 @@ export function ChangeList({ changes }: { changes: readonly PastChange[] }) {
       ))}
     </ul>
   )
-}
-
-function sayChange({ what, from, to, times }: PastChange, t: T): string {
-  const words = (state: string | null) => stateWord(state ?? 'unknown', t)
-  switch (what) {
-    case 'new':
-      return t('history:what-new')
-    case 'gone':
-      return t('history:what-gone')
-    case 'moved':
-      return t('history:what-moved', { from: inSentence(from ?? '?'), to: inSentence(to ?? '?') })
-    case 'state':
-      return t('history:what-state', { from: words(from), to: words(to) })
-    case 'restarted':
-      return t('history:what-restarted', { count: times })
-    case 'away':
-      return t('history:what-away', { from: words(from), to: words(to), count: times })
-  }
 }
 
 function Named({ change: { kind, id, name } }: { change: PastChange }) {

@@ -22,11 +22,11 @@ export function ConnectionProblem({ connection }: { connection: ConnectionState 
   const mend =
     connection.state === 'certificate-changed' ? 'repin' : connection.state === 'token-refused' ? 'reading' : null
   return (
-    <Section label={t('overview:connection')} heavy>
+    <Section label={t('overview:connection')} bare>
       <FindingFrame
         flag={<Badge kind="critical">{t('overview:flag-critical')}</Badge>}
         since={<Since since={connection.since} />}
-        detail={why(t, connection)}
+        title={why(t, connection)}
         {...(mend && {
           action: <ButtonLink {...paths.mendCluster(cluster, mend)}>{t(`overview:to-mend-${mend}`)}</ButtonLink>,
         })}

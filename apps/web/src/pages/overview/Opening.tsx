@@ -1,102 +1,113 @@
-import type { ReactNode } from 'react'
+import { lazy, Suspense } from 'react'
 import { useNow } from '../../api/index.ts'
-import { countGuests, type Picture, runningOf, sayProblem, sayRule, StaleNote, VotesFigure } from '../../facts/index.ts'
-import { formatAge, formatClock } from '../../format/index.ts'
+import {
+  countGuests,
+  flagOf,
+  type Picture,
+  type Problem,
+  runningOf,
+  sayProblem,
+  sayRule,
+  StaleNote,
+  useClusterId,
+} from '../../facts/index.ts'
+import { formatClock, formatCount, formatMoment } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
-import { Clauses, inSentence, PageHead, RuleTexts } from '../../ui/index.ts'
+import { paths } from '../../routes/index.ts'
+import { Badge, ButtonLink, Clauses, PageHead, RuleTexts } from '../../ui/index.ts'
+import { ProblemMenu, ProblemVerb, useNamedProblem } from '../findings/index.ts'
 import { filled, type Headline } from './headline.ts'
-import { leadOf, sayReading } from './lead.ts'
+import { leadOf, sayHeadline, sayReading } from './lead.ts'
+
+const CreateMenu = lazy(async () => ({ default: (await import('../../actions/index.ts')).CreateMenu }))
 
 type Props = { headline: Headline; readAt: number | null; isStale: boolean; picture: Picture }
 
-/** The sentence on how things are, and what it is based on. */
+/** The headline: the worst problem with its fix, or else how things are. */
 export function Opening(props: Props) {
-  return props.headline.key === 'one' ? (
+  const { problem } = props.headline
+  return problem ? (
     <RuleTexts rows={2}>
-      <OneProblem {...props} />
+      <WorstProblem {...props} problem={problem} />
     </RuleTexts>
   ) : (
     <General {...props} />
   )
 }
 
-/** A single problem is the headline itself. */
-function OneProblem(props: Props) {
+function WorstProblem({ problem, picture, readAt, isStale }: Props & { problem: Problem }) {
   const { t, locale } = useSpeech()
-  const { problem, params } = props.headline
-  const [row] = problem?.rows ?? []
-  if (!problem || !row) return null
-  const more = params.count ?? 0
-  const reading = sayReading(t, props.picture.cluster, locale)
+  const cluster = useClusterId()
+  const now = useNow()
+  const named = useNamedProblem(problem)
+  const [row] = named.rows
+  if (!row) return null
+  const title = sayProblem(t, named)
+  const reading = sayReading(t, picture.cluster, locale)
+  const details = paths.finding(cluster, problem.id)
   return (
-    <Head
-      {...props}
-      title={sayProblem(t, problem)}
-      lead={[
-        ...(problem.rows.length === 1 ? [sayRule(t, problem.rule, 'detail', row.params)] : []),
-        ...(problem.state === 'pending' ? [t('findings:state-pending')] : []),
-        ...(more > 0 ? [t('overview:moreProblems', { count: more })] : []),
-        ...(reading === null ? [] : [reading]),
-      ].join(' · ')}
-    />
+    <>
+      <p className="mb-1.5 flex flex-wrap items-center gap-x-2 text-xs text-ink-3">
+        <Badge kind={flagOf[problem.severity]}>{t(`findings:severity-${problem.severity}`)}</Badge>
+        {[
+          t('overview:since', { time: formatMoment(row.since, locale, now) }),
+          ...(problem.state === 'pending' ? [t('findings:state-pending')] : []),
+          ...(reading === null ? [] : [reading]),
+        ].join(' · ')}
+        {isStale && readAt !== null && <StaleNote readAt={readAt} />}
+      </p>
+      <PageHead
+        title={title}
+        size="headline"
+        lead={sayRule(t, problem.rule, 'cost', row.params)}
+        aside={
+          <div className="flex min-h-control items-center gap-2 max-sm:*:not-last:flex-1">
+            <Suspense>
+              <ProblemVerb problem={problem} look="primary" otherwise={null} />
+              <ButtonLink {...details}>{t('findings:show')}</ButtonLink>
+              <ProblemMenu problem={named} />
+            </Suspense>
+          </div>
+        }
+      >
+        <Clauses text={title} />
+      </PageHead>
+    </>
   )
 }
 
-function General(props: Props) {
+function General({ headline, readAt, isStale, picture }: Props) {
   const { t, locale } = useSpeech()
-  const { headline, readAt, picture } = props
-  const { key } = headline
   const counts = countGuests(picture.guests)
+  const running = runningOf(counts)
   const params = filled({
-    ...headline.params,
-    endpoint: inSentence(headline.params.endpoint ?? ''),
-    cluster: inSentence(headline.params.cluster ?? ''),
     time: readAt === null ? '?' : formatClock(readAt, true),
     online: picture.nodes.filter(({ state }) => state === 'online').length,
     nodes: picture.nodes.filter(({ ghost }) => !ghost).length,
-    running: runningOf(counts) ?? '?',
+    running: running === null ? '?' : formatCount(running),
+    // Chooses the plural of guests.
+    count: running ?? 0,
   })
-  return (
-    <Head
-      {...props}
-      title={t(`overview:head-${key === 'one' ? 'mixed' : key}`, params)}
-      lead={leadOf(t, key, params, { unknown: counts.unknown, reading: sayReading(t, picture.cluster, locale) })}
-    />
-  )
-}
-
-function Head({ headline, readAt, isStale, picture, title, lead }: Props & { title: string; lead: ReactNode }) {
-  const { quorum } = picture.cluster
-  const showVotes = headline.worst === 'critical' && quorum.votes.length > 0 && quorum.votes.length <= 8
+  const title = sayHeadline(t, headline, readAt)
+  const reading = sayReading(t, picture.cluster, locale)
   return (
     <PageHead
       title={title}
       size={headline.worst === 'fine' ? 'display' : 'headline'}
-      lead={lead}
+      lead={leadOf(t, headline.key, params, { unknown: counts.unknown, reading })}
       aside={
-        <>
-          {showVotes && (
-            <div className="mb-3 max-md:hidden">
-              <VotesFigure quorum={quorum} />
-            </div>
-          )}
-          {readAt !== null && (isStale ? <StaleNote readAt={readAt} /> : <BasedOn readAt={readAt} />)}
-        </>
+        isStale && readAt !== null ? (
+          <StaleNote readAt={readAt} />
+        ) : (
+          <div className="min-h-control max-sm:hidden">
+            <Suspense>
+              <CreateMenu />
+            </Suspense>
+          </div>
+        )
       }
     >
       <Clauses text={title} />
     </PageHead>
-  )
-}
-
-function BasedOn({ readAt }: { readAt: number }) {
-  const { t, locale } = useSpeech()
-  const now = useNow()
-  return (
-    <p>
-      {t('overview:basedOn', { time: formatClock(readAt, true) })}
-      <br />
-      <time className="whitespace-nowrap">{t('overview:basedOnAge', { age: formatAge(now - readAt, locale) })}</time>
-    </p>
   )
 }

@@ -1,7 +1,9 @@
+import { Link } from '@tanstack/react-router'
 import { lazy, Suspense, useMemo } from 'react'
-import { useNow } from '../../api/index.ts'
+import { useAsTimeGoes } from '../../api/index.ts'
 import {
   ErrorNotice,
+  openProblems,
   type Picture,
   useCluster,
   useFindings,
@@ -10,21 +12,24 @@ import {
   useStorages,
   useTasks,
 } from '../../facts/index.ts'
-import { MapSection } from '../../map/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Level, Loading, PageHead } from '../../ui/index.ts'
+import { paths } from '../../routes/index.ts'
+import { RunsNow } from '../../runs/index.ts'
+import { cx, Level, Loading, PageHead } from '../../ui/index.ts'
+import { Answers } from './Answers.tsx'
+import { Column, threeColumns } from './Column.tsx'
 import { ConnectionProblem } from './ConnectionProblem.tsx'
 import { headlineOf } from './headline.ts'
-import { NodesTable } from './NodesTable.tsx'
+import { needsMap } from './node-layout.ts'
+import { NodeColumns } from './NodeColumns.tsx'
+import { Notices } from './Notices.tsx'
 import { Opening } from './Opening.tsx'
 import { NotChecked, ProblemsNow } from './ProblemsNow.tsx'
-import { FirstFigures } from './FirstFigures.tsx'
-import { RunsNow } from '../../runs/index.ts'
-import { StoragesTable } from './StoragesTable.tsx'
-import { TaskLists } from './TaskLists.tsx'
 
-/** Below what is now, and not needed for it. */
-const SinceYesterday = lazy(() => import('../history/index.ts').then((module) => ({ default: module.SinceYesterday })))
+const Cause = lazy(async () => ({ default: (await import('./Cause.tsx')).Cause }))
+const MapSection = lazy(async () => ({ default: (await import('../../map/index.ts')).MapSection }))
+const SinceYesterday = lazy(async () => ({ default: (await import('./Lately.tsx')).SinceYesterday }))
+const ComingUp = lazy(async () => ({ default: (await import('./Lately.tsx')).ComingUp }))
 
 export function OverviewPage() {
   const t = useT()
@@ -45,7 +50,7 @@ function Known({ picture, readAt, isStale }: { picture: Picture; readAt: number 
   const t = useT()
   const findings = useFindings()
   // A snooze ends on the minute.
-  const minute = Math.floor(useNow() / 60) * 60
+  const minute = useAsTimeGoes((now) => Math.floor(now / 60) * 60)
   const { cluster } = picture
   const found = findings.isLoading || findings.error ? null : findings.rows
   const headline = useMemo(
@@ -53,7 +58,11 @@ function Known({ picture, readAt, isStale }: { picture: Picture; readAt: number 
     [cluster, found, minute, isStale],
   )
   const isOld = isStale || cluster.connection.state !== 'connected'
-  const { worst } = headline
+  const { worst, problem } = headline
+  const { grave, notices } = useMemo(() => openProblems(found ?? [], minute), [found, minute])
+  const others = grave.filter(({ id }) => id !== problem?.id)
+  const { unchecked } = cluster.judgement
+  const brief = problem !== null || others.length + unchecked.length > 0
   return (
     <>
       <Opening headline={headline} readAt={readAt} isStale={isStale} picture={picture} />
@@ -61,16 +70,51 @@ function Known({ picture, readAt, isStale }: { picture: Picture; readAt: number 
       <RunsNow />
       <ConnectionProblem connection={cluster.connection} />
       <div className={isOld ? 'text-ink-3' : undefined}>
-        <ProblemsNow now={minute} />
-        <NotChecked unchecked={cluster.judgement.unchecked} />
-        <FirstFigures picture={picture} />
-        <MapSection picture={picture} />
-        <NodesTable nodes={picture.nodes} guests={picture.guests} />
-        <StoragesTable storages={picture.storages} />
-        <TaskLists tasks={picture.tasks} guests={picture.guests} cluster={cluster} />
-        <Suspense>
-          <SinceYesterday />
-        </Suspense>
+        {problem && (
+          <div className="min-h-20 py-2 md:min-h-44">
+            <Suspense>
+              <Cause problem={problem} picture={picture} />
+            </Suspense>
+          </div>
+        )}
+        <ProblemsNow problems={others} followsOne={problem !== null} />
+        <NotChecked unchecked={unchecked} />
+        {/* Old answers would look like present ones. */}
+        {!isOld && (
+          <Answers
+            picture={picture}
+            now={minute}
+            brief={brief}
+            hidesQuorum={problem?.rule === 'quorum-lost' || problem?.rule === 'quorum-split'}
+          />
+        )}
+        {needsMap(picture.nodes, picture.guests) ? (
+          <Suspense fallback={<div className="min-h-96" />}>
+            <MapSection picture={picture} />
+          </Suspense>
+        ) : (
+          <NodeColumns picture={picture} brief={brief} />
+        )}
+        <div className={cx(threeColumns, 'border-t border-line-2 pt-3 md:min-h-41')}>
+          <Notices notices={notices} />
+          <Column
+            label={t('overview:sinceYesterday')}
+            action={
+              <Link {...paths.history(cluster.id)} className="tap link-action">
+                {t('shell:history')}
+              </Link>
+            }
+          >
+            <Suspense>
+              <SinceYesterday picture={picture} now={minute} />
+            </Suspense>
+          </Column>
+          <Column label={t('overview:comingUp')}>
+            <Suspense>
+              <ComingUp now={minute} />
+            </Suspense>
+          </Column>
+        </div>
       </div>
     </>
   )

@@ -1,40 +1,34 @@
 import type { JudgementFacts } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { openProblems, type Problem, sayPart, useClusterId, useFindings } from '../../facts/index.ts'
+import { type Problem, sayPart, useClusterId, useFindings } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { Badge, ButtonLink, cx, Dotted, Quote, Section } from '../../ui/index.ts'
+import { Badge, ButtonLink, Dotted, Quote } from '../../ui/index.ts'
 import { FindingFrame, ProblemList } from '../findings/index.ts'
+import { Column } from './Column.tsx'
 
-const shownFirst = 8
+const shownAtMost = 5
 
-/** The open problems, as on their own page. Hidden while there are none. */
-export function ProblemsNow({ now }: { now: number }) {
+/** The problems that are not the headline. Hidden while there are none. */
+export function ProblemsNow({ problems, followsOne }: { problems: readonly Problem[]; followsOne: boolean }) {
   const t = useT()
   const cluster = useClusterId()
   const { rows } = useFindings()
-  const { grave, notices } = openProblems(rows, now)
-  if (grave.length + notices.length === 0) return null
-  const shown = grave.slice(0, shownFirst)
-  const more = grave.length - shown.length
+  if (problems.length === 0) return null
   return (
-    <Section label={t(grave.length > 0 ? 'overview:hand' : 'overview:notices')} heavy={grave.length > 0}>
-      {shown.length > 0 && <ProblemList problems={shown} all={rows} />}
-      <p className={cx('text-sm', shown.length > 0 && 'border-t border-line pt-4')}>
-        <Link className="link" {...paths.findings(cluster)}>
-          {sayRest(t, more, notices)}
+    <Column
+      label={followsOne ? t('overview:moreProblems', { count: problems.length }) : t('overview:hand')}
+      action={
+        <Link {...paths.findings(cluster)} className="tap link-action">
+          {t('overview:allProblems')}
         </Link>
-      </p>
-    </Section>
+      }
+    >
+      <div className="text-base">
+        <ProblemList problems={problems.slice(0, shownAtMost)} all={rows} />
+      </div>
+    </Column>
   )
-}
-
-function sayRest(t: ReturnType<typeof useT>, more: number, notices: readonly Problem[]): string {
-  const said = [
-    ...(more > 0 ? [t('overview:moreProblems', { count: more })] : []),
-    ...(notices.length > 0 ? [t('overview:noticesCount', { count: notices.length })] : []),
-  ]
-  return said.length > 0 ? said.join(t('comma')) : t('overview:allProblems')
 }
 
 /** Data that the rules could not check: neither fine nor a problem. */
@@ -43,11 +37,12 @@ export function NotChecked({ unchecked }: { unchecked: JudgementFacts['unchecked
   const cluster = useClusterId()
   if (unchecked.length === 0) return null
   return (
-    <Section label={t('overview:notChecked')}>
+    <Column label={t('overview:notChecked')}>
       {unchecked.map(({ part, reason, message, rules }) => (
         <FindingFrame
           key={part}
           flag={<Badge kind="unknown">{t('overview:flag-unknown')}</Badge>}
+          essential
           title={sayPart(t, part)}
           detail={
             <Dotted>
@@ -65,6 +60,6 @@ export function NotChecked({ unchecked }: { unchecked: JudgementFacts['unchecked
           }
         />
       ))}
-    </Section>
+    </Column>
   )
 }

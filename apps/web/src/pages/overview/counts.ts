@@ -1,4 +1,4 @@
-import type { NodeRow, TaskRow } from '@steward/contracts'
+import type { NodeRow } from '@steward/contracts'
 
 export type MemoryRoom = {
   used: number
@@ -27,11 +27,4 @@ export function memoryRoom(nodes: readonly NodeRow[]): MemoryRoom {
     withoutLargest: left > 0 ? used / left : null,
     unknown: members.length - known.length,
   }
-}
-
-const lately = 24 * 3600
-
-export function countTasks(tasks: readonly TaskRow[], now: number) {
-  const failed = tasks.filter((task) => task.state === 'failed' && (task.endedAt ?? task.startedAt) > now - lately)
-  return { running: tasks.filter((task) => task.state === 'running' && !task.unconfirmed), failed }
 }

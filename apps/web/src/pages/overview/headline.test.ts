@@ -1,31 +1,9 @@
 import type { ClusterFacts, FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { headlineOf } from './headline.ts'
-import { testPicture } from '../../facts/test-world.ts'
+import { testFinding as row, testPicture } from '../../facts/test-world.ts'
 
 const facts = (more: Partial<ClusterFacts> = {}) => testPicture({ cluster: more }).cluster
-const row = (rule: string, more: Partial<FindingRow> = {}): FindingRow => ({
-  id: `${rule}:node/alder`,
-  rule,
-  area: 'node',
-  severity: 'warning',
-  subject: { kind: 'node', id: 'alder' },
-  params: {},
-  evidence: [],
-  fix: '',
-  state: 'open',
-  under: null,
-  firstSeenAt: 1,
-  since: 1,
-  confirmedAt: 1,
-  severityChangedAt: null,
-  resolvedAt: null,
-  unseenSince: null,
-  snooze: null,
-  onPurpose: null,
-  flaps: 0,
-  ...more,
-})
 
 const headline = (cluster: ClusterFacts, findings: FindingRow[] | null, now: number, isStale = false) =>
   headlineOf(cluster, { findings, now, isStale })
@@ -63,7 +41,7 @@ test('a problem that waits to be confirmed is named at once, without an alarm', 
   expect(headline(facts(), [row('cpu-kvm64', { state: 'pending', severity: 'notice' })], 10).key).toBe('well')
 })
 
-test('a single problem is the headline, and so is the only critical one', () => {
+test('the worst problem is the headline, never a count', () => {
   expect(headline(facts(), [row('node-offline')], 10)).toMatchObject({ key: 'one', worst: 'warn' })
   const both = [row('votes-fragile'), row('quorum-lost', { severity: 'critical' })]
   expect(headline(facts(), both, 10)).toMatchObject({
@@ -72,7 +50,7 @@ test('a single problem is the headline, and so is the only critical one', () => 
     params: { count: 1 },
     problem: { rule: 'quorum-lost' },
   })
-  expect(headline(facts(), [row('a'), row('b')], 10)).toMatchObject({ key: 'mixed', params: { count: 2 } })
+  expect(headline(facts(), [row('a'), row('b')], 10)).toMatchObject({ problem: { rule: 'a' }, params: { count: 1 } })
 })
 
 test('ignored and snoozed findings do not count as problems', () => {
@@ -88,7 +66,7 @@ test('checks that could not run are unknown, and notices do not count as errors'
     key: 'partly',
     worst: 'unknown',
   })
-  expect(headline(facts(), [row('a', { severity: 'notice' })], 10)).toMatchObject({ key: 'notes', worst: 'fine' })
+  expect(headline(facts(), [row('a', { severity: 'notice' })], 10)).toMatchObject({ key: 'well', worst: 'fine' })
 })
 
 test('while the cluster cannot be reached old findings are not the news', () => {
@@ -108,5 +86,13 @@ test('an offline node is the headline among warnings, but not among critical pro
     problem: { rule: 'node-offline' },
   })
   const critical = ['a', 'b'].map((rule) => row(rule, { severity: 'critical' }))
-  expect(headline(facts(), [...critical, row('node-offline')], 10)).toMatchObject({ key: 'mixed', worst: 'critical' })
+  expect(headline(facts(), [...critical, row('node-offline')], 10)).toMatchObject({
+    problem: { rule: 'a' },
+    worst: 'critical',
+  })
+})
+
+test('among equally grave problems, the one that causes others is the headline', () => {
+  const cause = row('b')
+  expect(headline(facts(), [row('a'), cause, row('c', { under: cause.id })], 10).problem?.rule).toBe('b')
 })

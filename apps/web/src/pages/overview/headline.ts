@@ -33,12 +33,10 @@ export type Headline = {
     | 'joined'
     | 'stale'
     | 'one'
-    | 'mixed'
     | 'connecting'
     | 'checking'
     | 'so-far'
     | 'partly'
-    | 'notes'
     | 'well'
   worst: 'fine' | 'warn' | 'critical' | 'unknown'
   params: Params
@@ -71,23 +69,18 @@ export function headlineOf(cluster: ClusterFacts, { findings, now, isStale }: Kn
   if (connection.state === 'waiting-for-sign-in') return say('waiting', 'unknown')
   if (connection.state === 'joined') return say('joined', 'unknown', { cluster: connection.name })
   if (findings === null) return say('checking', 'unknown')
-  const { grave, notices, pending } = openProblems(findings, now)
-  const [first, second] = grave
-  if (first) {
-    const worst = first.severity === 'critical' ? 'critical' : 'warn'
-    // One that is graver than all others is the news; the others are counted below it.
-    const leads = second === undefined || (worst === 'critical' && second.severity !== 'critical')
-    // An offline node without guests is only a warning, but must not be lost among warnings that have stood for weeks.
-    const problem = leads ? first : worst === 'warn' && grave.find(({ rule }) => rule === 'node-offline')
-    return problem
-      ? { ...say('one', worst, { count: grave.length - 1 }), problem }
-      : say('mixed', worst, { count: grave.length })
-  }
+  const { grave, pending } = openProblems(findings, now)
+  const [first] = grave
+  if (first)
+    return {
+      ...say('one', first.severity === 'critical' ? 'critical' : 'warn', { count: grave.length - 1 }),
+      problem: first,
+    }
   if (connection.state === 'connecting') return say('connecting', 'unknown')
   const [unconfirmed, ...others] = pending.filter(({ rule }) => !peaks.has(rule))
   if (unconfirmed) return { ...say('one', 'unknown', { count: others.length }), problem: unconfirmed }
   if (!judgement.complete) return say('so-far', 'unknown')
   if (judgement.unchecked.length > 0) return say('partly', 'unknown', { count: judgement.unchecked.length })
   if (isStale) return say('stale', 'unknown')
-  return notices.length > 0 ? say('notes', 'fine', { count: notices.length }) : say('well', 'fine')
+  return say('well', 'fine')
 }

@@ -9,11 +9,13 @@ test('names guests of unknown state beside those that run, and checks only while
   await loadPageTexts('en')
   const params = filled({ online: 3, nodes: 3, running: 2 })
   const lead = (unknown: number, reading: string | null = null) => leadOf(t, 'well', params, { unknown, reading })
-  expect(lead(0)).toBe('3 of 3 nodes online, 2 guests running')
-  expect(lead(3)).toBe('3 of 3 nodes online, 2 guests running · 3 unknown')
+  expect(lead(0)).toBe('3 nodes online, 2 guests running')
+  expect(lead(3)).toBe('3 nodes online, 2 guests running · 3 unknown')
   expect(lead(0, 'still reading data')).toContain('· still reading data')
+  const partly = filled({ online: 2, nodes: 3, running: '4,378', count: 4378 })
+  expect(leadOf(t, 'well', partly, { unknown: 0, reading: null })).toBe('2 of 3 nodes online, 4,378 guests running')
   const alone = filled({ online: 1, nodes: 1, running: 1 })
-  expect(leadOf(t, 'well', alone, { unknown: 0, reading: null })).toBe('1 of 1 node online, 1 guest running')
+  expect(leadOf(t, 'well', alone, { unknown: 0, reading: null })).toBe('1 node online, 1 guest running')
 })
 
 test('says what is still read for the first time, and about how long it takes', async () => {

@@ -1,11 +1,26 @@
 import type { ClusterFacts } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
 import { sayPart } from '../../facts/index.ts'
-import { formatDuration } from '../../format/index.ts'
+import { formatClock, formatDuration } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
-import type { filled, Headline } from './headline.ts'
+import { inSentence } from '../../ui/index.ts'
+import { filled, type Headline } from './headline.ts'
 
 const isOld: ReadonlySet<Headline['key']> = new Set(['away', 'certificate', 'token', 'waiting', 'joined', 'stale'])
+
+/** Every headline but that of a problem, whose words come with the rules. */
+export function sayHeadline(t: T, { key, params }: Headline, readAt: number | null): string {
+  if (key === 'one') return ''
+  return t(
+    `overview:head-${key}`,
+    filled({
+      ...params,
+      endpoint: inSentence(params.endpoint ?? ''),
+      cluster: inSentence(params.cluster ?? ''),
+      time: readAt === null ? '?' : formatClock(readAt, true),
+    }),
+  )
+}
 
 /** The data that are still read for the first time, and about how long that takes; null when everything was read. */
 export function sayReading(t: T, { judgement, firstLook }: ClusterFacts, locale: Locale): string | null {
@@ -27,7 +42,10 @@ export function leadOf(
 ): string {
   if (isOld.has(key)) return t('overview:leadOld', params)
   return [
-    [t('overview:leadNodes', params), t('overview:leadGuests', params)].join(t('comma')),
+    [
+      t(params.online === params.nodes ? 'overview:leadAllNodes' : 'overview:leadNodes', params),
+      t('overview:leadGuests', params),
+    ].join(t('comma')),
     // More may be running than is known.
     ...(unknown > 0 && params.running !== '?' ? [t('overview:n-unknown', { count: unknown })] : []),
     ...(reading === null ? [] : [reading]),

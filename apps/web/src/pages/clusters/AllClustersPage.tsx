@@ -1,0 +1,110 @@
+import type { ClusterLine } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
+import { Link, Navigate } from '@tanstack/react-router'
+import { useMemo } from 'react'
+import { q, toApiError, useAsTimeGoes, useSession } from '../../api/index.ts'
+import { FactsFrame, sayProblem } from '../../facts/index.ts'
+import { formatAge } from '../../format/index.ts'
+import { localeOf, type T, useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { ButtonLink, type Column, DataTable, PageHead, Quote, RuleTexts, State } from '../../ui/index.ts'
+import { type AnswerWords, sayBackups, sayHeadline, sayUpdates } from '../overview/index.ts'
+import { type JudgedLine, judgeLines } from './lines.ts'
+
+/** One row for each cluster, worst first. */
+export function AllClustersPage() {
+  const t = useT()
+  const known = useSession()?.clusters ?? []
+  const now = useAsTimeGoes((time) => Math.floor(time / 10) * 10)
+  const query = useQuery({ ...q('listClusterLines'), refetchInterval: 10_000 })
+  const lines = useMemo(() => judgeLines(query.data ?? [], now), [query.data, now])
+  const columns = useMemo(() => toColumns(t, now), [t, now])
+  if (known.length < 2) return <Navigate to="/" replace />
+  const error = query.error && toApiError(query.error)
+  return (
+    <>
+      <PageHead title={t('shell:allClusters')} />
+      <FactsFrame facts={{ isLoading: query.isPending, error, again: () => void query.refetch() }}>
+        <RuleTexts rows={Math.min(known.length, 12)}>
+          <DataTable label={t('shell:allClusters')} columns={columns} rows={lines} keyOf={({ id }) => id} />
+        </RuleTexts>
+      </FactsFrame>
+    </>
+  )
+}
+
+type Known = NonNullable<ClusterLine['state']>
+
+function toColumns(t: T, now: number): Column<JudgedLine>[] {
+  /** The last values of a cluster that cannot be read would look like present ones. */
+  const figure = (id: 'nodes' | 'guests' | 'backups' | 'updates', say: (state: Known) => Pick<AnswerWords, 'value' | 'tone'>): Column<JudgedLine> => ({
+    id,
+    head: t(id === 'backups' ? 'overview:backups' : `shell:${id}`),
+    onPhone: 'never',
+    ...((id === 'backups' || id === 'updates') && { from: 'md' }),
+    cell: ({ state }) => {
+      if (state?.facts.connection.state !== 'connected') return <span className="text-ink-3">?</span>
+      const { value, tone } = say(state)
+      return tone ? <State mark={tone} tone={tone}>{value}</State> : <span className="whitespace-nowrap text-ink-2">{value}</span>
+    },
+  })
+  return [
+    {
+      id: 'cluster',
+      head: t('shell:cluster'),
+      width: '9rem',
+      cell: ({ id, name }) => (
+        <Link {...paths.overview(id)} className="link-quiet">
+          <Quote text={name} max={48} />
+        </Link>
+      ),
+    },
+    { id: 'state', head: t('overview:state'), onPhone: 'below', width: '32%', cell: (line) => <Standing line={line} now={now} /> },
+    figure('nodes', ({ nodes: { online, all } }) => ({
+      value: online === all ? t('clusters:online', { count: all }) : t('clusters:onlineOf', { online, all }),
+    })),
+    figure('guests', ({ guests: { running, unknown } }) => ({
+      value: [t('overview:n-running', { count: running }), ...(unknown > 0 ? [t('overview:n-unknown', { count: unknown })] : [])].join(t('comma')),
+    })),
+    figure('backups', ({ backups }) => sayBackups(t, backups, now)),
+    figure('updates', ({ updates }) => sayUpdates(t, updates)),
+    {
+      id: 'action',
+      head: t('actions:all'),
+      headCell: <span className="sr-only">{t('actions:all')}</span>,
+      onPhone: 'beside',
+      align: 'end',
+      cell: (line) => <NextStep line={line} />,
+    },
+  ]
+}
+
+function Standing({ line: { headline, state }, now }: { line: JudgedLine; now: number }) {
+  const t = useT()
+  if (!headline || !state) return <State mark="unknown" wrap>{t('clusters:signedOut')}</State>
+  const { connection } = state.facts
+  if (connection.state === 'away')
+    return <State mark="unknown" wrap>{t('clusters:away', { age: formatAge(now - connection.since, localeOf(t)) })}</State>
+  const { worst, problem, params } = headline
+  return (
+    <State mark={worst === 'fine' ? 'run' : worst} tone={worst === 'fine' ? 'plain' : worst} wrap>
+      {problem ? sayProblem(t, problem) : sayHeadline(t, headline, state.readAt)}
+      {problem && (params.count ?? 0) > 0 && (
+        <span className="text-ink-3"> · {t('overview:moreProblems', { count: params.count ?? 0 })}</span>
+      )}
+    </State>
+  )
+}
+
+function NextStep({ line: { id, headline } }: { line: JudgedLine }) {
+  const t = useT()
+  if (headline && headline.worst !== 'critical' && headline.worst !== 'warn') return null
+  // The overview has the fix, and asks for the sign-in first where it is missing.
+  return (
+    <span className="relative z-1">
+      <ButtonLink size="small" {...paths.overview(id)}>
+        {t(!headline ? 'clusters:signIn' : headline.problem ? 'findings:verb-wayOut' : 'actions:diagnose')}
+      </ButtonLink>
+    </span>
+  )
+}

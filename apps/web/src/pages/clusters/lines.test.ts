@@ -1,0 +1,36 @@
+import type { ClusterFacts, ClusterLine, FindingRow } from '@steward/contracts'
+import { expect, test } from 'vitest'
+import { testFinding, testPicture } from '../../facts/test-world.ts'
+import { judgeLines } from './lines.ts'
+
+const now = 5000
+const line = (
+  name: string,
+  findings: FindingRow[],
+  cluster: Partial<ClusterFacts> = {},
+  readAt = now,
+): ClusterLine => ({
+  id: name,
+  name,
+  state: {
+    facts: testPicture({ cluster }).cluster,
+    readAt,
+    findings,
+    nodes: { online: 1, all: 1 },
+    guests: { running: 0, unknown: 0 },
+    backups: { succeeded: 0, failed: 0, older: 0, unknown: 0, hasJobs: false, newestAt: null },
+    updates: { packages: 0, security: [], unchecked: 0, unknown: [], isReading: false },
+  },
+})
+
+test('clusters are listed worst first, and none that is unknown comes after a healthy one', () => {
+  const lines = [
+    line('a fine', []),
+    { id: 'b', name: 'b signed out', state: null },
+    line('c stale', [], {}, 1),
+    line('d warning', [testFinding('disk-worn')]),
+    line('e away', [], { connection: { state: 'away', since: 1, nextTryAt: 2, message: '' } }),
+    line('f critical', [testFinding('quorum-lost', { severity: 'critical' })]),
+  ]
+  expect(judgeLines(lines, now).map(({ name }) => name)).toEqual(lines.map(({ name }) => name).toReversed())
+})

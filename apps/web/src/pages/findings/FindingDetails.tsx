@@ -1,0 +1,139 @@
+import type { FindingRow } from '@steward/contracts'
+import { useNow } from '../../api/index.ts'
+import { flagOf, guideLines, guideTitle, sayRule, useClusterId, useGuests } from '../../facts/index.ts'
+import { formatMoment } from '../../format/index.ts'
+import { useSpeech, useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { FixLink, OfferLinks, runName, useOffered } from '../../runs/index.ts'
+import { ButtonLink, Card, CodeLine, Notice, Point, Points, Quote, RunTexts } from '../../ui/index.ts'
+import { BackupLinks } from './BackupLinks.tsx'
+import { FindingCauses } from './FindingCauses.tsx'
+import { FindingEvidence } from './FindingEvidence.tsx'
+import { SubjectLink } from './SubjectLink.tsx'
+import { useNamed } from './use-named.ts'
+import { goneNodeOf, useNetworkChange } from './use-network-change.ts'
+
+/** Below an opened row: the particulars, effects, earlier changes, the guide, and the data that was used. */
+export function FindingDetails({ row, all }: { row: FindingRow; all: readonly FindingRow[] }) {
+  const t = useT()
+  const named = useNamed()
+  const effects = all.filter(({ under, resolvedAt }) => under === row.id && (resolvedAt === null || row.resolvedAt !== null))
+  return (
+    <div className="mt-3 mb-2 grid grid-cols-1 content-start gap-4">
+      <div className="grid justify-items-start gap-1">
+        <p className="max-w-[74ch] text-sm wrap-anywhere">{sayRule(t, row.rule, 'detail', named(row).params)}</p>
+        <SubjectLink row={named(row)} />
+      </div>
+      <Notes row={row} />
+      {effects.length > 0 && (
+        <div>
+          <p className="pb-2 text-sm font-medium">{t('findings:effects')}</p>
+          <Points>
+            {effects.map(named).map((effect) => (
+              <Point key={effect.id} mark={flagOf[effect.severity]} small={<SubjectLink row={effect} />}>
+                {sayRule(t, effect.rule, 'says', effect.params)}
+              </Point>
+            ))}
+          </Points>
+        </div>
+      )}
+      <FindingCauses row={row} />
+      <Guide row={row} />
+      <FindingEvidence row={row} />
+    </div>
+  )
+}
+
+function Notes({ row }: { row: FindingRow }) {
+  const { t, locale } = useSpeech()
+  const { snooze, onPurpose } = row
+  return (
+    <>
+      {row.unseenSince !== null && <Notice>{t('findings:unseen')}</Notice>}
+      {row.flaps > 0 && <Recurred row={row} />}
+      {snooze && (
+        <Notice>
+          {t('findings:snoozedBy', { time: formatMoment(snooze.until, locale), by: snooze.by })}{' '}
+          <Quote text={snooze.reason} max={300} />
+        </Notice>
+      )}
+      {onPurpose && (
+        <Notice>
+          {t('findings:purposeBy', { by: onPurpose.by })} <Quote text={onPurpose.reason} max={300} />
+        </Notice>
+      )}
+    </>
+  )
+}
+
+/** A finding that comes and goes is described in the past tense, with its times. */
+function Recurred({ row }: { row: FindingRow }) {
+  const { t, locale } = useSpeech()
+  const now = useNow()
+  const params = {
+    count: row.flaps + 1,
+    since: formatMoment(row.firstSeenAt, locale, now),
+    until: row.resolvedAt === null ? '' : formatMoment(row.resolvedAt, locale, now),
+  }
+  return <Notice>{t(row.resolvedAt === null ? 'findings:recurring' : 'findings:recurred', params)}</Notice>
+}
+
+function Guide({ row }: { row: FindingRow }) {
+  const t = useT()
+  const isReturning = useNetworkChange(goneNodeOf(row))?.isReturning
+  return (
+      <Card look="next">
+        <p className="text-sm font-medium">{t(isReturning ? 'findings:nextIfAway' : 'findings:next')}</p>
+        <p className="font-medium">{guideTitle(t, row)}</p>
+        {row.subject.kind === 'guest' && row.resolvedAt === null && (
+          <FixLink
+            fixes={[row.fix, row.rule]}
+            vmid={Number(row.subject.id.split('/')[0])}
+            {...(row.params['count'] === 1 && { snapshot: String(row.params['snapshots'] ?? '') })}
+          />
+        )}
+        {row.subject.kind === 'node' && row.resolvedAt === null && row.params['service'] !== undefined && (
+          <RunTexts>
+            <OfferLinks
+              fixes={[row.fix, row.rule]}
+              about={{ node: row.subject.id.split('/')[0] ?? '', service: String(row.params['service']) }}
+            />
+          </RunTexts>
+        )}
+        {row.resolvedAt === null && row.rule === 'guest-not-restored' && <RestoreLink params={row.params} />}
+        {row.resolvedAt === null && row.rule === 'guest-lost-in-restore' && <BackupLinks params={row.params} />}
+        {guideLines(t, row).map((line) =>
+          line.startsWith('$ ') ? (
+            <CodeLine key={line} command={line.slice(2)} />
+          ) : (
+            <p key={line} className="text-sm">
+              {line}
+            </p>
+          ),
+        )}
+      </Card>
+  )
+}
+
+/** Its old storage may be why it could not be restored, so the form lets another one be chosen. */
+function RestoreLink({ params: { name, archive, node, vmid, run, here } }: Pick<FindingRow, 'params'>) {
+  const t = useT()
+  const cluster = useClusterId()
+  const isTaken = useGuests().rows.some((row) => row.vmid === vmid)
+  if (!useOffered().has('backup-restore')) return null
+  if (here !== 1)
+    return (
+      <ButtonLink {...paths.run(cluster, Number(run))}>
+        {t('findings:openRun', { run: runName(Number(run)) })}
+      </ButtonLink>
+    )
+  // Another guest may have its number by now; the form then proposes a free one.
+  const number = isTaken ? {} : { vmid: String(vmid) }
+  const given = { archive: String(archive), from: String(node), target: String(node), ...number }
+  return (
+    <ButtonLink look="primary" wrap {...paths.askRun(cluster, { runbook: 'backup-restore', given })}>
+      {t('findings:restoreRemoved', { name: String(name) })}
+    </ButtonLink>
+  )
+}
+

@@ -1,0 +1,33 @@
+import { lazy, Suspense, useState } from 'react'
+import { useAdministers, useSession } from '../../api/index.ts'
+import { type Problem, sayProblem, useClusterId } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { Menu } from '../../ui/index.ts'
+import type { Choice } from './SnoozeDialog.tsx'
+
+const SnoozeDialog = lazy(async () => ({ default: (await import('./SnoozeDialog.tsx')).SnoozeDialog }))
+
+/** Snooze and Ignore, for all findings of a row. */
+export function ProblemMenu({ problem }: { problem: Problem }) {
+  const t = useT()
+  const mode = useSession()?.session?.mode
+  const administers = useAdministers(useClusterId())
+  const [choice, setChoice] = useState<Choice | null>(null)
+  const title = sayProblem(t, problem)
+  const off = administers ? null : t(mode === 'known' ? 'findings:needsSignIn' : 'findings:needsRight')
+  const isHidden = problem.state === 'snoozed' || problem.state === 'on-purpose'
+  const choices: Choice[] = isHidden ? ['reopen'] : ['snooze', 'onPurpose']
+  return (
+    <>
+      <Menu
+        label={t('actions:moreOf', { name: title })}
+        parts={() => [{ items: choices.map((one) => ({ label: t(`findings:${one}`), off, onChoose: () => setChoice(one) })) }]}
+      />
+      {choice && (
+        <Suspense>
+          <SnoozeDialog choice={choice} title={title} rows={problem.rows} onClose={() => setChoice(null)} />
+        </Suspense>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,62 @@
+import type { FindingRow } from '@steward/contracts'
+import { Link, useRouter } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
+import { useSession } from '../../api/index.ts'
+import { nameOf, type Problem, useClusterId } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { confirmRun, useOffered } from '../../runs/index.ts'
+import { Button, ButtonLink, inSentence } from '../../ui/index.ts'
+import { type Verb, verbOf } from './verbs.ts'
+
+type Props = {
+  problem: Pick<Problem, 'rows'>
+  /** `link`: in a narrow column. */
+  look: 'plain' | 'primary' | 'link'
+  /** Shown where there is nothing that the user can do from here. */
+  otherwise: ReactNode
+}
+
+/** The button of a problem. It opens a plan, a form or a page, and never changes anything by itself. */
+export function ProblemVerb({ problem: { rows }, look, otherwise }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const verb = useVerb(rows)
+  const [row] = rows
+  if (!verb || !row) return otherwise
+  const label = t(verb.label)
+  if ('link' in verb)
+    return look === 'link' ? (
+      <Link {...verb.link} className="tap link-action">
+        {label}
+      </Link>
+    ) : (
+      <ButtonLink {...verb.link} look={look}>
+        {label}
+      </ButtonLink>
+    )
+  const title = `${label} ${inSentence(nameOf(row), 63)}`
+  const props = { 'aria-label': title, onClick: () => confirmRun(cluster, verb.plan, title) }
+  return look === 'link' ? (
+    <button type="button" className="tap link-action" {...props}>
+      {label}
+    </button>
+  ) : (
+    <Button look={look} {...props}>
+      {label}
+    </Button>
+  )
+}
+
+/** Several findings only have a verb if it is the same for all. */
+function useVerb(rows: readonly FindingRow[]): Verb | null {
+  const cluster = useClusterId()
+  const router = useRouter()
+  const offered = useOffered()
+  const isSignedIn = useSession()?.session?.mode === 'signed-in'
+  const [first, second] = [rows[0], rows.at(-1)].map((row) => (row?.resolvedAt === null ? verbOf(row, cluster) : null))
+  if (!first || JSON.stringify(first) !== JSON.stringify(second)) return null
+  const runbook = 'plan' in first ? first.plan.runbook : first.runbook
+  if (runbook !== undefined) return isSignedIn && offered.has(runbook) ? first : null
+  const isHere = 'link' in first && router.buildLocation(first.link).pathname === router.state.location.pathname
+  return isHere ? null : first
+}

@@ -1,0 +1,30 @@
+import type { FindingRow } from '@steward/contracts'
+import { Link, type LinkOptions } from '@tanstack/react-router'
+import { nameOf, useClusterId } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { inSentence } from '../../ui/index.ts'
+
+function pageOf({ subject: { kind, id }, params: { storage, node } }: FindingRow, cluster: string): LinkOptions | null {
+  const [first = '', part] = id.split('/')
+  // A guest that waits for its restore does not exist.
+  if (kind === 'guest') return part === 'restore' ? null : paths.guest(cluster, first)
+  if (kind === 'node') return paths.node(cluster, first)
+  if (kind === 'task') return paths.task(cluster, id)
+  const isStorage = kind === 'storage' && typeof storage === 'string' && typeof node === 'string'
+  return isStorage ? paths.storage(cluster, node, storage) : null
+}
+
+/** "Open nas": the way to the page of the problem's guest, node, storage or task. */
+export function SubjectLink({ row }: { row: FindingRow }) {
+  const t = useT()
+  const page = pageOf(row, useClusterId())
+  const name = row.subject.kind === 'node' ? (row.subject.id.split('/')[0] ?? '') : nameOf(row)
+  return (
+    page && (
+      <Link className="tap link-action text-sm whitespace-normal" {...page}>
+        {t('findings:openSubject', { name: inSentence(name, 80) })}
+      </Link>
+    )
+  )
+}

@@ -1,0 +1,135 @@
+import type { FindingRow } from '@steward/contracts'
+import { type Offer, offersFor } from '@steward/runbooks/offers'
+import type { LinkOptions } from '@tanstack/react-router'
+import type { ActionName } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import type { Wanted } from '../../runs/index.ts'
+
+type Own = 'fix' | 'startService' | 'apply' | 'clearError' | 'regenerate' | 'setUpAgent' | 'freeRepositories'
+type Place = 'wayOut' | 'freeSpace' | 'snapshots' | 'log' | 'settings' | 'jobs' | 'change' | 'permissions'
+type Label = `actions:${ActionName}` | `findings:verb-${Own | Place}`
+
+/** The one button of a problem. `runbook`: what the user must be allowed to use. */
+export type Verb = { label: Label } & ({ plan: Wanted } | { link: LinkOptions; runbook?: string })
+
+const offerLabels: Record<Offer['runbook'], Label> = {
+  'guest-rescue': 'actions:rescue',
+  'guest-power': 'actions:rescue',
+  'guest-clear-lock': 'actions:clear-lock',
+  'guest-delete': 'actions:delete',
+  'guest-discard-hibernation': 'actions:delete',
+  'guest-agent': 'findings:verb-setUpAgent',
+  'guest-cloudinit': 'findings:verb-regenerate',
+  'guest-boot-order': 'findings:verb-fix',
+  'guest-like-template': 'findings:verb-fix',
+  'guest-fix': 'findings:verb-fix',
+  'guest-snapshot-delete': 'actions:snapshot-delete',
+  'ha-clear-error': 'findings:verb-clearError',
+  'node-start-service': 'findings:verb-startService',
+  'network-apply': 'findings:verb-apply',
+  'network-discard': 'actions:delete',
+}
+/** Stop keeps the label of its runbook: in a problem, it is always a guest that does not shut down by itself. */
+const powerActions = ['start', 'resume', 'reboot'] as const
+
+function labelOf({ runbook, input }: Offer, rule: string): Label {
+  if (rule === 'container-mounted-long') return 'actions:unmount'
+  const action = typeof input === 'object' && input !== null && 'action' in input ? input['action'] : null
+  const power = powerActions.find((one) => one === action)
+  return power ? `actions:${power}` : offerLabels[runbook]
+}
+
+/** Their guides have a plan, but not as the first step. */
+const lookFirst = new Set(['guest-restarts-often', 'node-hangs'])
+
+/** A plan if there is one, else the form or page where the problem is solved. null: only its guide helps. */
+export function verbOf(row: FindingRow, cluster: string): Verb | null {
+  const { fix: guide, subject, rule, params } = row
+  const [offer] = lookFirst.has(rule) ? [] : offersFor({ guide, subject, rule, params })
+  if (offer) return { label: labelOf(offer, rule), plan: offer }
+  if (subject.kind === 'guest') return guestVerb(row, cluster)
+  if (subject.kind === 'steward') return stewardVerb(row, cluster)
+  return (subject.kind === 'node' ? nodeVerb(row, cluster) : null) ?? clusterVerb(row, cluster)
+}
+
+const page = (label: Place, link: LinkOptions): Verb => ({ label: `findings:verb-${label}`, link })
+
+const inHardware = new Set([
+  'add-firmware-disks',
+  'adjust-disk-options',
+  'give-container-more',
+  'give-own-mac',
+  'grow-cloud-disk',
+  'leave-storage',
+  'mend-guest-network',
+  'size-guest',
+  'sort-out-disks',
+])
+const inOptions = new Set(['mend-cloud-init-network', 'rename-guest', 'set-cloud-init-login'])
+
+function guestVerb({ fix, rule, subject }: FindingRow, cluster: string): Verb | null {
+  const [vmid = ''] = subject.id.split('/')
+  if (inHardware.has(fix)) return { label: 'actions:hardware', link: paths.guest(cluster, vmid, 'hardware') }
+  if (inOptions.has(fix)) return { label: 'actions:options', link: paths.guest(cluster, vmid, 'options') }
+  if (rule.startsWith('snapshot')) return page('snapshots', paths.guest(cluster, vmid, 'snapshots'))
+  if (fix === 'look-at-task' || fix === 'look-at-start') return page('log', paths.guest(cluster, vmid, 'activity'))
+  if (fix !== 'look-at-old-backup') return null
+  const runbook = 'guest-backup'
+  return { label: 'actions:backup', link: paths.askRun(cluster, { runbook, vmid }), runbook }
+}
+
+function nodeVerb({ rule, subject }: FindingRow, cluster: string): Verb | null {
+  const [node = ''] = subject.id.split('/')
+  switch (rule) {
+    case 'node-offline':
+    case 'node-hangs':
+    case 'node-ghost':
+      return page('wayOut', paths.node(cluster, node))
+    case 'node-kernel-not-running':
+      return { label: 'actions:node-reboot', plan: { runbook: 'node-power', input: { node, command: 'reboot' } } }
+    case 'node-maintenance-long':
+      return {
+        label: 'actions:node-maintenance-end',
+        plan: { runbook: 'node-maintenance', input: { node, on: false } },
+      }
+    case 'repository-enterprise-without-subscription':
+    case 'repository-none-enabled': {
+      const runbook = 'node-free-repositories'
+      return {
+        label: 'findings:verb-freeRepositories',
+        link: paths.askRun(cluster, { runbook, given: { node } }),
+        runbook,
+      }
+    }
+    case 'node-rebooted-lately':
+      return page('log', paths.node(cluster, node, 'activity'))
+    default:
+      return null
+  }
+}
+
+function clusterVerb(
+  { fix, area, params: { node, storage }, subject, evidence }: FindingRow,
+  cluster: string,
+): Verb | null {
+  const task = subject.kind === 'task' ? subject.id : evidence.find(({ what }) => what.startsWith('UPID:'))?.what
+  if (task !== undefined && (fix === 'look-at-task' || fix === 'look-at-backup'))
+    return page('log', paths.task(cluster, task))
+  if (fix === 'free-storage') return page('freeSpace', paths.storage(cluster, String(node), String(storage), 'content'))
+  if (fix === 'make-backup-job') {
+    const runbook = 'backup-job-create'
+    return { label: 'actions:create-backup-job', link: paths.askRun(cluster, { runbook }), runbook }
+  }
+  if (fix === 'mend-backup-job' || fix === 'limit-backups') return page('jobs', paths.backups(cluster))
+  if (fix === 'update-nodes') return { label: 'actions:node-update', link: paths.updates(cluster) }
+  if (fix === 'grant-reading') return page('permissions', paths.permissions(cluster))
+  return area === 'quorum' ? page('wayOut', paths.quorum(cluster)) : null
+}
+
+function stewardVerb({ subject }: FindingRow, cluster: string): Verb | null {
+  const [part, id = ''] = subject.id.split('/')
+  if (part === 'notifications') return page('settings', paths.notificationTarget(id))
+  if (part === 'boards') return page('settings', paths.boards())
+  if (part === 'data') return page('settings', paths.ownBackup())
+  return part === 'runs' ? page('change', paths.run(cluster, Number(id))) : null
+}

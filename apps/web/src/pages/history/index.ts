@@ -1,1 +1,0 @@
-export { SinceYesterday } from './SinceYesterday.tsx'

@@ -1,0 +1,188 @@
+import { type BackupTally, type ClusterSummary, type QuorumFacts, tallyBackups } from '@steward/contracts'
+import { Link, type LinkOptions } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
+import {
+  foldStorages,
+  type Picture,
+  toneOf,
+  useClusterId,
+  useFindings,
+  useOwnFindings,
+  useSummary,
+  whyUnknown,
+} from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { cx, inSentence, Mark, Meter, Tag, toneText } from '../../ui/index.ts'
+import { type AnswerWords, sayBackups, sayNodeLoss, sayStorage, sayUpdates, unknownAnswer } from './answer-words.ts'
+import { memoryRoom } from './counts.ts'
+
+type Props = {
+  picture: Picture
+  now: number
+  /** Below a problem: one line each. */
+  brief: boolean
+  /** The headline is about the lost quorum already. */
+  hidesQuorum: boolean
+}
+
+/** The questions that users come with, each only where it applies. */
+export function Answers({ picture, now, brief, hidesQuorum }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { summary, hasFailed } = useSummary()
+  const { quorum } = picture.cluster
+  const absent = hasFailed ? unknownAnswer(t, whyUnknown('read-failed', t)) : null
+  const tally = summary && tallyBackups(picture.guests, summary.jobs, now)
+  const quorumTone = toneOf(useFindings().rows.filter(({ area, state }) => area === 'quorum' && state === 'open'))
+  return (
+    <ul
+      aria-label={t('overview:answers')}
+      data-brief={brief || undefined}
+      className={cx(
+        'group/answers grid border-b border-line-2 sm:auto-cols-fr sm:grid-flow-col',
+        brief ? 'border-t sm:py-3.5' : 'sm:pt-5.5 sm:pb-6',
+      )}
+    >
+      {picture.guests.some(({ template }) => !template) && (
+        <Answer
+          label={t('overview:backups')}
+          link={paths.backups(cluster)}
+          words={tally ? sayBackups(t, tally, now) : absent}
+        >
+          {tally && <BackupCells tally={tally} />}
+        </Answer>
+      )}
+      <Answer
+        label={t('shell:updates')}
+        link={paths.updates(cluster)}
+        words={summary ? sayUpdates(t, summary.updates) : absent}
+      >
+        {summary && shortNames(summary.updates.security).map((name) => <Tag key={name} text={name} />)}
+      </Answer>
+      {picture.storages.length > 0 && <StorageAnswer picture={picture} forecast={summary?.fillsFirst ?? null} />}
+      {picture.nodes.filter(({ ghost }) => !ghost).length > 1 && !hidesQuorum && (
+        <Answer
+          label={t(quorum.state === 'lost' || quorum.state === 'split' ? 'overview:quorum' : 'overview:loss')}
+          link={paths.quorum(cluster)}
+          words={sayNodeLoss(t, quorum, memoryRoom(picture.nodes), quorumTone)}
+        >
+          <Voters quorum={quorum} />
+        </Answer>
+      )}
+    </ul>
+  )
+}
+
+/** `words` is null while it is loading, which takes the same space. */
+type AnswerProps = { label: string; link: LinkOptions; words: AnswerWords | null; children: ReactNode }
+
+function Answer({ label, link, words, children }: AnswerProps) {
+  const t = useT()
+  const tone = words?.tone
+  return (
+    <li className="min-w-0 border-line not-first:max-sm:border-t sm:px-3.5 sm:not-first:border-s sm:first:ps-0 sm:last:pe-0 xl:px-5.5">
+      <Link
+        {...link}
+        className="group/answer text-sm max-sm:flex max-sm:min-h-touch max-sm:items-center max-sm:justify-between max-sm:gap-4 sm:block"
+      >
+        <span className="block whitespace-nowrap text-ink-2">{label}</span>{' '}
+        <b
+          className={cx(
+            'flex min-w-0 items-center gap-1.75 leading-[1.32] font-medium sm:text-lg sm:tracking-snug xl:text-xl xl:group-data-brief/answers:text-lg',
+            words ? tone && toneText[tone] : 'text-ink-3',
+          )}
+        >
+          {tone && <Mark name={tone} />}
+          <span className="truncate underline-offset-4 group-hover/answer:underline">
+            {words?.value ?? t('overview:head-checking')}
+          </span>
+        </b>{' '}
+        <span className="block group-data-brief/answers:hidden max-sm:hidden">
+          <span className="mt-2 mb-1.5 flex h-5 flex-wrap items-center gap-x-1 gap-y-4 overflow-hidden">
+            {children}
+          </span>{' '}
+          <span className="block min-h-lh truncate text-xs text-ink-3" title={words?.note}>
+            {words?.note}
+          </span>
+        </span>
+      </Link>
+    </li>
+  )
+}
+
+/** A kernel is several packages with long names. */
+const shortNames = (packages: readonly string[]): string[] =>
+  [...new Set(packages.map((name) => name.replace(/^(?:proxmox|pve)-(kernel)-(\d+\.\d+).*/, '$1 $2')))].slice(0, 3)
+
+const cellsAtMost = 16
+const cellLooks = {
+  failed: 'bg-warn [clip-path:polygon(50%_0,100%_100%,0_100%)]',
+  succeeded: 'bg-ink-2',
+  unknown: 'border border-dashed border-unknown',
+  older: 'bg-line-2',
+}
+const cellOrder = ['failed', 'succeeded', 'unknown', 'older'] as const
+
+/** A cell for each guest, or for a share of many. */
+function BackupCells({ tally }: { tally: BackupTally }) {
+  const scale = Math.min(1, cellsAtMost / cellOrder.reduce((sum, kind) => sum + tally[kind], 0))
+  return (
+    <span className="flex gap-0.75 forced-color-adjust-none" aria-hidden="true">
+      {cellOrder.flatMap((kind) =>
+        Array.from({ length: Math.ceil(tally[kind] * scale) }, (_, index) => (
+          <i key={`${kind} ${index}`} className={cx('size-2.5 flex-none rounded-sm', cellLooks[kind])} />
+        )),
+      )}
+    </span>
+  )
+}
+
+/** The storage that is fullest, or while all have room, the one that will be full first. */
+function StorageAnswer({ picture, forecast }: { picture: Picture; forecast: ClusterSummary['fillsFirst'] }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { meter } = useOwnFindings()
+  // A node without news must not hide that another node can use the same storage.
+  const all = foldStorages(picture.storages.toSorted((a, b) => Number(a.unknown !== null) - Number(b.unknown !== null)))
+  const known = all.filter(({ unknown }) => unknown === null).toSorted((a, b) => (b.fraction ?? 0) - (a.fraction ?? 0))
+  const { tone } = meter('storage', known[0]?.fraction ?? null)
+  const growing = tone
+    ? undefined
+    : known.find(({ storage, nodes }) => nodes.some((node) => `${node}/${storage}` === forecast?.id))
+  const storage = growing ?? known[0]
+  const unknown = [...new Set(all.filter((one) => one.unknown !== null).map((one) => one.storage))]
+  const words = sayStorage(t, { storage, tone, days: growing && forecast ? forecast.days : null, unknown })
+  const fraction = words.tone === 'unknown' ? null : (storage?.fraction ?? null)
+  return (
+    <Answer label={t('overview:storage')} link={paths.storages(cluster)} words={words}>
+      <Meter
+        {...meter('storage', fraction)}
+        label={t('overview:filledOf', { storage: inSentence(storage?.storage ?? '') })}
+      />
+    </Answer>
+  )
+}
+
+function Voters({ quorum: { votes } }: { quorum: QuorumFacts }) {
+  const isNamed = votes.length <= 4
+  return (
+    <span
+      className={cx('flex min-w-0 flex-1 forced-color-adjust-none', isNamed ? 'gap-0.75' : 'gap-0.5')}
+      aria-hidden="true"
+    >
+      {votes.map(({ node, present }) => (
+        <span
+          key={node}
+          className={cx(
+            'h-4 truncate rounded-sm text-2xs leading-4 font-medium',
+            isNamed ? 'px-2' : 'max-w-2.5 flex-1',
+            present ? 'bg-ink-2 text-on-ink' : 'text-ink-3 inset-ring inset-ring-line-2',
+          )}
+        >
+          {isNamed && inSentence(node, 24)}
+        </span>
+      ))}
+    </span>
+  )
+}

@@ -1,0 +1,85 @@
+import type { FindingRow, ObjectVersion } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
+import { useMemo } from 'react'
+import { pve, useSession } from '../../api/index.ts'
+import { Chart, type Reading, toTable } from '../../charts/index.ts'
+import { isAway, nameOf, type Picture, useClusterId } from '../../facts/index.ts'
+import { formatClock, formatDay, formatPercent } from '../../format/index.ts'
+import { useSpeech, useT } from '../../messages/index.ts'
+import { inSentence } from '../../ui/index.ts'
+import { momentOf } from '../../versions/index.ts'
+
+/** The keys of PVE's readings. Without `of`, the value is a fraction already. */
+type Measure = { name: 'filledOf' | 'chartCpu' | 'memoryUsed' | 'chartIo' | 'chartRoot'; key: string; of?: string }
+
+const cpu: Measure = { name: 'chartCpu', key: 'cpu' }
+const memory: Measure = { name: 'memoryUsed', key: 'memused', of: 'memtotal' }
+const fill: Measure = { name: 'filledOf', key: 'used', of: 'total' }
+const measures: Readonly<Record<string, Measure>> = {
+  'storage-filling': fill,
+  'storage-full-soon': fill,
+  'node-cpu-high': cpu,
+  'node-memory-high': memory,
+  'node-swap-heavy': memory,
+  'node-memory-overcommitted': memory,
+  'node-iowait-high': { name: 'chartIo', key: 'iowait' },
+  'node-root-filling': { name: 'chartRoot', key: 'rootused', of: 'roottotal' },
+  'container-memory-full': { name: 'memoryUsed', key: 'mem', of: 'maxmem' },
+  'container-disk-full': { name: 'chartRoot', key: 'disk', of: 'maxdisk' },
+}
+
+type Props = { row: FindingRow; picture: Picture; changes: readonly ObjectVersion[] }
+
+function useReadings({ row: { subject, params, rule }, picture }: Props) {
+  const cluster = useClusterId()
+  const isSignedIn = useSession()?.session?.mode === 'signed-in'
+  const [id = ''] = subject.id.split('/')
+  const guest = subject.kind === 'guest' ? picture.guests.find((one) => one.id === id) : undefined
+  const node = guest?.node ?? String(params['node'] ?? id)
+  const mayAsk = isSignedIn && rule in measures && picture.nodes.some((one) => one.name === node && !isAway(one))
+  const day = { timeframe: 'day', cf: 'AVERAGE' }
+  const when = (kind: string) => ({ enabled: mayAsk && subject.kind === kind, staleTime: 600_000 })
+  const storage = String(params['storage'])
+  const queries = [
+    useQuery({ ...pve(cluster, 'storageHistory', { node, storage }, { ...day, timeframe: 'month' }), ...when('storage') }),
+    useQuery({ ...pve(cluster, 'nodeHistory', { node }, day), ...when('node') }),
+    useQuery({ ...pve(cluster, 'guestHistory', { node, kind: guest?.kind ?? 'lxc', vmid: id }, day), ...when('guest') }),
+  ]
+  const query = queries[['storage', 'node', 'guest'].indexOf(subject.kind)]
+  const readings: readonly Reading[] | undefined = query?.data?.data
+  return { readings, isAvailable: mayAsk && query?.isError === false }
+}
+
+/** The measure that the problem's rule judges, with the changes before it. Nothing for problems without one. */
+export function CauseChart(props: Props) {
+  const { row, changes } = props
+  const t = useT()
+  const { locale } = useSpeech()
+  const measure = measures[row.rule]
+  const { readings, isAvailable } = useReadings(props)
+  const table = useMemo(() => {
+    const { times, values } = toTable(readings ?? [], [measure?.key ?? '', ...(measure?.of ? [measure.of] : [])])
+    const [used = [], total] = values
+    const shares = used.map((value, at) => (!total || value === null ? value : total[at] ? value / total[at] : null))
+    return { times, values: [shares] }
+  }, [readings, measure])
+  if (!measure || !isAvailable) return null
+  const subject = inSentence(nameOf(row), 40)
+  const name = t(`overview:${measure.name}`, { node: subject, storage: subject })
+  return (
+    <div className="pt-1">
+      <Chart
+        name={name}
+        help={t('overview:chartHelp', { name })}
+        table={table}
+        max={1}
+        format={formatPercent}
+        formatTime={(time) => (row.subject.kind === 'storage' ? formatDay(time, locale) : formatClock(time))}
+        notRead={t('overview:notSeen')}
+        events={changes.slice(0, 1).map((version) => ({ time: momentOf(version), label: t('overview:chartChanged'), isChange: true }))}
+        namesEvents
+        low
+      />
+    </div>
+  )
+}

@@ -1,0 +1,158 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link, type LinkOptions } from '@tanstack/react-router'
+import { q } from '../../api/index.ts'
+import { OwnTasksNote, type Picture, useClusterId, useSummary } from '../../facts/index.ts'
+import { daysBetween, formatClock, formatDay } from '../../format/index.ts'
+import { loadHistoryTexts, loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
+import { sayChange } from '../../past/index.ts'
+import { paths } from '../../routes/index.ts'
+import { sayRun, useRuns } from '../../runs/index.ts'
+import { cx, inSentence, LateTexts, RunTexts } from '../../ui/index.ts'
+import { useObjects } from '../../versions/index.ts'
+import { type Recent, recentOf, sayTask, sayVersion } from './recent.ts'
+
+const shownAtMost = 4
+
+/** `at` is null for a job whose next time PVE has not given yet. */
+type Line = { key: string; at: number | null; text: string; aside: string; link: LinkOptions; hasFailed?: boolean }
+
+/** "08:52" today, "Fri 22:22" within a week. */
+function sayTime(at: number, now: number, locale: ReturnType<typeof useSpeech>['locale']): string {
+  const days = Math.abs(daysBetween(now, at))
+  if (days > 6) return formatDay(at, locale, now)
+  const weekday = days === 0 ? '' : `${new Date(at * 1000).toLocaleDateString(locale, { weekday: 'short' })} `
+  return `${weekday}${formatClock(at)}`
+}
+
+function Lines({ lines, now, empty }: { lines: readonly Line[]; now: number; empty: string }) {
+  const { locale } = useSpeech()
+  if (lines.length === 0) return <p className="py-1.25 text-ink-3">{empty}</p>
+  return (
+    <ul>
+      {lines.slice(0, shownAtMost).map(({ key, at, text, aside, link, hasFailed }) => (
+        <li key={key}>
+          <Link {...link} className="group/line flex min-h-7.5 items-center gap-2 max-sm:min-h-touch">
+            <time className="w-19 flex-none whitespace-nowrap text-ink-3 tabular-nums">
+              {at === null ? '?' : sayTime(at, now, locale)}
+            </time>{' '}
+            <span
+              className={cx(
+                'min-w-0 flex-1 wrap-anywhere group-hover/line:underline sm:truncate',
+                hasFailed && 'font-medium',
+              )}
+              title={text}
+            >
+              {text}
+            </span>{' '}
+            <span className="max-w-1/4 truncate text-ink-3">{aside}</span>
+          </Link>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+type Props = { picture: Picture; now: number }
+
+/** Changed settings, what users did to guests, and other changes of state, from yesterday morning on. */
+export const SinceYesterday = (props: Props) => (
+  <LateTexts load={loadHistoryTexts} fallback={null}>
+    <LateTexts load={loadVersionTexts} fallback={null}>
+      <RecentLines {...props} />
+    </LateTexts>
+  </LateTexts>
+)
+
+function RecentLines({ picture: { tasks, guests }, now }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const params = { cluster }
+  const { nameOf, pageOf } = useObjects()
+  const versions = useQuery({ ...q('listVersions', { params, query: {} }), refetchInterval: 120_000 })
+  const changes = useQuery({ ...q('listChanges', { params, query: { days: 2 } }), refetchInterval: 300_000 })
+  if (versions.isPending || changes.isPending) return null
+  const yesterday = new Date((now - 86_400) * 1000).setHours(0, 0, 0, 0) / 1000
+  const recent = recentOf(
+    { versions: versions.data?.versions ?? [], changes: changes.data?.changes ?? [], tasks },
+    yesterday,
+  )
+  const describe = (one: Recent): Omit<Line, 'at' | 'aside'> => {
+    if ('version' in one)
+      return {
+        key: `${one.version.id}`,
+        text: sayVersion(t, one.version, nameOf(one.version)),
+        link: pageOf(one.version),
+      }
+    if ('task' in one) {
+      const { task } = one
+      return {
+        key: task.id,
+        text: sayTask(t, task, guests, tasks),
+        link: paths.task(cluster, task.id),
+        hasFailed: task.state === 'failed',
+      }
+    }
+    const { kind, id, name, what } = one.change
+    const text = t('history:changeOf', { name: inSentence(name, 40), what: sayChange(one.change, t) })
+    return { key: `${kind} ${id} ${what} ${one.at}`, text, link: paths.history(cluster) }
+  }
+  const lines = recent
+    .slice(0, shownAtMost)
+    .map((one) => ({ ...describe(one), at: one.at, aside: inSentence(one.user?.replace(/@[^@]*$/, '') ?? '', 30) }))
+  return (
+    <>
+      <Lines
+        lines={lines}
+        now={now}
+        empty={t(versions.error || changes.error ? 'facts:why-read-failed' : 'history:none')}
+      />
+      <OwnTasksNote />
+    </>
+  )
+}
+
+/** The next runs of backup jobs, and changes that are planned for later. */
+export function ComingUp({ now }: { now: number }) {
+  const hasPlanned = useRuns().rows.some(({ planned }) => planned !== null)
+  // The words of runs are a large download.
+  return hasPlanned ? (
+    <RunTexts>
+      <PlannedLines now={now} />
+    </RunTexts>
+  ) : (
+    <PlannedLines now={now} />
+  )
+}
+
+function PlannedLines({ now }: { now: number }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { summary, hasFailed } = useSummary()
+  const runs = useRuns().rows
+  if (!summary && !hasFailed) return null
+  const jobs = (summary?.jobs ?? []).map(({ id, comment, nextRun, guests }): Line => {
+    const text = comment ? t('overview:jobNamed', { name: inSentence(comment, 60) }) : t('overview:job')
+    return {
+      key: id,
+      at: nextRun !== null && nextRun >= now ? nextRun : null,
+      text,
+      aside: t('overview:jobGuests', { count: guests.length }),
+      link: paths.backups(cluster),
+    }
+  })
+  const planned = runs.flatMap(({ id, planned: window, pausedFor, title, user }): Line[] =>
+    window && pausedFor === 'time'
+      ? [
+          {
+            key: `run ${id}`,
+            at: window.from,
+            text: sayRun(t, title),
+            aside: inSentence(user.replace(/@[^@]*$/, ''), 30),
+            link: paths.run(cluster, id),
+          },
+        ]
+      : [],
+  )
+  const lines = [...jobs, ...planned].toSorted((a, b) => (a.at ?? Number.MAX_VALUE) - (b.at ?? Number.MAX_VALUE))
+  return <Lines lines={lines} now={now} empty={t(summary?.jobs ? 'overview:nothingPlanned' : 'overview:jobsUnknown')} />
+}

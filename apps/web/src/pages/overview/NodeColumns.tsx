@@ -1,0 +1,112 @@
+import type { GuestRow, NodeRow } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { useNow } from '../../api/index.ts'
+import {
+  isInError,
+  mayHideGuests,
+  nodeState,
+  type Picture,
+  toneOf,
+  useClusterId,
+  useOwnFindings,
+  whyUnknown,
+} from '../../facts/index.ts'
+import { formatAge } from '../../format/index.ts'
+import { useSpeech, useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { cx, Quote, sortRows, State } from '../../ui/index.ts'
+import { FindingMark } from '../findings/index.ts'
+import { GuestLine } from './GuestLine.tsx'
+import { layoutOf, type NodeLayout, shownGuests } from './node-layout.ts'
+import { NodeLoads } from './NodeLoads.tsx'
+
+const acrossLooks = {
+  1: '',
+  2: 'md:grid-cols-2',
+  3: 'sm:grid-cols-2 md:grid-cols-3',
+  4: 'sm:grid-cols-2 xl:grid-cols-4',
+}
+const columnLooks = { 1: '', 2: 'sm:grid-cols-2', 3: 'sm:grid-cols-2 md:grid-cols-3' }
+
+/** Each node with its load and its guests. */
+export function NodeColumns({ picture, brief }: { picture: Picture; brief: boolean }) {
+  const byNode = Map.groupBy(
+    picture.guests.filter(({ template }) => !template),
+    ({ node }) => node,
+  )
+  const layout = layoutOf(picture.nodes.length, Math.max(0, ...[...byNode.values()].map(({ length }) => length)), brief)
+  return (
+    <div className={cx('grid grid-cols-1 gap-x-6 gap-y-4 py-5 xl:gap-x-10', acrossLooks[layout.across])}>
+      {sortRows(picture.nodes, ({ name }) => name, false).map((node) => (
+        <NodeColumn key={node.id} node={node} guests={byNode.get(node.name) ?? []} picture={picture} layout={layout} />
+      ))}
+    </div>
+  )
+}
+
+type Props = { node: NodeRow; guests: readonly GuestRow[]; picture: Picture; layout: NodeLayout }
+
+function NodeColumn({ node, guests, picture, layout }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const findings = useOwnFindings()
+  const shown = shownGuests(
+    guests,
+    layout.lines,
+    (guest) => isInError(guest) || toneOf(findings.guest(guest)) !== undefined,
+  )
+  const line = cx(
+    'flex items-center gap-2 border-t border-line text-sm max-sm:min-h-touch',
+    layout.isDense ? 'min-h-7' : 'min-h-8.5',
+  )
+  return (
+    <section className="min-w-0" aria-labelledby={`node-${node.id}`}>
+      <div className="flex items-baseline gap-x-1">
+        <h2 id={`node-${node.id}`} className="min-w-0 truncate text-lg font-semibold">
+          <Link {...paths.node(cluster, node.name)} className="link-quiet max-sm:inline-block max-sm:py-2.5">
+            <Quote text={node.name} max={63} />
+          </Link>
+        </h2>
+        {node.state === 'online' && <FindingMark rows={findings.node(node)} />}
+        <span className="ms-auto text-xs whitespace-nowrap text-ink-3">
+          <NodeStanding node={node} />
+        </span>
+      </div>
+      <NodeLoads node={node} storages={picture.storages} isWide={layout.across === 1} />
+      <ul className={cx('grid grid-cols-1 gap-x-6 xl:gap-x-10', columnLooks[layout.columns])}>
+        {shown.map((guest) => (
+          <li key={guest.id} className={line}>
+            <GuestLine guest={guest} />
+          </li>
+        ))}
+        {shown.length < guests.length && (
+          <li className={line}>
+            <Link {...paths.guests(cluster)} search={{ node: node.name }} className="tap link-action ms-5">
+              {t('overview:moreGuests', { count: guests.length - shown.length })}
+            </Link>
+          </li>
+        )}
+        {guests.length === 0 && (
+          <li className={cx(line, 'col-span-full text-ink-3')}>
+            {mayHideGuests(node, picture)
+              ? t('overview:guestsHidden', { why: whyUnknown('no-right', t) })
+              : t('overview:noGuests')}
+          </li>
+        )}
+      </ul>
+    </section>
+  )
+}
+
+function NodeStanding({ node }: { node: NodeRow }) {
+  const { t, locale } = useSpeech()
+  const now = useNow()
+  const { mark, tone, word } = nodeState(node, t)
+  if (mark === 'ok')
+    return node.startedAt === null ? word : t('overview:onlineFor', { age: formatAge(now - node.startedAt, locale) })
+  return (
+    <State mark={mark} tone={tone}>
+      {word}
+    </State>
+  )
+}

@@ -1,0 +1,66 @@
+import type { MeterKind, NodeRow, StorageRow } from '@steward/contracts'
+import { filledPart } from '@steward/pve-format'
+import { useQuery } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
+import { q } from '../../api/index.ts'
+import { share, useClusterId, useOwnFindings } from '../../facts/index.ts'
+import { percentFigure } from '../../format/index.ts'
+import { useT } from '../../messages/index.ts'
+import { cx, FigureText, inSentence, Meter, Sparkline } from '../../ui/index.ts'
+
+// Nothing read is drawn as one hatched gap, not as an empty line.
+const unread = [null, null]
+
+/** `isWide`: the only node, whose three loads stand above its three columns of guests. */
+type Props = { node: NodeRow; storages: readonly StorageRow[]; isWide: boolean }
+
+/** CPU, memory, and the fullest of the node's own storages for guests. */
+export function NodeLoads({ node, storages, isWide }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { meter } = useOwnFindings()
+  const { data: history } = useQuery({ ...q('readHistory', { params: { cluster } }), staleTime: 240_000 })
+  const name = inSentence(node.name)
+  const memory = share(node.memory, node.memoryMax)
+  const [disk] = storages
+    .filter((row) => row.node === node.name && !row.shared && row.content.some((kind) => kind === 'images' || kind === 'rootdir'))
+    .toSorted((a, b) => (filledPart(b) ?? 0) - (filledPart(a) ?? 0))
+  const diskName = disk ? inSentence(disk.storage, 32) : t('overview:rootDisk')
+  const diskKind = disk ? 'storage' : 'root'
+  const filled = disk ? (disk.unknown === null ? filledPart(disk) : null) : share(node.rootUsed, node.rootMax)
+  return (
+    <div className={cx('mt-1.5 mb-3 grid grid-cols-3 text-xs text-ink-3 max-sm:mt-0', isWide ? 'gap-x-6 xl:gap-x-10' : 'gap-x-2.5 xl:gap-x-5')}>
+      <Load name={t('overview:cpu')} kind="cpu" fraction={node.cpu}>
+        <Sparkline
+          values={history?.find((one) => one.node === node.name)?.cpu ?? unread}
+          label={t('overview:cpuOf', { node: name })}
+          height={16}
+          wide
+        />
+      </Load>
+      <Load name={t('overview:memory')} kind="memory" fraction={memory}>
+        <Meter fraction={memory} tone={meter('memory', memory).tone} label={t('overview:memoryUsed', { node: name })} />
+      </Load>
+      <Load name={diskName} kind={diskKind} fraction={filled}>
+        <Meter fraction={filled} tone={meter(diskKind, filled).tone} label={t('overview:filledOf', { storage: diskName })} />
+      </Load>
+    </div>
+  )
+}
+
+type LoadProps = { name: string; kind: MeterKind; fraction: number | null; children: ReactNode }
+
+function Load({ name, kind, fraction, children }: LoadProps) {
+  const { tone } = useOwnFindings().meter(kind, fraction)
+  return (
+    <div className="min-w-0">
+      <p className="flex items-baseline gap-1.5 whitespace-nowrap">
+        <span className="truncate">{name}</span>
+        <b className="text-sm font-medium text-ink tabular-nums">
+          <FigureText figure={fraction === null ? null : percentFigure(fraction)} tone={tone} />
+        </b>
+      </p>
+      <div className="flex h-4.25 items-end">{children}</div>
+    </div>
+  )
+}

@@ -1,0 +1,3 @@
+export { type AnswerWords, sayBackups, sayUpdates } from './answer-words.ts'
+export { type Headline, headlineOf } from './headline.ts'
+export { sayHeadline } from './lead.ts'
