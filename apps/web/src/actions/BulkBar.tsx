@@ -18,7 +18,7 @@ export function BulkBar({ chosen, hidden, onClear }: Props) {
   const actions = all.map((action) => ({ ...action, off: tooMany ?? action.off }))
   return (
     <div
-      className="sticky bottom-4 z-4 mx-auto mt-4 flex w-fit max-w-full flex-wrap items-center gap-x-4 gap-y-2 rounded-lg bg-ink px-4 py-2 text-sm text-on-ink shadow-pop max-lg:bottom-18"
+      className="sticky bottom-4 z-4 mx-auto mt-4 flex w-fit max-w-full flex-wrap items-center gap-x-4 gap-y-2 rounded-lg bg-ink px-4 py-2 text-sm text-on-ink shadow-pop max-lg:bottom-18 max-sm:w-full max-sm:justify-between max-sm:gap-y-0"
       role="group"
       aria-label={t('actions:all')}
     >
@@ -27,7 +27,7 @@ export function BulkBar({ chosen, hidden, onClear }: Props) {
         {hidden > 0 && <span className="text-on-ink/78"> · {t('run:hiddenSelected', { count: hidden })}</span>}
         {tooMany !== null && <span className="text-on-ink/78"> · {tooMany}</span>}
       </span>
-      <span className="flex flex-wrap">
+      <span className="flex flex-wrap max-sm:order-last max-sm:w-full max-sm:justify-between max-sm:*:px-0">
         {actions
           .filter(({ head }) => head !== undefined)
           .map((action) => (

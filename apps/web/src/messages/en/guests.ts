@@ -17,6 +17,7 @@ export const guests = {
   selectEnd: 'Done selecting',
   search: 'Search guests',
   filterAndMore: 'Filter and more',
+  noRoom: 'needs a wider window',
   columns: 'Columns',
   'view-all': 'All',
   'view-problems': 'With problems',

@@ -20,6 +20,7 @@ export const guests = translationOf<typeof english>()({
   selectEnd: '结束选择',
   search: '搜索客户机',
   filterAndMore: '筛选及更多',
+  noRoom: '需要更宽的窗口',
   columns: '列',
   'view-all': '全部',
   'view-problems': '有问题',

@@ -4,33 +4,30 @@ import { useNodes } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
 import { DataTable } from '../../ui/index.ts'
 import { groupOf } from './arrange.ts'
-import { type ColumnName, fitColumns } from './column-choice.ts'
+import type { Layout } from './column-choice.ts'
 import { GroupHead, type GroupHeadProps } from './GroupHead.tsx'
 import { guestColumns, nameLinks, phoneColumns, pickColumn, pickInputs } from './guest-columns.tsx'
 import type { GuestView } from './use-guest-view.ts'
 import type { Picks } from './use-picks.ts'
-import { useWidth } from './use-room.ts'
 
 const denseAbove = 50
 
 /** `picks` is null for users who may not change guests. */
-type Props = { view: GuestView; chosen: readonly ColumnName[]; isPhone: boolean; picks: Picks | null }
+type Props = { view: GuestView; layout: Layout; isPhone: boolean; picks: Picks | null }
 
-export function GuestTable({ view, chosen, isPhone, picks }: Props) {
+export function GuestTable({ view, layout, isPhone, picks }: Props) {
   const t = useT()
   const nodes = useNodes().rows
-  const [frame, width] = useWidth()
   const { rows, grouping } = view
-  const showsNode = view.nodes > 1 && grouping !== 'node'
+  const hasPages = view.all.some(({ webPage, proposedWebPage }) => (webPage ?? proposedWebPage) !== null)
   const picking = picks?.picking
   const columns = useMemo(() => {
-    const around = { t, grouping, canAct: picking !== undefined }
-    const layout = fitColumns(showsNode ? ['node', ...chosen] : chosen, width ?? 0)
+    const around = { t, grouping, hasPages, canAct: picking !== undefined }
     return [
       ...(picking ? [pickColumn(t, picking)] : []),
       ...(isPhone ? phoneColumns(around) : guestColumns(layout, around)),
     ]
-  }, [t, grouping, picking, showsNode, chosen, width, isPhone])
+  }, [t, grouping, picking, hasPages, layout, isPhone])
   const grouped = useMemo(() => {
     if (grouping === 'none') return {}
     const byName = new Map(nodes.map((node) => [node.name, node]))
@@ -43,28 +40,25 @@ export function GuestTable({ view, chosen, isPhone, picks }: Props) {
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- arrow keys among the links of the table
     <div
-      ref={frame}
       // The bar at the foot must not hide the last guest.
       className={picks?.selecting && picks.chosen.length > 0 ? 'max-sm:pb-30' : undefined}
       onKeyDown={walkRows}
     >
-      {width !== null && (
-        <DataTable<GuestRow>
-          label={t('guests:title')}
-          dense={view.all.length > denseAbove}
-          fixed
-          arranged
-          columns={columns}
-          rows={rows}
-          keyOf={(guest) => guest.id}
-          sort={view.sort}
-          onSort={view.setSort}
-          isOld={({ unknown }) => unknown !== null}
-          isPicked={({ id }) => picking?.selected.has(id) ?? false}
-          picking={picks?.selecting ?? false}
-          {...grouped}
-        />
-      )}
+      <DataTable<GuestRow>
+        label={t('guests:title')}
+        dense={view.all.length > denseAbove}
+        fixed
+        arranged
+        columns={columns}
+        rows={rows}
+        keyOf={(guest) => guest.id}
+        sort={view.sort}
+        onSort={view.setSort}
+        isOld={({ unknown }) => unknown !== null}
+        isPicked={({ id }) => picking?.selected.has(id) ?? false}
+        picking={picks?.selecting ?? false}
+        {...grouped}
+      />
     </div>
   )
 }

@@ -3,7 +3,7 @@ import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { buttonClass, CheckField, cx, Icon, Popover, popoverItem } from '../../ui/index.ts'
 import { groupingsFor } from './arrange.ts'
-import { type ColumnChoice, columnNames } from './column-choice.ts'
+import { type ColumnChoice, columnNames, type Layout } from './column-choice.ts'
 import { filterKeys, valuesOf, viewNames, viewOf, views } from './filter.ts'
 import { FilterMenu } from './FilterMenu.tsx'
 import { GuestSearch } from './GuestSearch.tsx'
@@ -12,6 +12,7 @@ import type { GuestView } from './use-guest-view.ts'
 type Props = {
   view: GuestView
   columns: ColumnChoice
+  layout: Layout
   isPhone: boolean
   /** On a phone, the search field waits behind a button. */
   isSearching: boolean
@@ -19,7 +20,7 @@ type Props = {
 }
 
 /** The line above the list: search, views, filter, grouping and columns. */
-export function GuestTools({ view, columns, isPhone, isSearching, searchField }: Props) {
+export function GuestTools({ view, columns, layout, isPhone, isSearching, searchField }: Props) {
   const t = useT()
   const { search } = view
   const isFiltered =
@@ -54,7 +55,7 @@ export function GuestTools({ view, columns, isPhone, isSearching, searchField }:
           <Dropdown label={t(`guests:by-${view.grouping}`)}>
             {(close) => <Groupings view={view} onChosen={close} />}
           </Dropdown>
-          <Dropdown label={t('guests:columns')}>{() => <Columns choice={columns} />}</Dropdown>
+          <Dropdown label={t('guests:columns')}>{() => <Columns choice={columns} layout={layout} />}</Dropdown>
         </div>
       )}
     </div>
@@ -122,14 +123,21 @@ export function Groupings({ view, onChosen }: { view: GuestView; onChosen: () =>
   ))
 }
 
-function Columns({ choice }: { choice: ColumnChoice }) {
+function Columns({ choice, layout }: { choice: ColumnChoice; layout: Layout }) {
   const t = useT()
   return (
     <div className="px-2.5 py-1">
       {columnNames.map((name) => (
         <CheckField
           key={name}
-          label={t(`guests:${name}`)}
+          label={
+            <>
+              {t(`guests:${name}`)}
+              {choice.chosen.includes(name) && !layout.names.includes(name) && (
+                <span className="ms-2 text-xs text-ink-3">{t('guests:noRoom')}</span>
+              )}
+            </>
+          }
           checked={choice.chosen.includes(name)}
           onChange={() => choice.toggle(name)}
         />

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { useRef, useState } from 'react'
+import { useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { BulkBar, CreateMenu } from '../../actions/index.ts'
 import { useSession } from '../../api/index.ts'
@@ -19,14 +19,14 @@ import {
   popoverItem,
   RunTexts,
 } from '../../ui/index.ts'
-import { useColumnChoice } from './column-choice.ts'
+import { fitColumns, useColumnChoice } from './column-choice.ts'
 import { FilterMenu } from './FilterMenu.tsx'
 import { GuestTable } from './GuestTable.tsx'
 import { Groupings, GuestTools } from './GuestTools.tsx'
 import { savePointGuests } from './save-point-guests.ts'
 import { type GuestView, useGuestView } from './use-guest-view.ts'
 import { type Picks, usePicks } from './use-picks.ts'
-import { useIsPhone } from './use-room.ts'
+import { useIsPhone, useWidth } from './use-room.ts'
 
 export function GuestsPage() {
   const t = useT()
@@ -34,6 +34,12 @@ export function GuestsPage() {
   const picks = usePicks(view)
   const columns = useColumnChoice()
   const isPhone = useIsPhone()
+  const [head, width] = useWidth()
+  const showsNode = view.nodes > 1 && view.grouping !== 'node'
+  const layout = useMemo(
+    () => fitColumns(showsNode ? ['node', ...columns.chosen] : columns.chosen, width ?? 0),
+    [showsNode, columns.chosen, width],
+  )
   const searchField = useRef<HTMLInputElement>(null)
   const [isSearching, setSearching] = useState(false)
   const canPick = useIsOffered('guest-power')
@@ -48,7 +54,7 @@ export function GuestsPage() {
   }
   return (
     <>
-      <div className="flex items-start justify-between gap-4 max-sm:-mb-2">
+      <div ref={head} className="flex items-start justify-between gap-4 max-sm:-mb-2">
         <PageHead title={t('guests:title')} />
         {isPhone ? (
           <div className="-me-2 -mt-2 flex">
@@ -75,6 +81,7 @@ export function GuestsPage() {
             <GuestTools
               view={view}
               columns={columns}
+              layout={layout}
               isPhone={isPhone}
               isSearching={isSearching}
               searchField={searchField}
@@ -82,7 +89,9 @@ export function GuestsPage() {
             {view.rows.length === 0 ? (
               <Empty title={t('guests:noneFits')} action={<Button onClick={view.clear}>{t('guests:clear')}</Button>} />
             ) : (
-              <GuestTable view={view} chosen={columns.chosen} isPhone={isPhone} picks={canPick ? picks : null} />
+              width !== null && (
+                <GuestTable view={view} layout={layout} isPhone={isPhone} picks={canPick ? picks : null} />
+              )
             )}
             {picks.chosen.length > 0 && (
               <RunTexts>

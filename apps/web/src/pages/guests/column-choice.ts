@@ -41,7 +41,7 @@ export const columnWidths = {
   id: 5,
   address: 10,
   web: 10.25,
-  tags: 9.5,
+  tags: 8.5,
   pool: 6.5,
   cpu: 6.75,
   memory: 10.75,

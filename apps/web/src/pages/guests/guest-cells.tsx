@@ -61,7 +61,8 @@ export function StateAndAge({ guest, inNode }: StateProps) {
   const { mark, tone, word, reason: why } = useGuestState(guest)
   const reason = inNode && guest.unknown !== null ? null : why
   const age = useAge(mark === 'run' && reason === null ? guest.startedAt : null)
-  const detail = age ?? reason
+  // The icon already says that it is locked.
+  const detail = age ?? (guest.unknown === null ? (guest.lock ?? reason) : reason)
   return (
     <span
       className={cx('block truncate', tone !== 'plain' ? toneText[tone] : isOff(guest) ? 'text-ink-3' : 'text-ink-2')}

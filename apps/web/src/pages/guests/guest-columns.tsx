@@ -55,7 +55,7 @@ export function pickColumn(t: T, { selected, onPick, allSelected, onAll }: Picki
   }
 }
 
-type Around = { t: T; grouping: Grouping; canAct: boolean }
+type Around = { t: T; grouping: Grouping; canAct: boolean; hasPages: boolean }
 
 const cut = (text: string) => (
   <span className="block truncate">
@@ -63,7 +63,13 @@ const cut = (text: string) => (
   </span>
 )
 
-export function guestColumns({ names, isSlim }: Layout, { t, grouping, canAct }: Around): Column<GuestRow>[] {
+export function guestColumns({ names, isSlim }: Layout, { t, grouping, canAct, hasPages }: Around): Column<GuestRow>[] {
+  // Names get the room of an empty column.
+  const widths = {
+    ...columnWidths,
+    ...(isSlim && { cpu: slimWidth, memory: slimWidth }),
+    ...(!hasPages && { web: 5.5 }),
+  }
   const cells: Record<Layout['names'][number], (guest: GuestRow) => ReactNode> = {
     node: ({ node }) => cut(node),
     id: ({ id }) => id,
@@ -115,7 +121,7 @@ export function guestColumns({ names, isSlim }: Layout, { t, grouping, canAct }:
       id,
       head: id === 'node' ? t('overview:node') : t(`guests:${id}`),
       onPhone: 'never',
-      width: rem(isSlim && (id === 'cpu' || id === 'memory') ? slimWidth : columnWidths[id]),
+      width: rem(widths[id]),
       sortBy: sorted,
       cell: cells[id],
     })),
