@@ -102,11 +102,24 @@ const overview = createRoute({
   component: lazyRouteComponent(() => import('./pages/overview/OverviewPage.tsx'), 'OverviewPage'),
 })
 
+const loadGuestPage = () => import('./pages/guests/GuestPage.tsx')
+const guest = createRoute({
+  getParentRoute: () => cluster,
+  path: 'guests/$vmid/{-$tab}',
+  validateSearch: search.guestSearch,
+  loader: ({ params }) =>
+    void loadGuestPage().then(
+      (found) => found.readGuestAhead(params.cluster, params.vmid, params.tab),
+      () => null,
+    ),
+  component: lazyRouteComponent(withPageTexts(loadGuestPage), 'GuestPage'),
+})
+
 const clusterPages = [
   overview,
   clusterPage('mine', () => import('./pages/guests/OwnGuestsPage.tsx'), 'OwnGuestsPage'),
   clusterPage('guests', () => import('./pages/guests/GuestsPage.tsx'), 'GuestsPage', search.guestsSearch),
-  clusterPage('guests/$vmid/{-$tab}', () => import('./pages/guests/GuestPage.tsx'), 'GuestPage', search.guestSearch),
+  guest,
   clusterPage('guests/$vmid/console', () => import('./pages/console/ConsolePage.tsx'), 'GuestConsolePage'),
   clusterPage('nodes/$node/shell', () => import('./pages/console/ConsolePage.tsx'), 'NodeShellPage'),
   clusterPage('guests/templates', () => import('./pages/templates/TemplatesPage.tsx'), 'TemplatesPage'),

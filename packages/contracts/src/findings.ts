@@ -87,6 +87,7 @@ export type MeterKind =
   | 'cpu'
   | 'containerMemory'
   | 'containerDisk'
+  | 'vmFileSystem'
 /** The percentages from which the rules warn, and from which the problem is critical; null: never. */
 export type MeterLimits = Partial<Record<MeterKind, { warn: number | null; critical: number | null }>>
 

@@ -66,7 +66,7 @@ export function parseStartup(line: string | undefined): Partial<Record<'order' |
 }
 
 /** One option of a line may be written without its name, and at any position. */
-function withDefaultKey(line: string, name: string): { value: string | undefined; options: ConfigValues } {
+export function withDefaultKey(line: string, name: string): { value: string | undefined; options: ConfigValues } {
   const named = line.split(',').map((part) => (part === '' || part.includes('=') ? part : `${name}=${part}`))
   const { [name]: value, ...options } = parseProperty(named.join(',')).options
   return { value, options }

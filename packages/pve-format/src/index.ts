@@ -48,6 +48,7 @@ export { isAtLeast } from './releases.ts'
 export type * from './replies.ts'
 export { isSnapshotName, suggestSnapshotName } from './snapshot-name.ts'
 export { inGib, parseSize, printSize, sizeText } from './size.ts'
+export { bytesIn, parseTypedSize, typedInGib, type SizeUnit } from './typed-size.ts'
 export { keepsFiles } from './storage-kinds.ts'
 export { capacityOf, filledPart, freeOf } from './storage-room.ts'
 export { isUploadName, uploadName, type UploadContent } from './upload-name.ts'
@@ -65,5 +66,6 @@ export {
   parseCpuType,
   parseStartup,
   settingOf,
+  withDefaultKey,
 } from './guest-settings.ts'
 export { canPutBack, judgeGuestPutBack, pathsIn, putBackKeys, type Obstacle } from './put-back.ts'

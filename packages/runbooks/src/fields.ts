@@ -1,6 +1,15 @@
 import type { GuestRow, NodeRow, Said, StorageRow } from '@steward/contracts'
 import { catalog } from '@steward/images'
-import { isHostAddress, isPublicKeyLine, plainAddress, readBackupName, type ConfigValues } from '@steward/pve-format'
+import {
+  bytesIn,
+  isHostAddress,
+  isPublicKeyLine,
+  plainAddress,
+  readBackupName,
+  sizeText,
+  type ConfigValues,
+  type SizeUnit,
+} from '@steward/pve-format'
 import * as z from 'zod'
 import { holdsPrivateKey } from './private-key.ts'
 import { say, type RunKey } from './say.ts'
@@ -65,7 +74,10 @@ export type FieldKind =
   | { kind: 'nic' }
   /** A disk of the guest that is chosen in the form, or of another one. */
   | { kind: 'disk'; of?: (about: About) => GuestRow | null }
-  | { kind: 'number'; min: number; max: number; unit?: string }
+  /** The devices of the guest that is chosen in the form, in the order in which it tries to boot from them. */
+  | { kind: 'boot-order' }
+  /** A size may be typed with any unit. `typedIn`: the unit of a plain number, if it is not that of the input. */
+  | { kind: 'number'; min: number; max: number; unit?: string; typedIn?: SizeUnit }
   | { kind: 'choice'; choices: readonly Choice[] }
   | { kind: 'guest' | 'guests'; fits?: (row: GuestRow, about: About) => boolean }
   | { kind: 'node'; fits?: (row: NodeRow, about: About) => boolean }
@@ -106,6 +118,8 @@ type Asking = {
   rare?: boolean | ((about: About) => boolean)
   /** The value from the guest's configuration: shown at first, and only sent if it was changed. */
   now?: (config: ConfigValues) => Typed
+  /** Left empty, it is sent as null, which removes the setting. */
+  clears?: true
   /** Its choices or checks need the guest's configuration, which the form then reads first. */
   byConfig?: true
   /** A check that needs data of the cluster: why this value is refused. */
@@ -163,11 +177,15 @@ export const text = ({
   )
 }
 
+export const isSizeUnit = (unit: string | undefined): unit is SizeUnit => unit === 'MiB' || unit === 'GiB'
+
 export const number = ({ min, max, unit, ...asking }: { min: number; max: number; unit?: string } & Ask) =>
   ask(
     z.number().int().min(min).max(max),
     { kind: 'number', min, max, ...(unit !== undefined && { unit }) },
-    say('rule.number', { min, max }),
+    isSizeUnit(unit)
+      ? say('rule.size', { min: sizeText(min * bytesIn(unit)), max: sizeText(max * bytesIn(unit)), unit })
+      : say('rule.number', { min, max }),
     asking,
   )
 
@@ -247,6 +265,17 @@ export const disk = ({ of, ...asking }: { of?: (about: About) => GuestRow | null
     z.string().regex(/^(scsi|virtio|sata|ide|efidisk|tpmstate)\d{1,2}$|^rootfs$|^mp\d{1,3}$/),
     { kind: 'disk', ...(of && { of }) },
     say('rule.choose'),
+    asking,
+  )
+
+export const bootOrder = (asking: Ask = {}) =>
+  ask(
+    z
+      .array(z.string().regex(/^(scsi|virtio|sata|ide|net|usb|hostpci)\d{1,2}$/))
+      .min(1)
+      .max(64),
+    { kind: 'boot-order' },
+    say('setting.boot-rule'),
     asking,
   )
 

@@ -1,7 +1,8 @@
 import type { Said } from '@steward/contracts'
+import { bytesIn, parseTypedSize, type SizeUnit } from '@steward/pve-format'
 import * as z from 'zod'
 import type { Runbook } from './define-runbook.ts'
-import { fieldOf, isPublicKey, type About, type Field, type Typed } from './fields.ts'
+import { fieldOf, isPublicKey, isSizeUnit, type About, type Field, type Typed } from './fields.ts'
 import { holdsPrivateKey } from './private-key.ts'
 import { say, type RunKey } from './say.ts'
 
@@ -149,8 +150,10 @@ export function fillIn(form: RunForm, about: About): Filled {
     }),
   )
   const parsed = form.schema.safeParse(input)
-  const refused = shown.flatMap(({ name, refused: judge }) => {
-    const says = judge?.(String(about.typed[name] ?? ''), about) ?? null
+  const refused = shown.flatMap(({ name, kind, refused: judge }) => {
+    // A size is judged in the unit of the input, whichever was typed.
+    const value = kind === 'number' && typeof input[name] === 'number' ? input[name] : about.typed[name]
+    const says = judge?.(String(value ?? ''), about) ?? null
     return says === null ? [] : [[name, says] as const]
   })
   const wrong = parsed.success ? {} : problemsIn(form.schema, parsed.error)
@@ -173,7 +176,8 @@ function read(field: FormField, { typed, config }: About): unknown {
   if (typeof value !== 'string')
     return field.kind === 'guests' && typeof value !== 'boolean' ? value.map(Number) : value
   const text = field.kind === 'secret' ? value : value.trim()
-  if (text === '') return undefined
+  if (text === '') return field.clears ? null : undefined
+  if (field.kind === 'number' && isSizeUnit(field.unit)) return readSize(text, field.unit, field.typedIn)
   switch (field.kind) {
     case 'number':
     case 'vmid':
@@ -182,6 +186,7 @@ function read(field: FormField, { typed, config }: About): unknown {
       return /^\d{1,15}$/.test(text) ? Number(text) : text
     case 'tags':
     case 'ports':
+    case 'boot-order':
       return text.split(/[\s,;]+/).filter(Boolean)
     case 'keys':
     case 'more-nodes':
@@ -189,6 +194,13 @@ function read(field: FormField, { typed, config }: About): unknown {
     default:
       return text
   }
+}
+
+/** Text that is no size is left for the schema to report. Memory is rounded to MiB, but a disk never to GiB. */
+function readSize(text: string, unit: SizeUnit, typedIn = unit): number | string {
+  const bytes = parseTypedSize(text, typedIn)
+  if (bytes === null) return text
+  return unit === 'MiB' ? Math.round(bytes / bytesIn(unit)) : bytes / bytesIn(unit)
 }
 
 /** The error of a schema's refinement: `.refine(…, wrong(say(…)))`. */

@@ -1,5 +1,6 @@
 import './no-eval.ts'
-import { formOf, type RunForm } from './form.ts'
+import { typedInGib } from '@steward/pve-format'
+import { fieldsOf, formOf, type FormField, type RunForm } from './form.ts'
 import { findRunbook } from './registry.ts'
 
 /** The part of the package for browsers: forms, checked by the same schemas as on the server. */
@@ -26,5 +27,21 @@ export function findForm(runbook: string): RunForm | null {
   const book = findRunbook(runbook)
   return book && formOf(book)
 }
+
+/** The form for a row of a page: only the named fields, if there are names, and memory in GiB. */
+export function findRowForm(runbook: string, names?: readonly string[]): RunForm | null {
+  const form = findForm(runbook)
+  if (!form) return null
+  const all = fieldsOf(form)
+  const fields = names ? ['vmid', ...names].flatMap((name) => all.filter((field) => field.name === name)) : all
+  return { ...form, steps: [{ title: 'form.values', fields: fields.map(inGib) }] }
+}
+
+function inGib(field: FormField): FormField {
+  if (field.kind !== 'number' || field.unit !== 'MiB' || field.max < 1024 || !field.now) return field
+  const { now } = field
+  return { ...field, typedIn: 'GiB', now: (config) => (now(config) === '' ? '' : typedInGib(Number(now(config)))) }
+}
+
 export { shellWord } from './shell-words.ts'
 export { cloneName } from './guest/clone-name.ts'

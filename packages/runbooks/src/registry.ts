@@ -68,6 +68,14 @@ import { guestStartElsewhere } from './repair/start-elsewhere.ts'
 import { savePointReturn } from './save-point/back.ts'
 import { savePointRemove } from './save-point/remove.ts'
 import { savePoint } from './save-point/take.ts'
+import { guestContainerDevice } from './settings/container-device.ts'
+import { guestDiskOptions } from './settings/disk-options.ts'
+import { guestFeatures } from './settings/features.ts'
+import { guestFolder } from './settings/folder.ts'
+import { guestHa } from './settings/ha.ts'
+import { guestPool } from './settings/pool.ts'
+import { guestSystemDrive } from './settings/system-drive.ts'
+import { withReboot } from './settings/with-reboot.ts'
 import { storageContent } from './storage/allow.ts'
 import { storageDownload } from './storage/download.ts'
 import { storageFileDelete } from './storage/delete-file.ts'
@@ -95,7 +103,14 @@ export const runbooks: readonly Runbook[] = [
   backupJobCreate,
   pveNotifications,
   guestMigrate,
-  guestConfig,
+  withReboot(guestConfig),
+  withReboot(guestFeatures),
+  withReboot(guestFolder),
+  withReboot(guestContainerDevice),
+  withReboot(guestDiskOptions),
+  withReboot(guestSystemDrive),
+  guestPool,
+  guestHa,
   guestPutBack,
   settingsPutBack,
   accessPutBack,
@@ -115,7 +130,7 @@ export const runbooks: readonly Runbook[] = [
   guestCd,
   guestNetwork,
   guestNetworkRemove,
-  guestDeviceAdd,
+  withReboot(guestDeviceAdd),
   guestDeviceRemove,
   guestClone,
   guestClones,
@@ -124,7 +139,7 @@ export const runbooks: readonly Runbook[] = [
   guestDiscardHibernation,
   guestAgent,
   guestCloudInit,
-  guestCloudInitSettings,
+  withReboot(guestCloudInitSettings),
   guestBootOrder,
   guestLikeTemplate,
   guestFix,

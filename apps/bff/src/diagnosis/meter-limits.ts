@@ -11,6 +11,7 @@ const sources: Record<MeterKind, { rule: string; warn: string; critical?: string
   cpu: { rule: 'node-cpu-high', warn: 'veryHigh' },
   containerMemory: { rule: 'container-memory-full', warn: 'full' },
   containerDisk: { rule: 'container-disk-full', warn: 'filling', critical: 'nearlyFull' },
+  vmFileSystem: { rule: 'guest-filesystem-full', warn: 'filling', critical: 'nearlyFull' },
 }
 
 /** A meter whose rule is disabled is left out, and so takes no colour. */

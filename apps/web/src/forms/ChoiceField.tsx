@@ -44,6 +44,8 @@ export function ChoiceField({
   useEffect(() => {
     if (instead !== null) onFill(instead)
   }, [instead, value, onFill])
+  // A setting that always has one of its values cannot be emptied.
+  const hasValue = field.kind === 'choice' && (field.now ?? field.suggest) !== undefined
   const chosen = field.kind === 'choice' ? field.choices.find((choice) => choice.value === value) : undefined
   const help = chosen?.help === undefined ? frame.hint : sayRun(t, { key: chosen.help })
   return (
@@ -53,7 +55,7 @@ export function ChoiceField({
       value={known ? value : ''}
       onChange={({ target }) => onChange(target.value)}
     >
-      {((!isNeeded && field.standard === null) || !known) && (
+      {((!isNeeded && field.standard === null && !hasValue) || !known) && (
         <option value="">
           {unread
             ? t(`common:${unread}`)

@@ -5,6 +5,7 @@ import { useT } from '../messages/index.ts'
 import { sayRun } from '../runs/index.ts'
 import { AreaField, State, TextField } from '../ui/index.ts'
 import { BackupField } from './BackupField.tsx'
+import { BootOrderField } from './BootOrderField.tsx'
 import { CertificateField } from './CertificateField.tsx'
 import { ChoiceField, type Frame } from './ChoiceField.tsx'
 import {
@@ -13,8 +14,8 @@ import {
   guestOptions,
   nicOptions,
   nodeOptions,
-  poolOptions,
   storageOptions,
+  withPresent,
 } from './choices.ts'
 import { GatewayField } from './GatewayField.tsx'
 import { ImageField } from './ImageField.tsx'
@@ -31,6 +32,7 @@ import {
   ListedTemplateField,
   OwnAddressField,
 } from './NodeChoices.tsx'
+import { PoolField } from './PoolField.tsx'
 import { SwitchField } from './SwitchField.tsx'
 import { UploadField } from './UploadField.tsx'
 import { VmidField } from './VmidField.tsx'
@@ -143,7 +145,9 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
     case 'switch':
       return <SwitchField {...frame} checked={value === true} onChange={onChange} />
     case 'choice':
-      return <ChoiceField {...choosing} takesFirst options={choiceOptions(field.choices, t)} />
+      return (
+        <ChoiceField {...choosing} takesFirst options={withPresent(choiceOptions(field.choices, t), field, about)} />
+      )
     case 'guest':
       return <ChoiceField {...choosing} options={guestOptions(field, about)} />
     case 'guests': {
@@ -155,7 +159,9 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
     case 'storage':
       return <ChoiceField {...choosing} takesFirst options={storageOptions(field, about, t)} />
     case 'pool':
-      return <ChoiceField {...choosing} options={poolOptions(about)} />
+      return <PoolField {...choosing} />
+    case 'boot-order':
+      return <BootOrderField {...frame} config={about.config ?? {}} value={written.value} onChange={onChange} />
     case 'nic':
       return <ChoiceField {...choosing} options={nicOptions(about.config ?? {})} />
     case 'disk':
@@ -208,7 +214,7 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
     case 'secret':
       return <TextField {...written} type="password" autoComplete="new-password" />
     case 'number':
-      return <TextField {...written} inputMode="numeric" {...(field.unit !== undefined && { unit: field.unit })} />
+      return <NumberField {...written} unit={field.typedIn ?? field.unit} />
     case 'vmid':
       return <VmidField {...written} />
     case 'address':
@@ -219,6 +225,13 @@ function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnP
     case 'tags':
       return <TextField {...written} spellCheck={false} autoCapitalize="none" />
   }
+}
+
+/** A size that is typed with its own unit does not show the field's. */
+function NumberField({ unit, ...written }: DrawnProps['written'] & { unit: string | undefined }) {
+  const isSize = unit?.endsWith('iB') ?? false
+  const showsUnit = unit !== undefined && !(isSize && /[a-z]/i.test(written.value))
+  return <TextField {...written} inputMode={isSize ? 'text' : 'numeric'} {...(showsUnit && { unit })} />
 }
 
 /** The field that has to be filled in before this one can offer anything. */

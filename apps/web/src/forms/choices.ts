@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { type ConfigValues, freeOf, isDataDisk, parseDisks, parseNetworks } from '@steward/pve-format'
-import type { About, Choice } from '@steward/runbooks/forms'
+import type { About, Choice, FormField } from '@steward/runbooks/forms'
 import { formatSize } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 import { sayRun } from '../runs/index.ts'
@@ -12,7 +12,7 @@ export type Option = { value: string; label: string; off?: boolean }
 type Picky<Row> = { fits?: (row: Row, about: About) => boolean }
 
 export const choiceOptions = (choices: readonly Choice[], t: T): Option[] =>
-  choices.map(({ value, label }) => ({ value, label: sayRun(t, { key: label }) }))
+  choices.map(({ value, label }) => ({ value, label: sayRun(t, { key: label, params: { value } }) }))
 
 export const guestOptions = ({ fits }: Picky<GuestRow>, about: About): Option[] =>
   about.guests.filter((row) => fits?.(row, about) ?? true).map(ofGuest)
@@ -26,10 +26,12 @@ export const storageOptions = ({ fits }: Picky<StorageRow>, about: About, t: T):
   return [...new Map(fitting.map((row) => [row.storage, ofStorage(row, t)])).values()]
 }
 
-export const poolOptions = ({ guests }: About): Option[] =>
-  [...new Set(guests.flatMap(({ pool }) => pool ?? []))]
-    .toSorted()
-    .map((pool) => ({ value: pool, label: inSentence(pool, 60) }))
+/** A guest may have a value that the field does not offer. It stays selected until the user chooses another. */
+export function withPresent(options: Option[], { now }: FormField, { config }: About): Option[] {
+  const value = String((config && now?.(config)) ?? '')
+  const isListed = value === '' || options.some((option) => option.value === value)
+  return isListed ? options : [{ value, label: inSentence(value, 60) }, ...options]
+}
 
 export const nicOptions = (config: ConfigValues): Option[] =>
   parseNetworks(config).map(({ key, bridge, mac }) => ({

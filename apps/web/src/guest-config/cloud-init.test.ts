@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { T } from '../messages/i18n.ts'
 import { loadPageTexts, loadTexts } from '../messages/load-texts.ts'
-import { describeCloudInit } from './cloud-init.ts'
+import { cloudInitGroup } from './cloud-init.ts'
 
 let t: T
 beforeAll(async () => {
@@ -10,10 +10,10 @@ beforeAll(async () => {
 })
 
 const drive = { scsi1: 'local-lvm:vm-101-cloudinit,media=cdrom' }
-const said = (config: Record<string, string>) =>
-  Object.fromEntries(
-    describeCloudInit({ ...drive, ...config }, '101', t)?.map(({ label, value }) => [label, value]) ?? [],
-  )
+const guest = { vmid: 101, kind: 'qemu', template: false, name: null, pool: null, ha: null } as const
+const rowsOf = (config: Record<string, string>) =>
+  Object.fromEntries(cloudInitGroup({ t, guest, config }).rows.map(({ label, value }) => [label, value]))
+const said = (config: Record<string, string>) => rowsOf({ ...drive, ...config })
 
 test('shows a VM’s cloud-init settings and its future host name', () => {
   const config = {
@@ -34,10 +34,10 @@ test('shows a VM’s cloud-init settings and its future host name', () => {
   })
 })
 
-test('warns if no sign-in is possible, and shows nothing without a cloud-init drive', () => {
+test('warns if no sign-in is possible, and shows no settings without a cloud-init drive', () => {
   expect(said({ name: 'db', searchdomain: 'home' })).toMatchObject({
     Hostname: 'db (db.home)',
     'Sign-in': 'no SSH key, no password: no one can sign in',
   })
-  expect(describeCloudInit({ ciuser: 'lena' }, '101', t)).toBeNull()
+  expect(rowsOf({ ciuser: 'lena' })).toEqual({ Drive: 'none' })
 })

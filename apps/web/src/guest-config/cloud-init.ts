@@ -1,50 +1,72 @@
-import { isEnabled, numbered, parseDisks, parseProperty } from '@steward/pve-format'
+import { type ConfigValues, isEnabled, numbered, parseDisks, parseProperty } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
-import type { Config, ConfigLine } from './line.ts'
-import { joined } from './line.ts'
+import { addSystemDrive } from './disk-rows.ts'
+import { joined, type RowGroup, type RowSource, type SettingRow } from './row.ts'
 
-const single = ['ciuser', 'cipassword', 'sshkeys', 'nameserver', 'searchdomain', 'citype', 'cicustom', 'ciupgrade']
+export const hasCloudInit = (config: ConfigValues): boolean =>
+  parseDisks(config).some(({ role }) => role === 'cloudinit')
 
-/** The settings that a VM gets from its cloud-init drive. */
-export const cloudInitKeys = (config: Config): string[] => [
-  ...single.filter((key) => config[key] !== undefined),
-  ...numbered(config, /^ipconfig\d+$/),
-]
+/** Without a cloud-init drive, none of these settings reaches the VM. */
+export function cloudInitGroup(source: RowSource): RowGroup {
+  const { t, guest, config } = source
+  const none: SettingRow = {
+    id: 'cloud-init',
+    label: t('guestSettings:drive'),
+    value: t('guestSettings:none'),
+    keys: [],
+    edits: guest.template ? [] : [addSystemDrive(t, 'cloudinit', 'cloud-init')],
+  }
+  return {
+    id: 'cloud-init',
+    label: t('guestSettings:cloud-init'),
+    rows: hasCloudInit(config) ? rowsOf(source) : [none],
+  }
+}
 
-export const hasCloudInit = (config: Config): boolean => parseDisks(config).some(({ role }) => role === 'cloudinit')
-
-/** Null for a guest without a cloud-init drive: nothing of this reaches it. */
-export function describeCloudInit(config: Config, vmid: string, t: T): ConfigLine[] | null {
-  if (!hasCloudInit(config)) return null
-  const { name = `VM${vmid}`, ciuser, searchdomain, nameserver, cicustom } = config
-  const lines: ConfigLine[] = []
-  const add = (label: string, value: string, keys: readonly string[]) =>
-    lines.push({
-      id: keys.join(' '),
-      label,
-      value,
-      raw: keys.flatMap((key) => (config[key] === undefined ? [] : [`${key}: ${config[key]}`])).join(' · '),
-    })
+function rowsOf({ t, guest, config }: RowSource): SettingRow[] {
+  const { name = `VM${guest.vmid}`, ciuser, searchdomain, nameserver, cicustom } = config
+  const row = (id: string, label: string, value: string, keys: string[], fields?: string[]): SettingRow => ({
+    id,
+    label,
+    value,
+    keys,
+    edits: fields
+      ? [{ id, verb: t('guestSettings:edit'), runbook: 'guest-cloudinit-settings', fields, mayWait: true }]
+      : [],
+  })
   // PVE uses the part before the first dot (docs/pve-behaviour.md §10.3).
   const [host = name] = name.split('.')
   const full = name.includes('.') || !searchdomain ? name : `${name}.${searchdomain}`
-  add(t('guest:ciHost'), full === host ? host : `${host} (${full})`, ['name', 'searchdomain'])
-  add(t('guest:ciUser'), ciuser ?? t('guest:ciImageUser'), ['ciuser'])
   const count = (config['sshkeys'] ?? '').split(/%0A|\n/i).filter((key) => key.trim() !== '').length
-  const access = [
-    count > 0 ? t('guest:ciKeys', { count }) : null,
-    config['cipassword'] === undefined ? null : t('guest:ciPassword'),
+  const access = joined([count > 0 && t('guest:ciKeys', { count }), 'cipassword' in config && t('guest:ciPassword')], t)
+  const cards = numbered(config, /^net\d+$/).map((card) => {
+    const key = card.replace('net', 'ipconfig')
+    const value = config[key] === undefined ? t('guest:ciNoNetwork') : addressesIn(config[key], t)
+    const shown = row(key, card, value, [key], ['ip', 'gateway'])
+    // The fields read the line of the first card.
+    const ofCard = { given: { nic: card }, lines: { ipconfig0: config[key] ?? '' } }
+    return { ...shown, edits: shown.edits.map((edit) => ({ ...edit, ...ofCard })) }
+  })
+  const custom = Object.entries(parseProperty(cicustom ?? '').options).map(([part, volume]) => {
+    const value = t(part === 'vendor' ? 'guest:ciAdds' : 'guest:ciReplaces', { part, volume })
+    return row(`cicustom-${part}`, t('guest:ciCustom'), value, ['cicustom'])
+  })
+  const upgrade = t(isEnabled(config, 'ciupgrade') ? 'guest:ciUpgrades' : 'guest:ciNoUpgrade')
+  return [
+    row('ci-host', t('guest:ciHost'), full === host ? host : `${host} (${full})`, ['searchdomain'], ['searchdomain']),
+    row('cloud-init', t('guest:ciUser'), ciuser ?? t('guest:ciImageUser'), ['ciuser'], ['user']),
+    row(
+      'ci-access',
+      t('guest:ciAccess'),
+      access || t('guest:ciNoAccess'),
+      ['sshkeys', 'cipassword'],
+      ['keys', 'password'],
+    ),
+    ...cards,
+    row('ci-dns', t('guestSettings:dns'), nameserver ?? t('guest:ciHostDns'), ['nameserver'], ['nameserver']),
+    row('ci-upgrade', t('guest:ciUpgrade'), upgrade, ['ciupgrade'], ['upgrade']),
+    ...custom,
   ]
-  add(t('guest:ciAccess'), joined(access, t) || t('guest:ciNoAccess'), ['sshkeys', 'cipassword'])
-  for (const key of numbered(config, /^net\d+$/)) {
-    const from = key.replace('net', 'ipconfig')
-    add(key, config[from] === undefined ? t('guest:ciNoNetwork') : addressesIn(config[from], t), [from])
-  }
-  add(t('guest:dns'), nameserver ?? t('guest:ciHostDns'), ['nameserver'])
-  add(t('guest:ciUpgrade'), t(isEnabled(config, 'ciupgrade') ? 'guest:ciUpgrades' : 'guest:ciNoUpgrade'), ['ciupgrade'])
-  for (const [part, volume] of Object.entries(parseProperty(cicustom ?? '').options))
-    add(t('guest:ciCustom'), t(part === 'vendor' ? 'guest:ciAdds' : 'guest:ciReplaces', { part, volume }), ['cicustom'])
-  return lines
 }
 
 function addressesIn(text: string, t: T): string {

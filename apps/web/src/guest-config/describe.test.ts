@@ -1,9 +1,13 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { T } from '../messages/i18n.ts'
 import { loadPageTexts, loadTexts } from '../messages/load-texts.ts'
-import { describeConfig } from './describe.ts'
+import { describeConfig, otherKeys } from './describe.ts'
 import { readDisks } from './disks.ts'
 import { readNetworks } from './networks.ts'
+import { findEdit } from './row.ts'
+import { sayChange } from './say-change.ts'
+import { guestSettings } from './settings.ts'
+import { fieldsOf, findRowForm } from '@steward/runbooks/forms'
 import { parseProperty, parseSize } from '@steward/pve-format'
 
 let en: T
@@ -35,30 +39,73 @@ const windows = {
   xyz: 'something new',
   digest: 'abc',
 }
-const lineOf = (config: Record<string, string>, label: string, t: T, kind: 'qemu' | 'lxc' = 'qemu') =>
-  plain(describeConfig(config, kind, t).lines.find((line) => line.label === label)?.value)
+type Config = Record<string, string>
+const sourceOf = (config: Config, t: T, kind: 'qemu' | 'lxc' = 'qemu') => ({
+  t,
+  config,
+  guest: { vmid: 106, kind, template: false, name: 'web', pool: null, ha: null },
+})
+function lineOf(config: Config, label: string, t: T, kind: 'qemu' | 'lxc' = 'qemu') {
+  const rows = Object.values(describeConfig(sourceOf(config, t, kind))).flatMap((groups) =>
+    groups.flatMap((group) => group.rows),
+  )
+  const row = rows.find((one) => one.label === label)
+  return plain([row?.value, row?.detail].filter(Boolean).join(' · '))
+}
+const container = {
+  rootfs: 'local:106/vm-106-disk-0.raw,size=8G',
+  mp0: '/srv,mp=/srv',
+  dev0: '/dev/ttyUSB0',
+  net0: 'name=eth0',
+}
 
 test('describes a virtual machine in both languages', () => {
-  expect(lineOf(windows, 'CPU', en)).toBe('6 cores, type host')
-  expect(lineOf(windows, 'Memory', en)).toBe('16 GiB, no ballooning')
-  expect(lineOf(windows, 'Firmware', en)).toBe('UEFI, Secure Boot keys enrolled, TPM 2.0, machine pc-q35-9.2')
+  expect(lineOf(windows, 'CPU', en)).toBe('6 cores · host')
+  expect(lineOf(windows, 'Memory', en)).toBe('16 GiB')
+  expect(lineOf(windows, 'Ballooning', en)).toBe('off')
+  expect(lineOf(windows, 'BIOS', en)).toBe('UEFI (OVMF)')
+  expect(lineOf(windows, 'EFI disk', en)).toBe('on local-lvm · Secure Boot keys enrolled')
+  expect(lineOf(windows, 'TPM', en)).toBe('on local-lvm · version 2.0')
+  expect(lineOf(windows, 'Machine', en)).toBe('q35 · version 9.2')
   expect(lineOf(windows, 'Boot order', en)).toBe('scsi0, then ide2')
-  expect(lineOf(windows, 'Guest agent', en)).toContain('enabled')
-  expect(lineOf(windows, 'Start at boot', en)).toBe('yes, order 3, shutdown timeout 600 s')
+  expect(lineOf(windows, 'Guest agent', en)).toMatch(/^on · /)
+  expect(lineOf(windows, 'Start at boot', en)).toBe('yes · order 3, shutdown timeout 600 s')
   expect(lineOf(windows, 'CPU', zh)).toContain('6 核心')
-  expect(describeConfig(windows, 'qemu', en).lines[0]?.raw).toBe('cores: 6 · cpu: host')
 })
 
-test('keys without a translation are listed as they are', () => {
-  expect(describeConfig(windows, 'qemu', en).others).toEqual([{ key: 'xyz', value: 'something new' }])
+test('no key is lost: each is in a row, or listed as it is', () => {
+  expect(otherKeys(sourceOf(windows, en))).toEqual([{ key: 'xyz', value: 'something new' }])
+  const rare = { memory: '512', freeze: '1', smbios1: 'serial=abc', vga: 'memory=32', ciuser: 'lena' }
+  expect(otherKeys(sourceOf(rare, en)).map(({ key }) => key)).toEqual(['ciuser', 'freeze', 'smbios1'])
+  expect(lineOf(rare, 'Display', en)).toBe('VGA · 32 MiB')
 })
 
-test('no key is lost: each is in a line, elsewhere, or listed', () => {
-  const { lines, others } = describeConfig({ memory: '512', freeze: '1', vmgenid: 'x' }, 'qemu', en)
-  expect(lines.some((line) => line.raw.includes('memory: 512'))).toBe(true)
-  expect(others.map(({ key }) => key)).toEqual(['freeze', 'vmgenid'])
-  const rare = { smbios1: 'serial=abc', vga: 'memory=32', ciuser: 'lena' }
-  expect(describeConfig(rare, 'qemu', en).others.map(({ key }) => key)).toEqual(['ciuser', 'smbios1', 'vga'])
+test.each([
+  ['qemu', { ...windows, scsi1: 'local:vm-106-cloudinit,media=cdrom', usb0: 'host=1a86:55d4' }],
+  ['qemu', { scsi0: windows.scsi0, net0: windows.net0 }],
+  ['lxc', container],
+] as const)('every listed setting opens a row, and every row has its fields (%s)', (kind, config) => {
+  const tabs = describeConfig(sourceOf(config, en, kind))
+  const missing = guestSettings.filter(({ id, tab, kinds }) => kinds.includes(kind) && !findEdit(tabs[tab], id))
+  expect(missing).toEqual([])
+  const edits = Object.values(tabs)
+    .flat()
+    .flatMap(({ rows, adds = [] }) => [...rows.flatMap((row) => row.edits), ...adds])
+  for (const { runbook, fields, given = {} } of edits.filter((edit) => edit.fields?.length !== 0)) {
+    const form = findRowForm(runbook)
+    expect(form && fieldsOf(form).map(({ name }) => name)).toEqual(
+      expect.arrayContaining([...(fields ?? []), ...Object.keys(given)]),
+    )
+  }
+})
+
+test('a change is said in the words of its rows', () => {
+  const say = (key: string, from: string | null, to: string | null) =>
+    plain(sayChange([{ key, from, to }], sourceOf(windows, en)))
+  expect(say('memory', '6144', '8192')).toBe('Memory 6 GiB → 8 GiB')
+  expect(say('cpu', null, 'host')).toBe('CPU kvm64 → host')
+  expect(say('usb0', 'host=1a86:55d4', null)).toBe('usb0 1a86:55d4 → none')
+  expect(say('description', 'a', 'b')).toBe('Notes changed')
 })
 
 test('the old boot order is shown as devices', () => {
@@ -76,9 +123,9 @@ test('disks with storage, size and options', () => {
     'tpmstate0 tpm',
   ])
   expect(disks[2]).toMatchObject({ storage: 'local-lvm', size: 120 * 1024 ** 3, options: ['discard', 'iothread'] })
-  const container = readDisks({ rootfs: 'local:851/x.subvol,size=8G', mp0: '/mnt/pool,mp=/data,ro=1,backup=0' }, 'lxc')
-  expect(container[0]).toMatchObject({ role: 'root', path: '/', storage: 'local' })
-  expect(container[1]).toMatchObject({
+  const mounts = readDisks({ rootfs: 'local:851/x.subvol,size=8G', mp0: '/mnt/pool,mp=/data,ro=1,backup=0' }, 'lxc')
+  expect(mounts[0]).toMatchObject({ role: 'root', path: '/', storage: 'local' })
+  expect(mounts[1]).toMatchObject({
     role: 'mount',
     path: '/data',
     storage: null,
@@ -101,7 +148,8 @@ test('networks of both kinds', () => {
 
 test('describes a container', () => {
   const config = { memory: '64', swap: '0', unprivileged: '1', features: 'nesting=1,mount=nfs;cifs', ostype: 'debian' }
-  expect(lineOf(config, 'Memory', en, 'lxc')).toBe('64 MiB, no swap')
+  expect(lineOf(config, 'Memory', en, 'lxc')).toBe('64 MiB')
+  expect(lineOf(config, 'Swap', en, 'lxc')).toBe('none')
   expect(lineOf(config, 'Features', en, 'lxc')).toBe('nesting, mount nfs/cifs')
 })
 
@@ -122,7 +170,7 @@ test('a container’s raw lines are shown in their order, without secrets', () =
     ['lxc.mount.entry', '/dev/dri dev/dri none bind,create=dir'],
   ]
   const config = JSON.parse(JSON.stringify({ rootfs: 'local:101/vm-101-disk-0.raw', lxc }))
-  expect(describeConfig(config, 'lxc', en).others.map(({ key, value }) => [key, value])).toEqual([
+  expect(otherKeys(sourceOf(config, en, 'lxc')).map(({ key, value }) => [key, value])).toEqual([
     lxc[0],
     ['lxc.environment', '********'],
     lxc[2],

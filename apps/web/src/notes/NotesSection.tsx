@@ -2,17 +2,17 @@ import { lazy, Suspense, useState } from 'react'
 import { useSession } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { useOffered } from '../runs/index.ts'
-import { Button, Quote, RunTexts, Section } from '../ui/index.ts'
+import { cx, Quote, RunTexts, Section } from '../ui/index.ts'
 
 const NotesText = lazy(() => import('./NotesText.tsx').then((module) => ({ default: module.NotesText })))
 const NotesEditor = lazy(() => import('./NotesEditor.tsx').then((module) => ({ default: module.NotesEditor })))
 
 export type NotesOf = { runbook: 'guest-notes'; vmid: number } | { runbook: 'node-notes'; node: string }
 
-type Props = { of: NotesOf; notes: string; /** Reads them again. */ onChanged: () => void }
+type Props = { of: NotesOf; notes: string; /** Reads them again. */ onChanged: () => void; bare?: boolean }
 
 /** The notes of a guest or a node, edited in place. */
-export function NotesSection({ of, notes, onChanged }: Props) {
+export function NotesSection({ of, notes, onChanged, bare = false }: Props) {
   const t = useT()
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const canEdit = useOffered().has(of.runbook) && signedIn
@@ -20,8 +20,13 @@ export function NotesSection({ of, notes, onChanged }: Props) {
   const text = notes.trim()
   if (text === '' && !canEdit) return null
   const close = () => setEdited(false)
+  const action = canEdit && !edited && (
+    <button type="button" className="link-action tap cursor-pointer" onClick={() => setEdited(true)}>
+      {t(text === '' ? 'guest:notesAdd' : 'guest:notesEdit')}
+    </button>
+  )
   return (
-    <Section label={t('guest:notes')}>
+    <Section label={t('guest:notes')} action={action} bare={bare}>
       {edited ? (
         <RunTexts>
           <Suspense fallback={null}>
@@ -29,16 +34,11 @@ export function NotesSection({ of, notes, onChanged }: Props) {
           </Suspense>
         </RunTexts>
       ) : (
-        <div className="grid justify-items-start gap-3">
+        <div className={cx('grid grid-cols-1 justify-items-start gap-3', bare && 'border-t border-line pt-2 text-sm')}>
           {text !== '' && (
             <Suspense fallback={<Quote text={text} max={400} />}>
               <NotesText text={text.slice(0, 8192)} />
             </Suspense>
-          )}
-          {canEdit && (
-            <Button size="small" onClick={() => setEdited(true)}>
-              {t(text === '' ? 'guest:notesAdd' : 'guest:notesEdit')}
-            </Button>
           )}
         </div>
       )}

@@ -1,10 +1,10 @@
-import type { RunPlan } from '@steward/contracts'
 import { Link, Navigate } from '@tanstack/react-router'
 import { useId, useState } from 'react'
 import { FormError, ErrorNotice, useClusterId } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { Button, Dialog, Loading, Notice } from '../ui/index.ts'
+import { needsFullPlan } from './needs-full-plan.ts'
 import { PlanChoice, PlanField } from './PlanOptions.tsx'
 import { PlanSummary } from './PlanSummary.tsx'
 import { sayRun } from './say-run.ts'
@@ -13,10 +13,6 @@ import { usePlan } from './use-plan.ts'
 import { toSearch, type Wanted } from './wanted.ts'
 
 type Props = { wanted: Wanted; title: string; onClose: () => void; onStarted: (id: number) => void }
-
-/** A change that destroys data, or offers a save point first, is only confirmed on the plan's page. */
-const needsFullPlan = ({ impact, saves }: RunPlan): boolean =>
-  impact.data === 'lost' || impact.data === 'if-alive' || saves !== undefined
 
 /** Confirms a change where its button was pressed. */
 export function PlanDialog({ wanted: first, title, onClose, onStarted }: Props) {

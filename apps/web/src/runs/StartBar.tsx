@@ -24,13 +24,15 @@ type Props = {
   label?: string
   /** The id of its form, so that Enter in a field outside starts it too. */
   formId?: string
+  /** The caller has chosen this time for the start, and names it in `label`. */
+  startAt?: { from: number; until: number } | undefined
   /** In a dialog the buttons have its whole width. */
   stacked?: boolean
   children?: ReactNode
 }
 
 /** The confirmation to type, and one button that is named after the action. */
-export function StartBar({ plan, view, mayWait = false, label, formId, stacked = false, children }: Props) {
+export function StartBar({ plan, view, mayWait = false, label, formId, startAt, stacked = false, children }: Props) {
   const { t, locale } = useSpeech()
   const [typed, setTyped] = useState('')
   const [root, setRoot] = useState<RootGiven>(noRoot)
@@ -53,6 +55,7 @@ export function StartBar({ plan, view, mayWait = false, label, formId, stacked =
         view.start({
           ...(plan.confirm === null ? {} : { confirm: typed.trim() }),
           ...(plan.needsRoot ? { root: toRoot(root) } : {}),
+          ...(startAt && { planned: startAt }),
           ...(planned ? { planned } : {}),
         })
         setRoot(noRoot)

@@ -8,3 +8,4 @@ export { besideEachOther, shownChanges, type ShownChange } from './shown-changes
 export { VersionEntry } from './VersionEntry.tsx'
 export { VersionsLink } from './VersionsLink.tsx'
 export { useFresh } from './use-fresh.ts'
+export { putBackInput } from './put-back-input.ts'

@@ -46,6 +46,8 @@ const Input = z
       .sshKeys({ now: ({ sshkeys }) => keysOf(sshkeys) })
       .nullable()
       .optional(),
+    /** The network card that `ip` and `gateway` are for; by default the first. */
+    nic: field.nic({ given: true, shown: ({ typed }) => Boolean(typed['nic']) }).optional(),
     ip: field
       .address({ prefix: true, label: 'clone.ip', help: 'cloudinit.ip-why', now: fixedIn })
       .nullable()
@@ -73,7 +75,8 @@ const Input = z
       .optional(),
   })
   .refine(
-    (input) => Object.entries(input).some(([name, value]) => name !== 'vmid' && value !== undefined),
+    (input) =>
+      Object.entries(input).some(([name, value]) => !['vmid', 'nic', 'reboot'].includes(name) && value !== undefined),
     wrong(say('config.none')),
   )
 type Wanted = z.infer<typeof Input>
@@ -130,7 +133,7 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Facts>({
       access: wanted.password !== undefined || accessIn(after),
       hadNone: !accessIn(config.values),
       addresses: wanted.ip ? await readAddressFacts([wanted.ip], pve, guest.vmid) : null,
-      gateway: wanted.ip || wanted.gateway ? wrongGateway(after) : null,
+      gateway: wanted.ip || wanted.gateway ? wrongGateway(ofCard(wanted, after)) : null,
     }
   },
   title: ({ vmid }, { guest }) => say('cloudinit.title-settings', titleParams(vmid, guest)),
@@ -160,12 +163,16 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Facts>({
 /** A part in cicustom replaces the one that PVE would generate. */
 const partsOf = (custom: string) => Object.keys(parseProperty(custom).options).join(', ')
 
+const networkKey = ({ nic = 'net0' }: Wanted) => nic.replace('net', 'ipconfig')
+/** The chosen card's line in the place of the first, which the fields read. */
+const ofCard = (wanted: Wanted, config: ConfigValues): ConfigValues => ({ ipconfig0: config[networkKey(wanted)] ?? '' })
+
 function linesOf(wanted: Wanted, config: ConfigValues): Record<string, string | null | undefined> {
   const { user, keys, ip, gateway, nameserver, searchdomain, upgrade } = wanted
   return {
     ciuser: user,
     sshkeys: keys && (keys.length === 0 ? null : encodeURIComponent(keys.join('\n'))),
-    ipconfig0: networkLine({ ip, gateway }, config),
+    [networkKey(wanted)]: networkLine({ ip, gateway }, ofCard(wanted, config)),
     nameserver,
     searchdomain,
     ciupgrade: upgrade === undefined ? undefined : upgrade ? '1' : '0',

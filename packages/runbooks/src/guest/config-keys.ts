@@ -48,7 +48,7 @@ const keys: Readonly<Record<GuestKind, Keys>> = {
  */
 const atOnce: Readonly<Record<GuestKind, RegExp>> = {
   qemu: /^(cpulimit|cpuunits|description|name|onboot|protection|shares|startup|tags|vmstatestorage|ciuser|cipassword|sshkeys|citype|ciupgrade|nameserver|searchdomain|ipconfig\d+|unused\d+)$/,
-  lxc: /^(cores|cpulimit|cpuunits|description|hostname|net\d+|onboot|protection|startup|swap|tags|unused\d+)$/,
+  lxc: /^(cores|cpulimit|cpuunits|description|hostname|memory|net\d+|onboot|protection|startup|swap|tags|unused\d+)$/,
 }
 export const takesAtOnce = (kind: GuestKind, key: string): boolean => atOnce[kind].test(key)
 

@@ -6,6 +6,9 @@ import { guest as guestField } from '../fields.ts'
 import { wrong } from '../form.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { changeOf } from '../settings/lines.ts'
+import { machineProblems } from '../settings/machine-checks.ts'
+import { machineLines, machineShape } from '../settings/machine-options.ts'
 import { addressChecks, addressHolds, readAddressFacts, type AddressFacts } from './addresses.ts'
 import { partProblemChecks, readCards, type PartProblem } from './cards.ts'
 import { exists, quorum, responsive, unlocked } from './checks.ts'
@@ -32,12 +35,14 @@ import { activeCpuChecks } from './processors.ts'
 import { takenIn } from './slots.ts'
 
 const Input = z
-  .object({ vmid: guestField(), ...optionShape, ...changeShape })
+  .object({ vmid: guestField(), ...optionShape, ...machineShape, ...changeShape })
   .refine(
     (input) =>
       Object.entries(input).some(
         ([name, part]) =>
-          name !== 'vmid' && (typeof part !== 'object' || part === null || Object.keys(part).length > 0),
+          name !== 'vmid' &&
+          name !== 'reboot' &&
+          (typeof part !== 'object' || part === null || Object.keys(part).length > 0),
       ),
     wrong(say('config.none')),
   )
@@ -57,6 +62,8 @@ export type ConfigFacts = GuestFacts &
     /** The memory settings of a VM after the change. Not stored by earlier releases. */
     memoryAfter?: ConfigValues
     cpusAfter?: ConfigValues
+    /** Reasons why a VM may no longer start or boot. Not stored by earlier releases. */
+    machine?: PartProblem[]
   }
 
 /** Changes options of a guest after showing the difference. */
@@ -66,9 +73,31 @@ export const guestConfig = defineRunbook<Wanted, ConfigFacts>({
   rights: [{ privilege: 'VM.Config' }],
   input: Input,
   form: { title: 'config.title' },
-  read: ({ vmid, ...asked }, pve) => readChange(vmid, (config, guest) => withOptions(asked, config, guest.kind), pve),
-  title: ({ vmid }, { guest }) => say('config.title', titleParams(vmid, guest)),
+  async read(asked, pve) {
+    let config: ConfigValues = {}
+    const facts = await readChange(
+      asked.vmid,
+      (_, { kind }, __, next) => {
+        config = next
+        return changeFor(asked, next, kind)
+      },
+      pve,
+    )
+    return { ...facts, machine: machineProblems(config, facts.wanted) }
+  },
+  title({ vmid }, { guest, wanted }) {
+    const keys = Object.keys(wanted)
+    if (keys.length === 0 || keys.length > 3) return say('config.title-many', titleParams(vmid, guest))
+    return say('config.title-keys', { ...titleParams(vmid, guest), keys: keys.join(', ') })
+  },
 })
+
+/** Both kinds of fields may change parts of the same line, so the second starts from the result of the first. */
+function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']): Change {
+  const parts = changeOf(machineLines(asked, config))
+  const { set, remove, drives, eject } = withOptions(asked, { ...config, ...parts.set }, kind)
+  return { set: { ...parts.set, ...set }, remove: [...parts.remove, ...remove], drives, eject }
+}
 
 /** The shared parts of all runbooks that consist of one change of a configuration. */
 export function configBook<Input extends { vmid: number }>(): Omit<
@@ -147,6 +176,7 @@ export const configChecks = (facts: ConfigFacts): RunCheck[] => [
   ...memorySettingChecks(facts),
   ...coresCheck(facts),
   ...cpuSettingChecks(facts),
+  ...partProblemChecks(facts.machine),
   ...(facts.hostname ? [warn('hostname', facts.hostname)] : []),
   ...(facts.addresses ? addressChecks(facts.addresses) : []),
   ...partProblemChecks(facts.cards, facts.guest?.status === 'running'),

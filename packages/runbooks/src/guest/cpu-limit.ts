@@ -1,26 +1,17 @@
 import * as z from 'zod'
 import { defineRunbook } from '../define-runbook.ts'
-import { guest, text } from '../fields.ts'
+import { guest } from '../fields.ts'
 import { wrong } from '../form.ts'
 import { say } from '../say.ts'
 import { configBook, readChange, type ConfigFacts } from './config.ts'
 import { noChange } from './config-change.ts'
+import { cpuLimitField } from './cpu-limit-field.ts'
 import { titleParams } from './facts.ts'
 
 const Input = z
   .object({
     vmid: guest(),
-    /** Number of CPUs, with decimals. null: no limit; left out: unchanged, so there is nothing to do. */
-    limit: text({
-      label: 'cpu-limit.limit',
-      help: 'cpu-limit.none',
-      // PVE's maximum for a VM is 128. Its "0" means no limit, which is an empty field here.
-      form: /^(?=.*[1-9])(\d{1,2}|1[01]\d|12[0-7])(\.\d{1,2})?$|^128$/,
-      rule: say('cpu-limit.rule'),
-      now: ({ cpulimit }) => (Number(cpulimit ?? 0) === 0 ? '' : (cpulimit ?? '')),
-    })
-      .nullable()
-      .optional(),
+    limit: cpuLimitField(),
   })
   .refine(({ limit }) => limit !== undefined, wrong(say('config.none')))
 type Wanted = z.infer<typeof Input>

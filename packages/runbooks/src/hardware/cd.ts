@@ -1,7 +1,7 @@
 import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../define-runbook.ts'
-import { choice, file, guest as guestField, storage as storageField, toggle } from '../fields.ts'
+import { choice, file, guest as guestField, storage as storageField, text, toggle } from '../fields.ts'
 import { wrong } from '../form.ts'
 import { bootFirst, orderStep } from '../guest/boot-order.ts'
 import { configBook, readChange, type ConfigFacts } from '../guest/config.ts'
@@ -16,6 +16,13 @@ const inserts = (about: Parameters<typeof chosen>[0]) => chosen(about, 'media') 
 const Input = z
   .object({
     vmid: guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template }),
+    /** Without it, the drive that fits best is chosen. */
+    drive: text({
+      form: /^(ide|sata|scsi)\d{1,2}$/,
+      label: 'field.disk',
+      given: true,
+      shown: (about) => chosen(about, 'drive') !== '',
+    }).optional(),
     media: choice(
       [
         { value: 'iso', label: 'hardware.cd-iso' },
@@ -52,15 +59,17 @@ export const guestCd = defineRunbook<Wanted, Facts>({
   rights: [{ privilege: 'VM.Config.CDROM' }],
   input: Input,
   form: { title: 'hardware.cd' },
-  async read({ vmid, media, file: volid = '', boot }, pve) {
+  async read({ vmid, drive: named, media, file: volid = '', boot }, pve) {
     let drive: string | null = null
     let order: string | null = null
     const facts = await readChange(
       vmid,
       (config) => {
         drive =
-          cdDrive(config, media === 'iso' ? volid : null) ??
-          (media === 'iso' ? (freeSlots(config, 'ide').at(-1) ?? null) : null)
+          named === undefined
+            ? (cdDrive(config, media === 'iso' ? volid : null) ??
+              (media === 'iso' ? (freeSlots(config, 'ide').at(-1) ?? null) : null))
+            : (parseDisks(config).find(({ key, role }) => key === named && role === 'cdrom')?.key ?? null)
         if (drive === null) return noChange
         const line = media === 'iso' ? `${volid},media=cdrom` : 'none,media=cdrom'
         if (boot && media === 'iso') order = bootFirst(config, drive)

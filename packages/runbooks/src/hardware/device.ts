@@ -113,7 +113,7 @@ function deviceChecks({ guest, device, key, group }: Facts): RunCheck[] {
   ]
 }
 
-const RemoveInput = z.object({ vmid: ofVm, key: z.string().regex(/^(usb|hostpci)\d{1,2}$/) })
+const RemoveInput = z.object({ vmid: ofVm, key: z.string().regex(/^((usb|hostpci)\d{1,2}|dev\d{1,3})$/) })
 type Removing = z.infer<typeof RemoveInput>
 const removeBook = configBook<Removing>()
 
@@ -122,7 +122,11 @@ export const guestDeviceRemove = defineRunbook<Removing, ConfigFacts>({
   id: 'guest-device-remove',
   rights: [{ privilege: 'VM.Config.HWType' }],
   input: RemoveInput,
-  read: ({ vmid, key }, pve) => readChange(vmid, () => ({ ...noChange, remove: [key] }), pve),
+  async read({ vmid, key }, pve) {
+    const facts = await readChange(vmid, () => ({ ...noChange, remove: [key] }), pve)
+    // No permission allows it: a container's devices are for root@pam.
+    return facts.guest?.kind === 'lxc' && key.startsWith('dev') ? { ...facts, impossible: [] } : facts
+  },
   title: ({ vmid, key }, { guest }) => say('device.remove', { ...titleParams(vmid, guest), key }),
   steps: ({ key }, facts) => [
     asOwner(changeStep(present(facts), facts), !/mapping=|spice/.test(facts.before[key] ?? '')),

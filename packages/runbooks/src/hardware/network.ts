@@ -1,64 +1,85 @@
-import { isOn, parseNetwork, withOption, type ConfigValues } from '@steward/pve-format'
+import { isOn, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../define-runbook.ts'
-import { bridge as bridgeField, choice, guest as guestField, nic as nicField, number, toggle } from '../fields.ts'
-import type { About } from '../fields.ts'
+import { bridge as bridgeField, choice, guest as guestField, nic as nicField, number, text, toggle } from '../fields.ts'
+import { wrong } from '../form.ts'
 import { configBook, readChange, type ConfigFacts } from '../guest/config.ts'
 import { noChange } from '../guest/config-change.ts'
 import { titleParams } from '../guest/facts.ts'
 import { freeCard, isWindows } from '../guest/slots.ts'
 import { say } from '../say.ts'
-import { chosen } from '../suggest.ts'
+import { textOf, withParts } from '../settings/lines.ts'
+import { addressParts, addressShape, cardIn, hasItsAddresses } from './card-addresses.ts'
 
-/** The present settings of the card in the form; null for a new one. */
-function cardIn({ config, ...about }: About) {
-  const key = chosen({ config, ...about }, 'nic')
-  const line = config?.[key]
-  return line === undefined ? null : parseNetwork(key, line)
-}
-
-const Input = z.object({
-  vmid: guestField({ fits: ({ template }) => !template }),
-  nic: nicField({ none: 'hardware.new-nic' }).optional(),
-  bridge: bridgeField({
-    node: ({ guest }) => guest?.node ?? null,
-    suggest: (about) => cardIn(about)?.bridge ?? null,
-  }),
-  vlan: number({
-    min: 1,
-    max: 4094,
-    label: 'hardware.vlan',
-    help: 'hardware.vlan-why',
-    suggest: (about) => cardIn(about)?.options['tag'] ?? '',
-  }).optional(),
-  model: choice(
-    [
-      { value: 'virtio', label: 'hardware.model-virtio' },
-      { value: 'e1000', label: 'hardware.model-e1000', help: 'hardware.model-e1000-why' },
-      { value: 'rtl8139', label: 'hardware.model-rtl8139' },
-    ],
-    {
-      label: 'hardware.model',
+const Input = z
+  .object({
+    vmid: guestField({ fits: ({ template }) => !template }),
+    nic: nicField({ none: 'hardware.new-nic' }).optional(),
+    bridge: bridgeField({
+      node: ({ guest }) => guest?.node ?? null,
+      suggest: (about) => cardIn(about)?.bridge ?? null,
+    }),
+    vlan: number({
+      min: 1,
+      max: 4094,
+      label: 'hardware.vlan',
+      help: 'hardware.vlan-why',
+      suggest: (about) => cardIn(about)?.options['tag'] ?? '',
+    }).optional(),
+    model: choice(
+      [
+        { value: 'virtio', label: 'hardware.model-virtio' },
+        { value: 'e1000', label: 'hardware.model-e1000', help: 'hardware.model-e1000-why' },
+        { value: 'rtl8139', label: 'hardware.model-rtl8139' },
+      ],
+      {
+        label: 'hardware.model',
+        rare: true,
+        shown: (about) => about.guest?.kind !== 'lxc' && cardIn(about) === null,
+        suggest: ({ config }) => (isWindows(config?.['ostype'] ?? '') ? 'e1000' : 'virtio'),
+      },
+    ).default('virtio'),
+    firewall: toggle({
+      label: 'hardware.firewall',
+      help: 'hardware.firewall-why',
+      // A card without this option has no firewall; a new card gets one.
+      suggest: (about) => {
+        const card = cardIn(about)
+        return card === null || isOn(card.options['firewall'])
+      },
+    }).optional(),
+    connected: toggle({
+      label: 'hardware.connected',
+      shown: (about) => cardIn(about) !== null,
+      suggest: (about) => !isOn(cardIn(about)?.options['link_down']),
+    }).optional(),
+    ...addressShape,
+    /** null: no limit. */
+    rate: text({
+      form: /^\d{1,6}(\.\d{1,3})?$/,
+      rule: say('setting.rate-rule'),
+      label: 'setting.rate',
+      help: 'setting.rate-why',
       rare: true,
-      shown: (about) => about.guest?.kind !== 'lxc' && cardIn(about) === null,
-      suggest: ({ config }) => (isWindows(config?.['ostype'] ?? '') ? 'e1000' : 'virtio'),
-    },
-  ).default('virtio'),
-  firewall: toggle({
-    label: 'hardware.firewall',
-    help: 'hardware.firewall-why',
-    // A card without this option has no firewall; a new card gets one.
-    suggest: (about) => {
-      const card = cardIn(about)
-      return card === null || isOn(card.options['firewall'])
-    },
-  }).optional(),
-  connected: toggle({
-    label: 'hardware.connected',
-    shown: (about) => cardIn(about) !== null,
-    suggest: (about) => !isOn(cardIn(about)?.options['link_down']),
-  }).optional(),
-})
+      clears: true,
+      suggest: (about) => cardIn(about)?.options['rate'] ?? '',
+    })
+      .nullable()
+      .optional(),
+    /** null: PVE's default. For a VM, 1 means the MTU of the bridge. */
+    mtu: number({
+      min: 1,
+      max: 65_520,
+      label: 'setting.mtu',
+      help: 'setting.empty-default',
+      rare: true,
+      clears: true,
+      suggest: (about) => cardIn(about)?.options['mtu'] ?? '',
+    })
+      .nullable()
+      .optional(),
+  })
+  .refine(hasItsAddresses, wrong(say('rule.cidr')))
 type Wanted = z.infer<typeof Input>
 type Facts = ConfigFacts & { key: string | null }
 const book = configBook<Wanted>()
@@ -74,9 +95,9 @@ export const guestNetwork = defineRunbook<Wanted, Facts>({
     let key: string | null = null
     const facts = await readChange(
       input.vmid,
-      (config, guest, taken) => {
+      (_, guest, taken, next) => {
         key = input.nic ?? freeCard(taken) ?? null
-        return key === null ? noChange : { ...noChange, set: { [key]: lineFor(input, key, config, guest.kind) } }
+        return key === null ? noChange : { ...noChange, set: { [key]: lineFor(input, key, next, guest.kind) } }
       },
       pve,
     )
@@ -96,7 +117,7 @@ export const guestNetwork = defineRunbook<Wanted, Facts>({
 })
 
 function lineFor(
-  { bridge, vlan, model, firewall, connected }: Wanted,
+  { bridge, vlan, model, firewall, connected, rate, mtu, ...addresses }: Wanted,
   key: string,
   config: ConfigValues,
   kind: 'qemu' | 'lxc',
@@ -109,8 +130,11 @@ function lineFor(
     // Settings that are left out do not change.
     ...((firewall !== undefined || before === undefined) && { firewall: firewall === false ? null : '1' }),
     ...(connected !== undefined && { link_down: connected ? null : '1' }),
+    rate,
+    mtu: textOf(mtu),
   }
-  return Object.entries(options).reduce((line, [name, value]) => withOption(line, name, value), before ?? fresh)
+  const line = before ?? fresh
+  return withParts(line, { ...options, ...(kind === 'lxc' && addressParts(addresses, parseProperty(line).options)) })
 }
 
 const RemoveInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), nic: nicField() })

@@ -4,6 +4,7 @@ import { cluster } from './en/cluster.ts'
 import { convert } from './en/convert.ts'
 import { device } from './en/device.ts'
 import { engine } from './en/engine.ts'
+import { setting } from './en/setting.ts'
 import { snapshot } from './en/snapshot.ts'
 import { backup } from './en/backup.ts'
 import { migrate } from './en/migrate.ts'
@@ -44,6 +45,7 @@ export const en = {
     ...lock,
     ...removal,
     ...config,
+    ...setting,
     ...migrate,
     ...backup,
     ...snapshot,

@@ -4,6 +4,7 @@ import { cluster } from './zh-CN/cluster.ts'
 import { convert } from './zh-CN/convert.ts'
 import { device } from './zh-CN/device.ts'
 import { engine } from './zh-CN/engine.ts'
+import { setting } from './zh-CN/setting.ts'
 import { snapshot } from './zh-CN/snapshot.ts'
 import { backup } from './zh-CN/backup.ts'
 import { migrate } from './zh-CN/migrate.ts'
@@ -43,6 +44,7 @@ export const zhCN = {
     ...lock,
     ...removal,
     ...config,
+    ...setting,
     ...migrate,
     ...backup,
     ...snapshot,

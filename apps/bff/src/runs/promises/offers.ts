@@ -119,6 +119,10 @@ const forms = [
   'template-from-guest',
   'template-test',
   'guest-cpu-limit',
+  'guest-features',
+  'guest-disk-options',
+  'guest-system-drive',
+  'guest-pool',
 ] as const
 
 export const offered: readonly string[] = [...Object.keys(buttons), ...forms]
@@ -230,6 +234,8 @@ function choose(field: FormField, draw: Draw, { world, about }: Choosing): Typed
       return chooseFile(field, draw, { world, about })
     case 'text':
       return chooseText(field, draw)
+    case 'boot-order':
+      return draw.one(parseDisks(about.config ?? {}).filter(isDataDisk)).key
     case 'listed-template':
     case 'ports':
     case 'interface':

@@ -7,6 +7,7 @@ import { clusters } from './clusters.ts'
 import { console } from './console.ts'
 import { copy } from './copy.ts'
 import { guest } from './guest.ts'
+import { guestSettings } from './guest-settings.ts'
 import { guests } from './guests.ts'
 import { health } from './health.ts'
 import { node } from './node.ts'
@@ -37,6 +38,7 @@ export const pages = {
   ownData,
   guests,
   guest,
+  guestSettings,
   nodes,
   node,
   storage,

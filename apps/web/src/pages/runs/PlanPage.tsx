@@ -109,6 +109,14 @@ type Props = {
 function Shown({ view, plan, wanted, onBack }: Props) {
   const t = useT()
   const title = sayRun(t, plan.title)
+  const steps = plan.steps.length > 0 && (
+    <Section label={t('run:plan')} small={t(planKind(plan.steps))}>
+      <PlannedSteps steps={plan.steps} />
+    </Section>
+  )
+  // New values are read before the button that writes them. Longer plans would push it off the screen.
+  const showsValues =
+    plan.steps.length <= 2 && plan.impact.data === 'none' && plan.steps.some(({ change }) => change.length > 0)
   return (
     <>
       <RunCrumbs subject={plan.subject} />
@@ -128,6 +136,7 @@ function Shown({ view, plan, wanted, onBack }: Props) {
       <Section label={t('run:checks')} heavy>
         <Checks checks={plan.checks} {...ableIn(plan)} />
       </Section>
+      {showsValues && steps}
       <Section label={t('run:impact')}>
         <div className="grid content-start gap-4">
           <Impact impact={plan.impact} />
@@ -144,11 +153,7 @@ function Shown({ view, plan, wanted, onBack }: Props) {
           </StartBar>
         </div>
       </Section>
-      {plan.steps.length > 0 && (
-        <Section label={t('run:plan')} small={t(planKind(plan.steps))}>
-          <PlannedSteps steps={plan.steps} />
-        </Section>
-      )}
+      {!showsValues && steps}
       {plan.steps.length > 0 && (
         <Section label={t('run:exportTitle')}>
           <ExportPart wanted={wanted} />

@@ -1,5 +1,7 @@
 export const config = {
   'config.title': 'Edit {{name}}',
+  'config.title-keys': 'Change {{keys}} of {{name}}',
+  'config.title-many': 'Change settings of {{name}}',
   'config.step': 'Update configuration',
   'config.same': 'Already set',
   'config.too-many-cores': 'Will not start any more: {{cores}} CPU cores, and {{node}} has {{cpus}}',

@@ -3,6 +3,8 @@ import type { config as english } from '../en/config.ts'
 
 export const config = translationOf<typeof english>()({
   'config.title': '编辑 {{name}}',
+  'config.title-keys': '更改 {{name}} 的 {{keys}}',
+  'config.title-many': '更改 {{name}} 的设置',
   'config.step': '更新配置',
   'config.same': '已是该设置',
   'config.too-many-cores': '将无法再启动：{{cores}} 个 CPU 核心，{{node}} 只有 {{cpus}} 个',

@@ -15,8 +15,8 @@ export function Addresses({ guest }: { guest: GuestRow }) {
   const t = useT()
   const [asked, setAsked] = useState(false)
   return (
-    <div className="grid content-start gap-2 pt-6">
-      <h3 className="text-sm font-medium">{t('guest:addresses')}</h3>
+    <div className="grid grid-cols-1 content-start gap-x-4 gap-y-1 border-t border-line py-2 sm:grid-cols-[8.125rem_minmax(0,1fr)] sm:*:not-first:col-start-2">
+      <h3 className="text-sm text-ink-3 sm:pt-1">{t('guest:addresses')}</h3>
       {asked ? (
         <Answer guest={guest} />
       ) : (

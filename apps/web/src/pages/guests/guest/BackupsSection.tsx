@@ -2,15 +2,15 @@ import type { GuestBackup, GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { q, toApiError, useHasOwnGuests, useNow, useSession } from '../../../api/index.ts'
-import { FactsFrame, useClusterId, useStorages } from '../../../facts/index.ts'
-import { formatAge, formatMoment, formatSize } from '../../../format/index.ts'
+import { FactsFrame, SignInLink, useClusterId, useStorages } from '../../../facts/index.ts'
+import { formatAge, formatClock, formatDay, formatSize } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { toSearch, useOffered } from '../../../runs/index.ts'
-import { Disclosure, Quote, RunTexts, Section, State } from '../../../ui/index.ts'
-import { AddButton } from './HardwareActs.tsx'
+import { ButtonLink, Disclosure, Quote, RunTexts, Section, State } from '../../../ui/index.ts'
+import { useMayRun } from './use-guest.ts'
 
-const shownAtFirst = 5
+const shownAtFirst = 14
 
 /** Every backup that can be seen, wherever it lies, with the two ways back. */
 export function BackupsSection({ guest }: { guest: GuestRow }) {
@@ -33,9 +33,19 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
       ))}
     </ul>
   )
-  if (!signedIn) return null
+  const action = useMayRun()('guest-backup') && guest.unknown === null && (
+    <ButtonLink size="small" icon="backup" {...paths.askRun(cluster, { runbook: 'guest-backup', vmid: guest.id })}>
+      {t('actions:backup')}
+    </ButtonLink>
+  )
+  if (!signedIn)
+    return (
+      <p className="pt-3 text-sm">
+        <SignInLink />
+      </p>
+    )
   return (
-    <Section label={t('guest:backups')}>
+    <Section label={t('guest:backups')} action={action}>
       <FactsFrame facts={facts}>
         {rows.length === 0 && !(isHidden && unread.length > 0) && (
           <p className="text-sm text-ink-2">{t('guest:noBackups')}</p>
@@ -57,7 +67,6 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
           </p>
         )}
       </FactsFrame>
-      <AddButton guest={guest} what="backup" />
     </Section>
   )
 }
@@ -67,18 +76,19 @@ function Backup({ backup, guest }: { backup: GuestBackup; guest: GuestRow }) {
   const now = useNow()
   const { takenAt, storage, bytes, notes, isProtected, isEncrypted, verified } = backup
   const about = [
+    t('guest:snapAge', { age: formatAge(now - takenAt, locale) }),
     bytes !== null && formatSize(bytes),
     isProtected && t('guest:backupProtected'),
     isEncrypted && t('guest:backupEncrypted'),
     verified === 'ok' && t('guest:backupVerified'),
   ].filter((part) => part !== false)
   return (
-    <li className="flex flex-wrap items-baseline gap-x-4 border-t border-line py-1.5 first:border-t-0">
-      <time className="font-medium" title={formatMoment(takenAt, locale, now)}>
-        {t('guest:snapAge', { age: formatAge(now - takenAt, locale) })}
+    <li className="flex flex-wrap items-baseline gap-x-4 border-t border-line py-2 first:border-t-0">
+      <time className="min-w-26 font-medium tabular-nums">
+        {formatDay(takenAt, locale, now)} {formatClock(takenAt)}
       </time>
       <span className="min-w-0 flex-1 text-ink-2">
-        <Quote text={storage} max={60} /> {about.join(' · ')}{' '}
+        <Quote text={storage} max={60} /> · {about.join(' · ')}{' '}
         {verified !== null && verified !== 'ok' && (
           <State mark="critical" tone="critical">
             {t('guest:backupBroken')}
@@ -112,13 +122,13 @@ function Ways({ backup: { volid, node, storage, formerVmid }, guest }: { backup:
     <span className="flex flex-wrap gap-x-3 max-sm:basis-full">
       <Link
         {...paths.askRun(cluster, { runbook: 'backup-restore', given: { archive: volid, from } })}
-        className="link tap"
+        className="link-action tap"
       >
         {t('actions:restore-beside')}
       </Link>
       {/* A guest is only replaced by a backup with its own VMID. */}
       {!guest.template && formerVmid === undefined && (
-        <Link {...paths.planRun(cluster, over)} className="link tap">
+        <Link {...paths.planRun(cluster, over)} className="link-action tap">
           {t('actions:restore-over')}
         </Link>
       )}

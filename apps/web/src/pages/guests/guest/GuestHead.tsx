@@ -1,19 +1,51 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useHasOwnGuests, useMayOpen, useNow } from '../../../api/index.ts'
-import { guestState, useClusterId } from '../../../facts/index.ts'
+import { GuestActions } from '../../../actions/index.ts'
+import { GuestAddress, GuestWebPage } from '../../../addresses/index.ts'
+import { useHasOwnGuests, useNow } from '../../../api/index.ts'
+import { shutdownOf, useClusterId, useGuestState, useTasks } from '../../../facts/index.ts'
 import { formatDuration } from '../../../format/index.ts'
+import { saySystem } from '../../../guest-config/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
-import { paths } from '../../../routes/index.ts'
-import { Badge, ButtonLink, CopyButton, Crumbs, Icon, inSentence, PageHead, Quote, State } from '../../../ui/index.ts'
-import { VersionsLink } from '../../../versions/index.ts'
+import { paths, useAddress } from '../../../routes/index.ts'
+import {
+  Badge,
+  buttonClass,
+  CopyButton,
+  Crumbs,
+  type HeadFact,
+  Icon,
+  ObjectHead,
+  Quote,
+  State,
+  Tag,
+} from '../../../ui/index.ts'
+import { LastBackupFact } from './LastBackupFact.tsx'
+import { useGuestConfig, useMayRun } from './use-guest.ts'
 
 export function GuestHead({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const hasConsole = useMayOpen('consoles', cluster)
   const hasOwnGuests = useHasOwnGuests(cluster)
-  const name = guest.name ?? guest.id
+  const config = useGuestConfig(guest)
+  const system = config.data ? saySystem(config.data.data, t) : config.isLoading ? '' : '?'
+  const reachable: HeadFact[] = [
+    { label: t('guestSettings:webPage'), value: <GuestWebPage guest={guest} />, onPhone: true },
+    { label: t('guestSettings:address'), value: <GuestAddress guest={guest} />, onPhone: true },
+  ]
+  const facts: HeadFact[] = [
+    ...(guest.template ? [] : reachable),
+    {
+      label: t('guestSettings:headSystem'),
+      value: (
+        <span className="min-w-14">
+          <Quote text={system} max={40} />
+        </span>
+      ),
+    },
+    { label: t('guestSettings:lastBackup'), value: <LastBackupFact guest={guest} /> },
+    ...(hasOwnGuests ? [] : [{ label: t('guestSettings:tags'), value: <Tags guest={guest} /> }]),
+  ]
   return (
     <>
       <Crumbs label={t('guest:title')}>
@@ -21,7 +53,9 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
           <Link {...paths.ownGuests(cluster)}>{t('guests:mine')}</Link>
         ) : (
           <>
-            <Link {...paths.guests(cluster)}>{t('guests:title')}</Link>
+            <Link {...(guest.template ? paths.templates(cluster) : paths.guests(cluster))}>
+              {t(guest.template ? 'templates:title' : 'guests:title')}
+            </Link>
             <Icon name="right" size={12} />
             <Link {...paths.node(cluster, guest.node)}>
               <Quote text={guest.node} max={63} />
@@ -29,68 +63,61 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
           </>
         )}
         <Icon name="right" size={12} />
-        <span>{guest.id}</span>
-        <CopyButton text={guest.id} />
+        <span>{`${guest.kind === 'qemu' ? 'VM' : 'CT'} ${guest.id}`}</span>
+        <CopyButton text={guest.id} short />
       </Crumbs>
-      <PageHead
-        title={inSentence(name, 63)}
-        size="headline"
-        lead={<Facts guest={guest} />}
-        aside={
-          <span className="inline-flex flex-wrap gap-2">
-            {hasConsole && guest.state === 'running' && (
-              <ButtonLink {...paths.console(cluster, guest.id)}>
-                <Icon name="pc" size={14} />
-                {t('console:open')}
-              </ButtonLink>
-            )}
-            {!hasOwnGuests && (
-              <>
-                <VersionsLink of="guest" id={guest.id} />
-              </>
-            )}
-          </span>
-        }
-      >
-        <span className="wrap-anywhere">
-          <Quote text={name} max={63} />
-        </span>
-      </PageHead>
+      <ObjectHead
+        name={guest.name ?? guest.id}
+        state={<TrueState guest={guest} />}
+        actions={<GuestActions guest={guest} />}
+        facts={facts}
+      />
     </>
   )
 }
 
-function Facts({ guest }: { guest: GuestRow }) {
-  const t = useT()
-  const hasOwnGuests = useHasOwnGuests(useClusterId())
-  const words = guestState(guest, t)
-  const kind = t(guest.kind === 'qemu' ? 'facts:kindQemu' : 'facts:kindLxc')
-  const flagged = words.tone === 'critical' || words.tone === 'warn' || words.tone === 'unknown' ? words.tone : null
+function TrueState({ guest }: { guest: GuestRow }) {
+  const { t, locale } = useSpeech()
+  const now = useNow()
+  const { mark, tone, word, reason } = useGuestState(guest)
+  const shutdown = shutdownOf(useTasks().rows, guest.id)
+  const isDiagnosed = useAddress().search.do === 'diagnose'
+  // The diagnosis has the shutdown's age, as of its last reading.
+  const since = shutdown ? (isDiagnosed ? null : shutdown.startedAt) : guest.startedAt
+  const hasAge = since !== null && guest.state === 'running' && guest.unknown === null
+  const said = hasAge ? t('guestSettings:stateFor', { state: word, age: formatDuration(now - since, locale) }) : word
   return (
-    <p className="text-sm text-ink-2 flex flex-wrap items-center gap-x-4 gap-y-1.5">
-      {flagged ? (
-        <Badge kind={flagged}>
-          <Quote text={words.word} max={60} />
-        </Badge>
-      ) : (
-        <State mark={words.mark} tone={words.tone}>
-          <Quote text={words.word} max={60} />
-        </State>
-      )}
-      {words.reason !== null && (
-        <span>
-          <Quote text={words.reason} max={160} />
-        </span>
-      )}
-      <span>{hasOwnGuests ? kind : t('guest:kindOn', { kind, node: inSentence(guest.node) })}</span>
+    <p className="flex flex-wrap items-center gap-x-3 gap-y-1">
+      <State mark={mark} tone={tone}>
+        <Quote text={said} max={80} />
+      </State>
+      {reason !== null && <Quote text={reason} max={160} />}
       {guest.runsSteward && <Badge kind="ok">{t('guests:stewardWhy')}</Badge>}
-      {guest.startedAt !== null && guest.unknown === null && <UpSince since={guest.startedAt} />}
     </p>
   )
 }
 
-function UpSince({ since }: { since: number }) {
-  const { t, locale } = useSpeech()
-  const now = useNow()
-  return <span>{t('guest:upFor', { age: formatDuration(now - since, locale) })}</span>
+function Tags({ guest }: { guest: GuestRow }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const mayEdit = useMayRun()('guest-config')
+  return (
+    <>
+      {guest.tags.map((tag) => (
+        <Tag key={tag} text={tag} />
+      ))}
+      {mayEdit ? (
+        <Link
+          {...paths.guest(cluster, guest.id, 'options')}
+          search={{ edit: 'tags' }}
+          className={buttonClass({ size: 'small', look: 'quiet', square: true })}
+          aria-label={t('guestSettings:editTags')}
+        >
+          <Icon name="plus" size={14} />
+        </Link>
+      ) : (
+        guest.tags.length === 0 && '–'
+      )}
+    </>
+  )
 }

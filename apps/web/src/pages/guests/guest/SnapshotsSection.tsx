@@ -1,24 +1,35 @@
 import type { GuestRow } from '@steward/contracts'
-import type { Snapshot } from '@steward/pve-format'
+import { suggestSnapshotName } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { pve, useNow } from '../../../api/index.ts'
 import { auditRight, PvePart, useClusterId } from '../../../facts/index.ts'
 import { formatAge, formatMoment } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
-import { Mark, Quote, RunTexts, Section } from '../../../ui/index.ts'
+import { Button, Mark, Quote, RunTexts, Section } from '../../../ui/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { toSearch, useOffered } from '../../../runs/index.ts'
-import { AddButton } from './HardwareActs.tsx'
+import { confirmRun, toSearch, useOffered } from '../../../runs/index.ts'
 import { toTree, type TreeLine } from './snapshot-tree.ts'
-import { addressOf } from './use-guest.ts'
+import { addressOf, useMayRun, useSnapshots } from './use-guest.ts'
 
 export function SnapshotsSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const snapshots = useQuery(pve(cluster, 'guestSnapshots', addressOf(guest)))
+  const snapshots = useSnapshots(guest)
+  // PVE knows which disks can have one.
+  const feature = useQuery({ ...pve(cluster, 'guestFeature', addressOf(guest), { feature: 'snapshot' }), retry: false })
+  const isPossible = feature.data?.data.hasFeature !== 0
+  const take = () => {
+    const input = { vmid: guest.vmid, name: suggestSnapshotName(new Date()) }
+    confirmRun(cluster, { runbook: 'guest-snapshot', input }, t('actions:snapshot'))
+  }
+  const action = useMayRun()('guest-snapshot') && isPossible && (
+    <Button size="small" icon="camera" onClick={take}>
+      {t('actions:snapshot')}
+    </Button>
+  )
   return (
-    <Section label={t('guest:snapshots')}>
+    <Section label={t('guest:snapshots')} action={action}>
       <PvePart query={snapshots} right={auditRight(guest.id)}>
         {(data) => {
           const lines = toTree(data)
@@ -32,21 +43,9 @@ export function SnapshotsSection({ guest }: { guest: GuestRow }) {
           )
         }}
       </PvePart>
-      <TakeSnapshot guest={guest} />
+      {!isPossible && <p className="pt-2 text-sm text-ink-2">{t('guest:snapCannot')}</p>}
     </Section>
   )
-}
-
-/** PVE knows which disks can have one. */
-function TakeSnapshot({ guest }: { guest: GuestRow }) {
-  const t = useT()
-  const feature = useQuery({
-    ...pve(useClusterId(), 'guestFeature', addressOf(guest), { feature: 'snapshot' }),
-    enabled: !guest.template,
-    retry: false,
-  })
-  if (feature.data?.data.hasFeature === 0) return <p className="pt-2 text-sm text-ink-2">{t('guest:snapCannot')}</p>
-  return <AddButton guest={guest} what="snapshot" />
 }
 
 function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: TreeLine; guest: GuestRow }) {
@@ -56,7 +55,7 @@ function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: TreeLine;
   return (
     <li
       style={{ '--depth': Math.min(depth, 8) }}
-      className="grid grid-cols-[0.75rem_minmax(0,1fr)] items-baseline gap-x-2 border-t border-line py-1.5 ps-[calc(var(--depth)*1.125rem)] first:border-t-0 sm:grid-cols-[0.75rem_minmax(0,1fr)_auto_auto]"
+      className="grid grid-cols-[0.75rem_minmax(0,1fr)] items-baseline gap-x-2 border-t border-line py-2 ps-[calc(var(--depth)*1.125rem)] first:border-t-0 sm:grid-cols-[0.75rem_minmax(0,1fr)_auto_auto]"
     >
       <Mark name={isNow ? 'run' : 'stop'} />
       <span>
@@ -71,8 +70,8 @@ function Snapshot({ line: { snapshot, depth, isNow }, guest }: { line: TreeLine;
         )}
       </span>
       {snaptime !== undefined && !isNow && (
-        <time className="text-ink-3 max-sm:col-start-2" title={formatMoment(snaptime, locale, now)}>
-          {t('guest:snapAge', { age: formatAge(now - snaptime, locale) })}
+        <time className="text-ink-3 max-sm:col-start-2">
+          {formatMoment(snaptime, locale, now)} · {t('guest:snapAge', { age: formatAge(now - snaptime, locale) })}
         </time>
       )}
       {!isNow && (
@@ -104,7 +103,7 @@ function Acts({ guest, name, hasMemory }: { guest: GuestRow; name: string; hasMe
         <Link
           key={runbook}
           {...paths.planRun(cluster, toSearch({ runbook, input: { vmid: guest.vmid, name, ...more } }))}
-          className="link tap"
+          className="link-action tap"
           aria-label={`${word}: ${name}`}
         >
           {word}

@@ -1,9 +1,9 @@
-import type { GuestRow, TaskRow } from '@steward/contracts'
+import type { GuestRow } from '@steward/contracts'
 import type { PveTask } from '@steward/pve-format'
 import { useQueries, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { pve, useNow } from '../../../api/index.ts'
+import { useNow } from '../../../api/index.ts'
 import {
   auditRight,
   PvePart,
@@ -19,16 +19,18 @@ import { type T, useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { StopTask } from '../../../runs/index.ts'
 import { type Column, DataTable, Quote, Section, State } from '../../../ui/index.ts'
+import { typeWord } from '../../activity/index.ts'
 import { nodesBefore } from './nodes-before.ts'
+import { stateOf } from './use-events.ts'
+import { tasksQuery } from './use-guest.ts'
 
 const shownAtMost = 20
 
 export function TasksSection({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const params = { vmid: guest.vmid, limit: shownAtMost, source: 'all' }
   const tasks = useQuery({
-    ...pve(cluster, 'guestTasks', { node: guest.node }, params),
+    ...tasksQuery(cluster, guest, guest.node),
     refetchInterval: 15_000,
   })
   const before = useTasksElsewhere(guest)
@@ -36,7 +38,7 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
   const none = facts !== null && seesOwnTasksOnly(facts) ? 'guest:noOwnTasks' : 'guest:noTasks'
   const columns = useMemo(() => toColumns(t, cluster, guest.id), [t, cluster, guest.id])
   return (
-    <Section label={t('guest:tasks')} small={t('guest:tasksSmall')}>
+    <Section label={t('guest:tasks')}>
       <PvePart query={tasks} right={auditRight(guest.id)}>
         {(own) => {
           const data = [...own, ...before].toSorted((a, b) => b.starttime - a.starttime).slice(0, shownAtMost)
@@ -55,22 +57,13 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
 function useTasksElsewhere(guest: GuestRow): PveTask[] {
   const cluster = useClusterId()
   const asked = nodesBefore(guest, { nodes: useNodes().rows, tasks: useTasks().rows })
-  const params = { vmid: guest.vmid, limit: shownAtMost, source: 'all' }
   const replies = useQueries({
     queries: asked.map((node) => ({
-      ...pve(cluster, 'guestTasks', { node }, params),
+      ...tasksQuery(cluster, guest, node),
       staleTime: 60_000,
     })),
   })
   return replies.flatMap(({ data }) => data?.data ?? [])
-}
-
-/** In a node's own list a running task says RUNNING; elsewhere it has no status. */
-function stateOf({ status, endtime }: PveTask): TaskRow['state'] {
-  if (status === 'RUNNING' || (status === undefined && endtime === undefined)) return 'running'
-  if (status === 'OK') return 'ok'
-  if (status === undefined || status === 'unexpected status') return 'unknown'
-  return status.startsWith('WARNINGS: ') ? 'warnings' : 'failed'
 }
 
 function toColumns(t: T, cluster: string, guest: string): Column<PveTask>[] {
@@ -79,11 +72,7 @@ function toColumns(t: T, cluster: string, guest: string): Column<PveTask>[] {
       id: 'what',
       head: t('guest:taskWhat'),
       width: '11rem',
-      cell: ({ type, upid }) => (
-        <Link {...paths.task(cluster, upid)}>
-          <Quote text={type} max={40} mono />
-        </Link>
-      ),
+      cell: ({ type, upid }) => <Link {...paths.task(cluster, upid)}>{typeWord(type, t)}</Link>,
     },
     {
       id: 'state',

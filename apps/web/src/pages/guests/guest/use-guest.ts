@@ -1,8 +1,11 @@
-import type { GuestRow } from '@steward/contracts'
+import type { GuestRow, PassThroughReply } from '@steward/contracts'
+import type { ConfigValues, PendingRow } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
-import { pve } from '../../../api/index.ts'
-import { useClusterId, useGuests } from '../../../facts/index.ts'
+import { pve, q, queryClient, useSession } from '../../../api/index.ts'
+import type { Span } from '../../../charts/index.ts'
+import { isAway, useClusterId, useGuests } from '../../../facts/index.ts'
+import { useOffered, useRuns } from '../../../runs/index.ts'
 
 /** The guest in the address, from the live list. */
 export function useGuest() {
@@ -14,8 +17,55 @@ export function useGuest() {
 
 export const addressOf = ({ node, kind, vmid }: GuestRow) => ({ node, kind, vmid })
 
-/** Read once for several sections. */
-export function useGuestConfig(guest: GuestRow) {
-  const cluster = useClusterId()
-  return useQuery({ ...pve(cluster, 'guestConfig', addressOf(guest)), refetchInterval: 60_000 })
+const minute = 60_000
+
+/** A node that is gone would only be waited for. */
+const whileReachable = (guest: GuestRow) => ({ enabled: !isAway(guest), refetchInterval: minute })
+
+export const historyQuery = (cluster: string, guest: GuestRow, span: Span) =>
+  pve(cluster, 'guestHistory', addressOf(guest), { timeframe: span, cf: 'AVERAGE' })
+
+export const tasksQuery = (cluster: string, { vmid }: GuestRow, node: string) =>
+  pve(cluster, 'guestTasks', { node }, { vmid, limit: 20, source: 'all' })
+
+const pendingQuery = (cluster: string, guest: GuestRow) => pve(cluster, 'guestPending', addressOf(guest))
+
+function toNextConfig(reply: PassThroughReply<readonly PendingRow[]>): PassThroughReply<ConfigValues> {
+  const lines = reply.data.flatMap(({ key, value, pending = value, delete: isRemoved }) =>
+    isRemoved || pending === undefined ? [] : [[key, String(pending)]],
+  )
+  return { ...reply, data: Object.fromEntries(lines) }
 }
+
+/** The configuration of the next start. PVE's list of pending changes has all keys, so one call serves both. */
+export const useGuestConfig = (guest: GuestRow) =>
+  useQuery({ ...pendingQuery(useClusterId(), guest), ...whileReachable(guest), select: toNextConfig })
+
+export const useSnapshots = (guest: GuestRow) =>
+  useQuery({ ...pve(useClusterId(), 'guestSnapshots', addressOf(guest)), ...whileReachable(guest) })
+
+/** The changes that wait for the next start. */
+export function usePending(guest: GuestRow): PendingRow[] {
+  const { data } = useQuery({ ...pendingQuery(useClusterId(), guest), ...whileReachable(guest) })
+  return (data?.data ?? []).filter((row) => row.pending !== undefined || row.delete)
+}
+
+/** Whether the user is offered a runbook. Its plan checks the permissions on the guest itself. */
+export function useMayRun(): (runbook: string) => boolean {
+  const isSignedIn = useSession()?.session?.mode === 'signed-in'
+  const offered = useOffered()
+  return (runbook) => isSignedIn && offered.has(runbook)
+}
+
+/** For a link that is pointed at. It asks little, because a pointer crosses many rows of a list. */
+export function readGuestAhead(cluster: string, vmid: string, tab: string | undefined): void {
+  const guests = queryClient.getQueryData(q('listGuests', { params: { cluster } }).queryKey)
+  const guest = guests?.rows.find(({ id }) => id === vmid)
+  if (!guest || isAway(guest)) return
+  void queryClient.prefetchQuery(pendingQuery(cluster, guest))
+  if (tab === undefined && !guest.template) void queryClient.prefetchQuery(historyQuery(cluster, guest, 'day'))
+  if (tab === 'backups') void queryClient.prefetchQuery(q('listBackups', { params: { cluster, vmid } }))
+}
+
+export const useGuestRuns = ({ id }: GuestRow) =>
+  useRuns().rows.filter(({ subject }) => subject.kind === 'guest' && subject.id === id)

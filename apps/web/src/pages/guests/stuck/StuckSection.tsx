@@ -1,6 +1,5 @@
 import type { GuestRow, StuckReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
 import { q, toApiError } from '../../../api/index.ts'
 import {
   ErrorNotice,
@@ -14,39 +13,25 @@ import {
 import { formatClock } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { FixLink } from '../../../runs/index.ts'
-import { Button, Card, CodeLine, KeyValues, Loading, Notice, Quote, Section } from '../../../ui/index.ts'
+import { Card, CodeLine, KeyValues, Loading, Notice, Quote, Section } from '../../../ui/index.ts'
 import { ChangedBefore } from '../../../versions/index.ts'
 import { failingSince } from './failing-since.ts'
 import { StuckChain } from './StuckChain.tsx'
 
-const odd = new Set<GuestRow['state']>(['io-error', 'internal-error', 'guest-panicked', 'paused', 'prelaunch'])
-
-/** "Why is it stuck?": asked at once when something holds the guest, else on demand. */
-export function StuckSection({ guest }: { guest: GuestRow }) {
+/** "Why is it stuck?" `isLive`: something holds the guest, so the answer is read again and again. */
+export function StuckSection({ guest, isLive }: { guest: GuestRow; isLive: boolean }) {
   const t = useT()
   const cluster = useClusterId()
-  const tasks = useTasks()
-  const held =
-    guest.lock !== null ||
-    odd.has(guest.state) ||
-    tasks.rows.some((task) => task.subject === guest.id && task.state === 'running' && !task.type.endsWith('proxy'))
-  const [asked, setAsked] = useState(false)
   const query = useQuery({
     ...q('readStuck', { params: { cluster, vmid: guest.id } }),
-    enabled: asked || held,
-    refetchInterval: held ? 10_000 : false,
+    refetchInterval: isLive ? 10_000 : false,
   })
   return (
     <Section
       label={sayStuck(t, 'title')}
       small={query.data ? sayStuck(t, 'checked', { time: formatClock(query.data.checkedAt, true) }) : undefined}
     >
-      {!asked && !held ? (
-        <div className="flex flex-wrap items-center gap-2">
-          <Button onClick={() => setAsked(true)}>{sayStuck(t, 'ask')}</Button>
-          <span className="text-sm text-ink-2">{sayStuck(t, 'askWhy')}</span>
-        </div>
-      ) : query.error ? (
+      {query.error ? (
         <ErrorNotice error={toApiError(query.error)} onAgain={() => void query.refetch()} />
       ) : query.data ? (
         <Answer reply={query.data} guest={guest} />

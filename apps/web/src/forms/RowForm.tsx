@@ -1,0 +1,101 @@
+import {
+  type About,
+  fieldsOf,
+  fillIn,
+  findRowForm,
+  firstTyped,
+  isShown,
+  type RunForm,
+  type Suggested,
+} from '@steward/runbooks/forms'
+import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { useForm } from 'react-hook-form'
+import { useT } from '../messages/index.ts'
+import { Disclosure } from '../ui/index.ts'
+import { FormField } from './FormField.tsx'
+import { aboutOf, judge, type Known, useKnown, type Values } from './known.ts'
+import { suggestAll } from './use-run-form.ts'
+
+export type RowFormState = {
+  fields: ReactNode
+  /** null while a field is wrong. */
+  input: Readonly<Record<string, unknown>> | null
+  /** The user has changed a field. */
+  isTouched: boolean
+}
+
+type Props = {
+  runbook: string
+  /** The fields to show; by default all, with the rare ones folded away. */
+  names: readonly string[] | undefined
+  config: About['config']
+  /** Values that are not asked for. */
+  given: Values
+  first: Values
+  children: (state: RowFormState) => ReactNode
+}
+
+/** The fields of a runbook for a row of a page: without steps and drafts, and with the input after every key. */
+export function RowForm(props: Props) {
+  const [form] = useState(() =>
+    findRowForm(props.runbook, props.names && [...Object.keys(props.given), ...props.names]),
+  )
+  if (!form) throw new Error(`the runbook ${props.runbook} has no form`)
+  return <Filled {...props} form={form} />
+}
+
+function Filled({ form, names, given, children, ...start }: Props & { form: RunForm }) {
+  const t = useT()
+  // Only fields that differ from it are sent. A newer one would send back values that others have just changed.
+  const [config] = useState(start.config)
+  const known = useKnown(t, { config, inside: null })
+  const [written] = useState(() => new Set(Object.keys({ ...given, ...start.first })))
+  const suggested = useRef<ReadonlyMap<string, Suggested>>(new Map())
+  const suggest = useCallback(
+    (typed: Values): Values => {
+      suggested.current = suggestAll({ form, typed, known, written, before: suggested.current })
+      const changed = [...suggested.current].filter(([name, { value }]) => value !== typed[name])
+      return Object.fromEntries(changed.map(([name, { value }]) => [name, value]))
+    },
+    [form, known, written],
+  )
+  const [defaultValues] = useState(() => {
+    const typed = { ...firstTyped(form, { config }, Date.now()), ...start.first, ...given }
+    return { ...typed, ...suggest(typed) }
+  })
+  const resolver = useMemo(() => judge(form), [form])
+  const { control, getValues, setValue, setValues, watch } = useForm<Values, Known>({
+    defaultValues,
+    context: known,
+    resolver,
+    mode: 'onChange',
+    delayError: 300,
+  })
+  const [isTouched, setTouched] = useState(false)
+  useEffect(() => {
+    const subscription = watch((_, { type, name }) => {
+      if (type !== 'change' || name === undefined) return
+      written.add(name)
+      setTouched(true)
+      const next = suggest(getValues())
+      if (Object.keys(next).length > 0) setValues(next)
+    })
+    return () => subscription.unsubscribe()
+  }, [watch, written, suggest, getValues, setValues])
+  const fill = useCallback((name: string, value: string) => setValue(name, value), [setValue])
+
+  const about = aboutOf(form, watch(), known)
+  const { input, problems } = fillIn(form, about)
+  const asked = fieldsOf(form).filter((field) => isShown(field, about) && !field.given && !(field.name in given))
+  const rare = asked.filter((field) => !names && field.rare === true)
+  const toField = (field: (typeof asked)[number]) => (
+    <FormField key={field.name} field={field} control={control} about={about} onFill={fill} />
+  )
+  const fields = (
+    <>
+      {asked.filter((field) => !rare.includes(field)).map(toField)}
+      {rare.length > 0 && <Disclosure summary={t('run:askAll')}>{rare.map(toField)}</Disclosure>}
+    </>
+  )
+  return children({ fields, input: Object.keys(problems).length > 0 ? null : input, isTouched })
+}

@@ -1,0 +1,95 @@
+import { numbered, parseProperty } from '@steward/pve-format'
+import type { T } from '../messages/index.ts'
+import { type Network, readNetworks } from './networks.ts'
+import { type Edit, joined, type RowGroup, type RowSource, type SettingRow } from './row.ts'
+
+const remove = (t: T, slot: string, runbook: string, part: 'nic' | 'key'): Edit => ({
+  id: `${slot}-remove`,
+  verb: t('guestSettings:remove'),
+  button: t('guestSettings:remove'),
+  runbook,
+  fields: [],
+  given: { [part]: slot },
+})
+
+const add = (t: T, id: 'add-network' | 'add-device', runbook: string): Edit => ({
+  id,
+  verb: t('guestSettings:addDevice'),
+  button: t(`guestSettings:${id}`),
+  runbook,
+  adds: true,
+})
+
+export const sayNetwork = ({ bridge, vlan }: Network, t: T): string =>
+  joined([bridge ?? t('guest:noBridge'), vlan === null ? t('guestSettings:noVlan') : t('guest:vlan', { tag: vlan })], t)
+
+export function networkGroup({ t, guest, config }: RowSource): RowGroup {
+  const rows = readNetworks(config, guest.kind).map((card): SettingRow => {
+    const { slot, name, model, firewall, linkDown, rate, mtu, addresses } = card
+    const edit: Edit = {
+      id: slot,
+      alias: 'network',
+      verb: t('guestSettings:edit'),
+      runbook: 'guest-network',
+      given: { nic: slot },
+    }
+    const details = [
+      name ?? model,
+      ...addresses,
+      firewall && t('guest:firewall'),
+      linkDown && t('guest:linkDown'),
+      rate && t('guest:rate', { rate }),
+      mtu && (mtu === '1' ? t('guest:mtuOfBridge') : t('guest:mtu', { mtu })),
+    ]
+    return {
+      id: slot,
+      label: slot,
+      value: sayNetwork(card, t),
+      detail: joined(details, t),
+      keys: [slot],
+      edits: guest.template ? [] : [edit, remove(t, slot, 'guest-network-remove', 'nic')],
+    }
+  })
+  const adds = guest.template ? [] : [{ ...add(t, 'add-network', 'guest-network'), given: { nic: '' } }]
+  return { id: 'network', label: t('guestSettings:network'), rows, adds }
+}
+
+/** Devices of the node that the guest uses. */
+export function devicesGroup({ t, guest, config }: RowSource): RowGroup {
+  const isVm = guest.kind === 'qemu'
+  const rows = numbered(config, isVm ? /^(usb|hostpci)\d+$/ : /^dev\d+$/).map((slot): SettingRow => {
+    const { first, options } = parseProperty(config[slot] ?? '')
+    const { mapping, host, path, gid } = options
+    const device = mapping ?? host ?? path ?? first ?? '?'
+    const edit: Edit = {
+      id: slot,
+      verb: t('guestSettings:edit'),
+      runbook: 'guest-container-device',
+      given: { key: slot },
+      mayWait: true,
+    }
+    const details = [
+      mapping && t('guest:mapping'),
+      // A SPICE port belongs to the client, not to the node.
+      isVm && device !== 'spice' && t('guest:passthroughStays'),
+      gid && t('guestSettings:group', { gid }),
+    ]
+    return {
+      id: slot,
+      label: slot,
+      value: device,
+      detail: joined(details, t),
+      keys: [slot],
+      edits: guest.template ? [] : [...(isVm ? [] : [edit]), remove(t, slot, 'guest-device-remove', 'key')],
+    }
+  })
+  const adding: Edit = isVm
+    ? { ...add(t, 'add-device', 'guest-device-add'), mayWait: true }
+    : add(t, 'add-device', 'guest-container-device')
+  return {
+    id: 'devices',
+    label: t(isVm ? 'guestSettings:usbAndPci' : 'guestSettings:gpuAndUsb'),
+    rows,
+    adds: guest.template ? [] : [adding],
+  }
+}

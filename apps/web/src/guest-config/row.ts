@@ -1,0 +1,79 @@
+import type { GuestRow } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import type { T } from '../messages/index.ts'
+import type { SettingId } from './settings.ts'
+
+/** What the rows of a guest are made from. `config` includes the values that wait for the next start. */
+export type RowSource = {
+  t: T
+  guest: Pick<GuestRow, 'vmid' | 'kind' | 'template' | 'name' | 'pool' | 'ha'>
+  config: ConfigValues
+}
+
+/** A change that is made in an open row. */
+export type Edit = {
+  /** The value of `?edit=`. */
+  id: string
+  /** A second value that opens it, if it is the first of its kind. */
+  alias?: SettingId
+  /** The text of its link. */
+  verb: string
+  /** The text of the button that starts it, if that is not "Apply". */
+  button?: string
+  runbook: string
+  /** The fields of the runbook's form to show; by default all. */
+  fields?: readonly string[]
+  /** Values that are not asked for. With `fields: []` they are the whole input, and the runbook needs no form. */
+  given?: Readonly<Record<string, string>>
+  /** Initial values of fields. */
+  first?: Readonly<Record<string, string>>
+  /** Lines that its fields read in place of the guest's own. */
+  lines?: ConfigValues
+  /** Its initial values are already a change, so its plan is shown at once. */
+  adds?: true
+  /** A running guest only takes it with a reboot. */
+  mayWait?: true
+  /** It destroys data, so it is confirmed on the plan's page. */
+  destroys?: true
+}
+
+export type SettingRow = {
+  id: string
+  label: string
+  value: string
+  /** Follows the value in a lighter colour. */
+  detail?: string
+  /** The detail names a risk. */
+  isRisky?: boolean
+  /** The keys of the configuration that it stands for. */
+  keys: readonly string[]
+  /** The first is a link, and the others are in the row's menu. */
+  edits: readonly Edit[]
+}
+
+/** `adds`: links below its label, which open a new row. */
+export type RowGroup = { id: string; label: string; rows: readonly SettingRow[]; adds?: readonly Edit[] }
+
+type Plain = Pick<SettingRow, 'value' | 'detail' | 'keys'> &
+  Partial<Pick<Edit, 'runbook' | 'fields'>> & { mayWait?: boolean }
+
+/** A row with one change, by default of fields of `guest-config`. */
+export function settingRow(t: T, id: SettingId, plain: Plain): SettingRow {
+  const { runbook = 'guest-config', fields, mayWait, ...shown } = plain
+  const edit = { id, verb: t('guestSettings:edit'), runbook, ...(fields && { fields }), ...(mayWait && { mayWait }) }
+  return { id, label: t(`guestSettings:${id}`), ...shown, edits: [edit] }
+}
+
+/** Parts of one sentence, joined as the language does. */
+export const joined = (parts: readonly (string | null | undefined | false)[], t: T): string =>
+  parts.filter(Boolean).join(t('comma'))
+
+export const mebi = 1024 ** 2
+
+/** The row and the change that `?edit=` names. */
+export function findEdit(groups: readonly RowGroup[], id: string | undefined): Edit | undefined {
+  const edits = groups.flatMap(({ rows, adds = [] }) => [...rows.flatMap((row) => row.edits), ...adds])
+  return id === undefined
+    ? undefined
+    : (edits.find((edit) => edit.id === id) ?? edits.find(({ alias }) => alias === id))
+}

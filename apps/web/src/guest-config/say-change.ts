@@ -1,0 +1,27 @@
+import type { SettingChange } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import { describeConfig } from './describe.ts'
+import { joined, type RowSource, type SettingRow } from './row.ts'
+
+/** A change in the words of its rows: "Memory 6 GiB → 8 GiB". Other keys are only named. */
+export function sayChange(changes: readonly SettingChange[], source: RowSource): string {
+  const { t } = source
+  const rowsWith = (side: 'from' | 'to'): SettingRow[] => {
+    const lines = { ...source.config, ...Object.fromEntries(changes.map((change) => [change.key, change[side]])) }
+    const config: ConfigValues = Object.fromEntries(
+      Object.entries(lines).filter((entry): entry is [string, string] => entry[1] !== null),
+    )
+    return Object.values(describeConfig({ ...source, config })).flatMap((groups) => groups.flatMap(({ rows }) => rows))
+  }
+  const [before, after] = [rowsWith('from'), rowsWith('to')]
+  const none = t('guestSettings:none')
+  const said = changes.map(({ key }) => {
+    const id = [...after, ...before].find(({ keys }) => keys.includes(key))?.id
+    const [was, is] = [before, after].map((rows) => rows.find((row) => row.id === id))
+    const label = (is ?? was)?.label ?? (key === 'description' ? t('guest:notes') : key)
+    const part = was?.value === is?.value ? 'detail' : 'value'
+    const [from, to] = [was?.[part] || none, is?.[part] || none]
+    return from === to ? t('guestSettings:changed', { label }) : `${label} ${from} → ${to}`
+  })
+  return joined([...new Set(said)], t)
+}

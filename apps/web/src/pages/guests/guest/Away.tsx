@@ -1,0 +1,13 @@
+import type { GuestRow } from '@steward/contracts'
+import { useT } from '../../../messages/index.ts'
+import { inSentence, Unknown } from '../../../ui/index.ts'
+
+/** In place of all that only the guest's own node can answer. */
+export function Away({ guest }: { guest: GuestRow }) {
+  const t = useT()
+  return (
+    <div className="pt-3 pb-7">
+      <Unknown why={t('guest:away', { node: inSentence(guest.node) })} />
+    </div>
+  )
+}

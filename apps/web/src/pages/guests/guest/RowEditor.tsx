@@ -1,0 +1,184 @@
+import type { GuestRow } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import { Link } from '@tanstack/react-router'
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
+import { serverNow } from '../../../api/index.ts'
+import { ErrorNotice, FormError, useClusterId } from '../../../facts/index.ts'
+import { formatClock } from '../../../format/index.ts'
+import { RowForm, type RowFormState } from '../../../forms/index.ts'
+import type { Edit } from '../../../guest-config/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { paths } from '../../../routes/index.ts'
+import {
+  followRun,
+  needsFullPlan,
+  nextNight,
+  PlanSummary,
+  StartBar,
+  toSearch,
+  usePlan,
+  type Wanted,
+} from '../../../runs/index.ts'
+import { Button, ButtonLink, cx, Loading, Notice, Quote } from '../../../ui/index.ts'
+import { NodeEffect } from './NodeEffect.tsx'
+import { useMayRun } from './use-guest.ts'
+
+type Props = { guest: GuestRow; config: ConfigValues; edit: Edit; value: string | undefined; onClose: () => void }
+
+/** The inside of an open row: its fields, and beside them the plan of what they say. */
+export function RowEditor(props: Props) {
+  const { guest, config, edit, value = '' } = props
+  const { runbook, fields, given, first = {} } = edit
+  if (fields?.length === 0) {
+    const shown = (
+      <p className="wrap-anywhere lg:pt-2">
+        <Quote text={value} max={300} />
+      </p>
+    )
+    return <Columns {...props} fields={shown} input={{ vmid: guest.vmid, ...given }} isTouched />
+  }
+  return (
+    <RowForm
+      runbook={runbook}
+      names={fields}
+      config={{ ...config, ...edit.lines }}
+      given={{ vmid: guest.id, ...given }}
+      first={first}
+    >
+      {(state) => <Columns {...props} {...state} />}
+    </RowForm>
+  )
+}
+
+const moments = ['pending', 'tonight', 'now'] as const
+type Moment = (typeof moments)[number]
+
+function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Props & RowFormState) {
+  const t = useT()
+  const formId = useId()
+  const column = useRef<HTMLDivElement>(null)
+  const mayReboot = useMayRun()('guest-power') && edit.mayWait === true && guest.state === 'running'
+  const [chosen, choose] = useState<Moment>('pending')
+  const [night] = useState(() => nextNight(serverNow()))
+  const moment = mayReboot ? chosen : 'pending'
+  const time = formatClock(night.from)
+  useEffect(() => {
+    const row = column.current?.parentElement
+    const field = row?.querySelector<HTMLElement>('input, select, textarea, button')
+    field?.focus({ preventScroll: true })
+    if (field instanceof HTMLInputElement) field.select()
+    row?.scrollIntoView({ block: 'nearest' })
+  }, [])
+  const press = (event: KeyboardEvent) => {
+    if (event.key === 'Escape') onClose()
+    if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement) || event.nativeEvent.isComposing) return
+    event.preventDefault()
+    document.forms.namedItem(formId)?.requestSubmit()
+  }
+  const asked = isTouched || edit.adds ? input : null
+  const label =
+    moment === 'pending' ? (edit.button ?? t('guestSettings:apply')) : t(`guestSettings:apply-${moment}`, { time })
+  const cancel = (
+    <Button look="quiet" onClick={onClose}>
+      {t('cancel')}
+    </Button>
+  )
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from the fields inside
+    <div ref={column} className="contents" onKeyDown={press}>
+      <div
+        className={cx(
+          'grid grid-cols-1 content-start gap-3',
+          // The row's label already names a single field.
+          edit.fields?.length === 1 && '[&_label[for]]:sr-only [&_legend]:sr-only',
+        )}
+      >
+        {fields}
+        <NodeEffect guest={guest} config={config} edit={edit} input={asked} />
+        {mayReboot && (
+          <div role="radiogroup" aria-label={t('guestSettings:when')}>
+            {moments.map((one) => (
+              <label key={one} className="flex min-h-6.5 cursor-pointer items-center gap-2 touch:min-h-touch">
+                <input
+                  type="radio"
+                  name={`${formId}when`}
+                  className="size-4 shrink-0 accent-accent"
+                  checked={one === chosen}
+                  onChange={() => choose(one)}
+                />
+                {t(`guestSettings:when-${one}`, { time })}
+              </label>
+            ))}
+          </div>
+        )}
+      </div>
+      <div className="grid grid-cols-1 content-start gap-3 border-line max-lg:border-t max-lg:pt-3 lg:ms-3 lg:border-s lg:ps-7">
+        {asked ? (
+          <RowPlan
+            wanted={{ runbook: edit.runbook, input: { ...asked, ...(moment !== 'pending' && { reboot: true }) } }}
+            {...{ label, formId, cancel, onClose }}
+            startAt={moment === 'tonight' ? night : undefined}
+          />
+        ) : (
+          <>
+            <p className="text-ink-3 lg:pt-2">{t('guestSettings:noPlan')}</p>
+            <p className="-ms-2">{cancel}</p>
+          </>
+        )}
+      </div>
+    </div>
+  )
+}
+
+type PlanProps = {
+  wanted: Wanted
+  label: string
+  formId: string
+  startAt: { from: number; until: number } | undefined
+  cancel: ReactNode
+  onClose: () => void
+}
+
+function RowPlan({ wanted, cancel, onClose, ...start }: PlanProps) {
+  const t = useT()
+  const cluster = useClusterId()
+  const view = usePlan(wanted, (id) => {
+    followRun(cluster, id)
+    onClose()
+  })
+  const { plan, error } = view
+  if (!plan)
+    return (
+      <>
+        {!error ? (
+          <Loading rows={3} what={t('run:planReading')} />
+        ) : error.code === 'bad-input' ? (
+          <FormError error={error} />
+        ) : (
+          <ErrorNotice error={error} onAgain={view.again} />
+        )}
+        <p className="-ms-2">{cancel}</p>
+      </>
+    )
+  // The plan's own input has a reference in place of a password.
+  const fullPlan = paths.planRun(cluster, toSearch(plan))
+  return (
+    <>
+      {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
+      <PlanSummary plan={plan} />
+      {needsFullPlan(plan) ? (
+        <p className="flex gap-2">
+          <ButtonLink {...fullPlan}>{t('run:fullPlan')}</ButtonLink>
+          {cancel}
+        </p>
+      ) : (
+        <StartBar plan={plan} view={view} {...start}>
+          {cancel}
+          <Link {...fullPlan} className="link-action tap ms-auto">
+            {t('run:fullPlan')}
+          </Link>
+        </StartBar>
+      )}
+    </>
+  )
+}

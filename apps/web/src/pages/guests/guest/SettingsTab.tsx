@@ -1,0 +1,79 @@
+import type { GuestRow } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import { useQuery } from '@tanstack/react-query'
+import { useEffect, useMemo } from 'react'
+import { pve } from '../../../api/index.ts'
+import { auditRight, PvePart, useClusterId } from '../../../facts/index.ts'
+import { describeConfig, findEdit, hasCloudInit, otherKeys } from '../../../guest-config/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { useAddress } from '../../../routes/index.ts'
+import { Disclosure, Quote } from '../../../ui/index.ts'
+import { Addresses } from './Addresses.tsx'
+import { CloudInitData } from './CloudInitData.tsx'
+import { PendingSection } from './PendingSection.tsx'
+import { ProcessSection } from './ProcessSection.tsx'
+import { Group, GroupFrame, loadEditor } from './SettingGroup.tsx'
+import { addressOf, useGuestConfig, useMayRun, usePending } from './use-guest.ts'
+
+type Props = { guest: GuestRow; tab: 'hardware' | 'options' }
+
+/** Hardware or Options: groups of rows, of which one at a time is open. */
+export function SettingsTab(props: Props) {
+  useEffect(() => void loadEditor(), [])
+  return (
+    <PvePart query={useGuestConfig(props.guest)} right={auditRight(props.guest.id)}>
+      {(config) => <Groups {...props} config={config} />}
+    </PvePart>
+  )
+}
+
+function Groups({ guest, tab, config }: Props & { config: ConfigValues }) {
+  const t = useT()
+  const mayRun = useMayRun()
+  const { search, change } = useAddress()
+  const groups = useMemo(() => describeConfig({ t, guest, config })[tab], [t, guest, config, tab])
+  const edit = findEdit(groups, search.edit)
+  const shared = {
+    guest,
+    config,
+    pending: usePending(guest),
+    open: edit && mayRun(edit.runbook) && !edit.destroys ? edit : undefined,
+    onOpen: (id: string | undefined) => change({ edit: id }),
+  }
+  return (
+    <div>
+      {groups.map((group) => (
+        <Group key={group.id} group={group} {...shared}>
+          {group.id === 'cloud-init' && hasCloudInit(config) && <CloudInitData guest={guest} />}
+          {group.id === 'network' && !guest.template && <Addresses guest={guest} />}
+        </Group>
+      ))}
+      <PendingSection guest={guest} />
+      {tab === 'options' ? <OtherKeys guest={guest} config={config} /> : <ProcessSection guest={guest} />}
+    </div>
+  )
+}
+
+function OtherKeys({ guest, config }: { guest: GuestRow; config: ConfigValues }) {
+  const t = useT()
+  // Only this call has a container's `lxc.*` lines.
+  const whole = useQuery({ ...pve(useClusterId(), 'guestConfig', addressOf(guest)), enabled: guest.kind === 'lxc' })
+  const others = otherKeys({ t, guest, config: whole.data?.data ?? config })
+  if (others.length === 0) return null
+  return (
+    <GroupFrame label={t('guest:others')}>
+      <div className="py-2.5">
+        <Disclosure summary={t('guestSettings:showKeys', { count: others.length })}>
+          <ul className="grid gap-1 text-sm wrap-anywhere">
+            {others.map(({ key, value }, at) => (
+              // An `lxc.*` line may occur several times.
+              <li key={`${at} ${key}`}>
+                <Quote text={`${key}: ${value}`} max={600} mono />
+              </li>
+            ))}
+          </ul>
+        </Disclosure>
+      </div>
+    </GroupFrame>
+  )
+}

@@ -1,0 +1,61 @@
+import type { GuestRow } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
+import { q, useHasOwnGuests } from '../../../api/index.ts'
+import { isAway, useClusterId } from '../../../facts/index.ts'
+import { NotesSection } from '../../../notes/index.ts'
+import { type PageTab, TabRows } from '../../../ui/index.ts'
+import { TemplateSection } from '../../templates/index.ts'
+import { Trouble } from '../stuck/Trouble.tsx'
+import { Away } from './Away.tsx'
+import { BackupStrip } from './BackupStrip.tsx'
+import { FileSystems } from './FileSystems.tsx'
+import { LatestSection } from './LatestSection.tsx'
+import { MainSettings } from './MainSettings.tsx'
+import { UsageSection } from './UsageSection.tsx'
+import { useGuestConfig } from './use-guest.ts'
+
+export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly PageTab[] }) {
+  const cluster = useClusterId()
+  const hasOwnGuests = useHasOwnGuests(cluster)
+  const config = useGuestConfig(guest)
+  const past = useQuery({
+    ...q('readPast', { params: { cluster, kind: 'guest' }, query: { id: guest.id, days: 30 } }),
+    enabled: !hasOwnGuests && !guest.template,
+  })
+  return (
+    <>
+      {!hasOwnGuests && <Trouble guest={guest} />}
+      <div className="grid grid-cols-1 gap-x-12 sm:pt-2.5 lg:grid-cols-[minmax(0,1fr)_20.625rem] lg:grid-rows-[auto_1fr]">
+        <div>
+          {guest.template ? (
+            <TemplateSection guest={guest} />
+          ) : isAway(guest) ? (
+            <Away guest={guest} />
+          ) : (
+            <UsageSection guest={guest} />
+          )}
+          <TabRows tabs={tabs} />
+        </div>
+        <div className="lg:row-span-2">
+          {!hasOwnGuests && <MainSettings guest={guest} />}
+          {/* They appear together, because the number of file systems decides where the others are. */}
+          {!past.isLoading && (
+            <>
+              <FileSystems guest={guest} past={past.data ?? null} />
+              <BackupStrip guest={guest} />
+              {config.data && (
+                <NotesSection
+                  of={{ runbook: 'guest-notes', vmid: guest.vmid }}
+                  notes={config.data.data['description'] ?? ''}
+                  onChanged={() => void config.refetch()}
+                  bare
+                />
+              )}
+            </>
+          )}
+        </div>
+        <LatestSection guest={guest} />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,120 @@
+import type { GuestRow } from '@steward/contracts'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useCallback, useMemo, useState } from 'react'
+import { Chart, ChartGrid, type Reading, type Span, spans, toSpan, toTable } from '../../../charts/index.ts'
+import { auditRight, PvePart, useClusterId } from '../../../facts/index.ts'
+import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } from '../../../format/index.ts'
+import { useSpeech, useT } from '../../../messages/index.ts'
+import { useAddress } from '../../../routes/index.ts'
+import { cx, Section, Segmented } from '../../../ui/index.ts'
+import { useEvents } from './use-events.ts'
+import { historyQuery } from './use-guest.ts'
+
+const minute = 60_000
+const noReadings: readonly Reading[] = []
+
+/** Phones begin with two charts, so that the tabs fit on the first screen. */
+export function UsageSection({ guest }: { guest: GuestRow }) {
+  const t = useT()
+  const { search, change } = useAddress()
+  const span = toSpan(search.span)
+  const [showsAll, setShowsAll] = useState(false)
+  const history = useQuery({
+    ...historyQuery(useClusterId(), guest, span),
+    refetchInterval: span === 'hour' ? minute : 10 * minute,
+    placeholderData: keepPreviousData,
+  })
+  const options = spans.map((value) => ({ value, label: t(`guest:span-${value}`) }))
+  const action = (
+    <>
+      <div className={cx(!showsAll && 'max-sm:hidden')}>
+        <Segmented label={t('guest:span')} value={span} options={options} onChange={(next) => change({ span: next })} />
+      </div>
+      {!showsAll && (
+        <button type="button" className="link-action tap sm:hidden" onClick={() => setShowsAll(true)}>
+          {t('guestSettings:allCharts')}
+        </button>
+      )}
+    </>
+  )
+  return (
+    <Section label={t('guest:charts')} action={action} bare>
+      {history.error && !history.data ? (
+        <PvePart query={history} right={auditRight(guest.id)}>
+          {() => null}
+        </PvePart>
+      ) : history.data?.data.length === 0 ? (
+        <p className="text-sm text-ink-2">{t('guest:noHistory')}</p>
+      ) : (
+        <div className={cx('pt-2 max-sm:pt-0', !showsAll && 'max-sm:[&_figure:nth-child(n+3)]:hidden')}>
+          <Charts readings={history.data?.data ?? noReadings} guest={guest} span={span} />
+        </div>
+      )}
+    </Section>
+  )
+}
+
+const bytes = (value: number) => formatSize(value)
+const rate = (value: number) => join(rateFigure(value))
+
+function Charts({ readings, guest, span }: { readings: readonly Reading[]; guest: GuestRow; span: Span }) {
+  const { t, locale } = useSpeech()
+  const { cpuMax, memoryMax } = guest
+  const tables = useMemo(
+    () => ({
+      cpu: toTable(readings, ['cpu']),
+      memory: toTable(readings, ['mem']),
+      disk: toTable(readings, ['diskread', 'diskwrite']),
+      net: toTable(readings, ['netin', 'netout']),
+    }),
+    [readings],
+  )
+  const formatTime = useCallback(
+    (time: number) =>
+      span === 'hour' || span === 'day'
+        ? formatClock(time)
+        : span === 'week'
+          ? `${formatDay(time, locale)} ${formatClock(time)}`
+          : formatDay(time, locale),
+    [span, locale],
+  )
+  const events = useEvents(guest).events.flatMap(({ time, label, undo }) =>
+    label === undefined ? [] : [{ time, label, isChange: undo !== undefined }],
+  )
+  const named = (name: string) => ({
+    name,
+    help: t('guest:chartHelp', { name }),
+    formatTime,
+    notRead: t('guest:notRead'),
+    events,
+  })
+  const of = (max: string | null) => (max === null ? {} : { limit: t('guestSettings:of', { max }) })
+  const traffic = { format: rate, isBinary: true }
+  return (
+    <ChartGrid>
+      <Chart
+        {...named(t('guest:chartCpu'))}
+        {...of(cpuMax === null ? null : t('guest:cpuCores', { count: cpuMax }))}
+        table={tables.cpu}
+        format={formatPercent}
+        max={1}
+        namesEvents
+      />
+      <Chart
+        {...named(t('guest:chartMemory'))}
+        {...of(memoryMax === null ? null : bytes(memoryMax))}
+        table={tables.memory}
+        format={bytes}
+        max={memoryMax}
+        isBinary
+      />
+      <Chart
+        {...named(t('guest:chartDisk'))}
+        {...traffic}
+        table={tables.disk}
+        lines={[t('guest:read'), t('guest:write')]}
+      />
+      <Chart {...named(t('guest:chartNet'))} {...traffic} table={tables.net} lines={[t('guest:in'), t('guest:out')]} />
+    </ChartGrid>
+  )
+}

@@ -1,0 +1,93 @@
+import type { GuestRow, TaskRow } from '@steward/contracts'
+import type { PveTask } from '@steward/pve-format'
+import { useQuery } from '@tanstack/react-query'
+import { q, useHasOwnGuests } from '../../../api/index.ts'
+import { isAway, useClusterId } from '../../../facts/index.ts'
+import { sayChange } from '../../../guest-config/index.ts'
+import { useT } from '../../../messages/index.ts'
+import type { Wanted } from '../../../runs/index.ts'
+import { inSentence } from '../../../ui/index.ts'
+import { putBackInput } from '../../../versions/index.ts'
+import { typeWord } from '../../activity/index.ts'
+import { tasksQuery } from './use-guest.ts'
+import { useRecentBackups } from './use-recent-backups.ts'
+
+/** Something that has happened to a guest. */
+export type GuestEvent = {
+  key: string
+  time: number
+  /** Untrusted. */
+  text: string
+  user: string | null
+  /** Its label in a chart; without one it is not drawn. */
+  label?: string
+  task?: PveTask
+  /** For a change of settings: the run that puts the former ones back, or null if there is none. */
+  undo?: Wanted | null
+}
+
+/** In a node's own list a running task says RUNNING; elsewhere it has no status. */
+export function stateOf({ status, endtime }: PveTask): TaskRow['state'] {
+  if (status === 'RUNNING' || (status === undefined && endtime === undefined)) return 'running'
+  if (status === 'OK') return 'ok'
+  if (status === undefined || status === 'unexpected status') return 'unknown'
+  return status.startsWith('WARNINGS: ') ? 'warnings' : 'failed'
+}
+
+/** A backup and a change of settings have their own events, and a running shutdown is in the head. */
+function isNews(task: PveTask): boolean {
+  const state = stateOf(task)
+  if (task.type === 'vzdump' || task.type === 'qmconfig') return state !== 'ok'
+  return !/proxy|shell/.test(task.type) && !(state === 'running' && /shutdown|reboot/.test(task.type))
+}
+
+/** The stored versions of its settings, which cost no call to PVE. */
+export function useVersions(guest: GuestRow) {
+  const cluster = useClusterId()
+  return useQuery({
+    ...q('readVersions', { params: { cluster, kind: 'guest' }, query: { id: guest.id } }),
+    enabled: !useHasOwnGuests(cluster),
+    staleTime: 0,
+    refetchInterval: 5000,
+  })
+}
+
+/** Its tasks, backups and changes, newest first. */
+export function useEvents(guest: GuestRow): { events: GuestEvent[]; isLoading: boolean; isComplete: boolean } {
+  const t = useT()
+  const tasks = useQuery({
+    ...tasksQuery(useClusterId(), guest, guest.node),
+    enabled: !isAway(guest),
+    refetchInterval: 15_000,
+  })
+  const stored = useVersions(guest)
+  const { backups } = useRecentBackups(guest)
+  const { versions = [], settings = {} } = stored.data ?? {}
+  const events = [
+    ...(tasks.data?.data ?? []).filter(isNews).map((task): GuestEvent => {
+      const text = typeWord(task.type, t)
+      const isDrawn = /reboot|reset|start|stop|shutdown|migrate/.test(task.type) && stateOf(task) === 'ok'
+      return { key: task.upid, time: task.starttime, text, user: task.user, task, ...(isDrawn && { label: text }) }
+    }),
+    ...(backups ?? []).map(({ time, storage }) => ({
+      key: `backup ${storage} ${time}`,
+      time,
+      text: t('guestSettings:backupTo', { storage: inSentence(storage) }),
+      label: t('guestSettings:backup'),
+      user: null,
+    })),
+    ...versions.slice(0, 12).map(({ id, at, by, changes }) => ({
+      key: `version ${id}`,
+      time: by?.at ?? at,
+      text: sayChange(changes, { t, guest, config: settings }),
+      label: t('guestSettings:change'),
+      user: by?.user ?? null,
+      undo: putBackInput({ kind: 'guest', subject: guest.id, changes, settings }),
+    })),
+  ]
+  return {
+    events: events.toSorted((a, b) => b.time - a.time),
+    isLoading: tasks.isLoading || stored.isLoading,
+    isComplete: tasks.data !== undefined,
+  }
+}

@@ -1,0 +1,48 @@
+import type { GuestRow } from '@steward/contracts'
+import { isEnabled } from '@steward/pve-format'
+import { useHasOwnGuests, useNow } from '../../../api/index.ts'
+import { useClusterId } from '../../../facts/index.ts'
+import { formatMoment, formatSize } from '../../../format/index.ts'
+import { useSpeech } from '../../../messages/index.ts'
+import { type GuestTab, guestTabs, paths } from '../../../routes/index.ts'
+import { cleanText, type PageTab } from '../../../ui/index.ts'
+import { useEvents } from './use-events.ts'
+import { useGuestConfig, useSnapshots } from './use-guest.ts'
+import { useRecentBackups } from './use-recent-backups.ts'
+
+/** The tabs that this user has for this guest, with their counts and their values for phones. */
+export function useGuestTabs(guest: GuestRow): (PageTab & { key: GuestTab })[] {
+  const { t, locale } = useSpeech()
+  const cluster = useClusterId()
+  const hasOwnGuests = useHasOwnGuests(cluster)
+  const now = useNow()
+  const config = useGuestConfig(guest).data?.data
+  const snapshots = useSnapshots(guest).data?.data.filter(({ name }) => name !== 'current').length
+  const { count } = useRecentBackups(guest)
+  const [latest] = useEvents(guest).events
+  const { cpuMax, memoryMax } = guest
+  const backedUpAt = guest.lastBackup?.at
+  const about: Record<GuestTab, Pick<PageTab, 'count' | 'value'>> = {
+    summary: {},
+    hardware: {
+      value: [cpuMax && t('guest:cpuCores', { count: cpuMax }), memoryMax && formatSize(memoryMax)]
+        .filter(Boolean)
+        .join(t('comma')),
+    },
+    options: {
+      value: config && t(isEnabled(config, 'onboot') ? 'guestSettings:startsAtBoot' : 'guestSettings:startsByHand'),
+    },
+    snapshots: { count: snapshots, value: snapshots === 0 ? t('guestSettings:none') : snapshots },
+    backups: { count, value: backedUpAt && formatMoment(backedUpAt, locale, now) },
+    activity: { value: latest && cleanText(latest.text, 60).plain },
+  }
+  const hidden = [...(hasOwnGuests ? ['hardware', 'options'] : []), ...(guest.template ? ['snapshots'] : [])]
+  return guestTabs
+    .filter((key) => !hidden.includes(key))
+    .map((key) => ({
+      key,
+      label: t(`guestSettings:tab-${key}`),
+      link: paths.guest(cluster, guest.id, key),
+      ...about[key],
+    }))
+}

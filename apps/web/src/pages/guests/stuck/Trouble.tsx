@@ -1,0 +1,48 @@
+import type { GuestRow } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { sayStuck, useOverdueShutdown, useOwnFindings, useTasks } from '../../../facts/index.ts'
+import { useT } from '../../../messages/index.ts'
+import { useAddress } from '../../../routes/index.ts'
+import { HelpTexts } from '../../../ui/index.ts'
+import { OwnProblems } from '../../findings/index.ts'
+import { StuckSection } from './StuckSection.tsx'
+
+const odd = new Set<GuestRow['state']>(['io-error', 'internal-error', 'guest-panicked', 'prelaunch'])
+
+/** The guest's problems, and the diagnosis if something holds it or the user has asked for it. */
+export function Trouble({ guest }: { guest: GuestRow }) {
+  const isAsked = useAddress().search.do === 'diagnose'
+  const findings = useOwnFindings().guest(guest)
+  const isOverdue = useOverdueShutdown(guest.id) !== null
+  // A backup job's task names no guest.
+  const isBusy = useTasks().rows.some(
+    ({ state, subject, type, node }) =>
+      state === 'running' &&
+      !type.endsWith('proxy') &&
+      (subject === guest.id || (type === 'vzdump' && node === guest.node && guest.lock === 'backup')),
+  )
+  const hasLock = guest.lock !== null && guest.lock !== 'suspended'
+  const isHeld = guest.unknown === null && (hasLock || odd.has(guest.state)) && (!isBusy || findings.length > 0)
+  return (
+    <>
+      {/* The head already says that the shutdown hangs, and has the button that ends it. */}
+      <OwnProblems rows={findings.filter(({ rule }) => rule !== 'shutdown-stuck')} />
+      {(isAsked || isHeld || isOverdue) && (
+        <HelpTexts rows={isAsked || isHeld ? 3 : 1}>
+          {isAsked || isHeld ? <StuckSection guest={guest} isLive={hasLock || isBusy || isHeld} /> : <AskWhy />}
+        </HelpTexts>
+      )}
+    </>
+  )
+}
+
+function AskWhy() {
+  const t = useT()
+  return (
+    <p className="py-3 text-sm">
+      <Link to="." search={{ do: 'diagnose' }} className="link-action tap">
+        {sayStuck(t, 'title')}
+      </Link>
+    </p>
+  )
+}

@@ -1,0 +1,20 @@
+export type SizeUnit = 'MiB' | 'GiB'
+
+const prefixes = ['K', 'M', 'G', 'T']
+
+export const bytesIn = (unit: SizeUnit): number => 1024 ** (unit === 'MiB' ? 2 : 3)
+
+/**
+ * The bytes of a size that a user has typed: "8", "8G", "512 MiB", "1,5 GiB". As in PVE, all units are powers of 1024.
+ * `unit` applies to a number without one. null: it is no size, or its comma may as well separate thousands ("1,024").
+ */
+export function parseTypedSize(text: string, unit: SizeUnit): number | null {
+  const [, figure, prefix] = /^(\d{1,12}(?:[.,]\d{1,6})?)\s*(?:([KMGT])(?:i?B)?)?$/i.exec(text.trim()) ?? []
+  if (figure === undefined || /^[1-9]\d{0,2},\d{3}$/.test(figure)) return null
+  const factor = prefix === undefined ? bytesIn(unit) : 1024 ** (prefixes.indexOf(prefix.toUpperCase()) + 1)
+  return Number(figure.replace(',', '.')) * factor
+}
+
+/** MiB for a field whose plain numbers are GiB, without rounding: "6", "1.5", "512 MiB". */
+export const typedInGib = (mib: number): string =>
+  mib === 0 || (mib >= 1024 && mib % 256 === 0) ? String(mib / 1024) : `${mib} MiB`

@@ -1,0 +1,117 @@
+import { isOn, numbered, withDefaultKey, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { choice, guest as guestField, number, text, toggle, type About } from '../fields.ts'
+import { titleParams } from '../guest/facts.ts'
+import { say } from '../say.ts'
+import { chosen } from '../suggest.ts'
+import { containerBook, readContainerChange, type ContainerFacts } from './container.ts'
+import { lineOf, onOrAbsent, textOf, withParts } from './lines.ts'
+
+const usualPaths: Readonly<Record<string, string>> = {
+  gpu: '/dev/dri/renderD128',
+  usb: '/dev/ttyUSB0',
+  tun: '/dev/net/tun',
+  other: '/dev/',
+}
+const parseDevice = (line: string) => withDefaultKey(line, 'path')
+function deviceIn(about: About) {
+  const line = about.config?.[chosen(about, 'key')]
+  return line === undefined ? null : parseDevice(line)
+}
+const everyone = '0666'
+
+const Input = z.object({
+  vmid: guestField({ fits: ({ kind, template }) => kind === 'lxc' && !template, byConfig: true }),
+  /** The device to change; without it, one is added. */
+  key: text({ form: /^dev\d{1,3}$/, label: 'field.device', given: true, rare: true }).optional(),
+  /** Only suggests the path. */
+  type: choice(
+    [
+      { value: 'gpu', label: 'setting.device-gpu', help: 'setting.device-gpu-why' },
+      { value: 'usb', label: 'setting.device-usb', help: 'setting.device-usb-why' },
+      { value: 'tun', label: 'setting.device-tun' },
+      { value: 'other', label: 'setting.device-other' },
+    ],
+    { label: 'field.device', shown: (about) => deviceIn(about) === null },
+  ).optional(),
+  path: text({
+    max: 400,
+    form: /^\/dev(?!.*\/\.\.?(\/|$))(\/[^\s/,;=\p{Cc}]+)+$/u,
+    rule: say('setting.device-rule'),
+    label: 'setting.device-path',
+    suggest: (about) => deviceIn(about)?.value ?? usualPaths[chosen(about, 'type')] ?? null,
+  }),
+  forAll: toggle({
+    label: 'setting.device-all',
+    suggest: (about) => (deviceIn(about)?.options['mode'] ?? (deviceIn(about) ? '' : everyone)) === everyone,
+  }).default(false),
+  group: number({
+    min: 0,
+    max: 65_535,
+    label: 'setting.device-group',
+    help: 'setting.device-group-why',
+    suggest: (about) => deviceIn(about)?.options['gid'] ?? '',
+  }).optional(),
+  readOnly: toggle({
+    label: 'setting.read-only',
+    rare: true,
+    suggest: (about) => isOn(deviceIn(about)?.options['deny-write']),
+  }).default(false),
+})
+type Wanted = z.infer<typeof Input>
+type Facts = ContainerFacts & { key: string; usedBy: string | null }
+const book = containerBook<Wanted>(() => true)
+
+/** Gives a container a device of its node, such as a GPU or a USB stick. The node can still use it. */
+export const guestContainerDevice = defineRunbook<Wanted, Facts>({
+  ...book,
+  id: 'guest-container-device',
+  rights: [{ privilege: 'VM.Config' }],
+  input: Input,
+  form: { title: 'setting.device-form' },
+  async read(input, pve) {
+    let key = ''
+    let usedBy: string | null = null
+    const make = (config: ConfigValues, taken: ConfigValues) => {
+      key = input.key ?? freeKey(taken)
+      const others = numbered(config, /^dev\d+$/).filter((other) => other !== key)
+      usedBy = others.find((other) => parseDevice(config[other] ?? '').value === input.path) ?? null
+      return { [key]: lineFor(input, config[key] ?? '') }
+    }
+    const facts = await readContainerChange(input.vmid, make, pve)
+    return { ...facts, key, usedBy }
+  },
+  title: ({ vmid, path, key }, { guest }) =>
+    key === undefined
+      ? say('device.title', { ...titleParams(vmid, guest), device: path })
+      : say('config.title-keys', { ...titleParams(vmid, guest), keys: key }),
+  checks(input, facts) {
+    const { guest, usedBy, key, before } = facts
+    return [
+      ...book.checks(input, facts),
+      ...(input.key !== undefined && before[key] === null
+        ? [block('key', say('config.not-of-it', { keys: key }))]
+        : []),
+      ...(usedBy === null ? [] : [block('path', say('setting.path-used', { key: usedBy, path: input.path }))]),
+      ...(input.path.startsWith('/dev/bus/usb/') ? [warn('bus', say('setting.device-renumbered'))] : []),
+      ...(guest?.ha.managed ? [warn('ha', say('setting.device-ha'))] : []),
+    ]
+  },
+})
+
+function freeKey(taken: ConfigValues): string {
+  let at = 0
+  while (`dev${at}` in taken) at += 1
+  return `dev${at}`
+}
+
+function lineFor({ path, group, forAll, readOnly }: Wanted, before: string): string {
+  const { options } = parseDevice(before)
+  return withParts(lineOf(path, options), {
+    gid: textOf(group ?? null),
+    // A mode that the field cannot show is kept.
+    mode: forAll ? everyone : options['mode'] === everyone ? null : undefined,
+    'deny-write': onOrAbsent(readOnly),
+  })
+}

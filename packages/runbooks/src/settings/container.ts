@@ -1,0 +1,66 @@
+import { isOn, type ConfigValues } from '@steward/pve-format'
+import { block, type Runbook } from '../define-runbook.ts'
+import { partProblemChecks, type PartProblem } from '../guest/cards.ts'
+import { configBook, readChange, type ConfigFacts } from '../guest/config.ts'
+import { changeStep, withRoot } from '../guest/config-change.ts'
+import { present } from '../guest/facts.ts'
+import { readHostPaths } from '../guest/host-paths.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { changeOf, type NewLines } from './lines.ts'
+
+export type ContainerFacts = ConfigFacts & {
+  isUnprivileged: boolean
+  isProtected: boolean
+  /** Its own `lxc.idmap` lines; empty if it has PVE's default. */
+  idMap: string
+  /** Folders and devices of the change that the node lacks. */
+  paths: PartProblem[]
+}
+
+/** `make` gets the configuration of the next start, and the keys that are in use. */
+export async function readContainerChange(
+  vmid: number,
+  make: (config: ConfigValues, taken: ConfigValues) => NewLines,
+  pve: PveReader,
+): Promise<ContainerFacts> {
+  let config: ConfigValues = {}
+  let written: ConfigValues = {}
+  const facts = await readChange(
+    vmid,
+    (_, { kind }, taken, next) => {
+      config = next
+      const change = changeOf(kind === 'lxc' ? make(next, taken) : {})
+      written = change.set
+      return change
+    },
+    pve,
+  )
+  return {
+    ...facts,
+    // The general form refuses these keys, because they may need root@pam.
+    impossible: [],
+    isUnprivileged: isOn(config['unprivileged']),
+    isProtected: isOn(config['protection']),
+    idMap: config['lxc.idmap'] ?? '',
+    paths: facts.guest ? await readHostPaths(facts.guest.node, written, pve) : [],
+  }
+}
+
+/** The shared parts of changes that only containers have. */
+export function containerBook<Input extends { vmid: number }>(
+  needsRoot: (facts: ContainerFacts) => boolean,
+): Omit<Runbook<Input, ContainerFacts>, 'id' | 'input' | 'read' | 'title'> {
+  const book = configBook<Input>()
+  return {
+    ...book,
+    checks: (input, facts) =>
+      facts.guest?.kind === 'qemu'
+        ? [block('kind', say('setting.only-containers'))]
+        : [...book.checks(input, facts), ...partProblemChecks(facts.paths)],
+    steps(_, facts) {
+      const step = changeStep(present(facts), facts)
+      return [needsRoot(facts) ? withRoot(step) : step]
+    },
+  }
+}

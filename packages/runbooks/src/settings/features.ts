@@ -1,0 +1,75 @@
+import { isOn, parseProperty, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { defineRunbook, warn } from '../define-runbook.ts'
+import { guest as guestField, toggle } from '../fields.ts'
+import { wrong } from '../form.ts'
+import { titleParams } from '../guest/facts.ts'
+import { say, type RunKey } from '../say.ts'
+import { containerBook, readContainerChange, type ContainerFacts } from './container.ts'
+import { isAsked, onOrAbsent, withParts } from './lines.ts'
+
+const featuresIn = ({ features = '' }: ConfigValues) => parseProperty(features).options
+const mountsIn = (config: ConfigValues) => (featuresIn(config)['mount'] ?? '').split(/[; ]+/).filter(Boolean)
+const feature = (name: string, label: RunKey, help?: RunKey) =>
+  toggle({ label, ...(help && { help }), now: (config) => isOn(featuresIn(config)[name]) }).optional()
+const mount = (type: string, label: RunKey) =>
+  toggle({
+    label,
+    // The kernel does not let an unprivileged container mount them.
+    shown: ({ config }) => !isOn(config?.['unprivileged']) || mountsIn(config ?? {}).includes(type),
+    now: (config) => mountsIn(config).includes(type),
+  }).optional()
+
+const Input = z
+  .object({
+    vmid: guestField({ fits: ({ kind }) => kind === 'lxc' }),
+    nesting: feature('nesting', 'setting.nesting', 'setting.nesting-why'),
+    keyctl: feature('keyctl', 'setting.keyctl', 'setting.keyctl-why'),
+    fuse: feature('fuse', 'setting.fuse'),
+    mknod: feature('mknod', 'setting.mknod'),
+    nfs: mount('nfs', 'setting.nfs'),
+    cifs: mount('cifs', 'setting.cifs'),
+  })
+  .refine(
+    ({ nesting, keyctl, fuse, mknod, nfs, cifs }) => isAsked(nesting, keyctl, fuse, mknod, nfs, cifs),
+    wrong(say('config.none')),
+  )
+type Wanted = z.infer<typeof Input>
+
+/** Only nesting of an unprivileged container needs no root@pam (pve-container: src/PVE/LXC.pm). */
+function needsRoot({ before, wanted, isUnprivileged }: ContainerFacts): boolean {
+  const [was, is] = [before, wanted].map(({ features }) => withParts(features ?? '', { nesting: null }))
+  return !isUnprivileged || was !== is
+}
+const book = containerBook<Wanted>(needsRoot)
+
+/** Allows a container more than PVE's default, such as running Docker. */
+export const guestFeatures = defineRunbook<Wanted, ContainerFacts>({
+  ...book,
+  id: 'guest-features',
+  rights: [{ privilege: 'VM.Config' }],
+  input: Input,
+  form: { title: 'setting.features-title' },
+  read: (input, pve) => readContainerChange(input.vmid, (config) => ({ features: lineFor(input, config) }), pve),
+  title: ({ vmid }, { guest }) => say('setting.features-title', titleParams(vmid, guest)),
+  checks: (input, facts) => [
+    ...book.checks(input, facts),
+    ...(input.fuse ? [warn('fuse', say('setting.fuse-freezes'))] : []),
+    ...(input.nesting && !facts.isUnprivileged ? [warn('nesting', say('setting.nesting-privileged'))] : []),
+  ],
+  needs: ({ vmid }, facts) => (needsRoot(facts) ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }]),
+})
+
+function lineFor({ nesting, keyctl, fuse, mknod, nfs, cifs }: Wanted, config: ConfigValues): string | null {
+  const types: Readonly<Record<string, boolean | undefined>> = { nfs, cifs }
+  const added = Object.keys(types).filter((type) => types[type])
+  const mounts = [...new Set([...mountsIn(config), ...added])].filter((type) => types[type] !== false)
+  const line = withParts(config['features'] ?? '', {
+    nesting: onOrAbsent(nesting),
+    keyctl: onOrAbsent(keyctl),
+    fuse: onOrAbsent(fuse),
+    mknod: onOrAbsent(mknod),
+    mount: isAsked(nfs, cifs) ? mounts.join(';') || null : undefined,
+  })
+  return line || null
+}

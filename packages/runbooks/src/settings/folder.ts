@@ -1,0 +1,181 @@
+import type { RunCheck } from '@steward/contracts'
+import { isAtLeast, isHostPath, isOn, parseDisk, parseDisks, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { choice, guest as guestField, number, text, toggle, type About } from '../fields.ts'
+import { unprotected } from '../guest/checks.ts'
+import { titleParams } from '../guest/facts.ts'
+import { freeMount } from '../guest/slots.ts'
+import { say } from '../say.ts'
+import { shellWord } from '../shell-words.ts'
+import { chosen } from '../suggest.ts'
+import { containerBook, readContainerChange, type ContainerFacts } from './container.ts'
+import { lineOf, onOrAbsent, withParts } from './lines.ts'
+
+/** No comma or semicolon, which would end the value in its line, and no "." or "..", which PVE refuses. */
+export const absolutePath = /^(?!.*\/\.\.?(\/|$))(\/[^/,;=\p{Cc}]+)+\/?$/u
+
+/** The mount point that the form edits; null for a new one. */
+function mountIn(about: About) {
+  const key = chosen(about, 'key')
+  const line = about.config?.[key]
+  return line === undefined ? null : parseDisk(key, line)
+}
+const isUnprivileged = ({ config }: About) => isOn(config?.['unprivileged'])
+const oneUser = /^u:(\d+):(\d+):1;g:\1:\2:1$/
+const mappedIn = (about: About) => oneUser.exec(mountIn(about)?.options['idmap'] ?? '')
+const id = { min: 0, max: 65_535, shown: (about: About) => chosen(about, 'owners') === 'user' }
+
+const Input = z.object({
+  vmid: guestField({ fits: ({ kind, template }) => kind === 'lxc' && !template, byConfig: true }),
+  /** The mount point to change; without it, one is added. */
+  key: text({ form: /^mp\d{1,3}$/, label: 'setting.mount-point', given: true, rare: true }).optional(),
+  folder: text({
+    max: 400,
+    form: absolutePath,
+    rule: say('setting.path-rule'),
+    label: 'setting.folder',
+    suggest: (about) => mountIn(about)?.volume ?? null,
+  }),
+  path: text({
+    max: 400,
+    form: absolutePath,
+    rule: say('setting.path-rule'),
+    label: 'setting.folder-inside',
+    suggest: (about) =>
+      mountIn(about)?.options['mp'] ?? `/mnt/${chosen(about, 'folder').split('/').findLast(Boolean) ?? 'data'}`,
+  }),
+  readOnly: toggle({ label: 'setting.read-only', suggest: (about) => isOn(mountIn(about)?.options['ro']) }).default(
+    false,
+  ),
+  /** `keep` leaves the mount point's `idmap` as it is, so a new one has none. */
+  owners: choice(
+    [
+      { value: 'keep', label: 'setting.owners-keep' },
+      { value: 'user', label: 'setting.owners-user' },
+      { value: 'same', label: 'setting.owners-same' },
+      { value: 'shifted', label: 'setting.owners-shifted' },
+    ],
+    {
+      label: 'setting.owners',
+      shown: isUnprivileged,
+      suggest: (about) => (mountIn(about) === null || mappedIn(about) ? 'user' : 'keep'),
+    },
+  ).default('keep'),
+  userInside: number({
+    ...id,
+    label: 'setting.user-inside',
+    help: 'setting.user-inside-why',
+    suggest: (about) => mappedIn(about)?.[1] ?? null,
+  }).default(0),
+  userOnNode: number({
+    ...id,
+    max: 2_147_483_647,
+    label: 'setting.user-on-node',
+    help: 'setting.user-on-node-why',
+    suggest: (about) => mappedIn(about)?.[2] ?? null,
+  }).default(1000),
+})
+type Wanted = z.infer<typeof Input>
+type Facts = ContainerFacts & { key: string | null; hasIdmap: boolean; pathUsedBy: string | null }
+const book = containerBook<Wanted>(() => true)
+
+/** Mounts a folder of the node in a container. It never changes the owners of files on the node. */
+export const guestFolder = defineRunbook<Wanted, Facts>({
+  ...book,
+  id: 'guest-folder',
+  rights: [{ privilege: 'VM.Config.Disk' }],
+  input: Input,
+  form: { title: 'setting.folder-form' },
+  async read(input, pve) {
+    const node = (await pve.guest.find(input.vmid))?.node
+    // It came with pve-container 6.1.6, which PVE 9.2 depends on (pve-manager: debian/control).
+    const hasIdmap = node !== undefined && isAtLeast((await pve.node.version(node)) ?? '0', '9.2')
+    let key: string | null = null
+    let pathUsedBy: string | null = null
+    const make = (config: ConfigValues, taken: ConfigValues) => {
+      key = input.key ?? freeMount(taken) ?? null
+      const others = parseDisks(config).filter((disk) => disk.key !== key)
+      pathUsedBy = others.find(({ options }) => plain(options['mp'] ?? '') === plain(input.path))?.key ?? null
+      const maps = hasIdmap && isOn(config['unprivileged'])
+      return key === null ? {} : { [key]: lineFor(input, config[key] ?? '', maps) }
+    }
+    const facts = await readContainerChange(input.vmid, make, pve)
+    return { ...facts, key, hasIdmap, pathUsedBy }
+  },
+  title: ({ vmid, folder }, { guest }) => say('setting.folder-title', { ...titleParams(vmid, guest), folder }),
+  checks: (input, facts) => [
+    ...book.checks(input, facts),
+    ...(facts.guest?.kind === 'lxc' ? [...placeChecks(input, facts), ...ownerChecks(input, facts)] : []),
+  ],
+  impact: (input, facts) => ({ ...book.impact(input, facts), says: say('setting.folder-costs') }),
+})
+
+const plain = (path: string) => path.replace(/\/$/, '')
+
+function lineFor(input: Wanted, before: string, maps: boolean): string {
+  const { userInside, userOnNode } = input
+  const idmaps = {
+    keep: undefined,
+    user: `u:${userInside}:${userOnNode}:1;g:${userInside}:${userOnNode}:1`,
+    same: 'passthrough',
+    shifted: null,
+  }
+  const { volume: _, ...options } = parseDisk('mp0', before).options
+  return withParts(lineOf(plain(input.folder), options), {
+    mp: plain(input.path),
+    ro: onOrAbsent(input.readOnly),
+    idmap: maps ? idmaps[input.owners] : undefined,
+  })
+}
+
+/** With write access to these, a container controls its node. */
+const systemFolder = /^\/(bin|boot|dev|etc|lib|lib64|proc|root|run|sbin|sys|usr)(\/|$)|^\/var(\/lib)?\/?$/
+
+function placeChecks(input: Wanted, { guest, key, before, pathUsedBy, isProtected }: Facts): RunCheck[] {
+  if (key === null) return [block('slot', say('import.no-place'))]
+  const line = before[key] ?? null
+  const isFolder = line !== null && isHostPath(parseDisk(key, line))
+  return [
+    ...unprotected(isProtected),
+    // The volume of a mount point would be detached.
+    ...(input.key !== undefined && !isFolder ? [block('key', say('setting.no-folder', { key }))] : []),
+    ...(pathUsedBy === null ? [] : [block('path', say('setting.path-used', { key: pathUsedBy, path: input.path }))]),
+    ...(systemFolder.test(input.folder)
+      ? [warn('system', say('setting.system-folder', { folder: input.folder }))]
+      : []),
+    ...(guest?.ha.managed ? [warn('ha', say('device.ha'))] : []),
+  ]
+}
+
+/** The ID on the node of a user or group inside. PVE's default adds 100000 (pve-container: src/PVE/LXC.pm). */
+export function idOnNode(idMap: string, type: 'u' | 'g', inside: number): number | null {
+  const ranges = (idMap || `${type} 0 100000 65536`).split('\n').map((line) => line.trim().split(/\s+/))
+  for (const [kind, ...figures] of ranges) {
+    const [first = 0, onNode = 0, count = 0] = figures.map(Number)
+    if (kind === type && inside >= first && inside < first + count) return onNode + inside - first
+  }
+  return null
+}
+
+function ownerChecks(input: Wanted, { guest, hasIdmap, idMap, isUnprivileged: isShifted }: Facts): RunCheck[] {
+  const { owners, folder, userInside: inside, userOnNode } = input
+  const node = guest?.node ?? ''
+  if (!isShifted) return [ok('owners', say('setting.owners-are-same'))]
+  if (hasIdmap && owners === 'same') return [warn('owners', say('setting.owners-root'))]
+  const [uid, gid] = [idOnNode(idMap, 'u', inside), idOnNode(idMap, 'g', inside)]
+  if (uid === null || gid === null) return [block('owners', say('setting.user-unmapped', { inside }))]
+  if (hasIdmap && owners === 'user')
+    return [(userOnNode === 0 ? warn : ok)('owners', say('setting.owners-mapped', { inside, uid: userOnNode, node }))]
+  if (owners === 'keep' && input.key !== undefined) return []
+  const params = { inside, uid: String(uid), node }
+  return [
+    ...(owners === 'user' || owners === 'same' ? [warn('idmap', say('setting.no-idmap', { node }))] : []),
+    input.readOnly
+      ? ok('owners', say('setting.owners-read', params))
+      : {
+          ...warn('owners', say('setting.owners-by-hand', params)),
+          command: `chown -R ${uid}:${gid} ${shellWord(plain(folder))}`,
+        },
+  ]
+}

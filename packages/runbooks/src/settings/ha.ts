@@ -1,0 +1,142 @@
+import type { RunCheck } from '@steward/contracts'
+import { isHostPath, parseDisks, putBackKeys, type KeptSettings } from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct, type PveAct } from '../acts.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { guest as guestField, toggle } from '../fields.ts'
+import { exists, notATemplate, quorum, unlocked } from '../guest/checks.ts'
+import { present, readGuest, titleParams, type GuestFacts } from '../guest/facts.ts'
+import type { GuestNow, PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { path } from '../text.ts'
+
+const Input = z.object({
+  vmid: guestField({ fits: ({ template }) => !template }),
+  managed: toggle({
+    label: 'setting.ha',
+    help: 'setting.ha-why',
+    suggest: ({ guest }) => (guest?.ha ?? null) !== null,
+  }),
+})
+type Facts = GuestFacts & {
+  /** Its HA resource; null if it has none. */
+  resource: KeptSettings | null
+  rules: readonly string[]
+  nodes: number
+  hasQdevice: boolean
+  /** Disks and devices that other nodes do not have. */
+  tied: readonly string[]
+}
+
+const sidOf = ({ kind, vmid }: GuestNow) => `${kind === 'qemu' ? 'vm' : 'ct'}:${vmid}`
+
+/** Adds a guest to HA in the state that it has now, or removes it. Neither starts or stops it. */
+export const guestHa = defineRunbook<z.infer<typeof Input>, Facts>({
+  id: 'guest-ha',
+  rights: [{ privilege: 'Sys.Console' }],
+  input: Input,
+  form: { title: 'setting.ha-form' },
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid, managed }, pve) {
+    const facts = await readGuest(vmid, pve)
+    const { guest } = facts
+    if (!guest || !pve.may('/', 'Sys.Audit'))
+      return { ...facts, resource: null, rules: [], nodes: 0, hasQdevice: false, tied: [] }
+    const nodes = (await pve.cluster.nodes()).length
+    return {
+      ...facts,
+      resource: await pve.cluster.kept('ha', sidOf(guest)),
+      rules: managed ? [] : await pve.cluster.haRulesOf(sidOf(guest)),
+      nodes,
+      hasQdevice: managed && nodes === 2 && (await pve.cluster.qdevice()) !== null,
+      tied: managed && nodes > 1 ? await readTied(guest, pve) : [],
+    }
+  },
+  title: ({ vmid, managed }, { guest }) =>
+    say(managed ? 'setting.ha-add' : 'setting.ha-remove', titleParams(vmid, guest)),
+  checks: ({ managed }, facts) => [
+    exists(facts),
+    quorum(facts),
+    ...(facts.guest ? haChecks(managed, facts, facts.guest) : []),
+  ],
+  steps({ managed }, facts) {
+    const guest = present(facts)
+    const sid = sidOf(guest)
+    const from = facts.resource
+    const to = managed ? (from ?? { state: guest.status === 'running' ? 'started' : 'stopped' }) : null
+    const isManaged = async (pve: PveReader) => (await pve.cluster.kept('ha', sid)) !== null
+    const is = (wanted: boolean) => async (pve: PveReader) =>
+      (await isManaged(pve)) === wanted ? null : say('put-back.not-saved', { id: sid })
+    return [
+      {
+        id: 'ha',
+        title: say(managed ? 'put-back.step-add' : 'put-back.step-remove', { id: sid }),
+        act: writeAct(sid, to),
+        change: [{ what: sid, from: from && (from['state'] ?? 'started'), to: to && (to['state'] ?? 'started') }],
+        already: async (pve) => (await isManaged(pve)) === managed,
+        // HA would start or stop a guest whose state has changed since the plan.
+        guard: async (pve) =>
+          !managed || (await pve.guest.find(guest.vmid))?.status === guest.status ? null : say('config.changed'),
+        verify: is(managed),
+        undo: { says: say('put-back.undo', { id: sid }), act: () => writeAct(sid, from), verify: is(from !== null) },
+      },
+    ]
+  },
+  impact: ({ managed }) => ({
+    downtime: 'none',
+    data: 'none',
+    says: say(managed ? 'setting.ha-costs' : 'setting.ha-ends'),
+  }),
+  needs: () => [
+    { path: '/', privilege: 'Sys.Console' },
+    { path: '/', privilege: 'Sys.Audit' },
+  ],
+})
+
+async function readTied(guest: GuestNow, pve: PveReader): Promise<string[]> {
+  const { values } = await pve.guest.config(guest)
+  const shared = new Set((await pve.storage.on(guest.node)).flatMap((one) => (one.shared ? [one.storage] : [])))
+  const isReplicated = (await pve.guest.replicatedTo(guest)).length > 0
+  const disks = parseDisks(values).filter((disk) =>
+    isHostPath(disk)
+      ? disk.options['shared'] !== '1'
+      : disk.storage !== null && !shared.has(disk.storage) && !isReplicated,
+  )
+  const devices = Object.keys(values).filter(
+    (key) => /^(usb|hostpci|dev)\d+$/.test(key) && !/mapping=|spice/.test(values[key] ?? ''),
+  )
+  return [...disks.map(({ key }) => key), ...devices]
+}
+
+function haChecks(managed: boolean, facts: Facts, guest: GuestNow): RunCheck[] {
+  const { resource, rules, nodes, hasQdevice, tied } = facts
+  if (managed === (resource !== null)) return [ok('same', say('config.same'))]
+  if (!managed) {
+    const state = guest.ha.state ?? ''
+    return [
+      ...(['fence', 'recovery', 'migrate', 'relocate'].includes(state)
+        ? [block('ha', say('check.ha-busy', { state }))]
+        : []),
+      ...(rules.length > 0
+        ? [warn('rules', say('put-back.leaves-rules', { id: sidOf(guest), rules: rules.join(', ') }))]
+        : []),
+    ]
+  }
+  return [
+    ...notATemplate(facts),
+    ...unlocked(facts),
+    ...(nodes === 1 ? [warn('nodes', say('setting.ha-one-node'))] : []),
+    ...(nodes === 2 && !hasQdevice ? [warn('nodes', say('setting.ha-two-nodes'))] : []),
+    ...(tied.length > 0 ? [warn('tied', say('setting.ha-tied', { keys: tied.join(', '), node: guest.node }))] : []),
+  ]
+}
+
+function writeAct(sid: string, resource: KeptSettings | null): PveAct {
+  if (resource === null)
+    return pveAct('DELETE', path`/cluster/ha/resources/${sid}`, { shell: ['ha-manager', 'remove', sid] })
+  const settings = Object.entries(resource).filter(([key]) => putBackKeys.ha.has(key))
+  return pveAct('POST', '/cluster/ha/resources', {
+    parameters: { sid, ...Object.fromEntries(settings) },
+    shell: ['ha-manager', 'add', sid, ...settings.flatMap(([key, value]) => [`--${key}`, value])],
+  })
+}

@@ -1,0 +1,93 @@
+import * as z from 'zod'
+import { pveAct, type PveAct } from '../acts.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { guest as guestField, pool as poolField } from '../fields.ts'
+import { exists, quorum } from '../guest/checks.ts'
+import { readGuest, titleParams, type GuestFacts } from '../guest/facts.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+
+const Input = z.object({
+  vmid: guestField(),
+  /** Left out: the guest leaves its pool. */
+  pool: poolField({ none: 'setting.no-pool', suggest: ({ guest }) => guest?.pool ?? '' }).optional(),
+})
+type Facts = GuestFacts & {
+  from: string | null
+  isKnown: boolean
+  /** Backup jobs that include the guest only through the pool that it leaves. */
+  jobs: readonly string[]
+}
+
+/** Puts a guest into a pool, moves it to another one, or takes it out. */
+export const guestPool = defineRunbook<z.infer<typeof Input>, Facts>({
+  id: 'guest-pool',
+  rights: [{ privilege: 'Pool.Allocate' }],
+  input: Input,
+  form: { title: 'setting.pool-form' },
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid, pool }, pve) {
+    const facts = await readGuest(vmid, pve)
+    const from = facts.guest && (await pve.guest.pool(vmid))
+    const jobs = from !== null && from !== pool && pve.may('/', 'Sys.Audit') ? await pve.cluster.backupJobs() : []
+    return {
+      ...facts,
+      from,
+      isKnown: pool === undefined || (await pve.cluster.pools()).includes(pool),
+      jobs: jobs.flatMap(({ id, enabled, settings }) => (enabled && settings?.['pool'] === from ? [id] : [])),
+    }
+  },
+  title: ({ vmid, pool }, { guest }) =>
+    say(pool === undefined ? 'setting.pool-leave' : 'setting.pool-join', {
+      ...titleParams(vmid, guest),
+      pool: pool ?? '',
+    }),
+  checks: ({ pool = null }, facts) => [
+    exists(facts),
+    quorum(facts),
+    ...(facts.isKnown ? [] : [block('pool', say('setting.pool-missing', { pool: pool ?? '' }))]),
+    ...(facts.from === pool ? [ok('same', say('config.same'))] : []),
+    ...(facts.jobs.length > 0 ? [warn('jobs', say('setting.pool-jobs', { names: facts.jobs.join(', ') }))] : []),
+  ],
+  steps({ vmid, pool: to = null }, { from }) {
+    const isIn = (pool: string | null) => async (pve: PveReader) =>
+      (await pve.guest.pool(vmid)) === pool ? null : say('config.not-so', { keys: 'pool' })
+    return [
+      {
+        id: 'pool',
+        title: say('setting.pool-step'),
+        act: moveAct(vmid, from, to),
+        change: [{ what: 'pool', from, to }],
+        already: async (pve) => (await pve.guest.pool(vmid)) === to,
+        guard: async (pve) => ((await pve.guest.pool(vmid)) === from ? null : say('config.changed')),
+        verify: isIn(to),
+        undo: {
+          says: say('config.undo'),
+          act: () => moveAct(vmid, to, from),
+          verify: isIn(from),
+          over: {
+            now: async (pve) => ({ pool: await pve.guest.pool(vmid) }),
+            wrote: { pool: to },
+            back: () => ({ pool: from }),
+          },
+        },
+      },
+    ]
+  },
+  impact: () => ({ downtime: 'none', data: 'none', says: say('setting.pool-costs') }),
+  // pve-manager: PVE/API2/Pool.pm, update_pool
+  needs: ({ vmid, pool }, { from }) => [
+    ...[...new Set([from, pool])].flatMap((one) => (one ? [{ path: `/pool/${one}`, privilege: 'Pool.Allocate' }] : [])),
+    { path: `/vms/${vmid}`, privilege: 'VM.Allocate', or: 'Permissions.Modify' },
+  ],
+})
+
+function moveAct(vmid: number, from: string | null, to: string | null): PveAct | null {
+  const poolid = to ?? from
+  if (poolid === null) return null
+  const flag = to === null ? 'delete' : from === null ? null : 'allow-move'
+  return pveAct('PUT', '/pools', {
+    parameters: { poolid, vms: String(vmid), ...(flag && { [flag]: true }) },
+    shell: ['pveum', 'pool', 'modify', poolid, '--vms', String(vmid), ...(flag ? [`--${flag}`, '1'] : [])],
+  })
+}

@@ -1,0 +1,129 @@
+import { parseDisks, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
+import { choice, guest as guestField, storage as storageField, toggle } from '../fields.ts'
+import { attachStep } from '../guest/attach.ts'
+import { exists, notATemplate, quorum, unlocked } from '../guest/checks.ts'
+import { restartOf } from '../guest/config.ts'
+import { nextLines } from '../guest/config-change.ts'
+import { present, readGuest, titleParams, type GuestFacts } from '../guest/facts.ts'
+import { formatOn, freeSlots, takenIn } from '../guest/slots.ts'
+import { storageChecks } from '../hardware/add-disk.ts'
+import { takesSpace } from '../effects/effect.ts'
+import type { StorageNow } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { bestStorage, chosen } from '../suggest.ts'
+
+const Input = z.object({
+  vmid: guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template, byConfig: true }),
+  drive: choice(
+    [
+      { value: 'efi', label: 'setting.drive-efi' },
+      { value: 'tpm', label: 'setting.drive-tpm' },
+      { value: 'cloudinit', label: 'setting.drive-cloudinit' },
+    ],
+    { label: 'field.disk', given: true },
+  ),
+  storage: storageField({
+    fits: (row, { guest }) => row.node === guest?.node && row.content.includes('images'),
+    // Beside its other disks, the VM can still move to the same nodes.
+    suggest: (about) =>
+      parseDisks(about.config ?? {}).find(({ role }) => role === 'disk')?.storage ??
+      bestStorage(about, about.guest?.node ?? '', 'images'),
+  }),
+  secureBoot: toggle({
+    label: 'setting.secure-boot',
+    help: 'setting.secure-boot-why',
+    shown: (about) => chosen(about, 'drive') === 'efi',
+  }).default(false),
+})
+type Wanted = z.infer<typeof Input>
+type Facts = GuestFacts & {
+  digest: string
+  to: StorageNow | null
+  /** null: no slot is free. */
+  slot: string | null
+  hasOne: boolean
+  isUefi: boolean
+}
+
+/** Each of them has about this size. */
+const bytes = 4 * 1024 ** 2
+
+/** Adds one of the small drives that PVE fills itself: EFI variables, the state of a TPM, or cloud-init data. */
+export const guestSystemDrive = defineRunbook<Wanted, Facts>({
+  id: 'guest-system-drive',
+  rights: [{ privilege: 'VM.Config.Disk' }],
+  input: Input,
+  form: { title: 'setting.drive-form' },
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid, drive, storage }, pve) {
+    const facts = await readGuest(vmid, pve)
+    const { guest } = facts
+    if (guest?.kind !== 'qemu') return { ...facts, digest: '', to: null, slot: null, hasOne: false, isUefi: false }
+    const config = await pve.guest.config(guest)
+    const next = nextLines(config)
+    const to = (await pve.storage.on(guest.node)).find((one) => one.storage === storage)
+    return {
+      ...facts,
+      digest: config.digest,
+      to: to ? { ...to, content: [...to.content] } : null,
+      slot: slotFor(drive, takenIn(config)),
+      hasOne: parseDisks({ ...config.values, ...next }).some(({ role }) => role === drive),
+      isUefi: next['bios'] === 'ovmf',
+    }
+  },
+  title: ({ vmid, drive }, { guest }) => say(`setting.add-${drive}`, titleParams(vmid, guest)),
+  checks(input, facts) {
+    if (facts.guest?.kind !== 'qemu')
+      return [facts.guest ? block('kind', say('power.not-for-containers')) : exists(facts)]
+    return [
+      exists(facts),
+      quorum(facts),
+      ...unlocked(facts),
+      ...notATemplate(facts),
+      ...storageChecks(input, facts.to),
+      ...(facts.hasOne ? [block('drive', say('setting.has-drive'))] : []),
+      ...(facts.slot === null ? [block('slot', say('import.no-place'))] : []),
+      ...(input.drive === 'efi' && !facts.isUefi ? [warn('bios', say('setting.efi-unused'))] : []),
+      ...(input.drive === 'cloudinit' ? [warn('instance', say('cloudinit.new-instance'))] : []),
+    ]
+  },
+  steps: (input, facts) => [
+    attachStep({
+      guest: present(facts),
+      digest: facts.digest,
+      drives: { [facts.slot ?? '']: lineFor(input, facts) },
+      title: say(`setting.add-${input.drive}`, titleParams(input.vmid, facts.guest)),
+      source: input.storage,
+    }),
+  ],
+  effects: ({ storage }, facts) => [takesSpace({ node: present(facts).node, storage }, 'disk', bytes)],
+  impact: (_, { guest }) => ({
+    downtime: 'none',
+    data: 'none',
+    says: guest?.status === 'running' ? say('config.may-wait') : null,
+  }),
+  needs: ({ vmid, storage, drive }) => [
+    ...(drive === 'cloudinit' ? ['VM.Config.CDROM', 'VM.Config.Cloudinit'] : ['VM.Config.Disk']).map((privilege) => ({
+      path: `/vms/${vmid}`,
+      privilege,
+    })),
+    { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+  ],
+  next: ({ vmid }, { guest }) => restartOf(vmid, guest),
+})
+
+function slotFor(drive: Wanted['drive'], taken: ConfigValues): string | null {
+  if (drive !== 'cloudinit') return drive === 'efi' ? 'efidisk0' : 'tpmstate0'
+  // Cloud kernels have no driver for IDE, so it goes where the VM's disks are.
+  const bus = Object.keys(taken).some((key) => /^scsi\d/.test(key)) ? 'scsi' : 'ide'
+  return freeSlots(taken, bus)[0] ?? null
+}
+
+/** PVE ignores the size of these drives (qemu-server: src/PVE/API2/Qemu.pm, create_disks). */
+function lineFor({ drive, storage, secureBoot }: Wanted, { to }: Facts): string {
+  if (drive === 'cloudinit') return `${storage}:cloudinit`
+  if (drive === 'tpm') return `${storage}:1,version=v2.0`
+  return `${storage}:1${formatOn(to?.kind ?? null)},efitype=4m,pre-enrolled-keys=${secureBoot ? 1 : 0}`
+}

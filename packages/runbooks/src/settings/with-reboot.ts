@@ -1,0 +1,52 @@
+import * as z from 'zod'
+import type { Json, Runbook } from '../define-runbook.ts'
+import { guestPower } from '../guest/power.ts'
+import { say } from '../say.ts'
+
+/** `reboot` is not in the form: a row offers it beside its fields. */
+const Asked = z.object({ vmid: z.number(), reboot: z.boolean().optional() })
+
+/** The facts of the reboot. Runs without one have none. */
+const rebootIn = (facts: Json): Json | undefined => Object(facts).reboot
+
+/**
+ * Lets a change of a guest's settings end with a reboot, which applies what a running guest cannot take at once. The
+ * checks of the reboot are part of the same plan, so nothing is written if the guest cannot reboot.
+ */
+export function withReboot(book: Runbook): Runbook {
+  if (!(book.input instanceof z.ZodObject)) throw new TypeError(`the input of ${book.id} is no object`)
+  const power = (input: unknown) => ({ vmid: Asked.parse(input).vmid, action: 'reboot' })
+  /** The change's own list, followed by the reboot's. */
+  const both =
+    <Item>(list: (of: Runbook, input: unknown, facts: Json) => readonly Item[]) =>
+    (input: unknown, facts: Json): Item[] => {
+      const reboot = rebootIn(facts)
+      return [...list(book, input, facts), ...(reboot === undefined ? [] : list(guestPower, power(input), reboot))]
+    }
+  return {
+    ...book,
+    input: book.input.safeExtend({ reboot: Asked.shape.reboot }),
+    async read(input, pve, overrides) {
+      const facts = await book.read(input, pve, overrides)
+      if (!Asked.parse(input).reboot) return facts
+      return { ...Object(facts), reboot: await guestPower.read(power(input), pve) }
+    },
+    checks(input, facts) {
+      const all = both((of, ...given) => of.checks(...given))(input, facts)
+      return [...new Map(all.map((check) => [JSON.stringify([check.id, check.says]), check])).values()]
+    },
+    steps: (input, facts, known) =>
+      both((of, ...given) =>
+        // An undo writes the former values, which then wait for the next start.
+        of.steps(...given, known).map((step) => (of === book ? step : { ...step, undo: 'nothing-to-undo' as const })),
+      )(input, facts),
+    needs: both((of, ...given) => of.needs(...given)),
+    impact(input, facts) {
+      const impact = book.impact(input, facts)
+      if (rebootIn(facts) === undefined) return impact
+      const says = impact.says?.key === say('config.may-wait').key ? null : impact.says
+      return { ...impact, downtime: 'restart', says }
+    },
+    next: (input, facts, told) => (rebootIn(facts) === undefined ? (book.next?.(input, facts, told) ?? []) : []),
+  }
+}
