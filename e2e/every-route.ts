@@ -32,8 +32,12 @@ async function latestTask(page: Page, cluster: string): Promise<string> {
   return encodeURIComponent(rows[0]?.id ?? '')
 }
 
-/** Pages of one kind keep their heading when they are changed for one another. */
-const kindOf = (route: string) => route.replace(/\?.*|\{(guest|container)\}/g, '')
+/** Pages of one kind and the tabs of one page keep their heading when they are changed for one another. */
+const kindOf = (route: string) =>
+  route
+    .replace(/\?.*/, '')
+    .replace(/(\/(guests|nodes|storage)\/)\{.*|(\/(cluster|backups|updates))\/.*/, '$1$3')
+    .replace(/\/quorum$/, '/cluster')
 
 /** The heading is marked, so that the next one can be told from it. */
 function leaveFor(path: string) {

@@ -12,9 +12,7 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
 }) => {
   await signIn(page)
   const home = new URL(page.url()).origin
-  await page.goto('/settings')
-  await page.getByRole('link', { name: 'Household boards' }).click()
-  await page.getByRole('link', { name: 'Add board' }).click()
+  await page.getByRole('link', { name: 'Boards' }).click()
   // It begins with running guests.
   await expect(page.getByRole('heading', { name: 'Everything works' })).toBeVisible()
   // By keyboard: the space bar lifts a tile, and puts it down.
@@ -33,21 +31,22 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
   await page.getByText('Details').first().click()
   await page.getByLabel('start it', { exact: true }).check()
   await page.getByLabel('PIN for actions').fill('2468')
-  await page.getByRole('button', { name: 'Save' }).click()
-  await page.getByRole('button', { name: 'Create API token' }).click()
-  await expect(page.getByText('API token ready')).toBeVisible()
-  await page.getByLabel('Address of that page').fill('http://homepage.lan:3000/')
-  await page.getByRole('button', { name: 'Create address' }).click()
-  const widget = await page.getByRole('group', { name: 'Widget for homepage' }).textContent()
-  expect(await asHomepageShowsIt(widget ?? '')).toEqual([expect.any(Number), '–', '–'])
-  await page.getByRole('link', { name: 'Household boards' }).click()
 
   const tablet = await browser.newPage({ viewport: { width: 1280, height: 800 }, baseURL: home })
   await tablet.goto('/board')
   await expect(tablet.getByRole('heading', { name: 'Connect this screen' })).toBeVisible()
   const code = await tablet.getByText(/^[A-Z0-9]{3} [A-Z0-9]{3}$/).textContent()
+  // A wrong code loses nothing, and makes no second board.
+  await page.getByLabel('Code on the device').fill('AAA AAA')
+  await page.getByRole('button', { name: 'Create board and pair' }).click()
+  await expect(page.getByRole('alert')).toBeVisible()
   await page.getByLabel('Code on the device').fill(code ?? '')
-  await page.getByRole('button', { name: 'Pair', exact: true }).click()
+  await page.getByRole('button', { name: 'Create board and pair' }).click()
+  await expect(page.getByText('API token ready')).toBeVisible()
+  await page.getByLabel('Address of that page').fill('http://homepage.lan:3000/')
+  await page.getByRole('button', { name: 'Create address' }).click()
+  const widget = await page.getByRole('group', { name: 'Widget for homepage' }).textContent()
+  expect(await asHomepageShowsIt(widget ?? '')).toEqual([expect.any(Number), '–', '–'])
   await expect(page.getByRole('table', { name: 'Devices' })).toContainText('Kitchen tablet')
   await expect(tablet.getByRole('heading', { name: 'Everything works' })).toBeVisible()
   const films = tablet.getByRole('listitem').filter({ hasText: 'Films' })

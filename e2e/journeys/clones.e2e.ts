@@ -9,7 +9,7 @@ test('a template becomes three running guests, each with a name and an address o
   openSignedIn,
 }) => {
   await openSignedIn(page, '/c/home-lab/guests/900')
-  await page.getByRole('button', { name: 'Clone' }).click()
+  await page.getByRole('link', { name: 'Clone', exact: true }).click()
   await page.getByLabel('Name', { exact: true }).fill('web-#')
   await page.getByLabel('Number of clones').fill('3')
   await page.getByRole('button', { name: 'Next' }).click()
@@ -18,10 +18,14 @@ test('a template becomes three running guests, each with a name and an address o
   await page.getByLabel('IPv4/CIDR').fill('192.168.1.254/24')
   await expect(page.getByText('too few addresses')).toBeVisible()
   await page.getByLabel('IPv4/CIDR').fill('192.168.1.150/24')
+  const result = page.getByRole('complementary', { name: 'Result' })
+  await expect(result.getByRole('listitem').filter({ hasText: 'web-3' })).toContainText('192.168.1.152')
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Boot disk 8')
   await page.getByRole('button', { name: 'Show plan' }).click()
   // A guest without any way to sign in would be useless.
   await expect(page.getByText('No way to sign in').first()).toBeVisible()
   await page.getByLabel('SSH public keys').fill(key)
+  await expect(result).toContainText('No other guest is configured with these addresses')
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: /^Clone debian-13-template/ }).click()
   await page.waitForURL(/\/runs\/\d+$/)

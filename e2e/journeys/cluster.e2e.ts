@@ -27,7 +27,7 @@ test('a standalone node becomes a cluster, and another one joins it with its gue
   await page.getByRole('link', { name: 'Join a node' }).click()
   const second = simulator.nodes.find(({ name }) => name === 'second')
   await page.getByLabel('Address of the joining node').fill(second?.host ?? '')
-  await page.getByText('All settings').click()
+  await page.getByText('More settings').click()
   await page.getByLabel('Port of its web interface').fill(String(second?.port))
   await page.getByRole('button', { name: 'Show certificate' }).click()
   await expect(page.getByText('Already confirmed for connection second')).toBeVisible()

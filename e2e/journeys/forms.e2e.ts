@@ -60,7 +60,7 @@ test('a form keeps what was typed, over a reload and on another device, until it
 
 test('a file is uploaded to a storage, and compared with its checksum', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/healthy/storage/ash/local')
-  await page.getByRole('button', { name: 'Upload file' }).click()
+  await page.getByRole('link', { name: 'Upload file' }).click()
   const buffer = Buffer.alloc(3_000_000, 'steward')
   const name = 'my image.iso'
   const choose = async () => {

@@ -18,7 +18,7 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
   await signIn(page)
   await simulator.event('storage-set', { storage: 'local', content: 'iso,vztmpl,backup' })
   await page.goto('/c/home-lab/guests')
-  await page.getByRole('button', { name: 'More ways to a new guest' }).click()
+  await page.getByRole('button', { name: 'Create', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Import disk' }).click()
   await page.getByLabel('Storage for the image file').selectOption('local')
   // The storage is not set up for it: that is a change of its own, with its plan.
@@ -49,9 +49,7 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
     timeout: 60_000,
   })
 
-  await page.goto('/c/home-lab/guests/101')
-  await page.getByLabel('More actions', { exact: true }).click()
-  await page.getByRole('menuitem', { name: 'Import disk' }).click()
+  await page.goto('/c/home-lab/runs/ask?runbook=disk-import&vmid=101')
   await expect(page.getByLabel('Import to')).toHaveValue('existing')
   await page.getByLabel('Storage for the image file').selectOption('local')
   await page.getByLabel('Image file', { exact: true }).selectOption('local:import/my_server.qcow2')

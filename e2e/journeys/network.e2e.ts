@@ -10,6 +10,7 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
   await signIn(page)
   await page.getByRole('navigation').getByRole('link', { name: 'Nodes', exact: true }).first().click()
   await page.getByRole('link', { name: 'birch' }).first().click()
+  await page.getByRole('link', { name: 'Network', exact: true }).click()
   const network = page.getByRole('region', { name: 'Network' })
   await expect(network).toContainText('jellyfin')
   await network.getByRole('link', { name: 'Add to vmbr0' }).click()
@@ -27,6 +28,7 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
     timeout: 60_000,
   })
   await page.getByRole('link', { name: 'birch' }).first().click()
+  await page.getByRole('link', { name: 'Network', exact: true }).click()
   await expect(network).not.toContainText('Pending changes')
   await expect(network).not.toContainText('Not in use')
 })

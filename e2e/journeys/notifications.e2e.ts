@@ -6,9 +6,8 @@ test.use({ serviceWorkers: 'allow' })
 
 test('an admin says where problems are reported, tries it, and takes it back', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/settings')
-  await page.getByRole('link', { name: 'Notifications', exact: true }).click()
+  await page.getByRole('main').getByRole('link', { name: 'Notifications', exact: true }).click()
   await expect(page.getByText('No notification target')).toBeVisible()
-  await page.getByRole('link', { name: 'Add target' }).click()
   await page.getByLabel('Service', { exact: true }).selectOption('ntfy')
   await page.getByLabel('Topic').fill('home-lab')
   await page.getByLabel('Token').fill('tk_secret_token')

@@ -3,7 +3,8 @@ import { calm, expect, test } from '../world.ts'
 
 test('in good days: who votes, and that any one node may fail', async ({ page, signIn }) => {
   await signIn(page)
-  await page.getByRole('link', { name: 'Quorum' }).click()
+  await page.getByRole('link', { name: 'Cluster', exact: true }).click()
+  await page.getByRole('link', { name: 'Quorum', exact: true }).click()
   await expect(page).toHaveURL(/\/quorum$/)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorate, any 1 node can fail')
   const votes = page.getByRole('table', { name: 'Votes' })
@@ -26,7 +27,7 @@ test('the palette knows the place, and a keyboard is enough to get there', async
 
 test('a cluster that has gone silent is not called fine by its last values', async ({ page, signIn, simulator }) => {
   await signIn(page)
-  await page.getByRole('link', { name: 'Quorum' }).click()
+  await page.getByRole('link', { name: 'Cluster', exact: true }).click()
   await expect(page.getByRole('img', { name: 'Status: OK' })).toBeVisible()
   for (const node of ['alder', 'birch', 'cedar']) await simulator.event('pveproxy-stop', { node })
   await expect(page.getByText(/^Outdated: data from/)).toBeVisible({ timeout: 60_000 })
@@ -37,7 +38,7 @@ test.describe('one of two is off', () => {
   test.use({ scenario: 'two-nodes-one-down' })
   test('what works, what to do, and the QDevice commands for this cluster', async ({ page, signIn }) => {
     await signIn(page)
-    await page.getByRole('link', { name: 'Quorum' }).first().click()
+    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toContainText('No quorum')
     await expect(page.getByText('Start, create, clone, restore, migrate')).toBeVisible()
     await expect(page.getByText('enough: 2 of 2 votes')).toBeVisible()
@@ -59,7 +60,7 @@ test.describe('a network that is cut', () => {
   test.use({ scenario: 'split' })
   test('shows each node’s own view, and calls no node offline that answers', async ({ page, signIn }) => {
     await signIn(page)
-    await page.getByRole('link', { name: 'Quorum' }).first().click()
+    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByText('Check the network between left, middle ↔ right')).toBeVisible()
     await expect(page.getByText('right is online, do not use this command')).toBeVisible()
     const views = page.getByRole('table', { name: 'Status per node' })
@@ -73,7 +74,7 @@ test.describe('a single node', () => {
   test.use({ scenario: 'single-node' })
   test('has no votes and wants none', async ({ page, signIn }) => {
     await signIn(page)
-    await page.getByRole('link', { name: 'Quorum' }).click()
+    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Standalone node')
     await expect(page.getByText(/pvecm/)).toHaveCount(0)
   })
@@ -83,7 +84,7 @@ test.describe('an account without rights', () => {
   test.use({ scenario: 'poor-token' })
   test('sees which permission is missing, and never that all is well', async ({ page, signIn }) => {
     await signIn(page)
-    await page.getByRole('link', { name: 'Quorum' }).click()
+    await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum unknown')
     await expect(page.getByText('Missing permission: Sys.Audit on /')).toBeVisible()
   })

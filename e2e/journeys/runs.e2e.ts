@@ -5,6 +5,7 @@ import { expect, test } from '../world.ts'
 test.setTimeout(150_000)
 
 const headline = (page: Page) => page.getByRole('heading', { level: 1 })
+const progress = (page: Page) => page.getByRole('region', { name: 'Running changes' })
 const inMainMenu = (page: Page, name: string) => page.getByRole('navigation').getByRole('link', { name }).last()
 
 test.describe('a hung shutdown, on a phone', () => {
@@ -17,7 +18,7 @@ test.describe('a hung shutdown, on a phone', () => {
     await page.getByRole('link', { name: 'web', exact: true }).first().tap()
     await expect(page.getByRole('heading', { name: 'Guest ignores the shutdown request' })).toBeVisible()
     // The button is on the first screen and large enough for a finger.
-    const force = page.getByRole('button', { name: 'Force stop', exact: true })
+    const force = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Force stop', exact: true })
     const box = await force.boundingBox()
     expect(box?.height).toBeGreaterThanOrEqual(44)
     expect((box?.y ?? 9999) + (box?.height ?? 0)).toBeLessThan(844)
@@ -27,16 +28,16 @@ test.describe('a hung shutdown, on a phone', () => {
       page.getByText('Task qmshutdown of lena@pve is waiting for the guest and blocks other requests'),
     ).toBeVisible()
     await expect(page.getByText('Unsaved data in the guest is lost').first()).toBeVisible()
-    await expect(page.getByText('overrule-shutdown=1')).toBeVisible()
+    await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
     expect(await isNotTooWide(page)).toBe(true)
     await page.getByRole('button', { name: 'Force stop web' }).tap()
     // The page stays, shows the result, and offers the next action.
-    await expect(page.getByText('Force stop web: Done')).toBeVisible()
+    await expect(progress(page)).toContainText('Force stop web Done')
     expect(await isNotTooWide(page)).toBe(true)
     expect(await seriousFindings(page)).toEqual([])
     await page.getByRole('button', { name: 'Start web' }).tap()
-    await expect(page.getByText('Start web: Done')).toBeVisible({ timeout: 60_000 })
-    await page.getByRole('link', { name: 'Details' }).tap()
+    await expect(progress(page)).toContainText('Start web Done', { timeout: 60_000 })
+    await progress(page).getByRole('link', { name: 'Details' }).last().tap()
     await expect(headline(page)).toHaveText('Start web: done')
     await expect(page.getByText(/Confirmed by PVE at [\d:]+/)).toBeVisible()
   })
@@ -46,18 +47,19 @@ test.describe('a hung shutdown, on a phone', () => {
     await inMainMenu(page, 'Guests').tap()
     await page.waitForURL('**/guests')
     await page.getByRole('link', { name: 'web', exact: true }).first().tap()
-    await page.getByRole('button', { name: 'Force stop and start' }).tap()
+    await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Force stop' }).tap()
+    await page.getByLabel('Start it again afterwards').check()
+    await expect(page.getByRole('dialog')).toContainText('qm start')
     await page.getByRole('button', { name: 'Force stop web' }).tap()
-    await expect(page.getByText('Force stop web: Done')).toBeVisible({ timeout: 60_000 })
+    await expect(progress(page)).toContainText('Force stop web Done', { timeout: 60_000 })
     await page.getByRole('button', { name: 'Shutdown', exact: true }).tap()
     await expect(page.getByText('PVE sends an ACPI signal, which the guest may ignore.')).toBeVisible()
     await page.getByRole('button', { name: 'Shut down web' }).tap()
     // PVE gives up after its minute. The next action is offered where the shutdown was requested.
-    await page.getByRole('button', { name: 'Stop web' }).tap({ timeout: 60_000 })
-    await expect(headline(page)).toHaveText('Stop web')
-    await page.getByRole('button', { name: 'Stop web' }).tap()
-    await expect(headline(page)).toHaveText('Stop web: done', { timeout: 60_000 })
-    await inMainMenu(page, 'Changes').tap()
+    await progress(page).getByRole('button', { name: 'Stop web', exact: true }).tap({ timeout: 60_000 })
+    await page.getByRole('dialog').getByRole('button', { name: 'Stop web' }).tap()
+    await expect(progress(page)).toContainText('Stop web Done', { timeout: 60_000 })
+    await page.goto('/c/hung-shutdown/runs')
     await expect(page.getByRole('link', { name: 'Shut down web' })).toBeVisible()
     await expect(page.getByText('None', { exact: true })).toHaveCount(1)
   })
@@ -72,7 +74,7 @@ test.describe('locks', () => {
     simulator,
   }) => {
     await openSignedIn(page, '/c/stale-locks/guests/101', 'lena@pve')
-    await page.getByRole('link', { name: 'Unlock' }).click()
+    await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Unlock' }).click()
     await expect(page.getByText('Stale lock (backup): no running task on this node owns it')).toBeVisible()
     await expect(page.getByText('Some steps need root@pam.', { exact: false })).toBeVisible()
     const start = page.getByRole('button', { name: 'Unlock backup-killed' })
@@ -83,13 +85,14 @@ test.describe('locks', () => {
     const root = simulator.accounts.find(({ username }) => username === 'root@pam')
     await page.getByLabel('Password of root@pam').fill(root?.password ?? '')
     await start.click()
+    await progress(page).getByRole('link', { name: 'Details' }).click()
     await expect(headline(page)).toHaveText('Unlock backup-killed: done')
     await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
   })
 
   test("a living backup's lock is refused, and its owner named", async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/stale-locks/guests/102')
-    await page.getByLabel('More actions', { exact: true }).click()
+    await page.getByLabel('More actions').click()
     await page.getByRole('menuitem', { name: 'Unlock' }).click()
     await expect(page.getByText(/Task vzdump of \S+ is running and holds the lock \(backup\)/)).toBeVisible()
     const start = page.getByRole('button', { name: 'Unlock backup-alive' })
@@ -101,7 +104,7 @@ test.describe('locks', () => {
 
   test('a step that needs a shell waits for the user, and can be cancelled', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/stale-locks/guests/108')
-    await page.getByRole('link', { name: 'Unlock' }).click()
+    await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Unlock' }).click()
     await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
     await expect(headline(page)).toHaveText('Run one command on attic to continue')
     await expect(page.getByText('pct unlock 108').first()).toBeVisible()
@@ -159,8 +162,8 @@ test.describe('several guests', () => {
     await page.getByLabel('Select nextcloud').check()
     const bar = page.getByRole('group', { name: 'Actions' })
     await bar.getByLabel('More actions').click()
-    await expect(page.getByRole('menuitem', { name: /^Backup to / }).first()).toBeVisible()
-    await expect(page.getByRole('menuitem', { name: /^Migrate to / }).first()).toBeVisible()
+    await expect(page.getByRole('menuitem', { name: 'Backup now' })).toBeVisible()
+    await expect(page.getByRole('menuitem', { name: 'Migrate' })).toBeVisible()
     await page.getByRole('menuitem', { name: 'Take snapshot' }).click()
     await page.getByRole('button', { name: 'Take snapshots of 2 guests' }).click()
     await expect(headline(page)).toHaveText('Take snapshots of 2 guests: done', { timeout: 60_000 })
@@ -183,12 +186,16 @@ test.describe('several guests', () => {
 
   test('are backed up and migrated together', async ({ page, signIn }) => {
     await signIn(page)
-    for (const act of [/^Backup to /, /^Migrate to alder/]) {
+    for (const [verb, act] of [
+      ['Backup now', /^Backup to /],
+      ['Migrate', /^Migrate to alder/],
+    ] as const) {
       await page.goto('/c/home-lab/guests')
       await page.getByLabel('Select jellyfin').check()
       await page.getByLabel('Select nextcloud').check()
       const bar = page.getByRole('group', { name: 'Actions' })
       await bar.getByLabel('More actions').click()
+      await page.getByRole('menuitem', { name: verb }).click()
       await page.getByRole('menuitem', { name: act }).first().click()
       await page.getByRole('button', { name: /2 guests/ }).click()
       await expect(headline(page)).toHaveText(/2 guests.*: done$/, { timeout: 90_000 })
@@ -226,19 +233,27 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
   await page.keyboard.press('Control+k')
   await page.getByRole('combobox', { name: 'Search' }).fill('shut down jellyfin')
   // Permitted actions are known a moment after the guests.
-  await expect(page.getByRole('option', { name: 'Shut down jellyfin' })).toBeVisible()
+  await expect(page.getByRole('option', { name: 'Shutdown: jellyfin' })).toBeVisible()
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Shut down jellyfin' }).click()
-  await expect(headline(page)).toHaveText('Shut down jellyfin: done', { timeout: 60_000 })
-  // From the list: one press starts, two take a snapshot, and the page stays.
+  await expect(progress(page)).toContainText('Shut down jellyfin Done', { timeout: 60_000 })
+  // From the list: one press starts, and the page stays.
   await page.goto('/c/home-lab/guests')
   await page.getByRole('button', { name: 'Start jellyfin' }).click()
   const row = page.getByRole('row').filter({ has: page.getByRole('link', { name: 'jellyfin' }) })
-  await expect(row.getByText('Done')).toBeVisible({ timeout: 60_000 })
+  await expect(progress(page)).toContainText('Start jellyfin Done', { timeout: 60_000 })
   await row.getByLabel('More actions').click()
   await page.getByRole('menuitem', { name: 'Take snapshot' }).click()
-  await row.getByRole('button', { name: 'Undo' }).click({ timeout: 60_000 })
-  await expect(row.getByText('Undone')).toBeVisible({ timeout: 60_000 })
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Take snapshot/ })
+    .click()
+  await progress(page)
+    .getByRole('status')
+    .filter({ hasText: 'snapshot' })
+    .getByRole('button', { name: 'Undo' })
+    .click({ timeout: 60_000 })
+  await expect(progress(page).getByText('Undone')).toBeVisible({ timeout: 60_000 })
   expect(await seriousFindings(page)).toEqual([])
 })
 

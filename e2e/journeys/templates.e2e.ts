@@ -5,20 +5,16 @@ test.setTimeout(150_000)
 
 test('from a cloud image to a template that has proved to work, without a shell', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests')
-  await page.getByRole('button', { name: 'More ways to a new guest' }).click()
+  await page.getByRole('button', { name: 'Create', exact: true }).click()
   await page.getByRole('menuitem', { name: 'New template' }).click()
   await expect(page.getByRole('radio', { name: /^Debian 13/ })).toBeChecked()
   const next = page.getByRole('button', { name: 'Next', exact: true })
-  await next.click()
-  await expect(page.getByLabel('Storage for the disk')).toHaveValue('nas')
-  await next.click()
-  await expect(page.getByLabel('Name', { exact: true })).toHaveValue('debian-13')
-  await next.click()
-  await expect(page.getByLabel('User')).toHaveValue('debian')
   // Without a password or key, no user could sign in.
-  await page.getByRole('button', { name: 'Show plan' }).click()
+  await next.click()
   await expect(page.getByRole('alert')).toContainText('Enter an SSH key')
   await page.getByLabel('SSH keys from GitHub account').fill('octocat')
+  // The defaults of all later steps suffice.
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText(/alder, nas.*debian-13, Cores 2.*User debian/)
   expect(await seriousFindings(page)).toEqual([])
   await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('Debian 13 (20261026-2643) from cloud.debian.org, 419 MiB')).toBeVisible()
@@ -38,11 +34,10 @@ test('from a cloud image to a template that has proved to work, without a shell'
     timeout: 60_000,
   })
   await expect(page.getByText('192.168.1.77 answers: SSH-2.0-OpenSSH').first()).toBeVisible()
-  await page.goto('/c/home-lab/guests')
-  await expect(page.getByRole('link', { name: 'jellyfin', exact: true })).toBeVisible()
-  await expect(page.getByText('debian-13-test')).toHaveCount(0)
   await page.goto('/c/home-lab/guests/templates')
   await expect(page.getByRole('link', { name: 'debian-13', exact: true })).toBeVisible()
+  await page.getByRole('link', { name: 'Guests' }).click()
+  await expect(page.getByRole('link', { name: /^jellyfin/ })).toBeVisible()
   await expect(page.getByText('debian-13-test')).toHaveCount(0)
 })
 
@@ -51,8 +46,7 @@ test('the library names what is outdated, who blocks a removal, and rebuilds bes
   openSignedIn,
 }) => {
   await openSignedIn(page, '/c/home-lab/guests')
-  await page.getByRole('button', { name: 'More ways to a new guest' }).click()
-  await page.getByRole('menuitem', { name: 'Templates' }).click()
+  await page.getByRole('link', { name: 'Templates' }).click()
   const old = page.getByRole('row', { name: /debian-13-template/ })
   await expect(old).toContainText('20261026-2643 available')
   await expect(old).toContainText('1 linked clone', { timeout: 60_000 })
@@ -64,6 +58,7 @@ test('the library names what is outdated, who blocks a removal, and rebuilds bes
 
   await expect(page.getByRole('radio', { name: /^Debian 13/ })).toBeChecked()
   const next = page.getByRole('button', { name: 'Next', exact: true })
+  await page.getByLabel('SSH keys from GitHub account').fill('octocat')
   await next.click()
   await expect(page.getByLabel('Storage for the disk')).toHaveValue('nas')
   await next.click()
@@ -71,7 +66,6 @@ test('the library names what is outdated, who blocks a removal, and rebuilds bes
   await expect(page.getByLabel('Disk size')).toHaveValue('8')
   await next.click()
   await expect(page.getByLabel('User')).toHaveValue('home')
-  await page.getByLabel('SSH keys from GitHub account').fill('octocat')
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Create template debian-13-template-2' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create template debian-13-template-2: done', {
@@ -84,7 +78,7 @@ test('the library names what is outdated, who blocks a removal, and rebuilds bes
 
 test('a copy of a running guest becomes a template, and the guest keeps running', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests/105')
-  await page.getByRole('button', { name: 'More actions', exact: true }).click()
+  await page.getByRole('button', { name: 'More actions: nextcloud' }).click()
   await page.getByRole('menuitem', { name: 'Convert to template' }).click()
   await expect(page.getByLabel('Template name')).toHaveValue('nextcloud-template')
   expect(await seriousFindings(page)).toEqual([])

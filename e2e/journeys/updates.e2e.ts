@@ -3,18 +3,19 @@ import { expect, test } from '../world.ts'
 
 test('security fixes come first, and all nodes are updated one after another', async ({ page, signIn, simulator }) => {
   await signIn(page)
-  await page.getByRole('navigation').getByRole('link', { name: 'Nodes', exact: true }).first().click()
-  await page.getByRole('link', { name: 'Updates' }).click()
+  await page.getByRole('navigation', { name: 'Main menu' }).getByRole('link', { name: 'Updates' }).click()
   await expect(page.getByText('3 packages, 2 with security fixes')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'Packages' }).getByRole('listitem').first()).toContainText(
+  await expect(page.getByRole('row', { name: /^alder/ })).toContainText(/pihole.*: 2 min off/)
+  await page.getByRole('radio', { name: 'Shut down for a reboot' }).click()
+  await expect(page.getByRole('row', { name: /^alder/ })).toContainText(/pihole.*: 5 min off/)
+  await page.getByRole('link', { name: /^Packages/ }).click()
+  await expect(page.getByRole('region', { name: 'Available updates' }).getByRole('listitem').first()).toContainText(
     'Fixes CVE-2026-31007',
   )
   expect(await seriousFindings(page)).toEqual([])
   expect(await isNotTooWide(page)).toBe(true)
 
   await page.getByRole('link', { name: 'Update all nodes' }).click()
-  await page.getByRole('combobox', { name: 'Running guests' }).selectOption('Shut down for reboots only')
-  await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('Order: alder, birch, cedar. It stops at the first error.')).toBeVisible()
   await page.getByRole('textbox').fill('3')
   await page.getByRole('button', { name: 'Update 3 nodes, one after another' }).click()
@@ -28,7 +29,7 @@ test('security fixes come first, and all nodes are updated one after another', a
 })
 
 test('package mirrors are measured on request, and the fastest comes first', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/nodes/alder')
+  await openSignedIn(page, '/c/home-lab/nodes/alder/updates')
   await page.getByText('Mirrors', { exact: true }).click()
   const speeds = page.getByRole('list', { name: 'Mirrors by response time' })
   await expect(speeds).toHaveCount(0)

@@ -1,7 +1,7 @@
 import { useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useClusterId } from '../facts/index.ts'
-import { confirmRun, followRun, startIfHarmless } from '../runs/index.ts'
+import { confirmRun, startOrConfirm } from '../runs/index.ts'
 import type { Target } from './action.ts'
 
 export type Perform = (action: { label: string; target: Target }) => void
@@ -13,11 +13,8 @@ export function usePerform(): { perform: Perform; busy: string | null } {
   const [busy, setBusy] = useState<string | null>(null)
   const start = async (label: string, { start: wanted }: Extract<Target, { start: unknown }>) => {
     setBusy(label)
-    // The dialog plans it again, and shows the error or the run that has started in spite of it.
-    const id = await startIfHarmless(cluster, wanted).catch(() => null)
+    await startOrConfirm(cluster, wanted, label)
     setBusy(null)
-    if (id === null) confirmRun(cluster, wanted, label)
-    else followRun(cluster, id)
   }
   const perform: Perform = ({ label, target }) => {
     if ('link' in target) void router.navigate(target.link)

@@ -1,16 +1,17 @@
 import type { RunRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
-import { Link, useParams } from '@tanstack/react-router'
+import { Link, Navigate, useLocation, useParams } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
 import { q } from '../api/index.ts'
 import { ClusterContext } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { IconButton, Mark, toneText } from '../ui/index.ts'
-import { confirmRun, type FollowedRun, unfollowRun } from './run-host-state.ts'
+import { type FollowedRun, unfollowRun } from './run-host-state.ts'
 import { drawnAs, isOver, needsPerson, shownState } from './run-states.ts'
 import { AfterRun } from './RunResult.tsx'
 import { sayRun } from './say-run.ts'
+import { startOrConfirm } from './start-or-confirm.ts'
 
 /** A run that has succeeded leaves the bar by itself. All others stay until they are closed. */
 const successShownMs = 20_000
@@ -52,7 +53,11 @@ function Followed({ followed }: { followed: FollowedRun }) {
     const timer = setTimeout(unfollowRun, isOnItsPage ? 0 : successShownMs, followed)
     return () => clearTimeout(timer)
   }, [hasSucceeded, isHeld, isOnItsPage, followed])
+  const pathname = useLocation({ select: (location) => location.pathname })
+  const [startedOn] = useState(pathname)
   if (!run) return null
+  // Only its page can ask for a decision. A user who has gone elsewhere is not interrupted.
+  if (needsPerson(run) && pathname === startedOn && !isOnItsPage) return <Navigate {...paths.run(cluster, id)} />
   const { mark, tone } = drawnAs(run)
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the bar stays while it is in use
@@ -71,7 +76,9 @@ function Followed({ followed }: { followed: FollowedRun }) {
             <Progress cluster={cluster} run={run} />
           </span>
         </span>
-        {isOver(run) && <AfterRun run={run} onNext={(next) => confirmRun(cluster, next, sayRun(t, next.title))} />}
+        {isOver(run) && (
+          <AfterRun run={run} onNext={(next) => void startOrConfirm(cluster, next, sayRun(t, next.title))} />
+        )}
         <Link {...paths.run(cluster, id)} className="link-action tap">
           {t('run:details')}
         </Link>
