@@ -11,7 +11,7 @@ import type { Simulator } from '../tools/start-simulator.ts'
 export { expect } from '@playwright/test'
 
 /** The overview's headline while nothing is known to be wrong. The first full look takes a while. */
-export const calm = /^(Checking|No problems|No errors)/
+export const calm = /^(Checking|No problems)/
 
 export type Server = { url: string; output: () => string; stop(): Promise<void> }
 

@@ -2,8 +2,9 @@ import { expect, test } from '../world.ts'
 
 test('from what changed since yesterday to the history of a guest', async ({ page, signIn }) => {
   await signIn(page)
-  await expect(page.getByRole('region', { name: 'Since yesterday' })).toContainText('No changes')
-  await page.getByRole('link', { name: 'History', exact: true }).click()
+  const recent = page.getByRole('region', { name: 'Since yesterday' })
+  await expect(recent).toContainText('frigate rebooted')
+  await recent.getByRole('link', { name: 'Activity' }).click()
   await page.getByRole('radio', { name: '7 days' }).click()
   await expect(page).toHaveURL(/history\?days=/)
 

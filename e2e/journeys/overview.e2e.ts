@@ -1,3 +1,4 @@
+import { seriousFindings } from '../every-route.ts'
 import { calm, expect, test } from '../world.ts'
 
 test('a healthy cluster says so in one sentence, with the age of the facts', async ({ page, signIn }) => {
@@ -5,8 +6,23 @@ test('a healthy cluster says so in one sentence, with the age of the facts', asy
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   await expect(page.getByText(/updated (just now|\d+\ss ago)/)).toBeVisible()
   for (const node of ['alder', 'birch', 'cedar']) await expect(page.getByText(node).first()).toBeVisible()
-  await page.getByText('Table', { exact: true }).click()
-  await expect(page.getByRole('table').first().getByRole('link', { name: 'birch' })).toBeVisible()
+  await expect(
+    page.getByRole('region', { name: 'birch' }).getByRole('link', { name: 'paperless', exact: true }),
+  ).toBeVisible()
+  const answers = page.getByRole('list', { name: 'At a glance' })
+  for (const answer of [/All \d+ succeeded/, /\d security fixes/, /Quorum holds/])
+    await expect(answers).toContainText(answer)
+  await expect(page.getByRole('navigation').getByRole('link', { name: /^Updates \d+ packages/ })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Since yesterday' })).toBeInViewport({ ratio: 1 })
+})
+
+test.describe('a large cluster', () => {
+  test.use({ scenario: 'large' })
+  test('has the map in place of the columns, and the same as a table', async ({ page, signIn }) => {
+    await signIn(page)
+    await page.getByText('Table', { exact: true }).click()
+    await expect(page.getByRole('table').first().getByRole('link').first()).toBeVisible()
+  })
 })
 
 test('a node that dies while the page is open is shown without a reload', async ({ page, signIn, simulator }) => {
@@ -51,12 +67,8 @@ test.describe('a single node', () => {
   test.use({ scenario: 'single-node' })
   test('is a single node, never "quorum lost"', async ({ page, signIn }) => {
     await signIn(page)
-    await expect(
-      page
-        .getByRole('main')
-        .getByText(/standalone node/i)
-        .first(),
-    ).toBeVisible()
+    await expect(page.getByRole('list', { name: 'At a glance' })).toContainText('Storage')
+    await expect(page.getByText('If a node fails')).toHaveCount(0)
     await expect(page.getByText(/quorum (is )?lost/i)).toHaveCount(0)
   })
 })
@@ -67,4 +79,22 @@ test.describe('a token without rights', () => {
     await signIn(page)
     await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(calm)
   })
+})
+
+test.describe('several clusters', () => {
+  test.use({ scenario: 'joinable' })
+  test('are one page, the first entry of the cluster switch', async ({ page, openSignedIn }) => {
+    await openSignedIn(page, '/c/joinable')
+    await page.getByRole('button', { name: /joinable/ }).click()
+    await page.getByRole('link', { name: 'All clusters' }).click()
+    await expect(page.getByRole('row', { name: /joinable/ })).toContainText('1 online')
+    await expect(page.getByRole('row', { name: /second/ })).toContainText('Not signed in')
+    expect(await seriousFindings(page)).toEqual([])
+  })
+})
+
+test('with one cluster, the page of all clusters leads to its overview', async ({ page, signIn }) => {
+  await signIn(page)
+  await page.goto('/clusters')
+  await expect(page).toHaveURL(/\/c\/home-lab$/)
 })

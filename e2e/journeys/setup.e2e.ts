@@ -50,7 +50,7 @@ test('first start: code, address, certificate, one password, overview', async ({
   await page.getByLabel('Password').fill('steward-demo')
   await page.getByRole('button', { name: 'Sign in and create' }).click()
   await expect(page).toHaveURL(/\/c\//)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/problem|No errors|Checking|unknown/)
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/problem|Checking|unknown/)
   await expect(page.getByText('alder').first()).toBeVisible()
   // Requests that are still open would fail once the server stops.
   await page.goto('about:blank')

@@ -30,7 +30,7 @@ test('a network card that was changed by hand is named with its versions and wit
   await expect(page.getByRole('region', { name: 'Tasks' })).toContainText('hotplug problem')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(820)
   const problem = page.getByRole('article').filter({ hasText: 'pending changes' })
-  await problem.getByRole('button', { name: 'Details' }).click({ timeout: 120_000 })
+  await problem.getByRole('heading').getByRole('button').click({ timeout: 120_000 })
   await expect(problem).toContainText(/root@pam changed net0 at \d/)
   await problem.getByRole('link', { name: 'Put back: net0' }).click()
   await page.getByRole('button', { name: 'Put back settings of jellyfin' }).click()

@@ -24,18 +24,31 @@ export const guideTitle = (t: T, finding: Pick<FindingRow, 'fix' | 'params'>) =>
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const sayer = (t: T): Saying => t as unknown as Saying
 
-/** PVE's messages often end with what to do. */
+/** PVE's messages often end with what to do, and lists of names with how many more there are. */
 const longestError = 300
 
 /** Amounts that can reach thousands. Other numbers may be ids. */
-const amounts = new Set(['guests', 'wanted', 'cores', 'memory', 'balloon', 'total', 'free', 'used', 'minutes', 'seconds'])
+const amounts = new Set([
+  'guests',
+  'wanted',
+  'cores',
+  'memory',
+  'balloon',
+  'total',
+  'free',
+  'used',
+  'minutes',
+  'seconds',
+])
 const grouped = (name: string, value: number) => (value >= 1000 && amounts.has(name) ? formatCount(value) : value)
 
 const clean = (params: FindingRow['params'], locale: Locale = 'en') =>
   Object.fromEntries(
     Object.entries(params).map(([name, value]) => [
       name,
-      typeof value === 'string' ? separateNames(shortened(value, name === 'error' ? longestError : 80), locale) : grouped(name, value),
+      typeof value === 'string'
+        ? separateNames(shortened(value, name === 'error' || name === 'names' ? longestError : 80), locale)
+        : grouped(name, value),
     ]),
   )
 

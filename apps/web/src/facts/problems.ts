@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import type { T } from '../messages/index.ts'
+import { localeOf, type T } from '../messages/index.ts'
 import { inSentence } from '../ui/index.ts'
 import { sayRule, shownState, type ShownState, worstFirst } from './finding-words.ts'
 
@@ -68,7 +68,7 @@ const namedUpTo = 3
 /** "web, db, mail and 4 more". `count`: how many there are, if `names` is only the beginning. */
 export function sayNames(t: T, names: readonly string[], count: number = names.length): string {
   const shown = names.slice(0, namedUpTo).map((name) => inSentence(name, 40))
-  const params = { names: shown.join(t('comma')), count: count - shown.length }
+  const params = { names: shown.join(localeOf(t) === 'zh-CN' ? '、' : ', '), count: count - shown.length }
   return params.count > 0 ? t('findings:namesMore', params) : params.names
 }
 
@@ -79,7 +79,13 @@ export function sayProblem(t: T, { rule, rows }: Pick<Problem, 'rule' | 'rows'>)
     return t('findings:together', { title: sayRule(t, rule, 'title'), names: sayNames(t, namesOf(rows)) })
   const { names, count } = first.params
   const isList = typeof names === 'string' && typeof count === 'number'
-  return sayRule(t, rule, 'says', { ...first.params, ...(isList && { names: sayNames(t, names.split(', '), count) }) })
+  // Every node has a storage named "local".
+  const lacksNode = first.subject.kind === 'storage' && !('nodes' in first.params)
+  return sayRule(t, rule, 'says', {
+    ...first.params,
+    ...(isList && { names: sayNames(t, names.split(', '), count) }),
+    ...(lacksNode && { storage: nameOf(first) }),
+  })
 }
 
 type Named = Pick<FindingRow, 'subject' | 'params'>
@@ -96,7 +102,8 @@ export function nameOf({ subject: { kind, id }, params }: Named): string {
   if (kind === 'guest') return String(params['name'] ?? first)
   if (kind === 'task') return `${params['type']} ${params['about']}`
   if (kind === 'job') return String(params['guest'] ?? first)
-  if (kind === 'steward') return String(params['target'] ?? params['device'] ?? (first === 'runs' ? `R-${second}` : 'Steward'))
+  if (kind === 'steward')
+    return String(params['target'] ?? params['device'] ?? (first === 'runs' ? `R-${second}` : 'Steward'))
   const { storage = first } = params
   return kind !== 'storage' || storage === first ? first : `${storage} (${first})`
 }

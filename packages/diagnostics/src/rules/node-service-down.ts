@@ -28,7 +28,7 @@ export const nodeServiceDown = defineRule({
           {
             subject: nodeSubject(node.name, service.service),
             severity,
-            params: { node: node.name, service: service.service, state: service.state },
+            params: { node: node.name, service: service.service, state: service.state, context: service.service },
             evidence: [
               seen(part, `${service.service} state`, service.state),
               seen(part, `${service.service} active-state`, service['active-state']),

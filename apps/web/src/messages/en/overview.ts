@@ -162,7 +162,7 @@ export const overview = {
   storageDays_other: 'Lasts {{count}} days',
   loss: 'If a node fails',
   lossHolds: 'Quorum holds',
-  lossBreaks: 'Quorum is lost',
+  lossBreaks: 'Quorum would be lost',
   lossMemoryFits: 'Memory is enough, too',
   lossMemoryShort: 'Memory is not enough: {{percent}} needed',
   lossMemoryUnknown: 'Memory is not known for all nodes',

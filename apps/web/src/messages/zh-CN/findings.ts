@@ -133,7 +133,7 @@ export const findings = translationOf<typeof english>()({
   openSubject: '打开 {{name}}',
   showAll: '显示全部 {{count}} 项',
   reasonMissing: '请输入原因',
-  namesMore: '{{names}} 及另外 {{count}} 个',
+  namesMore: '{{names}} (+{{count}})',
   'part-guests': '客户机',
   'part-nodes': '节点',
   'part-guestUsage': '客户机资源使用情况',

@@ -53,7 +53,7 @@ export function ProblemItem({ problem, all, marked }: Props) {
             <Clauses text={sayProblem(t, named)} />
           </button>
         }
-        detail={sayRule(t, rule, 'cost', first.params)}
+        detail={sayRule(t, rule, 'cost', isSingle ? first.params : {})}
         essential={open}
         action={<ProblemVerb problem={problem} look="plain" otherwise={<Button {...opener}>{otherwise}</Button>} />}
         menu={state === 'resolved' ? undefined : <ProblemMenu problem={named} />}

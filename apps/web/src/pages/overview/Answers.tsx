@@ -22,12 +22,12 @@ type Props = {
   now: number
   /** Below a problem: one line each. */
   brief: boolean
-  /** The headline is about the lost quorum already. */
-  hidesQuorum: boolean
+  /** The rule of the headline. An answer that would say the same is left out. */
+  headline: string | undefined
 }
 
 /** The questions that users come with, each only where it applies. */
-export function Answers({ picture, now, brief, hidesQuorum }: Props) {
+export function Answers({ picture, now, brief, headline }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { summary, hasFailed } = useSummary()
@@ -44,7 +44,7 @@ export function Answers({ picture, now, brief, hidesQuorum }: Props) {
         brief ? 'border-t sm:py-3.5' : 'sm:pt-5.5 sm:pb-6',
       )}
     >
-      {picture.guests.some(({ template }) => !template) && (
+      {picture.guests.some(({ template }) => !template) && headline !== 'backup-job-missing' && (
         <Answer
           label={t('overview:backups')}
           link={paths.backups(cluster)}
@@ -61,15 +61,17 @@ export function Answers({ picture, now, brief, hidesQuorum }: Props) {
         {summary && shortNames(summary.updates.security).map((name) => <Tag key={name} text={name} />)}
       </Answer>
       {picture.storages.length > 0 && <StorageAnswer picture={picture} forecast={summary?.fillsFirst ?? null} />}
-      {picture.nodes.filter(({ ghost }) => !ghost).length > 1 && !hidesQuorum && (
-        <Answer
-          label={t(quorum.state === 'lost' || quorum.state === 'split' ? 'overview:quorum' : 'overview:loss')}
-          link={paths.quorum(cluster)}
-          words={sayNodeLoss(t, quorum, memoryRoom(picture.nodes), quorumTone)}
-        >
-          <Voters quorum={quorum} />
-        </Answer>
-      )}
+      {picture.nodes.filter(({ ghost }) => !ghost).length > 1 &&
+        headline !== 'quorum-lost' &&
+        headline !== 'quorum-split' && (
+          <Answer
+            label={t(quorum.state === 'lost' || quorum.state === 'split' ? 'overview:quorum' : 'overview:loss')}
+            link={paths.quorum(cluster)}
+            words={sayNodeLoss(t, quorum, memoryRoom(picture.nodes), quorumTone)}
+          >
+            <Voters quorum={quorum} />
+          </Answer>
+        )}
     </ul>
   )
 }
@@ -84,6 +86,7 @@ function Answer({ label, link, words, children }: AnswerProps) {
     <li className="min-w-0 border-line not-first:max-sm:border-t sm:px-3.5 sm:not-first:border-s sm:first:ps-0 sm:last:pe-0 xl:px-5.5">
       <Link
         {...link}
+        title={words?.note}
         className="group/answer text-sm max-sm:flex max-sm:min-h-touch max-sm:items-center max-sm:justify-between max-sm:gap-4 sm:block"
       >
         <span className="block whitespace-nowrap text-ink-2">{label}</span>{' '}
@@ -102,9 +105,7 @@ function Answer({ label, link, words, children }: AnswerProps) {
           <span className="mt-2 mb-1.5 flex h-5 flex-wrap items-center gap-x-1 gap-y-4 overflow-hidden">
             {children}
           </span>{' '}
-          <span className="block min-h-lh truncate text-xs text-ink-3" title={words?.note}>
-            {words?.note}
-          </span>
+          <span className="block min-h-lh truncate text-xs text-ink-3">{words?.note}</span>
         </span>
       </Link>
     </li>

@@ -91,7 +91,7 @@ function Effects({ row, picture }: { row: FindingRow; picture: Picture }) {
   const cluster = useClusterId()
   const named = useNamed()
   const effects = useFindings()
-    .rows.filter(({ under, state }) => under === row.id && state !== 'resolved')
+    .rows.filter(({ under, state, severity }) => under === row.id && state !== 'resolved' && severity !== 'notice')
     .toSorted(worstFirst)
   const node = goneNodeOf(row)
   const lost = picture.guests.filter(

@@ -8,25 +8,7 @@ import { formatClock, formatDay, formatPercent } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'
 import { momentOf } from '../../versions/index.ts'
-
-/** The keys of PVE's readings. Without `of`, the value is a fraction already. */
-type Measure = { name: 'filledOf' | 'chartCpu' | 'memoryUsed' | 'chartIo' | 'chartRoot'; key: string; of?: string }
-
-const cpu: Measure = { name: 'chartCpu', key: 'cpu' }
-const memory: Measure = { name: 'memoryUsed', key: 'memused', of: 'memtotal' }
-const fill: Measure = { name: 'filledOf', key: 'used', of: 'total' }
-const measures: Readonly<Record<string, Measure>> = {
-  'storage-filling': fill,
-  'storage-full-soon': fill,
-  'node-cpu-high': cpu,
-  'node-memory-high': memory,
-  'node-swap-heavy': memory,
-  'node-memory-overcommitted': memory,
-  'node-iowait-high': { name: 'chartIo', key: 'iowait' },
-  'node-root-filling': { name: 'chartRoot', key: 'rootused', of: 'roottotal' },
-  'container-memory-full': { name: 'memoryUsed', key: 'mem', of: 'maxmem' },
-  'container-disk-full': { name: 'chartRoot', key: 'disk', of: 'maxdisk' },
-}
+import { measures } from './measures.ts'
 
 type Props = { row: FindingRow; picture: Picture; changes: readonly ObjectVersion[] }
 
@@ -41,9 +23,15 @@ function useReadings({ row: { subject, params, rule }, picture }: Props) {
   const when = (kind: string) => ({ enabled: mayAsk && subject.kind === kind, staleTime: 600_000 })
   const storage = String(params['storage'])
   const queries = [
-    useQuery({ ...pve(cluster, 'storageHistory', { node, storage }, { ...day, timeframe: 'month' }), ...when('storage') }),
+    useQuery({
+      ...pve(cluster, 'storageHistory', { node, storage }, { ...day, timeframe: 'month' }),
+      ...when('storage'),
+    }),
     useQuery({ ...pve(cluster, 'nodeHistory', { node }, day), ...when('node') }),
-    useQuery({ ...pve(cluster, 'guestHistory', { node, kind: guest?.kind ?? 'lxc', vmid: id }, day), ...when('guest') }),
+    useQuery({
+      ...pve(cluster, 'guestHistory', { node, kind: guest?.kind ?? 'lxc', vmid: id }, day),
+      ...when('guest'),
+    }),
   ]
   const query = queries[['storage', 'node', 'guest'].indexOf(subject.kind)]
   const readings: readonly Reading[] | undefined = query?.data?.data
@@ -76,7 +64,9 @@ export function CauseChart(props: Props) {
         format={formatPercent}
         formatTime={(time) => (row.subject.kind === 'storage' ? formatDay(time, locale) : formatClock(time))}
         notRead={t('overview:notSeen')}
-        events={changes.slice(0, 1).map((version) => ({ time: momentOf(version), label: t('overview:chartChanged'), isChange: true }))}
+        events={changes
+          .slice(0, 1)
+          .map((version) => ({ time: momentOf(version), label: t('overview:chartChanged'), isChange: true }))}
         namesEvents
         low
       />

@@ -37,9 +37,12 @@ export function GuestLine({ guest }: { guest: GuestRow }) {
           <GuestWebLink guest={guest} />
         )}
       </span>
-      <span className="-ms-1 -me-1.5 flex min-w-6.5 flex-none max-sm:ms-2">
+      <span className="-me-1.5 flex min-w-6.5 flex-none max-sm:ms-2">
         <Suspense>
-          <GuestRowActions guest={guest} menuOnly={!isOverdue && !findings.some(({ rule }) => rule === 'shutdown-stuck')} />
+          <GuestRowActions
+            guest={guest}
+            menuOnly={!isOverdue && !findings.some(({ rule }) => rule === 'shutdown-stuck')}
+          />
         </Suspense>
       </span>
     </>

@@ -26,7 +26,7 @@ const acrossLooks = {
   3: 'sm:grid-cols-2 md:grid-cols-3',
   4: 'sm:grid-cols-2 xl:grid-cols-4',
 }
-const columnLooks = { 1: '', 2: 'sm:grid-cols-2', 3: 'sm:grid-cols-2 md:grid-cols-3' }
+const columnLooks = { 1: '', 2: 'sm:columns-2', 3: 'sm:columns-2 md:columns-3' }
 
 /** Each node with its load and its guests. */
 export function NodeColumns({ picture, brief }: { picture: Picture; brief: boolean }) {
@@ -56,7 +56,7 @@ function NodeColumn({ node, guests, picture, layout }: Props) {
     (guest) => isInError(guest) || toneOf(findings.guest(guest)) !== undefined,
   )
   const line = cx(
-    'flex items-center gap-2 border-t border-line text-sm max-sm:min-h-touch',
+    'flex break-inside-avoid items-center gap-2 border-t border-line text-sm max-sm:min-h-touch',
     layout.isDense ? 'min-h-7' : 'min-h-8.5',
   )
   return (
@@ -73,7 +73,7 @@ function NodeColumn({ node, guests, picture, layout }: Props) {
         </span>
       </div>
       <NodeLoads node={node} storages={picture.storages} isWide={layout.across === 1} />
-      <ul className={cx('grid grid-cols-1 gap-x-6 xl:gap-x-10', columnLooks[layout.columns])}>
+      <ul className={cx('gap-x-6 xl:gap-x-10', columnLooks[layout.columns])}>
         {shown.map((guest) => (
           <li key={guest.id} className={line}>
             <GuestLine guest={guest} />
@@ -87,7 +87,7 @@ function NodeColumn({ node, guests, picture, layout }: Props) {
           </li>
         )}
         {guests.length === 0 && (
-          <li className={cx(line, 'col-span-full text-ink-3')}>
+          <li className={cx(line, 'text-ink-3')}>
             {mayHideGuests(node, picture)
               ? t('overview:guestsHidden', { why: whyUnknown('no-right', t) })
               : t('overview:noGuests')}

@@ -44,7 +44,7 @@ function Notice({ problem }: { problem: Problem }) {
   const t = useT()
   const cluster = useClusterId()
   const title = sayProblem(t, useNamedProblem(problem))
-  const cost = sayRule(t, problem.rule, 'cost', problem.rows[0]?.params)
+  const cost = sayRule(t, problem.rule, 'cost', problem.rows.length === 1 ? problem.rows[0]?.params : {})
   const details = paths.finding(cluster, problem.id)
   return (
     <li className="grid grid-cols-[0.75rem_minmax(0,1fr)_auto] items-start gap-x-2 pt-1.25 pb-2.5 *:[svg]:mt-1">

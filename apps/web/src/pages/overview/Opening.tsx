@@ -59,7 +59,7 @@ function WorstProblem({ problem, picture, readAt, isStale }: Props & { problem: 
       <PageHead
         title={title}
         size="headline"
-        lead={sayRule(t, problem.rule, 'cost', row.params)}
+        lead={sayRule(t, problem.rule, 'cost', problem.rows.length === 1 ? row.params : {})}
         aside={
           <div className="flex min-h-control items-center gap-2 max-sm:*:not-last:flex-1">
             <Suspense>

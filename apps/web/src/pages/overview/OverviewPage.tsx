@@ -20,6 +20,7 @@ import { Answers } from './Answers.tsx'
 import { Column, threeColumns } from './Column.tsx'
 import { ConnectionProblem } from './ConnectionProblem.tsx'
 import { headlineOf } from './headline.ts'
+import { measures } from './measures.ts'
 import { needsMap } from './node-layout.ts'
 import { NodeColumns } from './NodeColumns.tsx'
 import { Notices } from './Notices.tsx'
@@ -71,7 +72,7 @@ function Known({ picture, readAt, isStale }: { picture: Picture; readAt: number 
       <ConnectionProblem connection={cluster.connection} />
       <div className={isOld ? 'text-ink-3' : undefined}>
         {problem && (
-          <div className="min-h-20 py-2 md:min-h-44">
+          <div className={cx('min-h-24 pt-2 pb-3', problem.rule in measures && 'md:min-h-44')}>
             <Suspense>
               <Cause problem={problem} picture={picture} />
             </Suspense>
@@ -80,14 +81,7 @@ function Known({ picture, readAt, isStale }: { picture: Picture; readAt: number 
         <ProblemsNow problems={others} followsOne={problem !== null} />
         <NotChecked unchecked={unchecked} />
         {/* Old answers would look like present ones. */}
-        {!isOld && (
-          <Answers
-            picture={picture}
-            now={minute}
-            brief={brief}
-            hidesQuorum={problem?.rule === 'quorum-lost' || problem?.rule === 'quorum-split'}
-          />
-        )}
+        {!isOld && <Answers picture={picture} now={minute} brief={brief} headline={problem?.rule} />}
         {needsMap(picture.nodes, picture.guests) ? (
           <Suspense fallback={<div className="min-h-96" />}>
             <MapSection picture={picture} />

@@ -8,7 +8,11 @@ import type { MemoryRoom } from './counts.ts'
 /** One answer of the overview. Without a tone all is well, so whatever is not known has one. */
 export type AnswerWords = { value: string; note: string; tone?: 'warn' | 'critical' | 'unknown' | undefined }
 
-export const unknownAnswer = (t: T, note: string): AnswerWords => ({ value: t('overview:unknownWord'), note, tone: 'unknown' })
+export const unknownAnswer = (t: T, note: string): AnswerWords => ({
+  value: t('overview:unknownWord'),
+  note,
+  tone: 'unknown',
+})
 
 export function sayBackups(t: T, tally: BackupTally, now: number): AnswerWords {
   const { succeeded, failed, older, unknown, hasJobs, newestAt } = tally
@@ -18,7 +22,10 @@ export function sayBackups(t: T, tally: BackupTally, now: number): AnswerWords {
     const note = t('overview:backupsUnknown', { count: unknown })
     return succeeded > 0 ? { value: some, note, tone: 'unknown' } : unknownAnswer(t, note)
   }
-  const newest = newestAt === null ? t('overview:backupsNever') : t('overview:backupsNewest', { age: formatAge(now - newestAt, localeOf(t)) })
+  const newest =
+    newestAt === null
+      ? t('overview:backupsNever')
+      : t('overview:backupsNewest', { age: formatAge(now - newestAt, localeOf(t)) })
   if (succeeded === 0) return { value: t(hasJobs ? 'overview:backupsNone' : 'overview:backupsNoJob'), note: newest }
   return older > 0
     ? { value: t('overview:backupsCount', { count: succeeded }), note: t('overview:backupsOlder', { count: older }) }
@@ -27,11 +34,18 @@ export function sayBackups(t: T, tally: BackupTally, now: number): AnswerWords {
 
 export function sayUpdates(t: T, { packages, security, unchecked, unknown, isReading }: UpdatesSummary): AnswerWords {
   const [gap] = unknown
-  const nodes = sayNames(t, unknown.filter(({ why }) => why === gap?.why).map(({ node }) => node))
+  const nodes = sayNames(
+    t,
+    unknown
+      .filter(({ why }) => why === gap?.why)
+      .map(({ node }) => node)
+      .toSorted(),
+  )
   const why = gap && t(`overview:updates-${gap.why}`, { nodes })
   if (packages === 0)
     return why ? unknownAnswer(t, why) : { value: t('overview:updatesNone'), note: t('overview:updatesNoneNote') }
-  const open = unchecked > 0 ? t(isReading ? 'overview:updatesReading' : 'overview:updatesUnchecked', { count: unchecked }) : why
+  const open =
+    unchecked > 0 ? t(isReading ? 'overview:updatesReading' : 'overview:updatesUnchecked', { count: unchecked }) : why
   if (security.length > 0)
     return {
       value: t('overview:updatesSecurity', { count: security.length }),

@@ -67,7 +67,7 @@ test('quorum holds only if it survives the loss of any node', () => {
     ).value
   expect([say(true, true), say(true, false), say(true, null), say()]).toEqual([
     'Quorum holds',
-    'Quorum is lost',
+    'Quorum would be lost',
     'Unknown',
     'Unknown',
   ])

@@ -2,13 +2,19 @@
 export const node = {
   'node-offline.title': 'Node is offline',
   'node-offline.says': '{{node}} is offline',
-  'node-offline.detail': '{{node}} has {{guests}} guests, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
-  'node-offline.detail_one': '{{node}} has {{guests}} guest, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
+  'node-offline.detail':
+    '{{node}} has {{guests}} guests, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
+  'node-offline.detail_one':
+    '{{node}} has {{guests}} guest, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
   'node-offline.detail_empty': 'There are no guests on {{node}} that could run',
-  'node-offline.detail_none': '{{node}} has {{guests}} guests, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
-  'node-offline.detail_none_one': '{{node}} has {{guests}} guest, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
-  'node-offline.detail_unread': '{{node}} has {{guests}} guests, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
-  'node-offline.detail_unread_one': '{{node}} has {{guests}} guest, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
+  'node-offline.detail_none':
+    '{{node}} has {{guests}} guests, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
+  'node-offline.detail_none_one':
+    '{{node}} has {{guests}} guest, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
+  'node-offline.detail_unread':
+    '{{node}} has {{guests}} guests, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
+  'node-offline.detail_unread_one':
+    '{{node}} has {{guests}} guest, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
   'node-offline.cost': 'Guests on this node are stopped or cut off, and the cluster tolerates one failure less',
   'node-statistics-stalled.title': 'pvestatd not updating',
   'node-statistics-stalled.says': '{{node}}: pvestatd is not updating',
@@ -96,8 +102,11 @@ export const node = {
     'Guests on {{node}} have {{cores}} vCPUs, the node has {{real}} cores: {{ratio}} per core',
   'node-cores-overcommitted.cost': 'Guests slow each other down under load',
   'node-service-down.title': 'PVE service not running',
-  'node-service-down.says': '{{service}} on {{node}} is {{state}}',
-  'node-service-down.detail': 'The service is enabled, so systemd should keep it running',
+  'node-service-down.says': '{{service}} is not running on {{node}}',
+  'node-service-down.detail': 'The service is enabled, but its state is {{state}}',
+  'node-service-down.cost_pvescheduler': 'Backup and replication jobs of this node do not start',
+  'node-service-down.cost_pvestatd': 'States and usage of this node are not updated',
+  'node-service-down.cost_chrony': 'The node’s clock is not kept in sync',
   'node-service-down.cost': 'Depending on the service: no sign-in, no changes, no scheduled jobs or outdated data',
   'node-rebooted-lately.title': 'Unexpected node reboot',
   'node-rebooted-lately.says': '{{node}} rebooted unexpectedly',

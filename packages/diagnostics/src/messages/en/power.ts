@@ -61,6 +61,6 @@ export const power = {
   'guest-lost-with-node.cost': 'The guest stays stopped until it is started',
   'guest-frozen.title': 'QEMU process not responding',
   'guest-frozen.says': '{{name}}: QEMU process not responding',
-  'guest-frozen.detail': 'PVE lists {{name}} as running, but its QEMU process does not respond',
+  'guest-frozen.detail': 'PVE still lists the guest as running, but its commands time out',
   'guest-frozen.cost': 'The guest is unavailable and cannot be shut down',
 } as const

@@ -59,7 +59,7 @@ export const quorum = {
   'quorum-status-stale.cost': 'The web interface of PVE can show the wrong state. Guests are not affected.',
   'qdevice-disconnected.title': 'QDevice not connected',
   'qdevice-disconnected.says': 'QDevice {{host}} not connected',
-  'qdevice-disconnected.detail': 'QDevice state: {{state}}. Host: {{host}}.',
+  'qdevice-disconnected.detail': 'Corosync reports the state “{{state}}”',
   'qdevice-disconnected.cost': 'The next node failure can break quorum',
   'qdevice-with-odd-nodes.title': 'QDevice with an odd number of nodes',
   'qdevice-with-odd-nodes.says': 'QDevice with an odd number of nodes ({{nodes}})',

@@ -58,6 +58,6 @@ export const power = {
   'guest-lost-with-node.cost': '客户机在启动之前保持停止',
   'guest-frozen.title': 'QEMU 进程无响应',
   'guest-frozen.says': '{{name}} 的 QEMU 进程无响应',
-  'guest-frozen.detail': 'PVE 显示 {{name}} 运行中，但其 QEMU 进程无响应',
+  'guest-frozen.detail': 'PVE 仍将客户机列为运行中，但发给它的命令都会超时',
   'guest-frozen.cost': '客户机不可用，也无法关机',
 } as const

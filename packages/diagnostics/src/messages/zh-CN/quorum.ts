@@ -46,7 +46,7 @@ export const quorum = translationOf<typeof english>()({
   'quorum-status-stale.cost': 'PVE 网页界面可能显示错误的状态，客户机不受影响。',
   'qdevice-disconnected.title': 'QDevice 未连接',
   'qdevice-disconnected.says': 'QDevice {{host}} 未连接',
-  'qdevice-disconnected.detail': 'QDevice 状态：{{state}}。主机：{{host}}。',
+  'qdevice-disconnected.detail': 'Corosync 报告的状态为“{{state}}”',
   'qdevice-disconnected.cost': '下一次节点故障可能导致失去仲裁',
   'qdevice-with-odd-nodes.title': '节点数为奇数，却有 QDevice',
   'qdevice-with-odd-nodes.says': '节点数为奇数（{{nodes}}），却有 QDevice',
