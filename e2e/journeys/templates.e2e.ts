@@ -89,5 +89,5 @@ test('a copy of a running guest becomes a template, and the guest keeps running'
   await page.goto('/c/home-lab/guests/templates')
   await expect(page.getByRole('row', { name: /nextcloud-template/ })).toContainText('nextcloud')
   await page.goto('/c/home-lab/guests/105')
-  await expect(page.getByText('running', { exact: true }).first()).toBeVisible()
+  await expect(page.getByText(/^running for /).first()).toBeVisible()
 })

@@ -41,6 +41,7 @@ function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Res
     setting(t('palette:certificate'), paths.certificate()),
     setting(t('palette:ownBackup'), paths.ownBackup()),
     setting(t('palette:audit'), paths.audit()),
+    page(t('palette:allClusters'), 'cluster', paths.clusters()),
     page(t('palette:boards'), 'board', paths.boards()),
     ...createActions({ ...context, t }).map(({ label, icon, off, target }) => ({
       kind: 'action' as const,

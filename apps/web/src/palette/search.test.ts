@@ -42,6 +42,8 @@ test.each([
   ['jellyfin', 'jellyfin'],
   ['fd00::23', 'jellyfin'],
   ['films', 'Open films.home.arpa'],
+  ['memory', 'Memory …'],
+  ['jellyfin ram', 'jellyfin › Memory'],
   ['restore', 'Restore …'],
   ['backups', 'Backups'],
   ['仲裁', 'Cluster › Quorum'],

@@ -8,6 +8,7 @@ import {
   storageActions,
 } from '../actions/index.ts'
 import { hostOf } from '../addresses/index.ts'
+import { guestSettings } from '../guest-config/index.ts'
 import type { T } from '../messages/index.ts'
 import { guestTabs, paths, tabsOfNode, tabsOfStorage } from '../routes/index.ts'
 import { cleanText, inSentence, type PageTab } from '../ui/index.ts'
@@ -93,7 +94,15 @@ function moreOf(
 /** The tabs and the settings of a guest. Without a guest: those of all kinds. */
 function pagesOfGuest(t: T, cluster: string, guest?: GuestRow): PageTab[] {
   const id = guest?.id ?? ''
-  return guestTabs.map((key) => ({ key, label: t(`shell:tab-${key}`), link: paths.guest(cluster, id, key) }))
+  const settings = guestSettings.filter(({ kinds }) => !guest || kinds.includes(guest.kind))
+  return [
+    ...guestTabs.map((key) => ({ key, label: t(`shell:tab-${key}`), link: paths.guest(cluster, id, key) })),
+    ...settings.map(({ id: key, tab, label }) => ({
+      key,
+      label: label(t),
+      link: { ...paths.guest(cluster, id, tab), search: { edit: key } },
+    })),
+  ]
 }
 
 export function guestResult(t: T, cluster: string, guest: GuestRow): Result {

@@ -79,4 +79,10 @@ export const about = translationOf<typeof english>()({
   safe1: '密码只发送给 PVE，不会保存。登录会话存于内存，仅在有计划操作时加密保存。',
   safe2: 'Steward 只用 API 令牌读取。更改使用操作者本人的账户。',
   safe3: '数据只发送到你的集群和你设置的通知目标',
+  newConsole: '全新的导航、总览和标签页，原有地址仍然有效。',
+  newEditInPlace: '客户机的每项设置都可在所在行编辑，包括容器的主机目录和设备',
+  newAddresses: '列表显示每台客户机的 IP 地址和网页',
+  newSearch: '搜索可查找操作和设置，支持中英文',
+  newTerminal: '支持复制粘贴的文本控制台，以及每个节点的系统日志',
+  newClusters: '在一个页面查看所有集群',
 })

@@ -1,5 +1,9 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const news = [
+  {
+    version: '0.3.0',
+    keys: ['newConsole', 'newEditInPlace', 'newAddresses', 'newSearch', 'newTerminal', 'newClusters'],
+  },
   { version: '0.2.0', keys: ['newInstall', 'newOwnBackup', 'newResilience', 'newOwnGuest', 'newSooner'] },
   { version: '0.1.0', keys: ['newRevert', 'newSavePoints', 'newPackages', 'newFirstProblems', 'newTabs', 'newGoBack'] },
 ] as const
