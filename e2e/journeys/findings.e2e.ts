@@ -30,7 +30,7 @@ test.describe('a shutdown that nobody hears', () => {
     await web.getByRole('heading').getByRole('button').click()
     await expect(page.getByText('the owner is on the way').first()).toBeVisible()
 
-    await page.goto('/c/hung-shutdown/guests/101')
+    await page.goto('/c/hung-shutdown/guests/101?do=diagnose')
     await expect(page.getByText('Guest ignores the shutdown request')).toBeVisible()
     await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
     await expect(page.getByText(/\brm .*\/var\/lock/)).toHaveCount(0)

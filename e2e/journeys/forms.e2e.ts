@@ -10,9 +10,7 @@ test('a form keeps what was typed, over a reload and on another device, until it
   openSignedIn,
   signIn,
 }) => {
-  await openSignedIn(page, '/c/healthy/guests/101')
-  await page.getByLabel('More actions', { exact: true }).click()
-  await page.getByRole('menuitem', { name: 'Edit' }).click()
+  await openSignedIn(page, '/c/healthy/runs/ask?runbook=guest-config&vmid=101')
   const cores = page.getByLabel('Cores')
   await cores.fill('900')
   await expect(page.getByText(/from 1 to 512/)).toBeVisible()
@@ -33,7 +31,7 @@ test('a form keeps what was typed, over a reload and on another device, until it
   const saved = there.waitForResponse(
     (answer) => answer.url().includes('/drafts') && answer.request().method() !== 'GET',
   )
-  await there.getByLabel('Memory').fill('3072')
+  await there.getByLabel('Memory', { exact: true }).fill('3072')
   await saved
   await expect(there.getByText('Draft saved')).toBeVisible()
   await phone.close()
@@ -41,7 +39,7 @@ test('a form keeps what was typed, over a reload and on another device, until it
   // Here the older version writes nothing over it.
   await cores.fill('4')
   await page.getByRole('button', { name: 'Load the newer version' }).click()
-  await expect(page.getByLabel('Memory')).toHaveValue('3072')
+  await expect(page.getByLabel('Memory', { exact: true })).toHaveValue('3072')
   await expect(cores).toHaveValue('3')
 
   await page.getByRole('button', { name: 'Show plan' }).click()
@@ -51,7 +49,7 @@ test('a form keeps what was typed, over a reload and on another device, until it
   await page.getByRole('button', { name: 'Back' }).click()
   await expect(cores).toHaveValue('3')
   await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: 'Edit home-assistant' }).click()
+  await page.getByRole('button', { name: 'Change cores, memory of home-assistant' }).click()
   await page.waitForURL(/\/runs\/\d+/)
   await page.goto('/c/healthy/runs/ask?runbook=guest-config&vmid=101')
   await expect(cores).toBeVisible()

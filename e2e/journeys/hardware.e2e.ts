@@ -1,4 +1,8 @@
+import type { Page } from '@playwright/test'
+import { seriousFindings } from '../every-route.ts'
 import { expect, test } from '../world.ts'
+
+const progress = (page: Page) => page.getByRole('region', { name: 'Running changes' })
 
 test('a VM is made from an ISO image, and gets one more disk and another network card', async ({ page, signIn }) => {
   await signIn(page)
@@ -13,33 +17,60 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await page.getByRole('navigation').getByRole('link', { name: 'Guests', exact: true }).first().click()
   await page.getByRole('link', { name: 'office' }).click()
 
-  await page.getByRole('link', { name: 'Add disk' }).click()
-  await page.getByLabel('Size').fill('8')
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: 'Add a disk of 8 GiB to office' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Add a disk of 8 GiB to office: done', {
-    timeout: 60_000,
-  })
-  await page.getByRole('link', { name: 'office' }).first().click()
-  await expect(page.getByRole('table', { name: 'Disks' })).toContainText('scsi1')
+  await page.getByRole('link', { name: 'Hardware', exact: true }).click()
+  await page.getByRole('button', { name: 'Add disk' }).click()
+  const disk = page.getByRole('group', { name: 'Add disk' })
+  await disk.getByLabel('Size').fill('8G')
+  await expect(disk).toContainText(/--scsi1 \S+:8,/)
+  await disk.getByRole('button', { name: 'Add disk' }).click()
+  await expect(progress(page)).toContainText('Add a disk of 8 GiB to office done', { timeout: 60_000 })
+  await expect(page.getByRole('region', { name: 'Disks' })).toContainText('scsi1')
 
-  await page.getByRole('link', { name: 'Add network card' }).click()
-  await page.getByLabel('VLAN tag').fill('20')
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: 'Add a network card to office' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Add a network card to office: done', {
-    timeout: 60_000,
-  })
-  await page.getByRole('link', { name: 'office' }).first().click()
-  await expect(page.getByRole('table', { name: 'Networks' })).toContainText('VLAN tag 20')
+  const network = page.getByRole('region', { name: 'Network' })
+  await network.getByRole('button', { name: 'Add device' }).click()
+  await network.getByLabel('VLAN tag').fill('20')
+  await expect(network).toContainText('tag=20')
+  await network.getByRole('button', { name: 'Add network device' }).click()
+  await expect(progress(page)).toContainText('Add a network card to office done', { timeout: 60_000 })
+  await expect(network).toContainText('VLAN tag 20')
 })
 
 test('a USB device is handed to a VM, with what that costs said before', async ({ page, openSignedIn }) => {
-  await openSignedIn(page, '/c/home-lab/guests/105')
-  await page.getByRole('link', { name: 'Add USB or PCI device' }).click()
+  await openSignedIn(page, '/c/home-lab/guests/105/hardware?edit=add-device')
   await page.getByRole('combobox', { name: 'Device' }).selectOption('USB · zigbee · mapping')
-  await page.getByRole('button', { name: 'Show plan' }).click()
   await expect(page.getByText('The guest can be migrated only while stopped, and only to birch')).toBeVisible()
-  await page.getByRole('button', { name: 'Add zigbee to nextcloud' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Add zigbee to nextcloud: done', { timeout: 60_000 })
+  await page.getByRole('button', { name: 'Add USB, GPU or PCI device' }).click()
+  await expect(progress(page)).toContainText('Add zigbee to nextcloud done', { timeout: 60_000 })
+})
+
+test('more memory with a reboot takes three presses on the guest’s page, and its undo two', async ({
+  page,
+  openSignedIn,
+}) => {
+  await openSignedIn(page, '/c/home-lab/guests/105')
+  await page.getByRole('link', { name: 'Edit: Memory' }).click()
+  const row = page.getByRole('group', { name: 'Memory' })
+  await expect(row.getByRole('textbox')).toBeFocused()
+  await expect(row.getByLabel('Leave pending')).toBeChecked()
+  await page.keyboard.type('8')
+  await row.getByLabel('Reboot now').check()
+  await expect(row).toContainText(/qm set 105 --memory 8192.*qm reboot 105/s)
+  expect(await seriousFindings(page)).toEqual([])
+  await row.getByRole('button', { name: 'Apply and reboot' }).click()
+  await expect(page.getByRole('button', { name: 'Edit: Memory' })).toBeFocused()
+  await expect(progress(page)).toContainText('Change memory of nextcloud done', { timeout: 60_000 })
+
+  await page.getByRole('link', { name: 'Summary' }).click()
+  await page.getByRole('button', { name: /^Undo: Memory 6.GiB → 8.GiB/ }).click({ timeout: 60_000 })
+  await page.getByRole('dialog').getByRole('button', { name: 'Put back settings of nextcloud' }).click()
+  await expect(page.getByRole('region', { name: 'Settings' })).toContainText(/6.GiB · pending/, { timeout: 60_000 })
+})
+
+test('a snapshot is taken without leaving its tab', async ({ page, openSignedIn }) => {
+  await openSignedIn(page, '/c/home-lab/guests/105/snapshots')
+  await page.getByRole('button', { name: 'Take snapshot' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('textbox').fill('before-upgrade')
+  await dialog.getByRole('button', { name: /before-upgrade/ }).click()
+  await expect(page.getByRole('region', { name: 'Snapshots' })).toContainText('before-upgrade', { timeout: 60_000 })
 })

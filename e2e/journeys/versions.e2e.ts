@@ -8,8 +8,8 @@ test('a network card that was changed by hand is named with its versions and wit
   simulator,
 }) => {
   test.slow()
-  await openSignedIn(page, '/c/home-lab/guests/103')
-  await page.getByRole('link', { name: 'Versions' }).click()
+  await openSignedIn(page, '/c/home-lab/guests/103/activity')
+  await page.getByRole('link', { name: 'Compare versions' }).click()
   await expect(page.getByText('Settings kept since')).toBeVisible({ timeout: 60_000 })
   await expect(page.getByText('No changes yet')).toBeVisible()
 
@@ -24,11 +24,12 @@ test('a network card that was changed by hand is named with its versions and wit
 
   await expect(changes.getByRole('link', { name: 'Put back: net0' })).toBeVisible()
 
-  await page.goto('/c/home-lab/guests/103')
+  await page.goto('/c/home-lab/guests/103/activity')
   // PVE's long answer to the change does not widen the page.
   await page.setViewportSize({ width: 820, height: 900 })
   await expect(page.getByRole('region', { name: 'Tasks' })).toContainText('hotplug problem')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(820)
+  await page.getByRole('link', { name: 'Summary' }).click()
   const problem = page.getByRole('article').filter({ hasText: 'pending changes' })
   await problem.getByRole('heading').getByRole('button').click({ timeout: 120_000 })
   await expect(problem).toContainText(/root@pam changed net0 at \d/)

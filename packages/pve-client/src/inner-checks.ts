@@ -81,5 +81,6 @@ export const innerChecks: Readonly<Record<string, string>> = {
   'PUT /nodes/{node}/qemu/{vmid}/cloudinit': 'qemu-server: src/PVE/API2/Qemu.pm, cloudinit_update',
   'PUT /nodes/{node}/qemu/{vmid}/config': 'qemu-server: src/PVE/API2/Qemu.pm, update_vm_api',
   'PUT /nodes/{node}/qemu/{vmid}/resize': 'qemu-server: src/PVE/API2/Qemu.pm, resize_vm',
+  'PUT /pools': 'pve-manager: PVE/API2/Pool.pm, update_pool',
   'PUT /storage/{storage}': 'pve-storage: src/PVE/API2/Storage/Config.pm, update',
 }

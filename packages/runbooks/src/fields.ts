@@ -1,12 +1,10 @@
 import type { GuestRow, NodeRow, Said, StorageRow } from '@steward/contracts'
 import { catalog } from '@steward/images'
 import {
-  bytesIn,
   isHostAddress,
   isPublicKeyLine,
   plainAddress,
   readBackupName,
-  sizeText,
   type ConfigValues,
   type SizeUnit,
 } from '@steward/pve-format'
@@ -177,15 +175,11 @@ export const text = ({
   )
 }
 
-export const isSizeUnit = (unit: string | undefined): unit is SizeUnit => unit === 'MiB' || unit === 'GiB'
-
 export const number = ({ min, max, unit, ...asking }: { min: number; max: number; unit?: string } & Ask) =>
   ask(
     z.number().int().min(min).max(max),
     { kind: 'number', min, max, ...(unit !== undefined && { unit }) },
-    isSizeUnit(unit)
-      ? say('rule.size', { min: sizeText(min * bytesIn(unit)), max: sizeText(max * bytesIn(unit)), unit })
-      : say('rule.number', { min, max }),
+    say('rule.number', { min, max }),
     asking,
   )
 

@@ -1,8 +1,8 @@
 import type { Said } from '@steward/contracts'
-import { bytesIn, parseTypedSize, type SizeUnit } from '@steward/pve-format'
+import { bytesIn, parseTypedSize, sizeText, type SizeUnit } from '@steward/pve-format'
 import * as z from 'zod'
 import type { Runbook } from './define-runbook.ts'
-import { fieldOf, isPublicKey, isSizeUnit, type About, type Field, type Typed } from './fields.ts'
+import { fieldOf, isPublicKey, type About, type Field, type Typed } from './fields.ts'
 import { holdsPrivateKey } from './private-key.ts'
 import { say, type RunKey } from './say.ts'
 
@@ -161,7 +161,8 @@ export function fillIn(form: RunForm, about: About): Filled {
   const empty = shown.flatMap((field) =>
     field.kind === 'text' && field.empty && !(field.name in input) ? [[field.name, field.empty] as const] : [],
   )
-  return { input, problems: Object.fromEntries([...refused, ...byField, ...empty, ...leaks]) }
+  const sizes = shown.flatMap((field) => sizeProblem(field, wrong[field.name]))
+  return { input, problems: Object.fromEntries([...refused, ...byField, ...sizes, ...empty, ...leaks]) }
 }
 
 /** `undefined`: left out. */
@@ -194,6 +195,15 @@ function read(field: FormField, { typed, config }: About): unknown {
     default:
       return text
   }
+}
+
+const isSizeUnit = (unit: string | undefined): unit is SizeUnit => unit === 'MiB' || unit === 'GiB'
+
+/** Only forms take units, so only they name the limits with units. */
+function sizeProblem(field: FormField, says: Said | undefined): [string, Said][] {
+  if (says !== field.rule || field.kind !== 'number' || !isSizeUnit(field.unit)) return []
+  const { name, min, max, unit } = field
+  return [[name, say('rule.size', { min: sizeText(min * bytesIn(unit)), max: sizeText(max * bytesIn(unit)), unit })]]
 }
 
 /** Text that is no size is left for the schema to report. Memory is rounded to MiB, but a disk never to GiB. */

@@ -86,7 +86,7 @@ function editsOf({ slot, role, size, storage, volume }: Disk, { t, guest }: RowS
   const detach = direct(t, slot, 'detach', 'guest-disk-detach')
   const given = { disk: slot }
   if (role === 'unused') {
-    const remove = { ...direct(t, slot, 'remove', 'guest-disk-delete'), destroys: true as const }
+    const remove = { ...direct(t, slot, 'remove', 'guest-disk-delete'), opensPlan: true as const }
     return guest.kind === 'qemu' ? [direct(t, slot, 'attach', 'guest-disk-attach'), remove] : [remove]
   }
   if (cdRoles.has(role)) {

@@ -10,7 +10,7 @@ import {
   settingOf,
 } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
-import { joined, type RowGroup, type RowSource, settingRow, type SettingRow } from './row.ts'
+import { type Edit, joined, type RowGroup, type RowSource, settingRow, type SettingRow } from './row.ts'
 
 const onOff = (t: T, isSet: boolean) => t(isSet ? 'guestSettings:on' : 'guestSettings:off')
 
@@ -90,19 +90,32 @@ export const systemGroup = (source: RowSource): RowGroup => ({
   rows: source.guest.kind === 'qemu' ? vmRows(source) : containerRows(source),
 })
 
-function vmRows({ t, config }: RowSource): SettingRow[] {
-  const agent = parseAgent(config['agent'])
+function agentRow({ t, guest, config }: RowSource): SettingRow {
+  const { enabled, options } = parseAgent(config['agent'])
+  const row = settingRow(t, 'agent', {
+    value: onOff(t, enabled),
+    detail: isOn(options['fstrim_cloned_disks']) ? t('guest:agentTrim') : '',
+    keys: ['agent'],
+    fields: ['agent', 'agentTrim'],
+    mayWait: true,
+  })
+  const install: Edit = {
+    id: 'agent-install',
+    verb: t('guestSettings:installAgent'),
+    runbook: 'guest-agent',
+    fields: [],
+    opensPlan: true,
+  }
+  return guest.template ? row : { ...row, edits: [...row.edits, install] }
+}
+
+function vmRows(source: RowSource): SettingRow[] {
+  const { t, config } = source
   const hotplug = config['hotplug'] === '1' ? settingOf({}, 'hotplug') : settingOf(config, 'hotplug')
   const usesKvm = isEnabled(config, 'kvm')
   return [
     settingRow(t, 'system', { value: saySystem(config, t), keys: ['ostype'], fields: ['system'], mayWait: true }),
-    settingRow(t, 'agent', {
-      value: onOff(t, agent.enabled),
-      detail: isOn(agent.options['fstrim_cloned_disks']) ? t('guest:agentTrim') : '',
-      keys: ['agent'],
-      fields: ['agent', 'agentTrim'],
-      mayWait: true,
-    }),
+    agentRow(source),
     settingRow(t, 'hotplug', {
       value: hotplug === '0' ? onOff(t, false) : joined(hotplug.split(','), t),
       keys: ['hotplug'],

@@ -33,8 +33,8 @@ export type Edit = {
   adds?: true
   /** A running guest only takes it with a reboot. */
   mayWait?: true
-  /** It destroys data, so it is confirmed on the plan's page. */
-  destroys?: true
+  /** It destroys data or has steps for a person, so it is confirmed on the plan's page. */
+  opensPlan?: true
 }
 
 export type SettingRow = {

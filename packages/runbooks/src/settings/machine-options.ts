@@ -154,7 +154,6 @@ export const machineShape = {
       bootDevices(config)
         .filter((device) => device in config)
         .join(' '),
-    refused: (devices) => (devices === '' ? say('setting.boot-rule') : null),
   }).optional(),
   agentTrim: toggle({
     ...ofVm,

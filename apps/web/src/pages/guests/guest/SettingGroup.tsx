@@ -99,8 +99,8 @@ function Row({ row, ...shared }: Shared & { row: SettingRow }) {
   const { guest, config, pending, open, onOpen } = shared
   const { label, keys } = row
   const [first, ...others] = row.edits.filter(({ runbook }) => mayRun(runbook))
-  const choose = ({ id, runbook, given, destroys }: Edit) =>
-    destroys
+  const choose = ({ id, runbook, given, opensPlan }: Edit) =>
+    opensPlan
       ? void navigate(paths.planRun(cluster, toSearch({ runbook, input: { vmid: guest.vmid, ...given } })))
       : onOpen(id)
   if (open && row.edits.includes(open))

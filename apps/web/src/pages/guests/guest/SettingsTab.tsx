@@ -37,7 +37,7 @@ function Groups({ guest, tab, config }: Props & { config: ConfigValues }) {
     guest,
     config,
     pending: usePending(guest),
-    open: edit && mayRun(edit.runbook) && !edit.destroys ? edit : undefined,
+    open: edit && mayRun(edit.runbook) && !edit.opensPlan ? edit : undefined,
     onOpen: (id: string | undefined) => change({ edit: id }),
   }
   return (

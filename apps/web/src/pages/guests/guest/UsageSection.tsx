@@ -87,6 +87,7 @@ function Charts({ readings, guest, span }: { readings: readonly Reading[]; guest
     formatTime,
     notRead: t('guest:notRead'),
     events,
+    namesEvents: false,
   })
   const of = (max: string | null) => (max === null ? {} : { limit: t('guestSettings:of', { max }) })
   const traffic = { format: rate, isBinary: true }
