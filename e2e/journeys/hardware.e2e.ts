@@ -39,7 +39,7 @@ test('a USB device is handed to a VM, with what that costs said before', async (
   await openSignedIn(page, '/c/home-lab/guests/105/hardware?edit=add-device')
   await page.getByRole('combobox', { name: 'Device' }).selectOption('USB · zigbee · mapping')
   await expect(page.getByText('The guest can be migrated only while stopped, and only to birch')).toBeVisible()
-  await page.getByRole('button', { name: 'Add USB, GPU or PCI device' }).click()
+  await page.getByRole('group', { name: 'Add device' }).getByRole('button', { name: 'Add device' }).click()
   await expect(progress(page)).toContainText('Add zigbee to nextcloud done', { timeout: 60_000 })
 })
 

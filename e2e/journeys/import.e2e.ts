@@ -49,7 +49,8 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
     timeout: 60_000,
   })
 
-  await page.goto('/c/home-lab/runs/ask?runbook=disk-import&vmid=101')
+  await page.goto('/c/home-lab/guests/101/hardware')
+  await page.getByRole('link', { name: 'Import disk' }).click()
   await expect(page.getByLabel('Import to')).toHaveValue('existing')
   await page.getByLabel('Storage for the image file').selectOption('local')
   await page.getByLabel('Image file', { exact: true }).selectOption('local:import/my_server.qcow2')

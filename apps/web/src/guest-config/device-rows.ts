@@ -15,7 +15,7 @@ const remove = (t: T, slot: string, runbook: string, part: 'nic' | 'key'): Edit 
 const add = (t: T, id: 'add-network' | 'add-device', runbook: string): Edit => ({
   id,
   verb: t('guestSettings:addDevice'),
-  button: t(`guestSettings:${id}`),
+  button: t(id === 'add-network' ? 'guestSettings:add-network' : 'guestSettings:addDevice'),
   runbook,
   adds: true,
 })

@@ -177,7 +177,9 @@ async function put(call: Call): Promise<null> {
       guest.vmid,
     )
     for (const [key, value] of Object.entries(made)) {
-      if (!takesAtOnce(guest, key, value)) guest.pending[key] = value
+      // New devices are hot-plugged since pve-container 6.0.4.
+      const isPlugged = /^dev\d+$/.test(key) && guest.config[key] === undefined && call.world.pve !== '8.4'
+      if (!isPlugged && !takesAtOnce(guest, key, value)) guest.pending[key] = value
       else guest.config[key] = value
     }
     call.world.touch()

@@ -111,8 +111,6 @@ export const stuck = {
   'storage-stalled': 'status of {{node}} not updating',
   'storage-full': '{{storage}} is full',
   title: 'Diagnosis',
-  ask: 'Diagnose',
-  askWhy: 'Checks quorum, HA, tasks, lock, run state, guest agent and storage with your permissions',
   checked: 'checked {{time}}',
   next: 'Recommended next step',
   lockFile: 'Do not delete the lock file. Without it, two tasks could write to the same disk.',

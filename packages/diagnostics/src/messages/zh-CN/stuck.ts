@@ -105,8 +105,6 @@ export const stuck = translationOf<typeof english>()({
   'storage-stalled': '{{node}} 的状态未更新',
   'storage-full': '{{storage}} 已满',
   title: '诊断',
-  ask: '诊断',
-  askWhy: '使用你的权限检查仲裁、HA、任务、锁、运行状态、Guest Agent 和存储',
   checked: '{{time}} 检查',
   next: '建议的下一步',
   lockFile: '请勿删除锁文件，否则两个任务可能同时写入同一磁盘。',

@@ -22,6 +22,7 @@ export const config = {
   'rename.kept': 'The hostname inside does not change. To change it, run there: hostnamectl set-hostname {{host}}',
   'rename.kept-windows': 'The computer name in Windows does not change',
   'rename.container': 'From the next start the hostname is {{host}}',
+  'config.can-undo': 'Can be undone',
   'config.undo': 'Restores the previous values',
   'disk.title': 'Resize {{disk}} of {{name}} to {{gib}} GiB',
   'disk.step': 'Resize disk',

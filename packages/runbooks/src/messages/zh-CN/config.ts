@@ -23,6 +23,7 @@ export const config = translationOf<typeof english>()({
   'rename.kept': '内部的主机名不变。如需更改，请在其中执行：hostnamectl set-hostname {{host}}',
   'rename.kept-windows': 'Windows 中的计算机名不变',
   'rename.container': '下次启动后主机名为 {{host}}',
+  'config.can-undo': '可以撤销',
   'config.undo': '恢复原来的值',
   'disk.title': '将 {{name}} 的 {{disk}} 调整为 {{gib}} GiB',
   'disk.step': '调整磁盘大小',

@@ -7,7 +7,7 @@ import { cleanText, Meter, Quote, Section } from '../../../ui/index.ts'
 /** A container's root disk from the live list, and what a VM's agent last reported. */
 export function FileSystems({ guest, past }: { guest: GuestRow; past: Past | null }) {
   const t = useT()
-  const { meter } = useOwnFindings()
+  const findings = useOwnFindings()
   const recorded = (past?.series ?? []).flatMap(({ unit, name, values, max, full }) => {
     const used = values.findLast((value) => value !== null) ?? null
     return unit === 'used' && used !== null && max ? [{ name: name || '/', used, max, full }] : []
@@ -29,7 +29,7 @@ export function FileSystems({ guest, past }: { guest: GuestRow; past: Past | nul
               <Quote text={name} max={60} mono />
             </span>
             <Meter
-              {...meter(kind === 'lxc' ? 'containerDisk' : 'vmFileSystem', used / max)}
+              {...findings.meter(kind === 'lxc' ? 'containerDisk' : 'vmFileSystem', used / max)}
               label={cleanText(name, 60).plain}
             />
             <span className="text-end whitespace-nowrap tabular-nums">

@@ -1,4 +1,4 @@
-import type { GuestRow } from '@steward/contracts'
+import type { GuestRow, RunPlan } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
@@ -139,6 +139,13 @@ type PlanProps = {
   onClose: () => void
 }
 
+/** A row does not show the steps, which otherwise say that they can be undone. */
+function withUndo(plan: RunPlan): RunPlan {
+  const undos = plan.steps.flatMap(({ undo }) => undo ?? [])
+  if (undos.length === 0 || undos.some((undo) => !undo.possible || undo.onlyIfFailed)) return plan
+  return { ...plan, checks: [...plan.checks, { id: 'undo', level: 'ok', says: { key: 'config.can-undo' } }] }
+}
+
 function RowPlan({ wanted, cancel, onClose, ...start }: PlanProps) {
   const t = useT()
   const cluster = useClusterId()
@@ -165,7 +172,7 @@ function RowPlan({ wanted, cancel, onClose, ...start }: PlanProps) {
   return (
     <>
       {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-      <PlanSummary plan={plan} />
+      <PlanSummary plan={withUndo(plan)} />
       {needsFullPlan(plan) ? (
         <p className="flex gap-2">
           <ButtonLink {...fullPlan}>{t('run:fullPlan')}</ButtonLink>
