@@ -17,7 +17,7 @@ export type UpdatesSummary = {
 /** An enabled backup job. `guests`: the VMIDs that it covers. */
 export type JobSummary = { id: string; comment: string | null; nextRun: number | null; guests: string[] }
 
-/** What the overview needs beyond the live lists. */
+/** The data that the overview needs beyond the live lists. */
 export type ClusterSummary = {
   updates: UpdatesSummary
   /** null: not known. */

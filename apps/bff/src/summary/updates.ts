@@ -3,7 +3,7 @@ import type { PveApi } from '@steward/pve-client'
 import { newsIn, type PackageUpdate, readFetches } from '@steward/pve-format'
 import { type Clock, seconds } from '../clock.ts'
 
-/** PVE refreshes its package lists once a day, and a task tells of other refreshes. */
+/** PVE refreshes its package lists once a day, and a task shows other refreshes. */
 const listHoldsSec = 3600
 const retryAfterSec = 600
 /** A node fetches each changelog from its vendor. Each version is read once, but a new installation has hundreds. */

@@ -11,7 +11,7 @@ import { cx, FigureText, inSentence, Meter, Sparkline } from '../../ui/index.ts'
 // Nothing read is drawn as one hatched gap, not as an empty line.
 const unread = [null, null]
 
-/** `isWide`: the only node, whose three loads stand above its three columns of guests. */
+/** `isWide`: the only node, whose three loads are aligned with its three columns of guests. */
 type Props = { node: NodeRow; storages: readonly StorageRow[]; isWide: boolean }
 
 /** CPU, memory, and the fullest of the node's own storages for guests. */
