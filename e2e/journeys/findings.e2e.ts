@@ -8,15 +8,16 @@ test.describe('a shutdown that nobody hears', () => {
     signIn,
   }) => {
     await signIn(page)
-    const web = page.getByRole('article').filter({ hasText: 'web: shutdown hangs' })
-    await expect(web).toBeVisible({ timeout: 90_000 })
+    // The shutdown of web is the first to hang, and may be the headline.
+    const mail = page.getByRole('article').filter({ hasText: 'mail: shutdown hangs' })
+    await expect(mail).toBeVisible({ timeout: 90_000 })
     await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(calm)
-    for (const name of ['web', 'mail'])
+    for (const name of ['mail', 'dns'])
       await expect(page.getByRole('article').getByRole('button', { name: `Force stop ${name}` })).toBeVisible()
-    await web.getByRole('heading').getByRole('button').click()
+    await mail.getByRole('heading').getByRole('button').click()
     await expect(page.getByText('Data used').first()).toBeVisible()
     await expect(page.getByText(/UPID:attic:.*shutdown|UPID:attic:.*reboot/).first()).toBeVisible()
-    await web.getByRole('button', { name: /^More actions/ }).click()
+    await mail.getByRole('button', { name: /^More actions/ }).click()
     await page.getByRole('menuitem', { name: 'Ignore' }).click()
     const ignore = page.getByRole('dialog').getByRole('button', { name: 'Ignore' })
     await ignore.click()
@@ -25,15 +26,24 @@ test.describe('a shutdown that nobody hears', () => {
     await ignore.click()
     await expect(page.getByRole('dialog')).toHaveCount(0)
     // An ignored problem leaves the list; the page of problems still shows it on request, with the reason.
-    await expect(web).toHaveCount(0)
+    await expect(mail).toHaveCount(0)
     await page.goto('/c/hung-shutdown/findings?state=on-purpose')
-    await web.getByRole('heading').getByRole('button').click()
+    await mail.getByRole('heading').getByRole('button').click()
     await expect(page.getByText('the owner is on the way').first()).toBeVisible()
 
     await page.goto('/c/hung-shutdown/guests/101?do=diagnose')
     await expect(page.getByText('Guest ignores the shutdown request')).toBeVisible()
     await expect(page.getByText('--overrule-shutdown 1')).toBeVisible()
     await expect(page.getByText(/\brm .*\/var\/lock/)).toHaveCount(0)
+  })
+
+  test('is ended on a phone with two presses', async ({ page, signIn }) => {
+    await page.setViewportSize({ width: 390, height: 844 })
+    await signIn(page)
+    const row = page.getByRole('article').filter({ hasText: 'mail: shutdown hangs' })
+    await row.getByRole('button', { name: 'Force stop mail' }).click({ timeout: 90_000 })
+    await page.getByRole('dialog').getByRole('button', { name: 'Force stop mail' }).click()
+    await expect(page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'mail', exact: true }) })).toContainText('stopped')
   })
 })
 

@@ -4,7 +4,7 @@ import { calm, expect, test } from '../world.ts'
 test('a healthy cluster says so in one sentence, with the age of the facts', async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
-  await expect(page.getByText(/updated (just now|\d+\ss ago)/)).toBeVisible()
+  await expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
   for (const node of ['alder', 'birch', 'cedar']) await expect(page.getByText(node).first()).toBeVisible()
   await expect(
     page.getByRole('region', { name: 'birch' }).getByRole('link', { name: 'paperless', exact: true }),
