@@ -92,6 +92,8 @@ type World = {
   /** Which world the simulator plays; set with `test.use({ scenario })`. */
   scenario: string
   speed: number
+  /** The home lab as the demo starts it. */
+  withPast: boolean
   simulator: Simulator
   /** Steward in demo mode, connected to the simulator. */
   server: Pick<Server, 'url'>
@@ -105,10 +107,19 @@ type World = {
 export const test = base.extend<World>({
   scenario: ['home-lab', { option: true }],
   speed: [20, { option: true }],
-  simulator: async ({ scenario, speed }, use) => {
+  withPast: [false, { option: true }],
+  simulator: async ({ scenario, speed, withPast }, use) => {
     // As in the demo, each simulated node has an SSH server.
     const dispatcher = join(import.meta.dirname, '../apps/bff/src/channel/steward-dispatch.sh')
-    const args = ['--scenario', scenario, '--speed', String(speed), '--dispatcher', dispatcher]
+    const args = [
+      '--scenario',
+      scenario,
+      '--speed',
+      String(speed),
+      '--dispatcher',
+      dispatcher,
+      ...(withPast ? ['--with-past'] : []),
+    ]
     const simulator = await openSimulator(args)
     await use(simulator)
     await simulator.stop()

@@ -15,7 +15,9 @@ test('who uses two guests sees and starts them, and nothing of nodes or storages
   const pihole = page.getByRole('listitem').filter({ hasText: 'pihole' })
   await pihole.getByRole('button', { name: 'Reboot' }).click()
   await page.getByRole('dialog').getByRole('button', { name: 'Reboot' }).click()
-  await expect(pihole.getByText('Reboot pihole: done')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByRole('region', { name: 'Running changes' })).toContainText('Reboot pihole Done', {
+    timeout: 60_000,
+  })
   await pihole.getByRole('link', { name: 'pihole' }).click()
   await page.getByRole('link', { name: /^Snapshots/ }).click()
   await expect(page.getByRole('heading', { name: 'Snapshots' })).toBeVisible()

@@ -42,6 +42,9 @@ test('after a change of scenario the person is still signed in and sees the new 
 })
 
 test('the world can be changed only after a sign-in', async () => {
+  expect((await steward.browser().refusal('causeTrouble', { body: { trouble: 'unplug-node' } })).code).toBe(
+    'signed-out',
+  )
   expect((await steward.browser().refusal('chooseScenario', { body: { scenario: 'healthy' } })).code).toBe('signed-out')
 })
 

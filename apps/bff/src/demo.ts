@@ -1,8 +1,11 @@
-import type { DemoInfo } from '@steward/contracts'
+import { setTimeout } from 'node:timers/promises'
+import type { DemoInfo, DemoTrouble } from '@steward/contracts'
 import { z } from 'zod'
 import { AppError } from './app-error.ts'
 import { seconds, type Clock } from './clock.ts'
 import type { Registry } from './clusters/registry.ts'
+import { writeDemoChanges } from './demo-past.ts'
+import type { Database } from './store/database.ts'
 import type { StoredConnection } from './store/connections.ts'
 import { readOwnAccess } from './access/access-keeper.ts'
 import type { Sessions } from './sessions/sessions.ts'
@@ -11,6 +14,7 @@ const World = z.object({
   scenario: z.string(),
   scenarios: z.array(z.string()).default([]),
   isCluster: z.boolean(),
+  withPast: z.boolean().default(false),
   nodes: z.array(
     z.object({
       name: z.string(),
@@ -39,23 +43,48 @@ export type Demo = {
   info(): DemoInfo
   start(): Promise<void>
   choose(scenario: string): Promise<string>
+  /** Breaks something in the home lab, for the visitor to repair. */
+  cause(trouble: DemoTrouble): Promise<void>
   /** The address of the simulated node's SSH server. */
   sshAddress(cluster: string, node: string): { host: string; port: number } | null
 }
 
-export function createDemo(controlUrl: string, deps: { registry: Registry; sessions: Sessions; clock: Clock }): Demo {
-  const { registry, sessions, clock } = deps
+const homeLab = 'home-lab'
+
+/** The simulator's events for each trouble. */
+const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
+  'fill-storage': [{ type: 'storage-fill-with-file', storage: 'nas', file: 'old-laptop.raw', percent: 98 }],
+  'hang-shutdown': [
+    { type: 'guest-set', vmid: 110, state: 'running' },
+    {
+      type: 'task-start',
+      node: 'birch',
+      taskType: 'qmshutdown',
+      id: '110',
+      user: 'lena@pve',
+      holdsLock: true,
+      seconds: 600,
+      endsAs: 'VM quit/powerdown failed - got timeout',
+    },
+  ],
+  'unplug-node': [{ type: 'node-power-off', node: 'cedar' }],
+}
+
+type Deps = { registry: Registry; sessions: Sessions; clock: Clock; database: Database }
+
+export function createDemo(controlUrl: string, { registry, sessions, clock, database }: Deps): Demo {
   let world: World | null = null
 
-  async function ask(path: string, body?: unknown): Promise<World> {
+  async function send(path: string, body?: unknown): Promise<unknown> {
     const init =
       body === undefined
         ? {}
         : { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }
     const response = await fetch(`${controlUrl}${path}`, init)
     if (!response.ok) throw new AppError('scenario-unknown', `The simulator refused: ${response.status}`)
-    return World.parse(await response.json())
+    return response.json()
   }
+  const ask = async (path: string, body?: unknown): Promise<World> => World.parse(await send(path, body))
 
   /** The connections that a person would have added: a cluster, or each single node. The first one has the world's name. */
   const recordsOf = ({ nodes, proxy, isCluster, readingToken, scenario }: World): StoredConnection[] =>
@@ -91,7 +120,17 @@ export function createDemo(controlUrl: string, deps: { registry: Registry; sessi
       await sessions.forgetCluster(cluster.record.id)
       await registry.remove(cluster.record.id)
     }
-    world = { ...next, scenarios }
+    const entered = { ...next, scenarios }
+    world = entered
+    // Without its past, the demo still works.
+    if (next.withPast && next.scenario === homeLab) void addPast(entered).catch(() => undefined)
+  }
+
+  async function addPast(entered: World) {
+    for (let tries = 0; tries < 240 && world === entered; tries += 1) {
+      if (await writeDemoChanges(database, homeLab, clock)) return
+      await setTimeout(500, undefined, { ref: false })
+    }
   }
 
   async function connect(record: StoredConnection) {
@@ -110,6 +149,7 @@ export function createDemo(controlUrl: string, deps: { registry: Registry; sessi
     info: () => ({
       scenario: world?.scenario ?? '',
       scenarios: world?.scenarios ?? [],
+      hasTroubles: world?.scenario === homeLab && world.withPast,
       accounts: (world?.accounts ?? []).map(({ totpSecret, recoveryCodes, ...account }) => ({
         ...account,
         ...(totpSecret === undefined ? {} : { totpSecret }),
@@ -121,6 +161,10 @@ export function createDemo(controlUrl: string, deps: { registry: Registry; sessi
       return node?.sshPort ? { host: node.host, port: node.sshPort } : null
     },
     start: async () => enter(await ask('/state')),
+    async cause(trouble) {
+      if (world?.scenario !== homeLab) throw new AppError('scenario-unknown', 'Only the home lab has this trouble.')
+      for (const event of troubles[trouble]) await send('/event', event)
+    },
     async choose(scenario) {
       if (!world?.scenarios.includes(scenario))
         throw new AppError('scenario-unknown', `There is no scenario "${scenario}".`)

@@ -179,7 +179,7 @@ export async function createParts(deps: AppDeps) {
   })
   const signIn = createSignIn({ clock, registry, sessions, log })
   const demo: Demo | null =
-    config.demoControlUrl === null ? null : createDemo(config.demoControlUrl, { registry, sessions, clock })
+    config.demoControlUrl === null ? null : createDemo(config.demoControlUrl, { registry, sessions, clock, database })
   await demo?.start()
   const door = createSetupDoor(
     () => registry.first() !== null,

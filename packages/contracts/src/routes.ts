@@ -150,6 +150,7 @@ export const routes = {
   checkAudit: { method: 'GET', path: '/api/audit/check' },
 
   // the simulated world of the demo
+  causeTrouble: { method: 'POST', path: '/api/demo/trouble' },
   chooseScenario: { method: 'POST', path: '/api/demo/scenario' },
 } as const satisfies Record<string, { method: 'GET' | 'POST' | 'PUT' | 'DELETE'; path: `/api/${string}` }>
 

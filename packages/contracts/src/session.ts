@@ -76,9 +76,14 @@ export type ClusterChoice = {
 
 export type ConnectionNews = { what: 'added' | 'moved' | 'certificate'; at: number; by: string; address: string }
 
+export const demoTroubles = ['fill-storage', 'hang-shutdown', 'unplug-node'] as const
+export type DemoTrouble = (typeof demoTroubles)[number]
+
 export type DemoInfo = {
   scenario: string
   scenarios: string[]
+  /** Something can be broken in this scenario. */
+  hasTroubles: boolean
   accounts: { username: string; password: string; note: string; totpSecret?: string; recoveryCodes?: string[] }[]
 }
 

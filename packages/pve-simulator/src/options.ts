@@ -18,6 +18,8 @@ export interface Options {
   readonly given?: GivenWorld | undefined
   /** Nothing happens by itself: no backups, restarts or downloads. */
   readonly quiet?: boolean
+  /** The home lab has the past that the demo shows. */
+  readonly withPast?: boolean
 }
 
 export const help = `A simulated Proxmox VE: an HTTPS API per node on 127.0.0.1, for tests and demonstrations.
@@ -33,6 +35,7 @@ export const help = `A simulated Proxmox VE: an HTTPS API per node on 127.0.0.1,
   --dispatcher FILE    opens an SSH port per node that runs this forced command (none)
   --guests N           number of guests in the scenario large (5000)
   --quiet              nothing happens by itself: no backups, restarts or downloads
+  --with-past          the home lab has two weeks of backups at its job's hour, and uptimes that match its tasks
 
 Scenarios: `
 
@@ -64,6 +67,7 @@ export async function readOptions(
     port: number(values.port ?? '0', '--port'),
     dispatcher: values.dispatcher,
     quiet: values.quiet ?? false,
+    withPast: values['with-past'] ?? false,
     controlPort: number(values['control-port'] ?? '0', '--control-port'),
     guests: values.guests === undefined ? undefined : wholeNumber(values.guests, '--guests'),
   }
@@ -83,6 +87,7 @@ function parse(args: readonly string[]) {
         guests: { type: 'string' },
         dispatcher: { type: 'string' },
         quiet: { type: 'boolean' },
+        'with-past': { type: 'boolean' },
         help: { type: 'boolean' },
       },
     })

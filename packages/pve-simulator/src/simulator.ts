@@ -25,6 +25,7 @@ export interface Ready {
   readonly pve: PveVersion
   /** False if the nodes do not know each other. */
   readonly isCluster: boolean
+  readonly withPast: boolean
   readonly nodes: readonly {
     name: string
     host: string
@@ -59,6 +60,7 @@ export class Simulator {
   #pve: PveVersion
   readonly #firstPort: number
   readonly #guests: number | undefined
+  readonly withPast: boolean
   readonly #given: GivenWorld | undefined
 
   constructor(options: Options) {
@@ -66,6 +68,7 @@ export class Simulator {
     this.#pve = options.pve
     this.#firstPort = options.port
     this.#guests = options.guests
+    this.withPast = options.withPast ?? false
     this.#given = options.given
     this.#dispatcher = options.dispatcher === undefined ? undefined : readFileSync(options.dispatcher, 'utf8')
     this.#world = this.#build(options.scenario, { quiet: options.quiet ?? false })
@@ -107,6 +110,7 @@ export class Simulator {
       control: this.control,
       scenario: this.#world.scenario,
       pve: this.#world.pve,
+      withPast: this.withPast,
       isCluster: this.#world.cluster !== undefined,
       nodes: this.#listeners.map(({ name, port, fingerprint }) => ({
         name,
@@ -148,7 +152,8 @@ export class Simulator {
   #build(name: string, { description: sent, quiet = false, pve: wanted }: Change = {}): World {
     const file = sent === undefined && this.#given?.name === name ? this.#given : undefined
     const pve = wanted ?? file?.pve ?? ownVersions.get(name) ?? this.#pve
-    const description = sent ?? file?.description ?? scenarios[name]?.({ pve, guests: this.#guests })
+    const description =
+      sent ?? file?.description ?? scenarios[name]?.({ pve, guests: this.#guests, withPast: this.withPast })
     if (!description) throw new UsageError(`There is no scenario "${name}".`)
     const world = buildWorld(description, { scenario: name, pve, speed: this.#speed })
     world.proxyName = description.proxy

@@ -11,7 +11,11 @@ export function namesIn(folder: string): Record<'scripts' | 'variables' | 'pages
   return {
     scripts: ['package.json', 'apps/web/package.json'].flatMap(scriptsOf),
     variables: all(read('apps/bff/src/config.ts'), /'(STEWARD_[A-Z_]+)'\]/g),
-    pages: all(routers.map((file) => read(`apps/web/src/${file}`)).join('\n'), /(?:\bpath: |[pP]age\(\s*)'([^']+)'/g),
+    // A route with an optional last segment also has the address without it.
+    pages: all(
+      routers.map((file) => read(`apps/web/src/${file}`)).join('\n'),
+      /(?:\bpath: |[pP]age\(\s*)'([^']+)'/g,
+    ).flatMap((path) => [...new Set([path, path.replace(/\/\{-\$\w+\}$/, '')])]),
     flags: all(read('packages/pve-simulator/src/options.ts'), /^ {2}(--[a-z-]+)/gm),
   }
 }

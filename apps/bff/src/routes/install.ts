@@ -116,6 +116,12 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...consoleHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),
+    causeTrouble: async ({ body }, { request }) => {
+      requestAuth.require(request)
+      if (!demo) throw new AppError('not-found', 'This is not a demo.')
+      await demo.cause(body.trouble)
+      return { ok: true }
+    },
     chooseScenario: async ({ body }, { request }) => {
       requestAuth.require(request)
       if (!demo) throw new AppError('not-found', 'This is not a demo.')

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { programs } from '../programs.ts'
+import { writeDemoBoard } from './board.ts'
 import { createChildren, withParent } from './children.ts'
 import { writeDemoHistory } from './history.ts'
 import { confirmDemoWebPages } from './web-pages.ts'
@@ -24,10 +25,11 @@ export async function demo(args: readonly string[]): Promise<void> {
       env: { ...process.env, ...env },
       stdio: ['ignore', 'pipe', 'inherit'],
     })
-  const simulator = start(programs.simulator, ['--dispatcher', programs.dispatcher, ...args], {})
+  const simulator = start(programs.simulator, ['--dispatcher', programs.dispatcher, '--with-past', ...args], {})
   const { control } = await readyLine(simulator)
   await writeDemoHistory(dataDir)
   await confirmDemoWebPages(dataDir)
+  await writeDemoBoard(dataDir)
   const steward = start(programs.server, [], {
     STEWARD_DATA_DIR: dataDir,
     STEWARD_DEMO_CONTROL_URL: control,

@@ -43,18 +43,22 @@ const warmth = (name: string, mean: number, step: number): Series => ({
   at: (daysAgo) => mean + wave(daysAgo) * 4 + wave(daysAgo / 40) * 3,
 })
 
+/** The last boot of each node, as in the simulator. Its guests were off meanwhile. */
+const reboots: Readonly<Record<string, NonNullable<Thing['stops']>>> = {
+  alder: [[41.217, 0.2]],
+  birch: [[40.092, 0.2]],
+  cedar: [[12.3, 0.2]],
+}
+
 const guests: readonly Thing[] = [
-  { kind: 'guest', id: '101', name: 'home-assistant', node: 'alder', stops: [[23, 0.1]] },
+  { kind: 'guest', id: '101', name: 'home-assistant', node: 'alder', stops: [[23, 0.01]] },
   { kind: 'guest', id: '102', name: 'pihole', node: 'alder', series: [fill('/', [3.4, 8], 0.004)] },
   {
     kind: 'guest',
     id: '103',
     name: 'jellyfin',
     node: 'birch',
-    stops: [
-      [40.2, 9],
-      [2.4, 0.4],
-    ],
+    stops: [[2, 0.01]],
     series: [fill('/', [41, 61.4], 0.16), fill('/srv/media', [310, 400], 1.1)],
   },
   {
@@ -62,7 +66,7 @@ const guests: readonly Thing[] = [
     id: '105',
     name: 'nextcloud',
     node: 'cedar',
-    stops: [[12.3, 1.5]],
+    stops: [[3, 0.01]],
     series: [fill('/', [74, 115], 0.3)],
   },
   { kind: 'guest', id: '119', name: 'plex-trial', node: 'birch', goneDaysAgo: 9, series: [fill('/', [20, 32], 0.1)] },
@@ -75,10 +79,10 @@ const plain: readonly Thing[] = [
     ['108', 'immich', 'cedar'],
     ['109', 'grafana', 'birch'],
     ['110', 'minecraft', 'birch'],
-    ['112', 'frigate', 'cedar'],
     ['113', 'docker-host', 'birch'],
   ].map(([id = '', name = '', node = '']): Thing => ({ kind: 'guest', id, name, node })),
-  { kind: 'guest', id: '111', name: 'windows-taxes', node: 'alder', stops: [[170, 5000]] },
+  { kind: 'guest', id: '112', name: 'frigate', node: 'cedar', stops: [[0.125, 0.003]] },
+  { kind: 'guest', id: '111', name: 'windows-taxes', node: 'alder', stops: [[9, 5000]] },
   ...['alder', 'birch', 'cedar'].flatMap((node) =>
     ['local', 'local-lvm'].map((name): Thing => ({ kind: 'storage', id: `${node}/${name}`, name })),
   ),
@@ -88,7 +92,6 @@ const others: readonly Thing[] = [
     kind: 'node',
     id: name,
     name,
-    stops: [[[41, 40, 12.3][index] ?? 41, 0.2]],
     series: [
       warmth('coretemp Package id 0', 48 + index * 3, hour),
       warmth('Samsung SSD 980 500GB S64DNF0R512345', 39 + index, 6 * hour),
@@ -112,7 +115,8 @@ export async function writeDemoHistory(dataDir: string): Promise<void> {
 }
 
 async function write(database: Database, thing: Thing, now: number) {
-  const { kind, id, name, node = null, stops = [], goneDaysAgo, series = [] } = thing
+  const { kind, id, name, node = null, goneDaysAgo, series = [] } = thing
+  const stops = [...(reboots[node ?? id] ?? []), ...(thing.stops ?? [])]
   const since = now - startedDaysAgo * day
   const goneAt = goneDaysAgo === undefined ? null : now - goneDaysAgo * day
   const up = { guest: 'running', node: 'online', storage: 'available' }[kind]

@@ -29,7 +29,7 @@ export function newGuestsOf(runbook: string, { typed, guest: source }: Pick<Abou
   return Array.from({ length: count }, (_, index) => ({
     name: cloneName({ name, count }, index),
     node: text('target') ?? text('node') ?? source?.node ?? null,
-    address: first === null ? null : (addressAfter(first, index)?.split('/')[0] ?? null),
+    address: first === null || !/\/\d+$/.test(first) ? null : (addressAfter(first, index)?.split('/')[0] ?? null),
     // A template never runs.
     memory: runbook === 'template-create' ? null : memory,
   }))

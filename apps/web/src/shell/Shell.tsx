@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query'
 import { Outlet, useMatches, useParams, useRouter } from '@tanstack/react-router'
-import { lazy, Suspense, useEffect, useState } from 'react'
+import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from 'react'
 import { lastKnown, noteInput, q, toApiError, useLiveStream, useSession, useSignInRequest } from '../api/index.ts'
 import { ClusterContext, currentCluster } from '../facts/index.ts'
 import { useT, withPageTexts } from '../messages/index.ts'
 import { loadPalette, Palette } from '../palette/index.ts'
 import { RunHost } from '../runs/index.ts'
 import { Banners } from './Banners.tsx'
-import { DemoStrip } from './DemoStrip.tsx'
+import { DemoLine } from './DemoLine.tsx'
 import { FootBar } from './FootBar.tsx'
 import { pageRoom } from './PageBroken.tsx'
 import { PullToRefresh } from './PullToRefresh.tsx'
@@ -25,6 +25,12 @@ function followInput(): () => void {
   addEventListener('input', noteInput, options)
   addEventListener('input', () => void loadSignInDialog().catch(() => undefined), { ...options, once: true })
   return () => stop.abort()
+}
+
+const railWidth = matchMedia('(width >= 73.8125rem)')
+function followWidth(onChange: () => void): () => void {
+  railWidth.addEventListener('change', onChange)
+  return () => railWidth.removeEventListener('change', onChange)
 }
 
 const mostOpened = [
@@ -56,6 +62,8 @@ export function Shell() {
   const params = useParams({ strict: false })
   // From the matches: the address changes before the next page is shown.
   const isSettings = useMatches({ select: (matches) => /^\/(settings|about)/.test(matches.at(-1)?.fullPath ?? '') })
+  const demo = session?.demo
+  const hasRail = useSyncExternalStore(followWidth, () => railWidth.matches)
   const known = session?.clusters ?? []
   const asked = 'cluster' in params ? params.cluster : undefined
   const cluster = known.find(({ id }) => id === asked)?.id ?? currentCluster(known)
@@ -105,14 +113,18 @@ export function Shell() {
         <div className="lg:grid lg:grid-cols-[var(--spacing-rail)_minmax(0,1fr)]">
           <Rail cluster={cluster} onSearch={() => setFinding(true)} />
           <div>
-            {session?.demo && <DemoStrip demo={session.demo} />}
+            {demo && hasRail && <DemoLine demo={demo} />}
             <Banners cluster={cluster} />
             <main className={pageRoom} id="content" tabIndex={-1} data-side-labels={isSettings || undefined}>
               <Outlet />
             </main>
           </div>
         </div>
-        <FootBar cluster={cluster} onSearch={() => setFinding(true)} />
+        <FootBar
+          cluster={cluster}
+          onSearch={() => setFinding(true)}
+          first={(close) => demo && !hasRail && <DemoLine demo={demo} onDone={close} />}
+        />
         <RunHost />
         {finding && cluster !== null && (
           <Suspense fallback={null}>

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { demoTroubles } from '../session.ts'
 import type { AboutFacts, AuditCheck, AuditLine, OwnBackup, OwnCertificate, OwnData, ReleaseNews } from '../index.ts'
 import { shortestBackupPassword } from '../about.ts'
 import { nothing, reply, type Routes } from './fields.ts'
@@ -28,6 +29,7 @@ export const server = {
     response: reply<AuditLine[]>(),
   },
   checkAudit: { response: reply<AuditCheck>() },
+  causeTrouble: { body: z.object({ trouble: z.enum(demoTroubles) }), response: reply<{ ok: true }>() },
   chooseScenario: {
     body: z.object({ scenario: z.string().regex(/^[a-z0-9-]{1,40}$/) }),
     response: reply<{ cluster: string }>(),

@@ -1,3 +1,4 @@
+import { addUsed } from '../world/storage.ts'
 import { removeFromDns } from '../cluster/addresses.ts'
 import { hang, powerOff, powerOn } from '../cluster/boot.ts'
 import { corosyncText } from '../cluster/corosync-file.ts'
@@ -298,6 +299,17 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
     const storage = world.storages.get(textOf(body, 'storage') ?? '')
     for (const key of storage?.used.keys() ?? [])
       storage?.used.set(key, Math.floor((storage.total * (numberOf(body, 'percent') ?? 100)) / 100))
+  },
+  // One large disk image fills a shared storage to `percent`. Deleting it frees the space again.
+  'storage-fill-with-file': (world, body) => {
+    const storage = world.storages.get(textOf(body, 'storage') ?? '')
+    if (!storage) return
+    const size = Math.floor((storage.total * (numberOf(body, 'percent') ?? 100)) / 100) - (storage.used.get('') ?? 0)
+    const name = `import/${textOf(body, 'file') ?? ''}`
+    if (size <= 0 || storage.volumes.some((volume) => volume.name === name)) return
+    storage.volumes.push({ name, content: 'import', format: 'raw', size, ctime: world.seconds() })
+    addUsed(storage, '', size)
+    world.touch()
   },
   // Writes a snippet as in a shell, on one node or on a shared storage.
   'snippet-write': (world, body) => {

@@ -132,6 +132,15 @@ const jobRow = (job: BackupJobDescription): Row => ({
   ...(job.more?.['exclude-path'] !== undefined && { 'exclude-path': String(job.more['exclude-path']).split('\n') }),
 })
 
+/** PVE leaves the field out if it cannot compute it, too (pve-manager: PVE/API2/Backup.pm, index). */
+function nextRunOf({ schedule }: BackupJobDescription, now: number): Row {
+  try {
+    return { 'next-run': nextRun(schedule, now) }
+  } catch {
+    return {}
+  }
+}
+
 function jobOf(call: Call): BackupJobDescription {
   const job = call.world.jobs.find((one) => one.id === call.text('id'))
   if (!job) throw failure(`No such job '${call.needed('id')}'`)
@@ -241,7 +250,8 @@ export const backupHandlers: Handlers = {
     }
   },
   'GET /nodes/{node}/vzdump/extractconfig': extractConfig,
-  'GET /cluster/backup': ({ world }) => world.jobs.map(jobRow),
+  'GET /cluster/backup': ({ world }) =>
+    world.jobs.map((job) => ({ ...jobRow(job), ...nextRunOf(job, world.seconds()) })),
   'POST /cluster/backup': (call) => {
     const given = call.text('id')
     // PVE generates ids that it would not accept here (pve-manager: PVE/API2/Backup.pm, create_job).

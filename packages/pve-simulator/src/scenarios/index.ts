@@ -5,6 +5,7 @@ import { firstInstallation } from './first-installation.ts'
 import { ghostNode } from './ghost-node.ts'
 import { halfRepaired } from './half-repaired.ts'
 import { healthy } from './healthy.ts'
+import { withPast } from './home-lab-past.ts'
 import { homeLab } from './home-lab.ts'
 import { hungShutdown } from './hung-shutdown.ts'
 import { joinable } from './joinable.ts'
@@ -25,7 +26,7 @@ import { worn } from './worn.ts'
 import { zfsAtHome } from './zfs-at-home.ts'
 
 export const scenarios: Readonly<Record<string, Scenario>> = {
-  'home-lab': homeLab,
+  'home-lab': (flags) => (flags.withPast ? withPast(homeLab(flags), Date.now() / 1000) : homeLab(flags)),
   healthy,
   'first-installation': firstInstallation,
   'zfs-at-home': zfsAtHome,

@@ -195,12 +195,13 @@ export function backupsOf(
   guests: readonly GuestDescription[],
   storage: string,
   days: number,
+  newestAge = 9 * hour,
 ): { tasks: TaskDescription[]; volumes: NonNullable<StorageDescription['volumes']> } {
   const tasks: TaskDescription[] = []
   const volumes: NonNullable<StorageDescription['volumes']>[number][] = []
   const nodes = [...new Set(guests.map((guest) => guest.node))]
   for (let back = 0; back < days; back += 1) {
-    const age = back * day + 9 * hour
+    const age = back * day + newestAge
     for (const node of nodes) {
       const here = guests.filter((guest) => guest.node === node)
       tasks.push({

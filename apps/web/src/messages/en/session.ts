@@ -35,7 +35,6 @@ export const session = {
   yubicoHint: 'select the field, then touch the key',
   secondUnsupported: 'Only available in PVE: {{kinds}}',
   confirm: 'Confirm',
-  demoTitle: 'Demo accounts',
   demoSmall: 'simulated cluster',
   demoUse: 'Fill in',
   'demo-root@pam': 'all permissions',
@@ -53,4 +52,6 @@ export const session = {
   terminalOpen: 'Open read-only',
   ways: 'Not supported here',
   webauthn: 'WebAuthn and U2F work in PVE only. Add TOTP or recovery keys in PVE, or use another account.',
+  demoEnter: 'Enter the demo',
+  demoTitle: 'Other demo accounts',
 } as const

@@ -38,7 +38,6 @@ export const session = translationOf<typeof english>()({
   yubicoHint: '选中输入框，然后触摸密钥',
   secondUnsupported: '仅可在 PVE 中使用：{{kinds}}',
   confirm: '确认',
-  demoTitle: '演示账户',
   demoSmall: '模拟集群',
   demoUse: '填入',
   'demo-root@pam': '全部权限',
@@ -55,4 +54,6 @@ export const session = translationOf<typeof english>()({
   terminalOpen: '以只读方式打开',
   ways: '此处不支持的方式',
   webauthn: 'WebAuthn 和 U2F 只能在 PVE 中使用。请在 PVE 中添加 TOTP 或恢复密钥，或使用其他账户。',
+  demoEnter: '进入演示',
+  demoTitle: '其他演示账户',
 })

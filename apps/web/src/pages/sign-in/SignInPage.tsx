@@ -8,7 +8,8 @@ import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { PlainPage } from '../../shell/index.ts'
 import { Button, Level, Loading, Notice, PageHead, Section, TextField } from '../../ui/index.ts'
-import { DemoAccounts, type Filled } from './DemoAccounts.tsx'
+import type { Filled } from './DemoAccounts.tsx'
+import { EnterDemo } from './EnterDemo.tsx'
 import { OpenIdReturn } from './OpenId.tsx'
 import { PasswordForm } from './PasswordForm.tsx'
 import { accessOf } from './access-of.ts'
@@ -84,38 +85,26 @@ export function SignInPage() {
         <SignedInAlready state={state.data} cluster={wanted} onEnter={() => enterAt(from, cluster)} />
       )}
       {state.data.replaced && <Notice>{t('session:replaced')}</Notice>}
-      <div className={demo ? 'grid lg:grid-cols-[minmax(0,1fr)_23rem] lg:gap-8' : undefined}>
-        <Section label={challenge ? t('session:confirm') : t('session:account')}>
-          {openid !== undefined && (
-            <OpenIdReturn answer={openid} onDone={(reply) => signedIn(reply.from ?? undefined, reply.cluster)} />
-          )}
-          {challenge ? (
-            <SecondFactorForm challenge={challenge} onDone={enter} onBack={() => setChallenge(null)} />
-          ) : (
-            <PasswordForm
-              // A filled-in demo account starts the form afresh.
-              key={filled?.key ?? 'empty'}
-              filled={filled}
-              clusters={clusters}
-              cluster={cluster}
-              from={from}
-              onDone={enter}
-              onChallenge={setChallenge}
-            />
-          )}
-        </Section>
-        {demo && (
-          <section
-            className="grid content-start gap-4 py-4 max-lg:border-t max-lg:border-line max-lg:pb-8"
-            aria-labelledby="demo-accounts"
-          >
-            <h2 className="text-sm font-medium" id="demo-accounts">
-              {t('session:demoTitle')} <span className="text-ink-3">{t('session:demoSmall')}</span>
-            </h2>
-            <DemoAccounts demo={demo} onFill={setFilled} />
-          </section>
+      {demo && !challenge && <EnterDemo demo={demo} cluster={cluster} onDone={enter} onFill={setFilled} />}
+      <Section label={challenge ? t('session:confirm') : t('session:account')}>
+        {openid !== undefined && (
+          <OpenIdReturn answer={openid} onDone={(reply) => signedIn(reply.from ?? undefined, reply.cluster)} />
         )}
-      </div>
+        {challenge ? (
+          <SecondFactorForm challenge={challenge} onDone={enter} onBack={() => setChallenge(null)} />
+        ) : (
+          <PasswordForm
+            // A filled-in demo account starts the form afresh.
+            key={filled?.key ?? 'empty'}
+            filled={filled}
+            clusters={clusters}
+            cluster={cluster}
+            from={from}
+            onDone={enter}
+            onChallenge={setChallenge}
+          />
+        )}
+      </Section>
       <Section label={t('session:terminalTitle')}>
         <TerminalCode onDone={enter} />
       </Section>

@@ -1,0 +1,39 @@
+import { openDatabase } from '@steward/bff/database'
+import type { Board, TilePicture } from '@steward/contracts'
+
+const tiles: readonly (readonly [vmid: number, name: string, picture: TilePicture, help: string])[] = [
+  [102, 'Internet', 'internet', 'Use mobile data, and call Lena'],
+  [101, 'Lights and heating', 'heating', 'The switches on the wall still work'],
+  [103, 'Films', 'film', ''],
+  [108, 'Photos', 'photo', ''],
+  [105, 'Files', 'files', ''],
+  [110, 'Minecraft', 'games', ''],
+]
+
+/** The board of the demo's home lab. */
+export async function writeDemoBoard(dataDir: string): Promise<void> {
+  const board: Omit<Board, 'hasPin'> = {
+    id: 'de30'.repeat(8),
+    name: 'Home',
+    locale: 'en',
+    notices: [],
+    version: 1,
+    tiles: tiles.map(([vmid, name, picture, help]) => ({
+      id: String(vmid).padStart(32, '0'),
+      name,
+      picture,
+      photo: null,
+      watches: [{ cluster: 'home-lab', kind: 'guest', id: String(vmid) }],
+      help,
+      isCaredFor: false,
+      actions: [],
+    })),
+  }
+  const database = await openDatabase(dataDir)
+  try {
+    const row = { id: board.id, created_at: Math.floor(Date.now() / 1000), board: JSON.stringify(board), pin: null }
+    await database.insertInto('boards').values(row).execute()
+  } finally {
+    await database.destroy()
+  }
+}

@@ -1,0 +1,90 @@
+import { type DemoInfo, type DemoTrouble, demoTroubles } from '@steward/contracts'
+import { Link, useRouter } from '@tanstack/react-router'
+import { useState } from 'react'
+import { createPortal } from 'react-dom'
+import { api, useSubmit } from '../api/index.ts'
+import { FormError } from '../facts/index.ts'
+import { useT } from '../messages/index.ts'
+import { paths } from '../routes/index.ts'
+import { Button, cx, Mark } from '../ui/index.ts'
+import { sayScenario } from './scenario-names.ts'
+
+const hintMs = 15_000
+
+/** `onDone`: it is an entry of More, which closes after a choice. */
+type Props = { demo: DemoInfo; onDone?: () => void }
+
+/** Breaks something in the simulated lab, or opens another one. */
+export function DemoLine({ demo, onDone }: Props) {
+  const t = useT()
+  const router = useRouter()
+  const [caused, setCaused] = useState<DemoTrouble | null>(null)
+  const cause = useSubmit(async (trouble: DemoTrouble) => {
+    await api.causeTrouble({ body: { trouble } })
+    setCaused(trouble)
+    setTimeout(() => setCaused((now) => (now === trouble ? null : now)), hintMs)
+    onDone?.()
+    await router.navigate(paths.overview(demo.scenario))
+  })
+  const choose = useSubmit(async (scenario: string) => {
+    const { cluster } = await api.chooseScenario({ body: { scenario } })
+    // Nothing of the old world may be requested again or still be shown.
+    location.assign(router.buildLocation(paths.overview(cluster)).publicHref)
+  })
+  return (
+    <>
+      <aside
+        data-demo
+        className={cx(
+          'flex flex-wrap items-center border-b border-line text-sm',
+          onDone ? 'mb-1.5 gap-x-2 gap-y-4.5 px-2.5 pt-2 pb-3' : 'gap-2 px-gutter py-1.5',
+        )}
+        aria-label={t('shell:demo')}
+      >
+        <p className={cx('me-1 text-ink-2', onDone && 'basis-full')}>
+          <b className="me-1 font-medium text-ink">{t('shell:demo')}</b>{' '}
+          {t(demo.hasTroubles ? 'shell:demoTry' : 'shell:demoSimulated')}
+        </p>
+        {demo.hasTroubles &&
+          demoTroubles.map((trouble) => (
+            <Button key={trouble} size="small" onClick={() => !cause.busy && cause.run(trouble)}>
+              {t(`shell:trouble-${trouble}`)}
+            </Button>
+          ))}
+        <select
+          className="h-6.5 w-40 max-w-full cursor-pointer rounded-md px-1 text-xs text-ink-2 hover:bg-hover touch:h-touch"
+          aria-label={t('shell:fireDrill')}
+          value={demo.hasTroubles ? '' : demo.scenario}
+          disabled={choose.busy}
+          onChange={({ target }) => choose.run(target.value)}
+        >
+          <option value="" hidden>
+            {t('shell:allScenarios')}
+          </option>
+          {demo.scenarios.map((scenario) => (
+            <option key={scenario} value={scenario}>
+              {sayScenario(t, scenario)}
+            </option>
+          ))}
+        </select>
+        {choose.busy && <Mark name="busy" />}
+        <FormError error={cause.error ?? choose.error} />
+        {demo.hasTroubles && !onDone && (
+          <Link {...paths.boards()} className="link-action ms-auto">
+            {t('shell:demoBoard')}
+          </Link>
+        )}
+      </aside>
+      {caused !== null &&
+        createPortal(
+          <p
+            role="status"
+            className="pointer-events-none fixed end-gutter top-13 z-4 max-w-[min(22rem,calc(100vw-2rem))] rounded-lg bg-ink px-3 py-1.5 text-xs text-on-ink"
+          >
+            {t(`shell:caused-${caused}`)}
+          </p>,
+          document.body,
+        )}
+    </>
+  )
+}

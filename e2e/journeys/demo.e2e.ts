@@ -1,0 +1,36 @@
+import { expect, test } from '../world.ts'
+
+test.use({ withPast: true })
+
+test('a visitor enters with one press, breaks three things and repairs each', async ({ page }) => {
+  const headline = page.getByRole('heading', { level: 1 })
+  const soon = { timeout: 90_000 }
+  const toOverview = () => page.getByRole('link', { name: 'Overview', exact: true }).click()
+  await page.goto('/')
+  await page.getByRole('button', { name: 'Enter the demo' }).click()
+  await expect(headline).toHaveText('No problems', soon)
+
+  await page.getByRole('button', { name: 'Fill a storage' }).click()
+  await expect(headline).toHaveText(/nas is 9\d.% full/, soon)
+  await page.getByRole('link', { name: 'Free up space' }).first().click()
+  await page.getByRole('link', { name: /^Delete.* old-laptop.raw/ }).click()
+  await page.getByRole('button', { name: /^Delete old-laptop.raw/ }).click()
+  await expect(headline).toHaveText(/: done$/)
+  await toOverview()
+  await expect(headline).toHaveText('No problems', soon)
+
+  await page.getByRole('button', { name: 'Hang a shutdown' }).click()
+  await expect(headline).toContainText('minecraft', soon)
+  await page.getByRole('button', { name: 'Force stop' }).first().click()
+  await page.getByRole('button', { name: 'Force stop minecraft' }).last().click()
+  await expect(headline).toHaveText('No problems', soon)
+
+  await page.getByRole('button', { name: 'Unplug a node' }).click()
+  await expect(headline).toContainText('cedar is offline', soon)
+  await page.getByRole('link', { name: 'What to do' }).first().click()
+  await page.getByRole('link', { name: /Wake/ }).click()
+  await page.getByRole('button', { name: /^(Wake|Start cedar)/ }).click()
+  await expect(headline).toHaveText(/: done$/, soon)
+  await toOverview()
+  await expect(headline).toHaveText('No problems', soon)
+})
