@@ -12,9 +12,10 @@ import { type PastDeps, readPast } from '../history/past.ts'
 import { whole } from '../readers/fact-store.ts'
 
 /** As in PVE, jobs are only shown to users who may see the cluster itself. */
-export function jobsOf({ poller, view, facts }: ClusterView): JobSummary[] | null {
+export function jobsOf(clusterView: ClusterView): JobSummary[] | null {
+  const { poller, view } = clusterView
   const jobs = poller.gathered().facts.backupJobs.read.get(whole)?.value
-  if (!jobs || facts().quorum.unknown === 'no-right') return null
+  if (!jobs || clusterView.facts().quorum.unknown === 'no-right') return null
   return jobs
     .filter(({ enabled }) => enabled !== 0)
     .map((job) => ({

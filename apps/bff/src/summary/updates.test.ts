@@ -23,7 +23,7 @@ function open(packages: number, { isOffline = false } = {}) {
   return {
     count: (name: string) => calls.filter((one) => one === name).length,
     /** Asks twice: the first question starts the reading. */
-    async ask(afterSec = 0, more: Partial<UpdatesQuestion> = {}) {
+    ask: async (afterSec = 0, more: Partial<UpdatesQuestion> = {}) => {
       nowSec += afterSec
       const api = { call } as unknown as PveApi
       const question = { cluster: 'lab', nodes, api, mayList: () => true, changedAt: () => 0, ...more }

@@ -46,7 +46,7 @@ export { Resting } from './Resting.tsx'
 export { isOverdue, shutdownOf, useGuestState, useOverdueShutdown } from './shutdown.ts'
 export { SignInLink } from './SignInLink.tsx'
 export { GuestStateText, NodeStateText, TaskStateText, UpFor } from './StateOf.tsx'
-export { foldByName, type FoldedStorage, foldStorages, type StorageLine } from './storages.ts'
+export { foldByName, type FoldedStorage, foldStorages } from './storages.ts'
 export { guestNames, type GuestNames, nameInTask } from './task-guests.ts'
 export { taskState } from './task-state.ts'
 export {

@@ -14,7 +14,7 @@ export type OwnFindings = {
   node(node: Pick<NodeRow, 'name'>): readonly FindingRow[]
   storage(storage: Pick<StorageRow, 'storage' | 'node' | 'shared'>): readonly FindingRow[]
   /** For every meter: `<Meter {...findings.meter('storage', fraction)} label=… />`. */
-  meter(kind: MeterKind, fraction: number | null): MeterLook
+  meter: (kind: MeterKind, fraction: number | null) => MeterLook
 }
 
 const none: readonly FindingRow[] = []
