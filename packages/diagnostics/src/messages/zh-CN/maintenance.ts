@@ -16,7 +16,7 @@ export const maintenance = translationOf<typeof english>()({
   'repository-enterprise-without-subscription.cost': '无法刷新软件包列表，因此没有更新',
   'repository-none-enabled.title': '未启用 PVE 软件源',
   'repository-none-enabled.says': '{{node}} 未启用 PVE 软件源',
-  'repository-none-enabled.detail': '{{node}} 启用了 {{enabled}} 个软件源，其中没有 PVE 软件源',
+  'repository-none-enabled.detail': '已启用 {{enabled}} 个软件源，其中没有 PVE 软件源',
   'repository-none-enabled.cost': 'PVE 无法获得安全更新',
   'repository-test-enabled.title': '启用了测试软件源',
   'repository-test-enabled.says': '{{node}} 启用了测试软件源',
