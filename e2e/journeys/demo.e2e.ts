@@ -13,7 +13,7 @@ test('a visitor enters with one press, breaks three things and repairs each', as
   await page.getByRole('button', { name: 'Fill a storage' }).click()
   await expect(headline).toHaveText(/nas is 9\d.% full/, soon)
   await page.getByRole('link', { name: 'Free up space' }).first().click()
-  await page.getByRole('link', { name: /^Delete.* old-laptop.raw/ }).click()
+  await page.getByRole('link', { name: /^Delete .*old-laptop.raw/ }).click()
   await page.getByRole('button', { name: /^Delete old-laptop.raw/ }).click()
   await expect(headline).toHaveText(/: done$/)
   await toOverview()

@@ -16,7 +16,7 @@ test.describe('a hung shutdown, on a phone', () => {
     await inMainMenu(page, 'Guests').tap()
     await page.waitForURL('**/guests')
     await page.getByRole('link', { name: 'web', exact: true }).first().tap()
-    await expect(page.getByRole('heading', { name: 'Guest ignores the shutdown request' })).toBeVisible()
+    await expect(page.getByText(/^shutdown hangs for/)).toBeVisible()
     // The button is on the first screen and large enough for a finger.
     const force = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Force stop', exact: true })
     const box = await force.boundingBox()
@@ -48,7 +48,7 @@ test.describe('a hung shutdown, on a phone', () => {
     await page.waitForURL('**/guests')
     await page.getByRole('link', { name: 'web', exact: true }).first().tap()
     await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Force stop' }).tap()
-    await page.getByLabel('Start it again afterwards').check()
+    await page.getByLabel('Start afterwards').check()
     await expect(page.getByRole('dialog')).toContainText('qm start')
     await page.getByRole('button', { name: 'Force stop web' }).tap()
     await expect(progress(page)).toContainText('Force stop web Done', { timeout: 60_000 })
@@ -74,7 +74,7 @@ test.describe('locks', () => {
     simulator,
   }) => {
     await openSignedIn(page, '/c/stale-locks/guests/101', 'lena@pve')
-    await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Unlock' }).click()
+    await page.getByRole('link', { name: 'Unlock' }).click()
     await expect(page.getByText('Stale lock (backup): no running task on this node owns it')).toBeVisible()
     await expect(page.getByText('Some steps need root@pam.', { exact: false })).toBeVisible()
     const start = page.getByRole('button', { name: 'Unlock backup-killed' })
@@ -85,14 +85,13 @@ test.describe('locks', () => {
     const root = simulator.accounts.find(({ username }) => username === 'root@pam')
     await page.getByLabel('Password of root@pam').fill(root?.password ?? '')
     await start.click()
-    await progress(page).getByRole('link', { name: 'Details' }).click()
     await expect(headline(page)).toHaveText('Unlock backup-killed: done')
     await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
   })
 
   test("a living backup's lock is refused, and its owner named", async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/stale-locks/guests/102')
-    await page.getByLabel('More actions').click()
+    await page.getByRole('group', { name: 'Actions' }).getByLabel('More actions').click()
     await page.getByRole('menuitem', { name: 'Unlock' }).click()
     await expect(page.getByText(/Task vzdump of \S+ is running and holds the lock \(backup\)/)).toBeVisible()
     const start = page.getByRole('button', { name: 'Unlock backup-alive' })
@@ -104,7 +103,8 @@ test.describe('locks', () => {
 
   test('a step that needs a shell waits for the user, and can be cancelled', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/stale-locks/guests/108')
-    await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Unlock' }).click()
+    await page.getByRole('group', { name: 'Actions' }).getByLabel('More actions').click()
+    await page.getByRole('menuitem', { name: 'Unlock' }).click()
     await page.getByRole('button', { name: 'Unlock ct-backup' }).click()
     await expect(headline(page)).toHaveText('Run one command on attic to continue')
     await expect(page.getByText('pct unlock 108').first()).toBeVisible()
@@ -229,7 +229,7 @@ test('a task that runs is stopped beside its name', async ({ page, openSignedIn,
 
 test('a harmless change stays on its page, and can be undone there', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests')
-  await expect(page.getByRole('link', { name: 'jellyfin' })).toBeVisible()
+  await expect(page.getByRole('link', { name: 'jellyfin', exact: true })).toBeVisible()
   await page.keyboard.press('Control+k')
   await page.getByRole('combobox', { name: 'Search' }).fill('shut down jellyfin')
   // Permitted actions are known a moment after the guests.
@@ -240,7 +240,7 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
   // From the list: one press starts, and the page stays.
   await page.goto('/c/home-lab/guests')
   await page.getByRole('button', { name: 'Start jellyfin' }).click()
-  const row = page.getByRole('row').filter({ has: page.getByRole('link', { name: 'jellyfin' }) })
+  const row = page.getByRole('row').filter({ has: page.getByRole('link', { name: 'jellyfin', exact: true }) })
   await expect(progress(page)).toContainText('Start jellyfin Done', { timeout: 60_000 })
   await row.getByLabel('More actions').click()
   await page.getByRole('menuitem', { name: 'Take snapshot' }).click()
@@ -288,7 +288,7 @@ test('a change is scheduled for the night, and can be started early', async ({ p
   await expect(headline).toHaveText(/^Starts .*02:00/)
   expect(await seriousFindings(page)).toEqual([])
   await page.getByRole('navigation').getByRole('link', { name: 'Overview', exact: true }).first().click()
-  await page.getByRole('link', { name: /^Reboot 2 guests: starts .*02:00$/ }).click()
+  await page.getByRole('link', { name: /02:00 Reboot 2 guests/ }).click()
   await page.getByRole('button', { name: 'Start now' }).click()
   await expect(headline).toHaveText(/of 2 done|: done/)
 })
@@ -304,7 +304,7 @@ for (const [name, width] of [
       await signIn(page)
       const input = encodeURIComponent(JSON.stringify({ vmid: 101, set: { description: 'by Steward' } }))
       await page.goto(`/c/home-lab/runs/new?runbook=guest-config&input=${input}`)
-      await page.getByRole('button', { name: 'Edit home-assistant' }).click()
+      await page.getByRole('button', { name: /^Change .* of home-assistant/ }).click()
       const undo = page.getByRole('button', { name: 'Undo', exact: true })
       await expect(undo).toBeVisible({ timeout: 60_000 })
       await simulator.event('guest-set', { vmid: 101, config: { description: '<b>by hand</b>' } })

@@ -11,11 +11,15 @@ export function Impact({ impact }: { impact: RunPlan['impact'] }) {
   const t = useT()
   const costs = impact.data !== 'none' || ['off', 'paused', 'for-good'].includes(impact.downtime)
   return (
-    <div className="grid content-start gap-2">
-      <State mark={impact.data === 'none' ? (costs ? 'notice' : 'ok') : 'warn'} wrap>
+    <div className="grid content-start gap-1">
+      <State
+        mark={impact.data === 'none' ? (costs ? 'notice' : 'ok') : 'warn'}
+        tone={impact.data === 'none' ? 'plain' : 'warn'}
+        wrap
+      >
         {sentences([t(`run:downtime-${impact.downtime}`), t(`run:data-${impact.data}`)])}
       </State>
-      {impact.says && <p className="text-sm text-ink-2">{sayRun(t, impact.says)}</p>}
+      {impact.says && <p className="ps-4.75 text-sm text-ink-2">{sayRun(t, impact.says)}</p>}
     </div>
   )
 }

@@ -9,7 +9,6 @@ export const runActions = {
     'Backing up first may prune old backups. Its plan lists them: make sure that this one is not among them.',
   moreActions: 'More actions',
   fullPlan: 'Full plan',
-  startAfter: 'Start it again afterwards',
   snapshotName: 'Name',
   stepOf: 'step {{step}} of {{total}}',
   followed: 'Running changes',

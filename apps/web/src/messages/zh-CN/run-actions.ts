@@ -10,7 +10,6 @@ export const runActions = translationOf<typeof english>()({
   backupFirstKeeps: '先备份可能会清理旧备份。其执行计划会列出这些备份，请确认不包括这个备份。',
   moreActions: '更多操作',
   fullPlan: '完整执行计划',
-  startAfter: '之后重新启动',
   snapshotName: '名称',
   stepOf: '第 {{step}} 步，共 {{total}} 步',
   followed: '执行中的操作',

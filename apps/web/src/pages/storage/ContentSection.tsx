@@ -40,7 +40,6 @@ export function ContentSection({ row }: { row: StorageRow }) {
     )
   return (
     <>
-      {query.data && <GuestTotals volumes={query.data.data} />}
       <Section label={t('storage:contents')} small={t('storage:contentsSmall', { node })}>
         <PveAnswer query={query} right={storageRight(row.storage)} node={node} what={t('storage:reading')}>
           {(volumes, { readAt }) => (
@@ -62,6 +61,7 @@ export function ContentSection({ row }: { row: StorageRow }) {
           )}
         </PveAnswer>
       </Section>
+      {query.data && <GuestTotals volumes={query.data.data} />}
     </>
   )
 }

@@ -12,7 +12,9 @@ export function ContentTable({ volumes, place }: { volumes: readonly StorageVolu
   const t = useT()
   const cluster = useClusterId()
   const { search, settled, change } = useAddress()
-  const sort = useMemo(() => toSort(search.sort, isSortable), [search.sort])
+  // Without a filter, users are usually looking for space to free.
+  const order = search.sort ?? ((search.guest ?? search.content) === undefined ? '-size' : undefined)
+  const sort = useMemo(() => toSort(order, isSortable), [order])
   const shown = useMemo(() => arrangeVolumes(filterVolumes(volumes, settled), sort), [volumes, settled, sort])
   const columns = useMemo(() => volumeColumns(t, cluster, place), [t, cluster, place])
   const choices = useMemo(() => {

@@ -32,7 +32,7 @@ export const fixes = {
   'hibernation.no-state': 'No saved memory in the configuration, only the lock is removed',
   'hibernation.state': 'Memory is saved on {{volume}}',
   'hibernation.resume': 'Resuming keeps all data. Discard only if the memory is not needed.',
-  'hibernation.costs': 'Same as a power failure: unsaved data is lost',
+  'hibernation.costs': 'The same as a power failure',
   'hibernation.undo': 'The saved memory is deleted',
   'agent.title': 'Enable guest agent on {{name}}',
   'agent.step-enabled': 'QEMU Guest Agent is already enabled in the VM options',

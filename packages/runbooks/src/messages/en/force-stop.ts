@@ -15,7 +15,7 @@ export const forceStop = {
   'rescue.two-calls': 'The waiting task is stopped first, then the guest',
   'rescue.by-ha': 'Managed by HA: the waiting task is stopped first, then HA stops the guest',
   'rescue.own': 'The waiting task is yours, so you can stop it',
-  'rescue.costs': 'Same as a power failure: unsaved data is lost, and file systems may be checked at the next boot',
+  'rescue.costs': 'The same as a power failure. File systems may be checked at the next boot.',
   'rescue.step-look': 'Check the waiting task and the guest',
   'rescue.step-overrule': 'Abort the shutdown and stop {{name}}',
   'rescue.step-end-task': 'Stop the waiting task',

@@ -42,7 +42,7 @@ export const power = {
   'power.undo-reboot': 'A reboot ends all programs in the guest',
   'power.undo-hibernate': 'Resume the guest as a separate change',
   'power.ignored': '{{name}} did not shut down in time and is still running',
-  'power.stop-costs': 'Same as a power failure: unsaved data is lost',
+  'power.stop-costs': 'The same as a power failure',
   'power.ha-shutdown-forces': 'HA stops the guest if it does not shut down in time',
   'power.ha-no-hibernate': 'PVE cannot hibernate guests managed by HA',
   'power.not-for-containers': 'Only available for VMs',

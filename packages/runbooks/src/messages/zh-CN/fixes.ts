@@ -31,7 +31,7 @@ export const fixes = translationOf<typeof english>()({
   'hibernation.no-state': '配置中没有保存的内存，只清除锁',
   'hibernation.state': '内存保存在 {{volume}}',
   'hibernation.resume': '恢复运行可保留全部数据。仅在不需要内存内容时丢弃。',
-  'hibernation.costs': '等同于断电：未保存的数据会丢失',
+  'hibernation.costs': '等同于断电',
   'hibernation.undo': '保存的内存会被删除',
   'agent.title': '为 {{name}} 启用 Guest Agent',
   'agent.step-enabled': '虚拟机选项中已启用 QEMU Guest Agent',

@@ -16,7 +16,7 @@ export const forceStop = translationOf<typeof english>()({
   'rescue.two-calls': '先停止等待中的任务，再停止客户机',
   'rescue.by-ha': '由 HA 管理：先停止等待中的任务，再由 HA 停止客户机',
   'rescue.own': '等待中的任务由你启动，你可以停止它',
-  'rescue.costs': '等同于断电：未保存的数据会丢失，下次启动时可能检查文件系统',
+  'rescue.costs': '等同于断电，下次开机时可能检查文件系统。',
   'rescue.step-look': '检查等待中的任务和客户机',
   'rescue.step-overrule': '中止关机并停止 {{name}}',
   'rescue.step-end-task': '停止等待中的任务',

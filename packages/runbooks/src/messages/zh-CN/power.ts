@@ -42,7 +42,7 @@ export const power = translationOf<typeof english>()({
   'power.undo-reboot': '重启会结束客户机中的所有程序',
   'power.undo-hibernate': '可另行恢复运行',
   'power.ignored': '{{name}} 未在规定时间内关机，仍在运行',
-  'power.stop-costs': '等同于断电：未保存的数据会丢失',
+  'power.stop-costs': '等同于断电',
   'power.ha-shutdown-forces': '如果客户机未按时关机，HA 会停止它',
   'power.ha-no-hibernate': 'PVE 不支持休眠由 HA 管理的客户机',
   'power.not-for-containers': '仅适用于虚拟机',
