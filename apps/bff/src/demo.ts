@@ -63,7 +63,7 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
       id: '110',
       user: 'lena@pve',
       holdsLock: true,
-      seconds: 600,
+      seconds: 3600,
       endsAs: 'VM quit/powerdown failed - got timeout',
     },
   ],

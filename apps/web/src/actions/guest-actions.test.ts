@@ -27,6 +27,11 @@ test('a hanging shutdown offers Force stop instead of another shutdown', () => {
   expect(head({}, { findingsOf: () => [{ rule: 'shutdown-stuck' } as FindingRow] })).toEqual(['rescue', 'console'])
 })
 
+test('Force stop is a plain stop once PVE has given up the shutdown', () => {
+  const [first] = inHead(list({}, { findingsOf: () => [{ rule: 'shutdown-stuck' } as FindingRow] }))
+  expect(first?.target).toEqual({ confirm: { runbook: 'guest-power', input: { vmid: 101, action: 'stop' } } })
+})
+
 test('a forced stop is due after ten seconds of a shutdown, not while most guests still obey', () => {
   expect([5, 11].map((now) => isOverdue({ startedAt: 0 } as never, now))).toEqual([false, true])
 })

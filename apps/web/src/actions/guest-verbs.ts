@@ -89,7 +89,12 @@ export const guestVerbs: readonly GuestVerb[] = [
     icon: 'stop',
     group: 'power',
     runbook: 'guest-rescue',
-    target: (guest) => ({ confirm: runOf('guest-rescue', guest, { after: 'off' }) }),
+    // Once PVE has given up waiting, no task is left to end.
+    target: (guest, { isShutdownOverdue }) => ({
+      confirm: isShutdownOverdue(guest.id)
+        ? runOf('guest-rescue', guest, { after: 'off' })
+        : runOf('guest-power', guest, { action: 'stop' }),
+    }),
     bulk: many('rescue'),
     fits: hangs,
     head: () => 'fix',

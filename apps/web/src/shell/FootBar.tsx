@@ -60,7 +60,6 @@ export function FootBar({ cluster, onSearch, first }: Props) {
         <Popover
           side="end"
           className={cx(placeLook, others.some(({ key }) => key === current) && currentLook)}
-          label={t('more')}
           trigger={
             <>
               <Icon name="menu" size={20} />

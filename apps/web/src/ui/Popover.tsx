@@ -4,7 +4,8 @@ type Props = {
   /** Which of the button's edges the panel keeps to. */
   side: 'start' | 'end'
   trigger: ReactNode
-  label: string
+  /** Where the trigger's own text does not name the button. */
+  label?: string
   /** The look of the button. */
   className: string
   children: (close: () => void) => ReactNode
