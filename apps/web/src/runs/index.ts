@@ -9,7 +9,7 @@ export { OfferLinks } from './OfferLinks.tsx'
 export { planKind } from './plan-kind.ts'
 export { Impact, PlanNotes } from './PlanNotes.tsx'
 export { FixLink } from './FixLink.tsx'
-export { RunResult } from './RunResult.tsx'
+export { AfterRun, RunResult } from './RunResult.tsx'
 export {
   changedSteps,
   currentStep,

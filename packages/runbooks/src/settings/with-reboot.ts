@@ -35,11 +35,17 @@ export function withReboot(book: Runbook): Runbook {
       const all = both((of, ...given) => of.checks(...given))(input, facts)
       return [...new Map(all.map((check) => [JSON.stringify([check.id, check.says]), check])).values()]
     },
-    steps: (input, facts, known) =>
-      both((of, ...given) =>
+    steps(input, facts, known) {
+      const steps = book.steps(input, facts, known)
+      const reboot = rebootIn(facts)
+      if (reboot === undefined) return steps
+      return [
+        // Their remark is about pending values, which the reboot applies.
+        ...steps.map(({ remark: _, ...step }) => step),
         // An undo writes the former values, which then wait for the next start.
-        of.steps(...given, known).map((step) => (of === book ? step : { ...step, undo: 'nothing-to-undo' as const })),
-      )(input, facts),
+        ...guestPower.steps(power(input), reboot, known).map((step) => ({ ...step, undo: 'nothing-to-undo' as const })),
+      ]
+    },
     needs: both((of, ...given) => of.needs(...given)),
     impact(input, facts) {
       const impact = book.impact(input, facts)

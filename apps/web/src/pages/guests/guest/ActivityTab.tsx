@@ -6,9 +6,10 @@ import { formatMoment } from '../../../format/index.ts'
 import { loadVersionTexts, useSpeech, useT } from '../../../messages/index.ts'
 import { PastSection } from '../../../past/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { RunResult, sayRun } from '../../../runs/index.ts'
+import { RunResult } from '../../../runs/index.ts'
 import { Entries, LateTexts, Loading, Quote, RunTexts, Section } from '../../../ui/index.ts'
 import { useFresh, VersionEntry } from '../../../versions/index.ts'
+import { RunTitle } from './RunTitle.tsx'
 import { TasksSection } from './TasksSection.tsx'
 import { useGuestRuns } from './use-guest.ts'
 
@@ -40,7 +41,7 @@ function Changes({ guest }: { guest: GuestRow }) {
             <li key={run.id} className="flex min-h-9.5 flex-wrap items-center gap-x-3 border-t border-line py-1">
               <time className="min-w-23 text-ink-3 tabular-nums">{formatMoment(run.startedAt, locale, now)}</time>
               <span className="me-auto min-w-0 wrap-anywhere">
-                {sayRun(t, run.title)}{' '}
+                <RunTitle run={run} />{' '}
                 <span className="text-ink-3">
                   · <Quote text={run.user} max={40} />
                 </span>

@@ -5,8 +5,9 @@ import { taskState, useClusterId } from '../../../facts/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
-import { confirmRun } from '../../../runs/index.ts'
-import { inSentence, Loading, Quote, Section, State } from '../../../ui/index.ts'
+import { AfterRun, confirmRun } from '../../../runs/index.ts'
+import { inSentence, Loading, Quote, RunTexts, Section, State } from '../../../ui/index.ts'
+import { RunTitle } from './RunTitle.tsx'
 import { type GuestEvent, stateOf, useEvents } from './use-events.ts'
 import { useMayRun } from './use-guest.ts'
 
@@ -44,7 +45,7 @@ export function LatestSection({ guest }: { guest: GuestRow }) {
   )
 }
 
-function Event({ event: { time, text, user, task, undo } }: { event: GuestEvent }) {
+function Event({ event: { time, text, user, task, run, undo } }: { event: GuestEvent }) {
   const { t, locale } = useSpeech()
   const cluster = useClusterId()
   const now = useNow()
@@ -59,6 +60,11 @@ function Event({ event: { time, text, user, task, undo } }: { event: GuestEvent 
           <Link {...paths.task(cluster, task.upid)} className="tap hover:underline">
             {text}
           </Link>
+        ) : run ? (
+          <RunTexts>
+            <RunTitle run={run} />
+            <AfterRun run={run} />
+          </RunTexts>
         ) : (
           <Quote text={text} max={160} />
         )}

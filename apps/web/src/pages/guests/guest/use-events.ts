@@ -1,4 +1,4 @@
-import type { GuestRow, TaskRow } from '@steward/contracts'
+import type { GuestRow, RunRow, TaskRow } from '@steward/contracts'
 import type { PveTask } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { q, useHasOwnGuests } from '../../../api/index.ts'
@@ -9,7 +9,7 @@ import type { Wanted } from '../../../runs/index.ts'
 import { inSentence } from '../../../ui/index.ts'
 import { putBackInput } from '../../../versions/index.ts'
 import { typeWord } from '../../activity/index.ts'
-import { tasksQuery } from './use-guest.ts'
+import { tasksQuery, useGuestRuns } from './use-guest.ts'
 import { useRecentBackups } from './use-recent-backups.ts'
 
 /** Something that has happened to a guest. */
@@ -22,6 +22,8 @@ export type GuestEvent = {
   /** Its label in a chart; without one it is not drawn. */
   label?: string
   task?: PveTask
+  /** A change of settings that has no version. */
+  run?: RunRow
   /** For a change of settings: the run that puts the former ones back, or null if there is none. */
   undo?: Wanted | null
 }
@@ -41,8 +43,13 @@ function isNews(task: PveTask): boolean {
   return !/proxy|shell/.test(task.type) && !(state === 'running' && /shutdown|reboot/.test(task.type))
 }
 
+/** Pool and HA are not in a guest's configuration, and versions are not kept for every connection and user. */
+const withoutVersion = /^guest-(pool|ha)$/
+const ofSettings =
+  /^guest-(pool|ha|config|cpu-limit|features|folder|container-device|disk-options|network|cloudinit-settings)$/
+
 /** The stored versions of its settings, which cost no call to PVE. */
-export function useVersions(guest: GuestRow) {
+function useVersions(guest: GuestRow) {
   const cluster = useClusterId()
   return useQuery({
     ...q('readVersions', { params: { cluster, kind: 'guest' }, query: { id: guest.id } }),
@@ -63,7 +70,20 @@ export function useEvents(guest: GuestRow): { events: GuestEvent[]; isLoading: b
   const stored = useVersions(guest)
   const { backups } = useRecentBackups(guest)
   const { versions = [], settings = {} } = stored.data ?? {}
+  const runs = useGuestRuns(guest).filter(
+    ({ runbook, state }) => state === 'succeeded' && (stored.data ? withoutVersion : ofSettings).test(runbook),
+  )
+  const change = t('guestSettings:change')
   const events = [
+    ...runs.map((run) => ({
+      key: `run ${run.id}`,
+      time: run.startedAt,
+      text: change,
+      label: change,
+      user: run.user,
+      run,
+      undo: null,
+    })),
     ...(tasks.data?.data ?? []).filter(isNews).map((task): GuestEvent => {
       const text = typeWord(task.type, t)
       const isDrawn = /reboot|reset|start|stop|shutdown|migrate/.test(task.type) && stateOf(task) === 'ok'
@@ -80,7 +100,7 @@ export function useEvents(guest: GuestRow): { events: GuestEvent[]; isLoading: b
       key: `version ${id}`,
       time: by?.at ?? at,
       text: sayChange(changes, { t, guest, config: settings }),
-      label: t('guestSettings:change'),
+      label: change,
       user: by?.user ?? null,
       undo: putBackInput({ kind: 'guest', subject: guest.id, changes, settings }),
     })),
