@@ -4,7 +4,7 @@ import { useT } from '../../messages/index.ts'
 import { PastSection } from '../../past/index.ts'
 import { type GuestTab, guestTabs, useTab } from '../../routes/index.ts'
 import { RunsAtWork } from '../../runs/index.ts'
-import { Empty, HelpTexts, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
+import { HelpTexts, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
 import { OwnProblems } from '../findings/index.ts'
 import { ActivityTab } from './guest/ActivityTab.tsx'
 import { Away } from './guest/Away.tsx'
@@ -27,7 +27,7 @@ export function GuestPage() {
     <>
       <PageHead title={facts.isLoading ? t('guest:title') : t('guest:missing', { id: vmid })} />
       <FactsFrame facts={facts}>
-        <Empty title={t('guest:missing', { id: vmid })}>{t('guest:missingWhy')}</Empty>
+        <p className="pb-4 text-ink-2">{t('guest:missingWhy')}</p>
         <HelpTexts rows={2}>
           <OwnProblems rows={findings.guest({ id: vmid })} />
         </HelpTexts>

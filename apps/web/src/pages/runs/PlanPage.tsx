@@ -109,6 +109,11 @@ type Props = {
 function Shown({ view, plan, wanted, onBack }: Props) {
   const t = useT()
   const title = sayRun(t, plan.title)
+  const again = (
+    <Button look="quiet" size="small" icon="restart" busy={view.isReading} onClick={view.again}>
+      {t('run:planAgain')}
+    </Button>
+  )
   const steps = plan.steps.length > 0 && (
     <Section label={t('run:plan')} small={t(planKind(plan.steps))}>
       <PlannedSteps steps={plan.steps} />
@@ -120,20 +125,11 @@ function Shown({ view, plan, wanted, onBack }: Props) {
   return (
     <>
       <RunCrumbs subject={plan.subject} />
-      <PageHead
-        title={title}
-        size="headline"
-        lead={t(leadOf(plan))}
-        aside={
-          <Button look="quiet" icon="restart" busy={view.isReading} onClick={view.again}>
-            {t('run:planAgain')}
-          </Button>
-        }
-      >
+      <PageHead title={title} size="headline" lead={t(leadOf(plan))}>
         <Clauses text={title} />
       </PageHead>
       {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-      <Section label={t('run:checks')} heavy>
+      <Section label={t('run:checks')} action={again} heavy>
         <Checks checks={plan.checks} {...ableIn(plan)} />
       </Section>
       {showsValues && steps}

@@ -13,7 +13,7 @@ export function TemplateSection({ guest }: { guest: GuestRow }) {
   const { data, isPending } = useTemplates()
   const row = data?.rows.find(({ id }) => id === guest.id)
   return (
-    <Section label={t('templates:template')}>
+    <Section label={t('templates:template')} bare>
       {isPending && <Loading rows={3} />}
       {row && (
         <RunTexts fallback={<Loading rows={3} />}>

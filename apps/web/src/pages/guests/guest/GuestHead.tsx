@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { GuestActions } from '../../../actions/index.ts'
 import { GuestAddress, GuestWebPage } from '../../../addresses/index.ts'
 import { useHasOwnGuests, useNow } from '../../../api/index.ts'
-import { shutdownOf, useClusterId, useGuestState, useTasks } from '../../../facts/index.ts'
+import { isAway, shutdownOf, useClusterId, useGuestState, useTasks } from '../../../facts/index.ts'
 import { formatDuration } from '../../../format/index.ts'
 import { saySystem } from '../../../guest-config/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
@@ -100,7 +100,7 @@ function TrueState({ guest }: { guest: GuestRow }) {
 function Tags({ guest }: { guest: GuestRow }) {
   const t = useT()
   const cluster = useClusterId()
-  const mayEdit = useMayRun()('guest-config')
+  const mayEdit = useMayRun()('guest-config') && !isAway(guest)
   return (
     <>
       {guest.tags.map((tag) => (

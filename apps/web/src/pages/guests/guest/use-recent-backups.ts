@@ -8,7 +8,7 @@ export type RecentBackups = {
   storages: readonly string[]
   /** Newest first; null: not known. Backups that failed verification are left out. */
   backups: readonly { time: number; storage: string }[] | null
-  /** The number of all its backups, if no other storage can have any. */
+  /** The number of its backups, if all storages of its node were asked. */
   count: number | null
 }
 
@@ -36,7 +36,7 @@ export function useRecentBackups(guest: GuestRow): RecentBackups {
   const storages = asked.map(({ storage }) => storage)
   if (replies.some(({ data }) => data === undefined)) return { storages, backups: null, count: null }
   const files = storages.flatMap((storage, at) => (replies[at]?.data?.data ?? []).map((file) => ({ ...file, storage })))
-  const isAll = all.every(({ storage, shared, node }) => storages.includes(storage) && (shared || node === guest.node))
+  const isAll = all.every(({ storage, shared, node }) => storages.includes(storage) || !(shared || node === guest.node))
   const backups = files.flatMap(({ ctime, storage, verification }) =>
     ctime === undefined || verification?.state === 'failed' ? [] : [{ time: ctime, storage }],
   )

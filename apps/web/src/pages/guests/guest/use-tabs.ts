@@ -1,6 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { isEnabled } from '@steward/pve-format'
-import { useHasOwnGuests, useNow } from '../../../api/index.ts'
+import { useQuery } from '@tanstack/react-query'
+import { q, useHasOwnGuests, useNow } from '../../../api/index.ts'
 import { useClusterId } from '../../../facts/index.ts'
 import { formatMoment, formatSize } from '../../../format/index.ts'
 import { useSpeech } from '../../../messages/index.ts'
@@ -18,7 +19,10 @@ export function useGuestTabs(guest: GuestRow): (PageTab & { key: GuestTab })[] {
   const now = useNow()
   const config = useGuestConfig(guest).data?.data
   const snapshots = useSnapshots(guest).data?.data.filter(({ name }) => name !== 'current').length
-  const { count } = useRecentBackups(guest)
+  // Once its tab has read them, the backups on other nodes count too.
+  const listed = useQuery({ ...q('listBackups', { params: { cluster, vmid: guest.id } }), enabled: false })
+  const recent = useRecentBackups(guest)
+  const count = Math.max(listed.data?.rows.length ?? 0, recent.count ?? 0)
   const [latest] = useEvents(guest).events
   const { cpuMax, memoryMax } = guest
   const backedUpAt = guest.lastBackup?.at

@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { sayStuck, useOverdueShutdown, useOwnFindings, useTasks } from '../../../facts/index.ts'
+import { useOverdueShutdown, useOwnFindings, useTasks } from '../../../facts/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { useAddress } from '../../../routes/index.ts'
 import { HelpTexts } from '../../../ui/index.ts'
@@ -24,24 +24,26 @@ export function Trouble({ guest }: { guest: GuestRow }) {
   const hasLock = guest.lock !== null && guest.lock !== 'suspended'
   const isHeld = guest.unknown === null && (hasLock || odd.has(guest.state)) && (!isBusy || findings.length > 0)
   return (
-    <>
+    <div className="pt-2.5 empty:hidden">
       {/* The head already says that the shutdown hangs, and has the button that ends it. */}
       <OwnProblems rows={findings.filter(({ rule }) => rule !== 'shutdown-stuck')} />
-      {(isAsked || isHeld || isOverdue) && (
-        <HelpTexts rows={isAsked || isHeld ? 3 : 1}>
-          {isAsked || isHeld ? <StuckSection guest={guest} isLive={hasLock || isBusy || isHeld} /> : <AskWhy />}
+      {isAsked || isHeld ? (
+        <HelpTexts rows={3}>
+          <StuckSection guest={guest} isLive={hasLock || isBusy || isHeld} />
         </HelpTexts>
+      ) : (
+        isOverdue && <AskWhy />
       )}
-    </>
+    </div>
   )
 }
 
 function AskWhy() {
   const t = useT()
   return (
-    <p className="py-3 text-sm">
+    <p className="pb-2 text-sm">
       <Link to="." search={{ do: 'diagnose' }} className="link-action tap">
-        {sayStuck(t, 'title')}
+        {t('guestSettings:whyWaiting')}
       </Link>
     </p>
   )
