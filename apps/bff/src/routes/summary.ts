@@ -23,13 +23,16 @@ export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'lis
     const cluster = registry.get(id)
     const { user = '', auth } = requestAuth.require(request).holders.get(id) ?? {}
     const rights = cluster.userAccess.get(user)?.rights ?? {}
-    const tasks = [...poller.picture().tasks.values()].filter(({ type }) => changesPackages.has(type))
+    const tasks = [...poller.picture().tasks.values()]
+      .filter(({ type, endedAt }) => endedAt !== null && changesPackages.has(type))
+      .toSorted((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0))
     return watchUpdates({
       cluster: id,
       nodes: view.rows('nodes'),
       api: auth ? cluster.api(auth) : null,
       mayList: (node) => may(rights, `/nodes/${node}`, 'Sys.Modify'),
-      changedAt: (node) => Math.max(updatedAt, ...tasks.map((task) => (task.node === node ? (task.endedAt ?? 0) : 0))),
+      lastTask: (node) => tasks.find((task) => task.node === node)?.id,
+      updatedAt,
     })
   }
 

@@ -26,7 +26,15 @@ function open(packages: number, { isOffline = false } = {}) {
     ask: async (afterSec = 0, more: Partial<UpdatesQuestion> = {}) => {
       nowSec += afterSec
       const api = { call } as unknown as PveApi
-      const question = { cluster: 'lab', nodes, api, mayList: () => true, changedAt: () => 0, ...more }
+      const question = {
+        cluster: 'lab',
+        nodes,
+        api,
+        mayList: () => true,
+        lastTask: () => undefined,
+        updatedAt: 0,
+        ...more,
+      }
       watch(question)
       await setImmediate()
       return watch(question)
@@ -41,8 +49,11 @@ test('lists are read once an hour or after a change, and each changelog only onc
   expect(count('nodeAptUpdates')).toBe(2)
   await ask(600)
   expect(count('nodeAptUpdates')).toBe(4)
-  await ask(20, { changedAt: (node) => (node === 'alder' ? 103_610 : 0) })
+  for (const afterSec of [20, 20])
+    await ask(afterSec, { lastTask: (node) => (node === 'alder' ? 'UPID:1' : undefined) })
   expect([count('nodeAptUpdates'), count('nodeAptChangelog')]).toEqual([5, 3])
+  await ask(20, { updatedAt: 103_650 })
+  expect(count('nodeAptUpdates')).toBe(7)
 })
 
 test('many changelogs are spread over minutes', async () => {

@@ -12,7 +12,12 @@ const changelogsPerMinute = 20
 const failuresToPause = 3
 const changelogRetrySec = 6 * 3600
 
-type List = { readAt: number; packages: readonly PackageUpdate[]; why: 'read-failed' | 'not-refreshed' | null }
+type List = {
+  readAt: number
+  task: string | undefined
+  packages: readonly PackageUpdate[]
+  why: 'read-failed' | 'not-refreshed' | null
+}
 type Known = {
   lists: Map<string, List>
   /** By `versionKey`. `isSecurity` is null if the changelog could not be read. */
@@ -27,15 +32,17 @@ export type UpdatesQuestion = {
   /** PVE lists updates only with Sys.Modify, which the reading token lacks. null: the user has no ticket. */
   api: PveApi | null
   mayList: (node: string) => boolean
-  /** When the node's packages or their lists last changed, as far as known (Unix seconds). */
-  changedAt: (node: string) => number
+  /** The UPID of the node's last task that may have changed its packages. Its time is of no use: clocks differ. */
+  lastTask: (node: string) => string | undefined
+  /** When a change of Steward last installed packages (Unix seconds). */
+  updatedAt: number
 }
 /** Answers at once with what is known, and reads what is due in the background. */
 export type UpdatesWatch = (question: UpdatesQuestion) => UpdatesSummary
 
 const versionKey = ({ Package, OldVersion, Version }: PackageUpdate) => `${Package} ${OldVersion} ${Version}`
 
-async function readList(api: PveApi, node: string): Promise<Omit<List, 'readAt'>> {
+async function readList(api: PveApi, node: string): Promise<Omit<List, 'readAt' | 'task'>> {
   try {
     const packages = (await api.call('nodeAptUpdates', { node })).data
     return { packages, why: packages.length > 0 || (await wasRefreshed(api, node)) ? null : 'not-refreshed' }
@@ -66,13 +73,14 @@ async function readIsSecurity(api: PveApi, node: string, update: PackageUpdate):
 export function createUpdatesWatch(clock: Clock): UpdatesWatch {
   const clusters = new Map<string, Known>()
 
-  const dueLists = ({ lists }: Known, nodes: readonly string[], { changedAt }: UpdatesQuestion) =>
+  const dueLists = ({ lists }: Known, nodes: readonly string[], { lastTask, updatedAt }: UpdatesQuestion) =>
     nodes.filter((node) => {
       const list = lists.get(node)
       if (!list) return true
       const now = seconds(clock)
       const holdsSec = list.why === 'read-failed' ? retryAfterSec : listHoldsSec
-      return Math.abs(now - list.readAt) >= holdsSec || (changedAt(node) >= list.readAt && changedAt(node) < now)
+      const hasChanged = (lastTask(node) ?? list.task) !== list.task || (updatedAt >= list.readAt && updatedAt < now)
+      return hasChanged || Math.abs(now - list.readAt) >= holdsSec
     })
 
   function dueChangelogs({ lists, changelogs, pace }: Known, nodes: readonly string[]) {
@@ -89,7 +97,7 @@ export function createUpdatesWatch(clock: Clock): UpdatesWatch {
     const { lists, changelogs, pace } = known
     for (const node of dueLists(known, nodes, question)) {
       const readAt = seconds(clock)
-      lists.set(node, { readAt, ...(await readList(api, node)) })
+      lists.set(node, { readAt, task: question.lastTask(node), ...(await readList(api, node)) })
     }
     const waiting = new Set([...lists.values()].flatMap(({ packages }) => packages.map(versionKey)))
     for (const key of changelogs.keys()) if (!waiting.has(key)) changelogs.delete(key)
