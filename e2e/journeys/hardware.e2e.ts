@@ -7,10 +7,13 @@ const progress = (page: Page) => page.getByRole('region', { name: 'Running chang
 test('a VM is made from an ISO image, and gets one more disk and another network card', async ({ page, signIn }) => {
   await signIn(page)
   await page.getByRole('navigation').getByRole('link', { name: 'Guests', exact: true }).first().click()
-  await page.getByRole('link', { name: 'Create VM' }).click()
+  // The overview has the same menu.
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Guests/)
+  await page.getByRole('button', { name: 'Create', exact: true }).click()
+  await page.getByRole('menuitem', { name: 'Create VM' }).click()
   await page.getByLabel('ISO image').last().selectOption({ label: 'debian-13.1.0-amd64-netinst.iso' })
   await page.getByRole('button', { name: 'Next' }).click()
-  await page.getByLabel('Name').fill('office')
+  await page.getByRole('textbox', { name: 'Name' }).fill('office')
   await page.getByRole('button', { name: 'Show plan' }).click()
   await page.getByRole('button', { name: 'Create VM office' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create VM office: done', { timeout: 60_000 })
@@ -23,7 +26,7 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await disk.getByLabel('Size').fill('8G')
   await expect(disk).toContainText(/--scsi1 \S+:8,/)
   await disk.getByRole('button', { name: 'Add disk' }).click()
-  await expect(progress(page)).toContainText('Add a disk of 8 GiB to office done', { timeout: 60_000 })
+  await expect(progress(page)).toContainText('Add a disk of 8 GiB to office Done', { timeout: 60_000 })
   await expect(page.getByRole('region', { name: 'Disks' })).toContainText('scsi1')
 
   const network = page.getByRole('region', { name: 'Network' })
@@ -31,7 +34,7 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await network.getByLabel('VLAN tag').fill('20')
   await expect(network).toContainText('tag=20')
   await network.getByRole('button', { name: 'Add network device' }).click()
-  await expect(progress(page)).toContainText('Add a network card to office done', { timeout: 60_000 })
+  await expect(progress(page)).toContainText('Add a network card to office Done', { timeout: 60_000 })
   await expect(network).toContainText('VLAN tag 20')
 })
 
@@ -40,7 +43,7 @@ test('a USB device is handed to a VM, with what that costs said before', async (
   await page.getByRole('combobox', { name: 'Device' }).selectOption('USB · zigbee · mapping')
   await expect(page.getByText('The guest can be migrated only while stopped, and only to birch')).toBeVisible()
   await page.getByRole('group', { name: 'Add device' }).getByRole('button', { name: 'Add device' }).click()
-  await expect(progress(page)).toContainText('Add zigbee to nextcloud done', { timeout: 60_000 })
+  await expect(progress(page)).toContainText('Add zigbee to nextcloud Done', { timeout: 60_000 })
 })
 
 test('more memory with a reboot takes three presses on the guest’s page, and its undo two', async ({
@@ -58,7 +61,7 @@ test('more memory with a reboot takes three presses on the guest’s page, and i
   expect(await seriousFindings(page)).toEqual([])
   await row.getByRole('button', { name: 'Apply and reboot' }).click()
   await expect(page.getByRole('button', { name: 'Edit: Memory' })).toBeFocused()
-  await expect(progress(page)).toContainText('Change memory of nextcloud done', { timeout: 60_000 })
+  await expect(progress(page)).toContainText('Change memory of nextcloud Done', { timeout: 60_000 })
 
   await page.getByRole('link', { name: 'Summary' }).click()
   await page.getByRole('button', { name: /^Undo: Memory 6.GiB → 8.GiB/ }).click({ timeout: 60_000 })

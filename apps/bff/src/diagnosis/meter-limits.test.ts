@@ -7,7 +7,7 @@ const start = () => createDiagnosis({ cluster: 'a', clock: systemClock, log: cre
 
 test('every meter has a threshold of its rule', () => {
   const { meters = {} } = start().judgement()
-  expect(Object.values(meters).map(({ warn }) => typeof warn)).toEqual(Array.from({ length: 8 }, () => 'number'))
+  expect(Object.values(meters).map(({ warn }) => typeof warn)).toEqual(Array.from({ length: 9 }, () => 'number'))
   expect(meters.storage).toEqual({ warn: 85, critical: 95 })
 })
 

@@ -71,7 +71,12 @@ const Input = z
       min: 1,
       max: 65_520,
       label: 'setting.mtu',
-      help: 'setting.empty-default',
+      help: 'setting.mtu-why',
+      // PVE saves a smaller one, but does not start the VM (qemu-server: src/PVE/QemuServer.pm, print_netdevice_full).
+      refused: (mtu, { guest }) =>
+        mtu !== '' && Number(mtu) < 576 && !(mtu === '1' && guest?.kind === 'qemu')
+          ? say('rule.number', { min: 576, max: 65_520 })
+          : null,
       rare: true,
       clears: true,
       suggest: (about) => cardIn(about)?.options['mtu'] ?? '',

@@ -18,7 +18,7 @@ const onBus = (buses: RegExp) => (about: About) => buses.test(chosen(about, 'dis
 
 const Input = z.object({
   vmid: guestField({ fits: ({ template }) => !template }),
-  disk: diskField(),
+  disk: diskField({ refused: (disk) => (disk === 'rootfs' ? say('setting.not-for-root') : null) }),
   path: text({
     max: 400,
     form: absolutePath,

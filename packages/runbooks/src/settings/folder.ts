@@ -103,7 +103,7 @@ export const guestFolder = defineRunbook<Wanted, Facts>({
     const facts = await readContainerChange(input.vmid, make, pve)
     return { ...facts, key, hasIdmap, pathUsedBy }
   },
-  title: ({ vmid, folder }, { guest }) => say('setting.folder-title', { ...titleParams(vmid, guest), folder }),
+  title: ({ vmid, folder }, { guest }) => say('setting.folder-title', { ...titleParams(vmid, guest), path: folder }),
   checks: (input, facts) => [
     ...book.checks(input, facts),
     ...(facts.guest?.kind === 'lxc' ? [...placeChecks(input, facts), ...ownerChecks(input, facts)] : []),
@@ -141,9 +141,7 @@ function placeChecks(input: Wanted, { guest, key, before, pathUsedBy, isProtecte
     // The volume of a mount point would be detached.
     ...(input.key !== undefined && !isFolder ? [block('key', say('setting.no-folder', { key }))] : []),
     ...(pathUsedBy === null ? [] : [block('path', say('setting.path-used', { key: pathUsedBy, path: input.path }))]),
-    ...(systemFolder.test(input.folder)
-      ? [warn('system', say('setting.system-folder', { folder: input.folder }))]
-      : []),
+    ...(systemFolder.test(input.folder) ? [warn('system', say('setting.system-folder', { path: input.folder }))] : []),
     ...(guest?.ha.managed ? [warn('ha', say('device.ha'))] : []),
   ]
 }

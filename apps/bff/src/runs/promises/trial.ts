@@ -134,7 +134,7 @@ const foretold = [
   { warning: /room|tight|full/, end: /No space left/ },
   {
     warning: /card\./,
-    end: /no-bridge|bridge '.*' does not exist|no physical interface|remote command failed|QEMU exited|migrate\.not-moved/,
+    end: /no-bridge|bridge '.*' does not exist|no physical interface|remote command failed|QEMU exited|pve-bridge-hotplug failed|migrate\.not-moved/,
   },
   // Not everybody may see a storage's features.
   { warning: /migrate\.storage-unseen/, end: /can't migrate local disk/ },
@@ -158,6 +158,8 @@ const ours = new Set([
   'restore.deletes',
   // PVE deletes the guest's disks before it reads the damaged backup.
   'safety.damaged-replaces',
+  // PVE would replace the drive, and the VM would lose its boot entries or the keys in its TPM.
+  'setting.has-drive',
   // The guest would have no network.
   'clone.gateway-outside',
 ])

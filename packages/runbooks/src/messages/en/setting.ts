@@ -74,7 +74,7 @@ export const setting = {
   'setting.cifs': 'Mount SMB/CIFS',
   'setting.mount-point': 'Mount point',
   'setting.folder-form': 'Mount a directory of the node in {{name}}',
-  'setting.folder-title': 'Mount {{folder}} in {{name}}',
+  'setting.folder-title': 'Mount {{path}} in {{name}}',
   'setting.folder': 'Directory on the node',
   'setting.folder-inside': 'Path in the container',
   'setting.folder-costs':
@@ -82,7 +82,7 @@ export const setting = {
   'setting.path-rule': 'Enter a full path such as /srv/media, without commas or “..”',
   'setting.path-used': '{{key}} already uses {{path}}',
   'setting.no-folder': '{{key}} is not a directory of the node',
-  'setting.system-folder': 'A system directory of the node: {{folder}}',
+  'setting.system-folder': 'A system directory of the node: {{path}}',
   'setting.read-only': 'Read-only',
   'setting.owners': 'File owners',
   'setting.owners-keep': 'Leave as it is',
@@ -119,6 +119,7 @@ export const setting = {
     'This path changes when the device is plugged in again, and then the container does not start',
   'setting.device-ha': 'HA can only start the guest on nodes that have this device',
   'setting.disk-form': 'Change a disk of {{name}}',
+  'setting.not-for-root': 'The root disk has none of these options',
   'setting.discard': 'Discard',
   'setting.discard-why': 'Space that is freed in the guest is also freed on the storage',
   'setting.ssd': 'SSD emulation',
@@ -170,5 +171,6 @@ export const setting = {
   'setting.rate': 'Rate limit',
   'setting.rate-rule': 'Enter megabytes per second, for example 12.5',
   'setting.rate-why': 'In MB/s, empty for no limit',
+  'setting.mtu-why': 'At most that of the bridge. Empty for PVE’s default.',
   'setting.mtu': 'MTU',
 } as const
