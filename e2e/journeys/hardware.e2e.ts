@@ -18,7 +18,7 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await page.getByRole('button', { name: 'Create VM office' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Create VM office: done', { timeout: 60_000 })
   await page.getByRole('navigation').getByRole('link', { name: 'Guests', exact: true }).first().click()
-  await page.getByRole('link', { name: 'office' }).click()
+  await page.getByRole('link', { name: 'office', exact: true }).click()
 
   await page.getByRole('link', { name: 'Hardware', exact: true }).click()
   await page.getByRole('button', { name: 'Add disk' }).click()

@@ -3,7 +3,7 @@ import type { ConfigValues } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
 import type { SettingId } from './settings.ts'
 
-/** What the rows of a guest are made from. `config` includes the values that wait for the next start. */
+/** The input of a guest's rows. `config` includes the values that wait for the next start. */
 export type RowSource = {
   t: T
   guest: Pick<GuestRow, 'vmid' | 'kind' | 'template' | 'name' | 'pool' | 'ha'>

@@ -164,7 +164,7 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Facts>({
 const partsOf = (custom: string) => Object.keys(parseProperty(custom).options).join(', ')
 
 const networkKey = ({ nic = 'net0' }: Wanted) => nic.replace('net', 'ipconfig')
-/** The chosen card's line in the place of the first, which the fields read. */
+/** The chosen card's line under the key of the first, which the fields read. */
 const ofCard = (wanted: Wanted, config: ConfigValues): ConfigValues => ({ ipconfig0: config[networkKey(wanted)] ?? '' })
 
 function linesOf(wanted: Wanted, config: ConfigValues): Record<string, string | null | undefined> {

@@ -11,7 +11,7 @@ import { addressOf } from './use-guest.ts'
 
 type Props = { guest: GuestRow; config: ConfigValues; edit: Edit; input: Readonly<Record<string, unknown>> | null }
 
-/** What a change of memory, cores or a disk takes from the node or the storage. */
+/** The effect of a change of memory, cores or a disk on the node or the storage. */
 export function NodeEffect(props: Props) {
   const { id, runbook } = props.edit
   if (id === 'memory') return <Memory {...props} />
