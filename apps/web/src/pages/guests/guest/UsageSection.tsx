@@ -1,7 +1,16 @@
 import type { GuestRow } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useMemo, useState } from 'react'
-import { Chart, ChartGrid, type Reading, type Span, spans, toSpan, toTable } from '../../../charts/index.ts'
+import {
+  Chart,
+  type ChartEvent,
+  ChartGrid,
+  type Reading,
+  type Span,
+  spans,
+  toSpan,
+  toTable,
+} from '../../../charts/index.ts'
 import { auditRight, PvePart, useClusterId } from '../../../facts/index.ts'
 import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
@@ -78,7 +87,7 @@ function Charts({ readings, guest, span }: { readings: readonly Reading[]; guest
           : formatDay(time, locale),
     [span, locale],
   )
-  const events = useEvents(guest).events.flatMap(({ time, label, undo }) =>
+  const events = useEvents(guest).events.flatMap(({ time, label, undo }): ChartEvent[] =>
     label === undefined ? [] : [{ time, label, isChange: undo !== undefined }],
   )
   const named = (name: string) => ({
