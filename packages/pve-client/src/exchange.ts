@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream'
+import { gunzipSync } from 'node:zlib'
 import { type Dispatcher, errors } from 'undici'
 import { ConnectFailure } from './connector.ts'
 import type { PveErrorKind } from './errors.ts'
@@ -155,7 +156,7 @@ async function carryOut(
     status: statusCode,
     reason: statusText,
     contentType: typeof contentType === 'string' ? contentType : '',
-    body: await readBody(body, maxBytes),
+    body: await readBody(body, maxBytes, headers['content-encoding'] === 'gzip'),
   }
 }
 
@@ -174,19 +175,36 @@ function noticeSending(onSending: () => void): Dispatcher.DispatcherComposeInter
     })
 }
 
-async function readBody(body: AsyncIterable<unknown> & { destroy(): unknown }, maxBytes: number): Promise<string> {
+async function readBody(
+  body: AsyncIterable<unknown> & { destroy(): unknown },
+  maxBytes: number,
+  isGzip: boolean,
+): Promise<string> {
   const chunks: Buffer[] = []
   let bytes = 0
   for await (const chunk of body) {
     if (!Buffer.isBuffer(chunk)) continue
     bytes += chunk.length
     // Leaving the loop destroys the stream and its connection.
-    if (bytes > maxBytes)
-      throw new ExchangeFailure('too-large', `the reply is longer than ${maxBytes} bytes`, { sent: true })
+    if (bytes > maxBytes) throw tooLarge(maxBytes)
     chunks.push(chunk)
   }
-  if (bytes > largeBytes) await takeTurn()
-  return Buffer.concat(chunks, bytes).toString('utf8')
+  if (isGzip || bytes > largeBytes) await takeTurn()
+  const whole = Buffer.concat(chunks, bytes)
+  return (isGzip ? unpack(whole, maxBytes) : whole).toString('utf8')
+}
+
+const tooLarge = (maxBytes: number) =>
+  new ExchangeFailure('too-large', `the reply is longer than ${maxBytes} bytes`, { sent: true })
+
+/** PVE compresses the journal even if the request does not allow it. */
+function unpack(packed: Buffer, maxBytes: number): Buffer {
+  try {
+    return gunzipSync(packed, { maxOutputLength: maxBytes })
+  } catch (cause) {
+    if (cause instanceof RangeError) throw tooLarge(maxBytes)
+    throw new ExchangeFailure('bad-reply', 'the compressed answer is damaged', { sent: true, cause })
+  }
 }
 
 function toExchangeFailure(failure: unknown): ExchangeFailure {

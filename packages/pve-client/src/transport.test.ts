@@ -1,4 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net'
+import { gzipSync } from 'node:zlib'
 import { once } from 'node:events'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createApi } from './api.ts'
@@ -380,6 +381,16 @@ describe('limits', () => {
     const { api } = connect([server], { maxReplyBytes: 50_000 })
     expect(await failure(api.call('version'))).toMatchObject({ kind: 'too-large' })
     expect(server.seen).toHaveLength(1)
+  })
+
+  it('include a compressed reply that is too large when unpacked, or damaged', async () => {
+    const bodies = [gzipSync('x'.repeat(100_000)), Buffer.from('not gzip')]
+    const server = await startServer('pve1', (_, response) =>
+      response.writeHead(200, { 'content-encoding': 'gzip' }).end(bodies.shift()),
+    )
+    const { api } = connect([server], { maxReplyBytes: 50_000 })
+    expect(await failure(api.call('version'))).toMatchObject({ kind: 'too-large' })
+    expect(await failure(api.call('version'))).toMatchObject({ kind: 'bad-reply' })
   })
 
   it('include an abort by the caller, before and during the call', async () => {
