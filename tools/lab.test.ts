@@ -25,6 +25,7 @@ const left = new Set<CallName>([
   'storageContent',
   'storageStatus',
   'nodeJournal',
+  'nodeSyslog',
   'agentPing',
   'agentInfo',
   'agentOsinfo',

@@ -104,6 +104,7 @@ export const routes = {
 
   /** Its screen is sent over a websocket at `/api/clusters/:cluster/consoles/:console`. */
   openConsole: { method: 'POST', path: '/api/clusters/:cluster/consoles' },
+  readNodeLog: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/log' },
   // boards: requests of shared tablets, and their administration
   openBoard: { method: 'POST', path: '/api/board' },
   readBoard: { method: 'GET', path: '/api/board' },

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { ConsoleReply } from '@steward/contracts'
+import type { ConsoleReply, SerialPort } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { WebSocket } from 'ws'
 import { AppError } from '../app-error.ts'
@@ -8,11 +8,13 @@ import type { Clock } from '../clock.ts'
 /** PVE waits this long for a connection. */
 const offeredMs = 10_000
 const perSession = 8
+/** Without a code, pveproxy writes a warning to the node's log. */
+const normalClosure = 1000
 /** Browsers request each picture, so one with this much unread data no longer reads. */
 const unsentBytes = 32 * 1024 * 1024
 
 export type ConsoleSubject = { node: string } & ({ kind: 'qemu' | 'lxc'; vmid: number } | { kind: 'node' })
-type Asked = { api: PveApi; session: string; subject: ConsoleSubject }
+type Asked = { api: PveApi; session: string; subject: ConsoleSubject; isText: boolean; serial?: SerialPort | undefined }
 
 export type Consoles = {
   open(asked: Asked): Promise<ConsoleReply>
@@ -29,6 +31,8 @@ type Offered = {
   path: string
   port: number
   ticket: string
+  /** The first line of a text console. Steward sends it, so the ticket never reaches the browser. */
+  login: string | null
   untilMs: number
 }
 
@@ -44,18 +48,18 @@ export function createConsoles(clock: Clock): Consoles {
   }
 
   return {
-    async open({ api, session, subject }) {
+    async open(asked) {
+      const { api, session, subject } = asked
       for (const [id, { untilMs }] of offered) if (untilMs < clock.monotonic()) offered.delete(id)
       const waiting = [...offered.values()].filter((one) => one.session === session)
       if ((shown.get(session)?.size ?? 0) + waiting.length >= perSession)
         throw new AppError('too-many-requests', `At most ${perSession} consoles can be open at a time. Close one.`)
       const { node } = subject
-      const reply = await ask(api, subject)
-      const { port, ticket, password = ticket } = reply.data
+      const { password, ...offer } = await (asked.isText ? askForText(asked) : askForScreen(asked))
       const path = subject.kind === 'node' ? `/nodes/${node}` : `/nodes/${node}/${subject.kind}/${subject.vmid}`
       const id = randomBytes(18).toString('hex')
       // The port is open on the node that answered, not on the guest's node.
-      offered.set(id, { api, session, via: reply.via, path, port, ticket, untilMs: clock.monotonic() + offeredMs })
+      offered.set(id, { api, session, path, ...offer, untilMs: clock.monotonic() + offeredMs })
       return { console: id, password }
     },
     connect(id, session, browser) {
@@ -65,14 +69,15 @@ export function createConsoles(clock: Clock): Consoles {
       const all = shown.get(session) ?? new Set()
       // Several may have been opened at the same moment.
       if (all.size >= perSession) return browser.close(1013, 'too many consoles')
-      const { api, via, path, port, ticket } = one
+      const { api, via, path, port, ticket, login } = one
       const pve = api.socket(via, `${path}/vncwebsocket`, { port: String(port), vncticket: ticket })
       const end = () => {
-        pve.close()
+        pve.close(normalClosure)
         browser.close(1001, 'the session has ended')
       }
       shown.set(session, all.add(end))
       pve.binaryType = 'arraybuffer'
+      if (login !== null) pve.addEventListener('open', () => pve.send(Buffer.from(login)))
       pve.addEventListener('message', ({ data }: { data: unknown }) => {
         if (browser.bufferedAmount > unsentBytes) return browser.terminate()
         if (data instanceof ArrayBuffer) browser.send(Buffer.from(data))
@@ -85,7 +90,7 @@ export function createConsoles(clock: Clock): Consoles {
       })
       browser.on('close', () => {
         all.delete(end)
-        pve.close()
+        pve.close(normalClosure)
       })
     },
     endSession: close,
@@ -95,9 +100,20 @@ export function createConsoles(clock: Clock): Consoles {
   }
 }
 
-function ask(api: PveApi, subject: ConsoleSubject) {
+async function askForScreen({ api, subject }: Asked) {
   const { node } = subject
-  if (subject.kind === 'node') return api.call('nodeShell', { node, websocket: true })
-  const { kind, vmid } = subject
-  return api.call(kind === 'qemu' ? 'qemuConsole' : 'lxcConsole', { node, vmid, websocket: true })
+  const { via, data } = await (subject.kind === 'node'
+    ? api.call('nodeShell', { node, websocket: true })
+    : api.call(subject.kind === 'qemu' ? 'qemuConsole' : 'lxcConsole', { node, vmid: subject.vmid, websocket: true }))
+  return { via, port: data.port, ticket: data.ticket, login: null, password: data.password ?? data.ticket }
+}
+
+async function askForText({ api, subject, serial }: Asked) {
+  const { node } = subject
+  const { via, data } = await (subject.kind === 'node'
+    ? api.call('nodeTerminal', { node })
+    : subject.kind === 'lxc'
+      ? api.call('lxcTerminal', { node, vmid: subject.vmid })
+      : api.call('qemuTerminal', { node, vmid: subject.vmid, serial }))
+  return { via, port: data.port, ticket: data.ticket, login: `${data.user}:${data.ticket}\n`, password: '' }
 }

@@ -12,7 +12,8 @@ export function consoleHandlers({ requestAuth, consoles }: Deps): Pick<Handlers,
   return {
     openConsole({ params, body }, { request }) {
       const { cluster, auth } = requestAuth.ticket(request, params.cluster)
-      const asked = { api: cluster.api(auth), session: requestAuth.require(request).idHash }
+      const session = requestAuth.require(request).idHash
+      const asked = { api: cluster.api(auth), session, isText: body.mode === 'text', serial: body.serial }
       if (body.node !== undefined) return consoles.open({ ...asked, subject: { kind: 'node', node: body.node } })
       const { clusterView } = requestAuth.clusterView(request, params.cluster)
       const guest = clusterView.view.rows('guests').find(({ vmid }) => vmid === body.vmid)

@@ -39,6 +39,7 @@ import { certificateHandlers, installRootFiles } from './certificate.ts'
 import { channelHandlers, installChannelScript } from './channel.ts'
 import { connectionHandlers } from './connections.ts'
 import { consoleHandlers, installConsoleRoute } from './consoles.ts'
+import { nodeLogHandlers } from './node-log.ts'
 import { draftHandlers } from './drafts.ts'
 import { findingHandlers } from './findings.ts'
 import { historyHandlers } from './history.ts'
@@ -114,6 +115,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
     ...certificateHandlers(parts),
     ...notificationHandlers({ ...notifications, requestAuth, ownAddress }),
     ...consoleHandlers(parts),
+    ...nodeLogHandlers(parts),
     ...draftHandlers(parts),
     ...uploadHandlers(parts),
     causeTrouble: async ({ body }, { request }) => {

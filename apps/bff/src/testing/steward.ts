@@ -105,7 +105,9 @@ function createBrowser(steward: Steward, initialCookie: string): Browser {
     const route = routes[name]
     const path = route.path.replace(/:(\w+)/g, (_, key: string) => encodeURIComponent(args.params?.[key] ?? ''))
     const query = new URLSearchParams(
-      Object.entries(args.query ?? {}).map(([key, value]) => [key, String(value)] as [string, string]),
+      Object.entries(args.query ?? {})
+        .filter(([, value]) => value !== undefined)
+        .map(([key, value]) => [key, String(value)] as [string, string]),
     ).toString()
     const response = await steward.app.inject({
       method: route.method,

@@ -23,6 +23,8 @@ export const paths = {
   nodes: (cluster: string) => ({ to: '/c/$cluster/nodes', params: { cluster } }) as const,
   node: (cluster: string, node: string, tab?: NodeTab) =>
     ({ to: '/c/$cluster/nodes/$node/{-$tab}', params: { cluster, node, tab: segmentOf(tab) } }) as const,
+  nodeLog: (cluster: string, node: string, search: { unit?: string; q?: string; at?: string }) =>
+    ({ to: '/c/$cluster/nodes/$node/{-$tab}', params: { cluster, node, tab: 'log' }, search }) as const,
   health: (cluster: string) => ({ to: '/c/$cluster/health', params: { cluster } }) as const,
   updates: (cluster: string, tab?: 'packages' | 'repositories' | 'history') =>
     ({ to: '/c/$cluster/updates/{-$tab}', params: { cluster, tab } }) as const,

@@ -20,7 +20,10 @@ export const storageContentSearch = picked('q', 'content', 'guest', 'sort', 'spa
 export const findingsSearch = picked('q', 'severity', 'state', 'area', 'id')
 /** `edit`: the setting whose row is open. `do=diagnose` asks why the guest does not react. */
 export const guestSearch = picked('tab', 'span', 'days', 'edit', 'do')
-export const nodeSearch = picked('tab', 'span', 'days')
+/** `unit`, `q` and `at` (Unix seconds) belong to the log. */
+export const nodeSearch = picked('tab', 'span', 'days', 'unit', 'q', 'at')
+/** `view`: `screen`, `text` or a serial port. */
+export const consoleSearch = picked('view')
 export const historySearch = picked('days')
 /** `older` and `newer`: what is compared; `all`: also settings that are the same. */
 export const versionsSearch = picked('id', 'part', 'older', 'newer', 'all')

@@ -1,7 +1,7 @@
 import { useParams } from '@tanstack/react-router'
 
 export const guestTabs = ['summary', 'hardware', 'options', 'snapshots', 'backups', 'activity'] as const
-export const nodeTabs = ['summary', 'disks', 'network', 'system', 'updates', 'activity'] as const
+export const nodeTabs = ['summary', 'disks', 'network', 'system', 'updates', 'log', 'activity'] as const
 export const storageTabs = ['summary', 'content', 'options', 'activity'] as const
 export const clusterTabs = ['quorum', 'health', 'ha', 'pools', 'options'] as const
 export const backupTabs = ['jobs', 'replication'] as const

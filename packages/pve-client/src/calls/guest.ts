@@ -174,6 +174,13 @@ export const guestCalls = {
     params: { websocket: 'boolean' },
     reply: guest.ConsoleOffer,
   }),
+  qemuTerminal: define({
+    method: 'POST',
+    path: '/nodes/{node}/qemu/{vmid}/termproxy',
+    params: { serial: { maybe: ['serial0', 'serial1', 'serial2', 'serial3'] } },
+    reply: guest.TerminalOffer,
+  }),
+  lxcTerminal: define({ method: 'POST', path: '/nodes/{node}/lxc/{vmid}/termproxy', reply: guest.TerminalOffer }),
   lxcConsole: define({
     method: 'POST',
     path: '/nodes/{node}/lxc/{vmid}/vncproxy',

@@ -1,4 +1,4 @@
-import { ConsoleOffer } from '../schemas/guest.ts'
+import { ConsoleOffer, TerminalOffer } from '../schemas/guest.ts'
 import { Version } from '../schemas/access.ts'
 import { TaskRow } from '../schemas/cluster.ts'
 import * as node from '../schemas/node.ts'
@@ -9,6 +9,8 @@ const cf = { maybe: ['AVERAGE', 'MAX'] } as const
 
 /** The node compares its devices with the mappings. */
 const onNode = { 'check-node': 'string?' } as const
+
+const logBytes = 8 * 1024 * 1024
 
 export const nodeCalls = {
   nodeStatus: define({ method: 'GET', path: '/nodes/{node}/status', reply: node.NodeStatus }),
@@ -117,6 +119,16 @@ export const nodeCalls = {
     /** Log lines; the first and the last are cursors. */
     reply: list(text),
     slow: true,
+    maxBytes: logBytes,
+  }),
+  /** The only call that filters by unit in all versions. `since` and `until` are in the node's time zone. */
+  nodeSyslog: define({
+    method: 'GET',
+    path: '/nodes/{node}/syslog',
+    params: { service: 'string?', since: 'string?', until: 'string?', start: 'integer?', limit: 'integer?' },
+    reply: list(node.SyslogLine),
+    slow: true,
+    maxBytes: logBytes,
   }),
   nodeReplication: define({
     method: 'GET',
@@ -215,6 +227,7 @@ export const nodeCalls = {
     params: { timeframe: ['hour', 'day', 'week', 'month', 'year'], cf },
     reply: list(node.RrdPoint),
   }),
+  nodeTerminal: define({ method: 'POST', path: '/nodes/{node}/termproxy', reply: TerminalOffer }),
   nodeShell: define({
     method: 'POST',
     path: '/nodes/{node}/vncshell',

@@ -214,3 +214,5 @@ export const LxcInterfaces = list(
 
 /** Where a console waits for ten seconds. `password`: for the VNC protocol; older releases use the ticket for it. */
 export const ConsoleOffer = z.object({ port: numeric, ticket: text, password: maybe(text) })
+/** The same for a text console, whose first line must be `user:ticket`. */
+export const TerminalOffer = z.object({ port: numeric, ticket: text, user: text })

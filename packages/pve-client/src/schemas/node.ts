@@ -348,3 +348,5 @@ export const TaskStatus = z.object({
 
 /** Line number from 1, and its text. */
 export const TaskLog = list(z.object({ n: numeric, t: text }))
+
+export const SyslogLine = z.object({ t: text })

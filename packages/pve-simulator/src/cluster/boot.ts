@@ -1,3 +1,4 @@
+import { logBoot } from '../journal/events.ts'
 import { start } from '../guests/start.ts'
 import { publish } from '../stats/publish.ts'
 import type { Worker } from '../tasks/task.ts'
@@ -68,6 +69,7 @@ export function powerOn(world: World, node: Node): void {
   const { powerCuts } = node
   world.scheduler.after(25, () => {
     if (node.powerCuts !== powerCuts) return
+    logBoot(world, node)
     node.power = 'on'
     node.bootedAt = world.now()
     node.kernel = node.nextKernel

@@ -1,3 +1,4 @@
+import { logMembers } from '../journal/events.ts'
 import { isUp, runs, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { learnAddresses } from './addresses.ts'
@@ -36,10 +37,14 @@ function settleNode(world: World, node: Node): void {
   const changed = grew || names.size !== node.members.size
   if (grew) node.expected = undefined
   for (const name of names) if (!node.members.has(name)) shareState(world, node, name)
+  const before = node.members
   node.members = names
   learnAddresses(node)
   node.quorate = hasQuorum(world, node, present)
-  if (changed) node.shownQuorate = node.quorate
+  if (changed) {
+    node.shownQuorate = node.quorate
+    logMembers(world, node, before)
+  }
   if (node.quorate) node.corosyncShared = undefined
 }
 

@@ -15,6 +15,7 @@ import { createHandlers } from './create.ts'
 import { guestReadHandlers } from './guest-reads.ts'
 import { haResourceHandlers } from './ha-resources.ts'
 import { haStatusHandlers } from './ha-status.ts'
+import { journalHandlers } from './journal.ts'
 import { lxcHandlers } from './lxc.ts'
 import { moveDiskHandlers } from './move-disk.ts'
 import { templateListHandlers } from './template-list.ts'
@@ -54,6 +55,7 @@ export const handlers: Handlers = {
   ...guestReadHandlers,
   ...haResourceHandlers,
   ...haStatusHandlers,
+  ...journalHandlers,
   ...lxcHandlers,
   ...moveDiskHandlers,
   ...templateListHandlers,

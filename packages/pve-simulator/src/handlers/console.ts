@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { ApiError } from '../protocol/errors.ts'
+import { guestMachine, nodeMachine } from '../screen/machines.ts'
 import { isOffered, offer, withdraw, type Screen } from '../screen/offers.ts'
 import { heardOf, nodeFigures } from '../stats/publish.ts'
 import { isRunning, type Guest } from '../world/guest.ts'
@@ -10,7 +11,7 @@ type Row = Record<string, unknown>
 /** A console is available for ten seconds, on the requested node, to the holder of its ticket. */
 function vncProxy(call: Call, screen: Screen): Row {
   const password = randomBytes(6).toString('base64').slice(0, 8)
-  const ticket = `${password}:PVEVNC:${call.world.seconds().toString(16).toUpperCase()}::${randomBytes(48).toString('base64')}`
+  const ticket = `${screen.terminal ? '' : `${password}:`}PVEVNC:${call.world.seconds().toString(16).toUpperCase()}::${randomBytes(48).toString('base64')}`
   const port = offer(call.world, { ticket, screen })
   const id = screen.vmid === undefined ? '' : String(screen.vmid)
   const type = screen.vmid === undefined ? 'vncshell' : 'vncproxy'
@@ -18,18 +19,17 @@ function vncProxy(call: Call, screen: Screen): Row {
     await worker.sleep(10)
     if (withdraw(call.world, port)) throw new Error('connection timed out')
   })
+  const reply = { upid, user: call.authid, port: String(port), ticket }
+  if (screen.terminal) return reply
   return {
-    upid,
-    user: call.authid,
-    port: String(port),
+    ...reply,
     cert: call.world.certificates.get(call.node.name),
-    ticket,
     ...(call.world.pve === '8.4' ? {} : { password }),
   }
 }
 
 /** The requested node answers and connects to the guest's node by SSH. */
-function ofGuest(call: Call, type: Guest['type']): Row {
+function ofGuest(call: Call, type: Guest['type'], isText = false): Row {
   const node = call.needed('node')
   const guest = call.world.guests.get(call.vmid)
   if (guest?.node !== node || guest.type !== type)
@@ -37,7 +37,26 @@ function ofGuest(call: Call, type: Guest['type']): Row {
       `Configuration file 'nodes/${node}/${type === 'lxc' ? 'lxc' : 'qemu-server'}/${call.vmid}.conf' does not exist`,
     )
   const name = String(guest.config.name ?? guest.config.hostname ?? guest.vmid)
-  return vncProxy(call, { vmid: guest.vmid, name, isOn: () => isRunning(guest) })
+  const screen = { vmid: guest.vmid, name, isOn: () => isRunning(guest) }
+  if (!isText) return vncProxy(call, screen)
+  const machine = guestMachine(call.world, guest)
+  return vncProxy(call, { ...screen, terminal: { user: call.authid, machine, refusal: refusalOf(call, guest) } })
+}
+
+/** PVE offers the terminal in any case: the program behind it prints the error and exits. */
+function refusalOf(call: Call, guest: Guest): string | undefined {
+  const { config, vmid } = guest
+  if (guest.type === 'lxc') return isRunning(guest) ? undefined : `lxc-console: ${vmid}: ${vmid} is not running`
+  const serial = call.text('serial')
+  if (serial !== undefined && config[serial] === undefined) return `serial interface '${serial}' is not configured`
+  if (![0, 1, 2, 3].some((index) => config[`serial${index}`] === 'socket')) return 'unable to find a serial interface'
+  return isRunning(guest) ? undefined : `VM ${vmid} not running`
+}
+
+function nodeTerminal(call: Call): Row {
+  const node = call.world.node(call.needed('node'))
+  const terminal = { user: call.authid, machine: nodeMachine(call.world, node), refusal: undefined }
+  return vncProxy(call, { name: node.name, isOn: () => node.power === 'on', terminal })
 }
 
 /** Checks the ticket before the connection becomes a websocket. */
@@ -74,6 +93,9 @@ function metrics(call: Call): Row {
 export const consoleHandlers: Handlers = {
   'POST /nodes/{node}/qemu/{vmid}/vncproxy': (call) => ofGuest(call, 'qemu'),
   'POST /nodes/{node}/lxc/{vmid}/vncproxy': (call) => ofGuest(call, 'lxc'),
+  'POST /nodes/{node}/qemu/{vmid}/termproxy': (call) => ofGuest(call, 'qemu', true),
+  'POST /nodes/{node}/lxc/{vmid}/termproxy': (call) => ofGuest(call, 'lxc', true),
+  'POST /nodes/{node}/termproxy': nodeTerminal,
   'POST /nodes/{node}/vncshell': (call) =>
     vncProxy(call, { name: call.node.name, isOn: () => call.node.power === 'on' }),
   'GET /nodes/{node}/qemu/{vmid}/vncwebsocket': vncWebsocket,

@@ -2,6 +2,7 @@ import { hasBrokenCorosync } from '../cluster/corosync-file.ts'
 import { powerOff, powerOn } from '../cluster/boot.ts'
 import { membershipChanges } from '../cluster/membership.ts'
 import { publish } from '../stats/publish.ts'
+import { logService } from '../journal/events.ts'
 import type { Call, Handlers } from '../protocol/context.ts'
 import { badParams, failure } from '../protocol/errors.ts'
 import { serviceNames, type Node } from '../world/node.ts'
@@ -78,6 +79,7 @@ function control(call: Call, verb: 'start' | 'stop' | 'restart' | 'reload'): str
 /** The effects of a daemon that starts or stops. A restart of pvedaemon interrupts its tasks. */
 export function setService(world: World, node: Node, service: string, state: 'running' | 'dead' | 'failed'): void {
   node.services.set(service, state)
+  logService(world, node, service)
   if (service === 'corosync') membershipChanges(world)
   if (service === 'pve-cluster') node.quorate = state === 'running' && (!world.cluster || node.quorate)
   if (service === 'pveproxy' || service === 'pvedaemon') world.onNodeChange(node)

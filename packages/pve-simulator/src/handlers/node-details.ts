@@ -204,29 +204,6 @@ const hosts = (call: Call): Row => {
   return { data, digest: createHash('sha1').update(data).digest('hex') }
 }
 
-/** Not recorded. The lines are as journalctl prints them. */
-function journalLines(call: Call): string[] {
-  const stamp = (seconds: number): string => new Date(seconds * 1000).toUTCString().slice(5, 25)
-  const own = call.world.log
-    .filter((entry) => entry.node === call.node.name)
-    .map((entry) => `${stamp(entry.time)} ${entry.node} ${entry.tag}[${entry.pid}]: <${entry.user}> ${entry.msg}`)
-  const stuck = [...call.node.hanging].map(
-    (id) => `${stamp(call.world.seconds())} ${call.node.name} pvestatd[1043]: got timeout on storage '${id}'`,
-  )
-  return [
-    `${stamp(Math.floor(call.node.bootedAt / 1000))} ${call.node.name} kernel: Linux version ${call.node.kernel}`,
-    ...own,
-    ...stuck,
-  ]
-}
-
-function syslog(call: Call): Row[] {
-  const lines = journalLines(call)
-  call.beside.total = lines.length
-  const start = call.number('start') ?? 0
-  return lines.map((t, index) => ({ n: index + 1, t })).slice(start, start + (call.number('limit') ?? 50))
-}
-
 const digestOfNode = ({ config }: Node): string => createHash('sha1').update(JSON.stringify(config)).digest('hex')
 
 function setConfig(call: Call): null {
@@ -256,8 +233,6 @@ export const nodeDetailHandlers: Handlers = {
   'GET /nodes/{node}/time': time,
   'GET /nodes/{node}/dns': (call) => ({ search: 'home.arpa', dns1: '192.168.1.1', ...call.node.description.dns }),
   'GET /nodes/{node}/hosts': hosts,
-  'GET /nodes/{node}/journal': (call) => journalLines(call).slice(-(call.number('lastentries') ?? 500)),
-  'GET /nodes/{node}/syslog': syslog,
   'GET /nodes/{node}/hardware/pci': (call) => call.node.description.pci ?? [],
   'GET /nodes/{node}/hardware/usb': (call) => call.node.description.usb ?? [],
   'GET /nodes/{node}/config': ({ node }) => ({ ...node.config, digest: digestOfNode(node) }),

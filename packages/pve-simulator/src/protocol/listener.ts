@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib'
 import { WebSocketServer } from 'ws'
 import { withdraw } from '../screen/offers.ts'
 import { showScreen } from '../screen/rfb.ts'
+import { serveTerminal } from '../screen/termproxy.ts'
 import { isUp, runs, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import type { Certificate } from '../world/certificates.ts'
@@ -121,9 +122,14 @@ export class Listener {
     if (!node || node.hung || node.frozen.has('pveproxy')) return
     const result = await answer(this.#world, node, request)
     const port = new URL(request.url ?? '', 'https://node').searchParams.get('port')
-    const screen = result.status === 200 ? withdraw(this.#world, Number(port)) : undefined
-    if (!screen) return void socket.end(`HTTP/1.1 ${result.status === 200 ? 500 : result.status} refused\r\n\r\n`)
-    this.#consoles.handleUpgrade(request, socket, head, (console) => showScreen(console, screen))
+    const offer = result.status === 200 ? withdraw(this.#world, Number(port)) : undefined
+    if (!offer) return void socket.end(`HTTP/1.1 ${result.status === 200 ? 500 : result.status} refused\r\n\r\n`)
+    const { screen, ticket } = offer
+    this.#consoles.handleUpgrade(request, socket, head, (console) =>
+      screen.terminal
+        ? serveTerminal(console, { ...screen.terminal, ticket, isOn: screen.isOn })
+        : showScreen(console, screen),
+    )
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -168,7 +174,9 @@ function send(request: IncomingMessage, response: ServerResponse, result: Answer
   if (result.body !== undefined) {
     body = Buffer.from(result.body)
     headers['Content-Type'] = result.contentType ?? 'application/json;charset=UTF-8'
-    if (body.length > 1024 && /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''))) {
+    // The journal is piped through gzip, whatever the client accepts (API2/Nodes.pm).
+    const isJournal = result.status === 200 && /\/nodes\/[^/]+\/journal(\?|$)/.test(request.url ?? '')
+    if (isJournal || (body.length > 1024 && /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? '')))) {
       body = gzipSync(body, { level: 1 })
       headers['Content-Encoding'] = 'gzip'
     }

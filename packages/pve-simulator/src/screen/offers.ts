@@ -1,10 +1,13 @@
 import type { World } from '../world/world.ts'
+import type { Terminal } from './termproxy.ts'
 
 /** The content of a console. */
 export interface Screen {
   readonly vmid?: number
   readonly name: string
   readonly isOn: () => boolean
+  /** Set for a text console. */
+  readonly terminal?: Terminal
 }
 
 interface Offer {
@@ -33,9 +36,9 @@ export const isOffered = (world: World, port: number, ticket: string): boolean =
   offersIn(world).get(port)?.ticket === ticket
 
 /** Takes the offer for a connection; undefined if there is none, or if it is already taken. */
-export function withdraw(world: World, port: number): Screen | undefined {
+export function withdraw(world: World, port: number): Offer | undefined {
   const all = offersIn(world)
-  const screen = all.get(port)?.screen
+  const one = all.get(port)
   all.delete(port)
-  return screen
+  return one
 }

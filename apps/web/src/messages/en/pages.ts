@@ -10,6 +10,7 @@ import { guestSettings } from './guest-settings.ts'
 import { guests } from './guests.ts'
 import { health } from './health.ts'
 import { node } from './node.ts'
+import { nodeLog } from './node-log.ts'
 import { nodes } from './nodes.ts'
 import { notifications } from './notifications.ts'
 import { ownData } from './own-data.ts'
@@ -40,6 +41,7 @@ export const pages = {
   guestSettings,
   nodes,
   node,
+  nodeLog,
   storage,
   activity,
   templates,

@@ -1,12 +1,17 @@
-import type { ConsoleReply } from '@steward/contracts'
+import { serialPorts } from '@steward/contracts'
+import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
-import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
-import { api } from '../../api/index.ts'
-import { FormError, useGuests } from '../../facts/index.ts'
+import { lazy, Suspense, useCallback } from 'react'
+import { api, pve } from '../../api/index.ts'
+import { useGuests } from '../../facts/index.ts'
 import { useT } from '../../messages/index.ts'
-import { paths } from '../../routes/index.ts'
-import { AreaField, Button, Crumbs, Dialog, Icon, inSentence, PageHead, Quote, State } from '../../ui/index.ts'
-import { type Key, useScreen } from './use-screen.ts'
+import { paths, useAddress } from '../../routes/index.ts'
+import { Crumbs, Icon, inSentence, Loading, PageHead, Quote, Segmented } from '../../ui/index.ts'
+import { textFirst, type View, type Views, viewsOfVm } from './views.ts'
+
+// Each brings a large library, and most visits need only one.
+const ScreenConsole = lazy(async () => ({ default: (await import('./ScreenConsole.tsx')).ScreenConsole }))
+const TextConsole = lazy(async () => ({ default: (await import('./TextConsole.tsx')).TextConsole }))
 
 const ofGuest = getRouteApi('/inside/c/$cluster/guests/$vmid/console')
 const ofNode = getRouteApi('/inside/c/$cluster/nodes/$node/shell')
@@ -14,11 +19,18 @@ const ofNode = getRouteApi('/inside/c/$cluster/nodes/$node/shell')
 export function GuestConsolePage() {
   const t = useT()
   const { cluster, vmid } = ofGuest.useParams()
-  const guest = useGuests().rows.find(({ id }) => id === vmid)
-  const open = useCallback(
-    () => api.openConsole({ params: { cluster }, body: { vmid: Number(vmid) } }),
-    [cluster, vmid],
-  )
+  const guests = useGuests()
+  const guest = guests.rows.find(({ id }) => id === vmid)
+  const isVm = guest?.kind === 'qemu'
+  const config = useQuery({
+    ...pve(cluster, 'guestConfig', { node: guest?.node ?? '', kind: 'qemu', vmid: Number(vmid) }),
+    enabled: isVm,
+    retry: false,
+    // A migration must not close the console while the new node is asked.
+    placeholderData: (previous) => previous,
+  })
+  // A user who may not read the configuration still gets the screen.
+  const isKnown = guest ? !isVm || config.data !== undefined || config.isFetched : !guests.isLoading
   const name = guest?.name ?? vmid
   return (
     <>
@@ -29,8 +41,14 @@ export function GuestConsolePage() {
           <Quote text={name} max={63} />
         </Link>
       </Crumbs>
-      <PageHead title={t('console:of', { name: inSentence(name, 63) })} />
-      <Console cluster={cluster} open={open} isOn={guest?.state === 'running'} />
+      <Consoles
+        title={t('console:of', { name: inSentence(name, 63) })}
+        cluster={cluster}
+        vmid={Number(vmid)}
+        views={isKnown ? (isVm ? viewsOfVm(config.data?.data ?? {}) : textFirst) : null}
+        isOn={guest?.state === 'running'}
+        isStopped={guest?.state === 'stopped'}
+      />
     </>
   )
 }
@@ -38,7 +56,7 @@ export function GuestConsolePage() {
 export function NodeShellPage() {
   const t = useT()
   const { cluster, node } = ofNode.useParams()
-  const open = useCallback(() => api.openConsole({ params: { cluster }, body: { node } }), [cluster, node])
+  const title = t('console:shellOf', { name: inSentence(node, 63) })
   return (
     <>
       <Crumbs label={t('node:title')}>
@@ -48,130 +66,68 @@ export function NodeShellPage() {
           <Quote text={node} max={63} />
         </Link>
       </Crumbs>
-      <PageHead title={t('console:shellOf', { name: inSentence(node, 63) })} />
-      <Console cluster={cluster} open={open} isOn />
+      <Consoles title={title} cluster={cluster} node={node} views={textFirst} isOn isStopped={false} />
     </>
   )
 }
 
-type Props = { cluster: string; open: () => Promise<ConsoleReply>; isOn: boolean }
+type Props = {
+  title: string
+  cluster: string
+  vmid?: number
+  node?: string
+  views: Views | null
+  isOn: boolean
+  isStopped: boolean
+}
 
-function Console({ cluster, open, isOn }: Props) {
+function Consoles({ title, cluster, vmid, node, views, isOn, isStopped }: Props) {
   const t = useT()
-  const frame = useRef<HTMLDivElement>(null)
-  const screen = useScreen(cluster, open)
-  const { state, again } = screen
-  const [pastes, setPastes] = useState(false)
-  // A guest that was restarted is shown again by itself.
-  const wasOn = useRef(isOn)
-  useEffect(() => {
-    if (isOn && !wasOn.current && state === 'closed') again()
-    wasOn.current = isOn
-  }, [isOn, state, again])
+  const { search, change } = useAddress()
+  const view = views?.find((one) => one === search.view) ?? views?.[0]
+  const serial = serialPorts.find((port) => port === view)
+  const mode = view === 'screen' ? 'screen' : 'text'
+  const open = useCallback(
+    () => api.openConsole({ params: { cluster }, body: { vmid, node, mode, serial } }),
+    [cluster, vmid, node, mode, serial],
+  )
+  const labelOf = (one: View) =>
+    one === 'text' || one === 'screen' ? t(`console:view-${one}`) : t('console:view-serial', { number: one.slice(-1) })
+  const options = (views ?? []).map((value) => ({ value, label: labelOf(value) }))
+  const key = `${cluster}/${vmid ?? node}/${view}`
   return (
-    <div className="grid content-start gap-3">
-      <div className="flex flex-wrap items-center gap-2">
-        <Button onClick={screen.ctrlAltDel}>Ctrl-Alt-Del</Button>
-        <Button onClick={() => setPastes(true)}>{t('console:paste')}</Button>
-        <Button onClick={() => void frame.current?.requestFullscreen().then(screen.focus)}>{t('console:full')}</Button>
-        <span role="status">
-          {state === 'connected' ? (
-            <State mark="ok">{t('console:connected')}</State>
-          ) : (
-            <State mark="unknown" tone="unknown">
-              {t(state === 'closed' ? (isOn ? 'console:closed' : 'console:off') : 'console:connecting')}
-            </State>
-          )}
-        </span>
-        {state === 'closed' && (
-          <Button look="primary" onClick={again}>
-            {t('console:again')}
-          </Button>
+    <>
+      <PageHead
+        title={title}
+        keepsAside={options.length < 3}
+        aside={
+          view &&
+          options.length > 1 && (
+            <Segmented
+              label={t('console:view')}
+              value={view}
+              options={options}
+              onChange={(next) => change({ view: next })}
+            />
+          )
+        }
+      />
+      <Suspense fallback={<Loading />}>
+        {view === undefined ? (
+          <Loading />
+        ) : view === 'screen' ? (
+          <ScreenConsole key={key} cluster={cluster} open={open} isOn={isOn} />
+        ) : (
+          <TextConsole
+            key={key}
+            cluster={cluster}
+            open={open}
+            isOn={isOn}
+            isStopped={isStopped}
+            isSerial={serial !== undefined}
+          />
         )}
-      </div>
-      <FormError error={screen.error} />
-      <TouchKeys onType={screen.type} onPress={screen.press} />
-      <div
-        ref={frame}
-        className="h-[max(16rem,calc(100dvh-18rem))] max-sm:h-72 overflow-hidden rounded-md border border-line bg-[#111]"
-      >
-        <div ref={screen.place} className="size-full" />
-      </div>
-      {pastes && (
-        <PasteDialog
-          onClose={() => setPastes(false)}
-          onText={(text) => {
-            screen.type(text)
-            screen.focus()
-          }}
-        />
-      )}
-    </div>
-  )
-}
-
-const touchKeys: readonly { key: Key; label: string }[] = [
-  { key: 'escape', label: 'Esc' },
-  { key: 'tab', label: 'Tab' },
-  { key: 'backspace', label: '⌫' },
-  { key: 'enter', label: '⏎' },
-]
-
-/** A phone shows its keys for a field only: what is typed there goes to the console at once. */
-function TouchKeys({ onType, onPress }: { onType: (text: string) => void; onPress: (key: Key) => void }): ReactNode {
-  const t = useT()
-  return (
-    <div className="hidden flex-wrap items-end gap-2 touch:flex">
-      <input
-        aria-label={t('console:typeHere')}
-        placeholder={t('console:typeHere')}
-        autoCapitalize="none"
-        autoComplete="off"
-        autoCorrect="off"
-        spellCheck={false}
-        className="min-h-touch min-w-0 flex-1 rounded-md border border-line-control bg-sheet px-2.5 text-lg"
-        value=""
-        onChange={(event) => onType(event.target.value)}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter') onPress('enter')
-          if (event.key === 'Backspace') onPress('backspace')
-        }}
-      />
-      {touchKeys.map(({ key, label }) => (
-        <Button key={key} onClick={() => onPress(key)}>
-          {label}
-        </Button>
-      ))}
-    </div>
-  )
-}
-
-function PasteDialog({ onClose, onText }: { onClose: () => void; onText: (text: string) => void }) {
-  const t = useT()
-  const [text, setText] = useState('')
-  return (
-    <Dialog open onClose={onClose} title={t('console:paste')} lead={<p>{t('console:pasteWhy')}</p>}>
-      <AreaField
-        label={t('console:text')}
-        mono
-        rows={6}
-        value={text}
-        onChange={(event) => setText(event.target.value)}
-      />
-      <div className="flex flex-wrap items-center justify-end gap-2">
-        <Button look="quiet" onClick={onClose}>
-          {t('cancel')}
-        </Button>
-        <Button
-          look="primary"
-          onClick={() => {
-            onClose()
-            onText(text)
-          }}
-        >
-          {t('console:send')}
-        </Button>
-      </div>
-    </Dialog>
+      </Suspense>
+    </>
   )
 }

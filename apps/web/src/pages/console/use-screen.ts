@@ -1,9 +1,9 @@
 import Rfb from '@novnc/novnc'
 import type { ConsoleReply } from '@steward/contracts'
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { type ApiError, followPage, fullAddress, toApiError } from '../../api/index.ts'
+import { type ApiError, followPage, toApiError } from '../../api/index.ts'
+import { type ConnectionState, socketAddress } from './connection.ts'
 
-export type ScreenState = 'connecting' | 'connected' | 'closed'
 /** X11's names of keys, as the VNC protocol has them. */
 const keys = { enter: 0xff0d, backspace: 0xff08, escape: 0xff1b, tab: 0xff09 } as const
 export type Key = keyof typeof keys
@@ -12,7 +12,7 @@ export type Key = keyof typeof keys
 export function useScreen(cluster: string, open: () => Promise<ConsoleReply>) {
   const place = useRef<HTMLDivElement>(null)
   const screen = useRef<Rfb | null>(null)
-  const [state, setState] = useState<ScreenState>('connecting')
+  const [state, setState] = useState<ConnectionState>('connecting')
   const [error, setError] = useState<ApiError | null>(null)
   const [round, setRound] = useState(0)
 
@@ -31,7 +31,7 @@ export function useScreen(cluster: string, open: () => Promise<ConsoleReply>) {
       try {
         const { console: id, password } = await open()
         if (isOver) return
-        const address = fullAddress(`/api/clusters/${cluster}/consoles/${id}`).replace(/^http/, 'ws')
+        const address = socketAddress(cluster, id)
         shown = new Rfb(target, address, { credentials: { username: '', password, target: '' }, shared: true })
         shown.scaleViewport = true
         shown.background = 'transparent'

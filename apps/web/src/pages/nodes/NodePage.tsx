@@ -10,6 +10,7 @@ import { Empty, inSentence, PageHead, type PageTab, PageTabs, Section, TabRows, 
 import { NotesSection } from '../../notes/index.ts'
 import { PastSection } from '../../past/index.ts'
 import { OwnProblems } from '../findings/index.ts'
+import { NodeLog } from '../node-log/index.ts'
 import { NodeUpdates } from '../updates/index.ts'
 import { CertificatesSection } from './CertificatesSection.tsx'
 import { DisksSection } from './DisksSection.tsx'
@@ -149,5 +150,7 @@ function FromNode({ node, parts, tab }: TabProps & { tab: Exclude<NodeTab, 'summ
       )
     case 'updates':
       return <NodeUpdates node={node} />
+    case 'log':
+      return <NodeLog node={node.name} />
   }
 }

@@ -1,0 +1,78 @@
+import { type ReactNode, useRef, useState } from 'react'
+import { FormError } from '../../facts/index.ts'
+import { useT } from '../../messages/index.ts'
+import { Button } from '../../ui/index.ts'
+import { type ConsoleProps, ConnectionStatus } from './ConnectionStatus.tsx'
+import { PasteDialog } from './PasteDialog.tsx'
+import { type Key, useScreen } from './use-screen.ts'
+
+/** The graphical console. */
+export function ScreenConsole({ cluster, open, isOn }: ConsoleProps) {
+  const t = useT()
+  const frame = useRef<HTMLDivElement>(null)
+  const screen = useScreen(cluster, open)
+  const [pastes, setPastes] = useState(false)
+  return (
+    <div className="grid content-start gap-3">
+      <div className="flex flex-wrap items-center gap-2">
+        <Button onClick={screen.ctrlAltDel}>Ctrl-Alt-Del</Button>
+        <Button onClick={() => setPastes(true)}>{t('console:paste')}</Button>
+        <Button onClick={() => void frame.current?.requestFullscreen().then(screen.focus)}>{t('console:full')}</Button>
+        <ConnectionStatus state={screen.state} isOn={isOn} onAgain={screen.again} />
+      </div>
+      <FormError error={screen.error} />
+      <TouchKeys onType={screen.type} onPress={screen.press} />
+      <div
+        ref={frame}
+        className="h-[max(16rem,calc(100dvh-18rem))] max-sm:h-72 overflow-hidden rounded-md border border-line bg-[#111]"
+      >
+        <div ref={screen.place} className="size-full" />
+      </div>
+      {pastes && (
+        <PasteDialog
+          onClose={() => setPastes(false)}
+          onText={(text) => {
+            screen.type(text)
+            screen.focus()
+          }}
+        />
+      )}
+    </div>
+  )
+}
+
+const touchKeys: readonly { key: Key; label: string }[] = [
+  { key: 'escape', label: 'Esc' },
+  { key: 'tab', label: 'Tab' },
+  { key: 'backspace', label: '⌫' },
+  { key: 'enter', label: '⏎' },
+]
+
+/** A phone shows its keys for a field only: what is typed there goes to the console at once. */
+function TouchKeys({ onType, onPress }: { onType: (text: string) => void; onPress: (key: Key) => void }): ReactNode {
+  const t = useT()
+  return (
+    <div className="hidden flex-wrap items-end gap-2 touch:flex">
+      <input
+        aria-label={t('console:typeHere')}
+        placeholder={t('console:typeHere')}
+        autoCapitalize="none"
+        autoComplete="off"
+        autoCorrect="off"
+        spellCheck={false}
+        className="min-h-touch min-w-0 flex-1 rounded-md border border-line-control bg-sheet px-2.5 text-lg"
+        value=""
+        onChange={(event) => onType(event.target.value)}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') onPress('enter')
+          if (event.key === 'Backspace') onPress('backspace')
+        }}
+      />
+      {touchKeys.map(({ key, label }) => (
+        <Button key={key} onClick={() => onPress(key)}>
+          {label}
+        </Button>
+      ))}
+    </div>
+  )
+}

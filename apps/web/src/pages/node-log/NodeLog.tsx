@@ -1,0 +1,162 @@
+import { useMemo, useState } from 'react'
+import { ErrorNotice, FormError, MissingRight, Resting, useClusterId } from '../../facts/index.ts'
+import { fromDateField, toDateField } from '../../format/index.ts'
+import { useT } from '../../messages/index.ts'
+import { useAddress } from '../../routes/index.ts'
+import { Button, buttonClass, cx, FilterBar, inSentence, Loading, PickBox, SearchBox, State } from '../../ui/index.ts'
+import { logFrame, LogLines } from './LogLines.tsx'
+import { isRefusal, type Log, type LogSource, useLog } from './use-log.ts'
+
+/** The units of a PVE node that write to the journal. The address may name any other. */
+const units = [
+  'chrony',
+  'corosync',
+  'cron',
+  'networking',
+  'postfix',
+  'pve-cluster',
+  'pve-firewall',
+  'pve-guests',
+  'pve-ha-crm',
+  'pve-ha-lrm',
+  'pvedaemon',
+  'pveproxy',
+  'pvescheduler',
+  'pvestatd',
+  'qmeventd',
+  'smartmontools',
+  'ssh',
+  'watchdog-mux',
+  'zfs-zed',
+]
+
+/** A node's system log. Unit, search and time are in the address. */
+export function NodeLog({ node }: { node: string }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { search, settled, change } = useAddress()
+  const { unit } = search
+  const at = /^[1-9]\d{0,10}$/.test(search.at ?? '') ? Number(search.at) : undefined
+  const options = [{ value: 'kernel', label: t('nodeLog:kernel') }, ...units.map((value) => ({ value, label: value }))]
+  return (
+    <div className="pt-4">
+      <h2 className="sr-only">{t('nodeLog:title')}</h2>
+      <FilterBar>
+        <SearchBox
+          words={search.q ?? ''}
+          onWords={(q) => change({ q })}
+          label={t('nodeLog:search')}
+          placeholder={t('nodeLog:search')}
+        />
+        <PickBox
+          label={t('nodeLog:unit')}
+          any={t('nodeLog:all')}
+          value={unit}
+          options={options}
+          onPick={(next) => change({ unit: next })}
+        />
+        <TimeField at={at} onChange={(next) => change({ at: next?.toString() })} />
+        {at !== undefined && (
+          <Button size="field" onClick={() => change({ at: undefined })}>
+            {t('nodeLog:newest')}
+          </Button>
+        )}
+      </FilterBar>
+      <OneLog key={`${unit} ${at}`} source={{ cluster, node, unit, at }} words={settled.q ?? ''} />
+    </div>
+  )
+}
+
+/** The field keeps a date while it is typed: the years 2, 20 and 202 on the way to 2026 are not asked for. */
+function TimeField({ at, onChange }: { at: number | undefined; onChange: (at: number | undefined) => void }) {
+  const t = useT()
+  const [typed, setTyped] = useState<string | null>(null)
+  return (
+    <label
+      className={cx(
+        buttonClass({ size: 'field' }),
+        'focus-within:shadow-focus max-sm:order-last max-sm:basis-full max-sm:justify-between',
+      )}
+    >
+      <span className="text-ink-3">{t('nodeLog:time')}</span>
+      <input
+        type="datetime-local"
+        className="min-w-0 outline-0 focus-visible:shadow-none"
+        value={typed ?? toDateField(at ?? null)}
+        onBlur={() => setTyped(null)}
+        onChange={({ target }) => {
+          setTyped(target.value)
+          const time = fromDateField(target.value)
+          if (time === null || time > 0) onChange(time ?? undefined)
+        }}
+      />
+    </label>
+  )
+}
+
+function OneLog({ source, words }: { source: LogSource; words: string }) {
+  const t = useT()
+  const [isPaused, setPaused] = useState(false)
+  const { log, error, busy, follows, more } = useLog(source, isPaused)
+  const all = log?.lines
+  const lines = useMemo(() => {
+    const wanted = words.toLowerCase().split(/\s+/)
+    return (all ?? []).filter((line) =>
+      wanted.every((word) => `${line.source} ${line.text}`.toLowerCase().includes(word)),
+    )
+  }, [all, words])
+
+  const right = { privilege: 'Sys.Syslog', path: `/nodes/${source.node}` }
+  if (error && isRefusal(error)) return <MissingRight right={right}>{t('node:right', right)}</MissingRight>
+  if (!log && error?.code === 'pve-resting')
+    return <Resting node={inSentence(source.node)} onAgain={() => more('later')} />
+  if (!log && error) return <ErrorNotice error={error} onAgain={() => more('later')} />
+  if (!log)
+    return (
+      <div className={cx(logFrame, 'mt-10 p-3')}>
+        <Loading />
+      </div>
+    )
+
+  const button = (direction: 'earlier' | 'later') => (
+    <div className="px-3 py-1.5">
+      <Button size="small" busy={busy === direction} onClick={() => more(direction)}>
+        {t(`nodeLog:${direction}`)}
+      </Button>
+    </div>
+  )
+  const note = (text: string) => <p className="px-3 py-1.5 text-ink-2">{text}</p>
+  return (
+    <div className="-mt-2 grid grid-cols-1 gap-1">
+      <div className="flex min-h-control flex-wrap items-center gap-x-3 text-sm text-ink-2">
+        <span role="status">
+          {follows && !error ? <State mark="ok">{t('nodeLog:live')}</State> : t('nodeLog:notLive')}
+        </span>
+        <span className="me-auto">{t('nodeLog:shown', { shown: lines.length, loaded: log.lines.length })}</span>
+        {(follows || isPaused) && (
+          <Button look="quiet" onClick={() => setPaused(!isPaused)}>
+            {t(isPaused ? 'nodeLog:resume' : 'nodeLog:pause')}
+          </Button>
+        )}
+      </div>
+      <FormError error={error} />
+      <LogLines
+        key={words}
+        lines={lines}
+        at={source.at}
+        before={log.earlier === null ? note(t(`nodeLog:${beginningOf(log, source)}`)) : button('earlier')}
+        after={
+          <>
+            {lines.length === 0 && note(t(words === '' ? 'nodeLog:empty' : 'nodeLog:noMatch'))}
+            {log.hasLater && !follows && button('later')}
+          </>
+        }
+      />
+    </div>
+  )
+}
+
+function beginningOf(log: Log, { unit }: LogSource): 'trimmed' | 'beginning' | 'beginningOfUnit' {
+  if (log.isTrimmed) return 'trimmed'
+  return unit === undefined || unit === 'kernel' || log.later === null ? 'beginning' : 'beginningOfUnit'
+}

@@ -1,0 +1,80 @@
+import type { Node } from '../world/node.ts'
+import type { World } from '../world/world.ts'
+
+/** `time`: Unix seconds. `unit`: the systemd unit without `.service`, or `kernel`. */
+export type Entry = { readonly time: number; readonly unit: string; readonly source: string; readonly text: string }
+
+const keptEvents = 2000
+const events = new WeakMap<Node, Entry[]>()
+
+/** The entries that cannot be derived from the node's present state. */
+export const eventsOf = (node: Node): readonly Entry[] => events.get(node) ?? []
+
+const add = (node: Node, entries: readonly Entry[]): void =>
+  void events.set(node, [...eventsOf(node), ...entries].slice(-keptEvents))
+
+const bySystemd = (time: number, unit: string, text: string): Entry => ({ time, unit, source: 'systemd[1]', text })
+
+export function serviceEntries(node: Node, service: string, time: number): Entry[] {
+  const unit = service === 'sshd' ? 'ssh' : service
+  const texts = {
+    running: [`Starting ${unit}.service...`, `Started ${unit}.service.`],
+    dead: [`Stopping ${unit}.service...`, `${unit}.service: Deactivated successfully.`, `Stopped ${unit}.service.`],
+    failed: [
+      `${unit}.service: Main process exited, code=exited, status=1/FAILURE`,
+      `${unit}.service: Failed with result 'exit-code'.`,
+    ],
+  }[node.services.get(service) ?? 'dead']
+  return texts.map((text) => bySystemd(time, unit, text))
+}
+
+export function bootEntries(node: Node, time: number, kernel: string): Entry[] {
+  const fromKernel = [
+    `Linux version ${kernel} (build@proxmox) #1 SMP PREEMPT_DYNAMIC`,
+    `Command line: BOOT_IMAGE=/boot/vmlinuz-${kernel} root=/dev/mapper/pve-root ro quiet`,
+    `smp: Brought up 1 node, ${node.cpus} CPUs`,
+    'vmbr0: port 1(eno1) entered forwarding state',
+  ].map((text) => ({ time, unit: 'kernel', source: 'kernel', text }))
+  const units = ['chrony', 'ssh', 'pve-cluster', 'cron', 'pvestatd', 'pvedaemon', 'pveproxy', 'pvescheduler']
+  return [...fromKernel, ...units.map((unit) => bySystemd(time, unit, `Started ${unit}.service.`))]
+}
+
+export const logService = (world: World, node: Node, service: string): void =>
+  add(node, serviceEntries(node, service, world.seconds()))
+
+/** Called before the node's time of boot and kernel change. */
+export function logBoot(world: World, node: Node): void {
+  add(node, bootEntries(node, world.seconds(), node.nextKernel))
+  downtimes.set(node, [...downtimesOf(node), { from: node.lostAt / 1000, to: world.seconds() }])
+  if (!firstBoots.has(node)) firstBoots.set(node, firstBootOf(node))
+}
+
+const downtimes = new WeakMap<Node, { from: number; to: number }[]>()
+export const downtimesOf = (node: Node) => downtimes.get(node) ?? []
+
+const firstBoots = new WeakMap<Node, { time: number; kernel: string }>()
+/** The boot before the simulation began. */
+export const firstBootOf = (node: Node) =>
+  firstBoots.get(node) ?? { time: Math.floor(node.bootedAt / 1000), kernel: node.kernel }
+
+export const linkDown = (id: number): string => `  [KNET  ] link: host: ${id} link: 0 is down`
+
+export function logMembers(world: World, node: Node, before: ReadonlySet<string>): void {
+  const all = world.members()
+  const left = all.filter(({ name }) => before.has(name) && !node.members.has(name))
+  // The first membership of a simulation has existed for long.
+  if (left.length === 0 && eventsOf(node).length === 0) return
+  const present = all.filter(({ name }) => node.members.has(name)).map(({ id }) => id)
+  const texts = [
+    ...left.map(({ id }) => linkDown(id)),
+    ...(left.length > 0 ? ['  [TOTEM ] A processor failed, forming new configuration.'] : []),
+    node.quorate
+      ? '  [QUORUM] This node is within the primary component and will provide service.'
+      : '  [QUORUM] This node is within the non-primary component and will NOT provide any services.',
+    `  [QUORUM] Members[${present.length}]: ${present.join(' ')}`,
+  ]
+  add(
+    node,
+    texts.map((text) => ({ time: world.seconds(), unit: 'corosync', source: 'corosync[812]', text })),
+  )
+}
