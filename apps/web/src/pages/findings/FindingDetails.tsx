@@ -9,6 +9,7 @@ import { ButtonLink, Card, CodeLine, Notice, Point, Points, Quote, RunTexts } fr
 import { BackupLinks } from './BackupLinks.tsx'
 import { FindingCauses } from './FindingCauses.tsx'
 import { FindingEvidence } from './FindingEvidence.tsx'
+import { LogLinks } from './LogLinks.tsx'
 import { SubjectLink } from './SubjectLink.tsx'
 import { useNamed } from './use-named.ts'
 import { goneNodeOf, useNetworkChange } from './use-network-change.ts'
@@ -23,6 +24,7 @@ export function FindingDetails({ row, all }: { row: FindingRow; all: readonly Fi
       <div className="grid justify-items-start gap-1">
         <p className="max-w-[74ch] text-sm wrap-anywhere">{sayRule(t, row.rule, 'detail', named(row).params)}</p>
         <SubjectLink row={named(row)} />
+        <LogLinks row={row} />
       </div>
       <Notes row={row} />
       {effects.length > 0 && (

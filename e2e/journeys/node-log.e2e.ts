@@ -1,0 +1,35 @@
+import { isNotTooWide, seriousFindings } from '../every-route.ts'
+import { expect, test } from '../world.ts'
+
+test('a stopped service appears in the live log, and its problem leads to its unit and time', async ({
+  page,
+  openSignedIn,
+  simulator,
+}) => {
+  await openSignedIn(page, '/c/home-lab/nodes/alder/log')
+  const log = page.getByRole('log')
+  await expect(log).toContainText('cron.hourly')
+  await simulator.event('pvestatd-stop', { node: 'alder' })
+  const stopped = log.getByText('Stopped pvestatd.service.')
+  await expect(stopped).toBeInViewport()
+
+  await page.getByRole('searchbox', { name: 'Search the log' }).fill('PVESTATD stopped')
+  await expect(page).toHaveURL(/q=PVESTATD/)
+  await expect(log).not.toContainText('cron.hourly')
+  await expect(stopped).toBeVisible()
+  expect(await seriousFindings(page)).toEqual([])
+
+  await page.goto('/c/home-lab/findings')
+  const problem = page
+    .getByRole('article')
+    .filter({ hasText: 'alder' })
+    .filter({ hasText: /pvestatd|statistics/i })
+  await problem.first().getByRole('heading').getByRole('button').click({ timeout: 90_000 })
+  await page.getByRole('link', { name: 'Log of alder at that time' }).click()
+  await expect(page).toHaveURL(/\/log\?unit=pvestatd&at=\d+$/)
+  await expect(log.getByText('Selected time')).toBeInViewport()
+  await expect(stopped).toBeInViewport()
+  await expect(log).not.toContainText('cron.hourly')
+  await page.setViewportSize({ width: 390, height: 844 })
+  expect(await isNotTooWide(page)).toBe(true)
+})
