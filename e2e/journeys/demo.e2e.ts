@@ -22,7 +22,7 @@ test('a visitor enters with one press, breaks three things and repairs each', as
   await page.getByRole('button', { name: 'Hang a shutdown' }).click()
   await expect(headline).toContainText('minecraft', soon)
   await page.getByRole('button', { name: 'Force stop' }).first().click()
-  await page.getByRole('button', { name: 'Force stop minecraft' }).last().click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Force stop minecraft' }).click()
   await expect(headline).toHaveText('No problems', soon)
 
   await page.getByRole('button', { name: 'Unplug a node' }).click()

@@ -1,7 +1,7 @@
 import type { BrowserContext, Page, Request } from '@playwright/test'
 import { calm, expect, test } from '../world.ts'
 
-const isAlive = (page: Page) => expect(page.getByText(/updated (just now|\d+\ss ago)/)).toBeVisible()
+const isAlive = (page: Page) => expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
 
 /** The tabs that hold a live stream open. */
 function holders(context: BrowserContext): () => Page[] {
