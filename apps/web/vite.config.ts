@@ -1,11 +1,18 @@
+import { join, normalize } from 'node:path'
 import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Rolldown } from 'vite'
+import { modulesNeededBy } from './modules-needed.ts'
 import { serviceWorker } from './service-worker-plugin.ts'
 
 /** The household board is a page of its own. */
 const pages = ['index.html', 'board.html']
 const atFirst = new Set<string>()
+const overview = modulesNeededBy(
+  ['shell/Shell.tsx', 'pages/overview/OverviewPage.tsx', 'pages/findings/ProblemVerb.tsx'].map((file) =>
+    join(import.meta.dirname, 'src', file),
+  ),
+)
 
 /** Whether a page loads this module at its start. */
 function isImportedBy(page: string, id: string, context: Rolldown.ChunkingContext): boolean {
@@ -58,9 +65,11 @@ export default defineConfig({
               // An entry starts its page when it is loaded, so it shares no file with modules that others import.
               test: /(?<![\\/]main)\.(m?js|tsx?)$/,
             },
+            // The frame and the overview are one file, without the parts that only other pages use.
+            { name: 'overview', test: (id) => overview.has(normalize(id)) },
             // Modules of most pages are in one file: dozens of requests for half a KiB each would take longer.
             // A dialog would bring 21 KiB of its library to every page.
-            { name: 'parts', test: /[\\/](apps[\\/]web[\\/]src|packages)[\\/](?!.*Dialog)/, minShareCount: 10 },
+            { name: 'parts', test: /[\\/]apps[\\/]web[\\/]src[\\/](?!.*Dialog)/, minShareCount: 10 },
           ],
         },
       },

@@ -3,22 +3,13 @@ import { useId } from 'react'
 import { useOverdueShutdown } from '../facts/index.ts'
 import { useT } from '../messages/index.ts'
 import { cleanText } from '../ui/index.ts'
-import type { Action, ActionContext } from './action.ts'
+import { type Action, type ActionContext, inHead } from './action.ts'
 import { ActionButton } from './ActionButton.tsx'
 import { ActionMenu } from './ActionMenu.tsx'
 import { guestActions } from './guest-actions.ts'
 import { nodeActions, storageActions } from './other-actions.ts'
 import { useActionContext } from './use-action-context.ts'
 import { usePerform } from './use-perform.ts'
-
-const inHeadAtMost = 3
-
-/** The fix comes first, and is never the one that has no room. */
-export const inHead = (actions: readonly Action[]): Action[] =>
-  [...actions.filter(({ head }) => head === 'fix'), ...actions.filter(({ head }) => head === 'usual')].slice(
-    0,
-    inHeadAtMost,
-  )
 
 function HeadActions({ name, list }: { name: string; list: (context: ActionContext) => Action[] }) {
   const t = useT()

@@ -58,3 +58,12 @@ export function openInPve({ t, pvePage }: ActionContext, node: string, id: strin
   const action = { id: 'open-pve', label: t('actions:open-pve'), icon: 'out', group: 'rare' } as const
   return 'url' in page ? { ...action, off: null, target: page } : { ...action, off: page.off, target: { choices: [] } }
 }
+
+const inHeadAtMost = 3
+
+/** The fix comes first, and is never the one that has no room. */
+export const inHead = (actions: readonly Action[]): Action[] =>
+  [...actions.filter(({ head }) => head === 'fix'), ...actions.filter(({ head }) => head === 'usual')].slice(
+    0,
+    inHeadAtMost,
+  )

@@ -2,9 +2,8 @@ import type { FindingRow, GuestRow, NodeRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
 import { isOverdue } from '../facts/index.ts'
-import type { ActionContext } from './action.ts'
+import { type ActionContext, inHead } from './action.ts'
 import { bulkActions, guestActions } from './guest-actions.ts'
-import { inHead } from './HeadActions.tsx'
 import { testContext } from './test-context.ts'
 
 const context = await testContext('en')

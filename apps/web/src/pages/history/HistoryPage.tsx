@@ -1,6 +1,6 @@
 import type { Changes, PastProblem } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { q, toApiError, useNow } from '../../api/index.ts'
+import { q, toApiError, useAsTimeGoes, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../facts/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { loadHistoryTexts, useSpeech, useT } from '../../messages/index.ts'
@@ -8,7 +8,7 @@ import { ProblemLine } from '../../past/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { LateTexts, Loading, RuleTexts, Section, Segmented } from '../../ui/index.ts'
 import { ActivityHead } from '../activity/index.ts'
-import { ChangeList } from './ChangeList.tsx'
+import { RecentList } from '../overview/index.ts'
 import { StorageGrowth } from './StorageGrowth.tsx'
 
 const periods = [
@@ -33,7 +33,7 @@ function Loaded() {
   const cluster = useClusterId()
   const now = useNow()
   const { search, change } = useAddress()
-  const period = periods.find(({ value }) => value === search.days)?.value ?? '1'
+  const period = periods.find(({ value }) => value === search.days)?.value ?? '7'
   const changes = useQuery({
     ...q('listChanges', { params: { cluster }, query: { days: Number(period) } }),
     refetchInterval: 60_000,
@@ -52,7 +52,7 @@ function Loaded() {
       {changes.error ? (
         <ErrorNotice error={toApiError(changes.error)} onAgain={() => void changes.refetch()} />
       ) : changes.data ? (
-        <All found={changes.data} />
+        <All found={changes.data} days={Number(period)} />
       ) : (
         <Loading rows={6} />
       )}
@@ -60,16 +60,17 @@ function Loaded() {
   )
 }
 
-function All({ found }: { found: Changes }) {
+const shownAtMost = 500
+
+function All({ found, days }: { found: Changes; days: number }) {
   const t = useT()
+  const now = useAsTimeGoes((time) => Math.floor(time / 60) * 60)
   return (
     <>
       <Section label={t('history:changes')}>
-        {found.changes.length === 0 ? (
-          <p className="text-sm text-ink-2">{t('history:none')}</p>
-        ) : (
-          <ChangeList changes={found.changes} />
-        )}
+        <div className="max-w-4xl text-sm">
+          <RecentList now={now} since={now - days * 86_400} days={days} atMost={shownAtMost} />
+        </div>
         {found.more > 0 && <p className="pt-2 text-sm text-ink-2">{t('history:more', { count: found.more })}</p>}
       </Section>
       {found.problems !== null && found.problems.length > 0 && <Problems problems={found.problems} />}

@@ -1,13 +1,11 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { lazy, Suspense } from 'react'
+import { GuestRowActions } from '../../actions/index.ts'
 import { GuestAddress, GuestWebLink } from '../../addresses/index.ts'
 import { useClusterId, useGuestState, useOverdueShutdown, useOwnFindings } from '../../facts/index.ts'
 import { paths } from '../../routes/index.ts'
 import { cx, Mark, Quote, toneText } from '../../ui/index.ts'
 import { FindingMark } from '../findings/index.ts'
-
-const GuestRowActions = lazy(async () => ({ default: (await import('../../actions/index.ts')).GuestRowActions }))
 
 /** State, name, and the web page or address of a guest that runs. */
 export function GuestLine({ guest }: { guest: GuestRow }) {
@@ -38,12 +36,10 @@ export function GuestLine({ guest }: { guest: GuestRow }) {
         )}
       </span>
       <span className="-me-1.5 flex min-w-6.5 flex-none max-sm:ms-2">
-        <Suspense>
-          <GuestRowActions
-            guest={guest}
-            menuOnly={!isOverdue && !findings.some(({ rule }) => rule === 'shutdown-stuck')}
-          />
-        </Suspense>
+        <GuestRowActions
+          guest={guest}
+          menuOnly={!isOverdue && !findings.some(({ rule }) => rule === 'shutdown-stuck')}
+        />
       </span>
     </>
   )

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link, type LinkOptions } from '@tanstack/react-router'
 import { q } from '../../api/index.ts'
-import { OwnTasksNote, type Picture, useClusterId, useSummary } from '../../facts/index.ts'
+import { OwnTasksNote, useClusterId, useGuests, useSummary, useTasks } from '../../facts/index.ts'
 import { daysBetween, formatClock, formatDay } from '../../format/index.ts'
 import { loadHistoryTexts, loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
 import { sayChange } from '../../past/index.ts'
@@ -24,12 +24,22 @@ function sayTime(at: number, now: number, locale: ReturnType<typeof useSpeech>['
   return `${weekday}${formatClock(at)}`
 }
 
-function Lines({ lines, now, empty }: { lines: readonly Line[]; now: number; empty: string }) {
+function Lines({
+  lines,
+  now,
+  empty,
+  atMost = shownAtMost,
+}: {
+  lines: readonly Line[]
+  now: number
+  empty: string
+  atMost?: number
+}) {
   const { locale } = useSpeech()
   if (lines.length === 0) return <p className="py-1.25 text-ink-3">{empty}</p>
   return (
     <ul>
-      {lines.slice(0, shownAtMost).map(({ key, at, text, aside, link, hasFailed }) => (
+      {lines.slice(0, atMost).map(({ key, at, text, aside, link, hasFailed }) => (
         <li key={key}>
           <Link {...link} className="group/line flex min-h-7.5 items-center gap-2 max-sm:min-h-touch">
             <time className="w-19 flex-none whitespace-nowrap text-ink-3 tabular-nums">
@@ -52,10 +62,10 @@ function Lines({ lines, now, empty }: { lines: readonly Line[]; now: number; emp
   )
 }
 
-type Props = { picture: Picture; now: number }
+type Props = { now: number; since: number; days: number; atMost: number }
 
-/** Changed settings, what users did to guests, and other changes of state, from yesterday morning on. */
-export const SinceYesterday = (props: Props) => (
+/** Changed settings, what users did to guests, and other changes of state. `days` reach back to `since` or further. */
+export const RecentList = (props: Props) => (
   <LateTexts load={loadHistoryTexts} fallback={null}>
     <LateTexts load={loadVersionTexts} fallback={null}>
       <RecentLines {...props} />
@@ -63,18 +73,29 @@ export const SinceYesterday = (props: Props) => (
   </LateTexts>
 )
 
-function RecentLines({ picture: { tasks, guests }, now }: Props) {
+/** From yesterday morning on. */
+export const SinceYesterday = ({ now }: { now: number }) => (
+  <RecentList
+    now={now}
+    since={new Date((now - 86_400) * 1000).setHours(0, 0, 0, 0) / 1000}
+    days={2}
+    atMost={shownAtMost}
+  />
+)
+
+function RecentLines({ now, since, days, atMost }: Props) {
+  const tasks = useTasks().rows
+  const guests = useGuests().rows
   const t = useT()
   const cluster = useClusterId()
   const params = { cluster }
   const { nameOf, pageOf } = useObjects()
   const versions = useQuery({ ...q('listVersions', { params, query: {} }), refetchInterval: 120_000 })
-  const changes = useQuery({ ...q('listChanges', { params, query: { days: 2 } }), refetchInterval: 300_000 })
+  const changes = useQuery({ ...q('listChanges', { params, query: { days } }), refetchInterval: 300_000 })
   if (versions.isPending || changes.isPending) return null
-  const yesterday = new Date((now - 86_400) * 1000).setHours(0, 0, 0, 0) / 1000
   const recent = recentOf(
     { versions: versions.data?.versions ?? [], changes: changes.data?.changes ?? [], tasks },
-    yesterday,
+    since,
   )
   const describe = (one: Recent): Omit<Line, 'at' | 'aside'> => {
     if ('version' in one)
@@ -94,15 +115,25 @@ function RecentLines({ picture: { tasks, guests }, now }: Props) {
     }
     const { kind, id, name, what } = one.change
     const text = t('history:changeOf', { name: inSentence(name, 40), what: sayChange(one.change, t) })
-    return { key: `${kind} ${id} ${what} ${one.at}`, text, link: paths.history(cluster) }
+    return {
+      key: `${kind} ${id} ${what} ${one.at}`,
+      text,
+      link:
+        kind === 'guest'
+          ? paths.guest(cluster, id, 'activity')
+          : kind === 'node'
+            ? paths.node(cluster, id, 'activity')
+            : paths.storages(cluster),
+    }
   }
   const lines = recent
-    .slice(0, shownAtMost)
+    .slice(0, atMost)
     .map((one) => ({ ...describe(one), at: one.at, aside: inSentence(one.user?.replace(/@[^@]*$/, '') ?? '', 30) }))
   return (
     <>
       <Lines
         lines={lines}
+        atMost={atMost}
         now={now}
         empty={t(versions.error || changes.error ? 'facts:why-read-failed' : 'history:none')}
       />

@@ -1,4 +1,5 @@
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
+import { CreateMenu } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
 import {
   countGuests,
@@ -18,8 +19,6 @@ import { Badge, ButtonLink, Clauses, PageHead, RuleTexts } from '../../ui/index.
 import { ProblemMenu, ProblemVerb, useNamedProblem } from '../findings/index.ts'
 import { filled, type Headline } from './headline.ts'
 import { leadOf, sayHeadline, sayReading } from './lead.ts'
-
-const CreateMenu = lazy(async () => ({ default: (await import('../../actions/index.ts')).CreateMenu }))
 
 type Props = { headline: Headline; readAt: number | null; isStale: boolean; picture: Picture }
 
@@ -100,9 +99,7 @@ function General({ headline, readAt, isStale, picture }: Props) {
           <StaleNote readAt={readAt} />
         ) : (
           <div className="min-h-control max-sm:hidden">
-            <Suspense>
-              <CreateMenu />
-            </Suspense>
+            <CreateMenu />
           </div>
         )
       }

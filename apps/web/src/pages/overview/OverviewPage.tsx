@@ -20,6 +20,7 @@ import { Answers } from './Answers.tsx'
 import { Column, threeColumns } from './Column.tsx'
 import { ConnectionProblem } from './ConnectionProblem.tsx'
 import { headlineOf } from './headline.ts'
+import { ComingUp, SinceYesterday } from './Lately.tsx'
 import { measures } from './measures.ts'
 import { needsMap } from './node-layout.ts'
 import { NodeColumns } from './NodeColumns.tsx'
@@ -29,8 +30,6 @@ import { NotChecked, ProblemsNow } from './ProblemsNow.tsx'
 
 const Cause = lazy(async () => ({ default: (await import('./Cause.tsx')).Cause }))
 const MapSection = lazy(async () => ({ default: (await import('../../map/index.ts')).MapSection }))
-const SinceYesterday = lazy(async () => ({ default: (await import('./Lately.tsx')).SinceYesterday }))
-const ComingUp = lazy(async () => ({ default: (await import('./Lately.tsx')).ComingUp }))
 
 export function OverviewPage() {
   const t = useT()
@@ -99,14 +98,10 @@ function Known({ picture, readAt, isStale }: { picture: Picture; readAt: number 
               </Link>
             }
           >
-            <Suspense>
-              <SinceYesterday picture={picture} now={minute} />
-            </Suspense>
+            <SinceYesterday now={minute} />
           </Column>
           <Column label={t('overview:comingUp')}>
-            <Suspense>
-              <ComingUp now={minute} />
-            </Suspense>
+            <ComingUp now={minute} />
           </Column>
         </div>
       </div>

@@ -1,0 +1,33 @@
+import { readFileSync } from 'node:fs'
+import { basename, dirname, resolve } from 'node:path'
+
+type Statement = { names: string[]; file: string }
+
+/** A file's static imports or re-exports of values from the app's own files. */
+function statementsOf(file: string, keyword: 'import' | 'export'): Statement[] {
+  const pattern = new RegExp(`^${keyword} \\{([^}]*)\\} from '(\\.[^']+)'`, 'gm')
+  return [...readFileSync(file, 'utf8').matchAll(pattern)].map(([, list = '', path = '']) => ({
+    names: list
+      .split(',')
+      .map((name) => name.trim())
+      .filter((name) => name !== '' && !name.startsWith('type '))
+      .map((name) => name.split(' as ').at(keyword === 'import' ? 0 : -1) ?? name),
+    file: resolve(dirname(file), path),
+  }))
+}
+
+/**
+ * The modules that these files need. The bundler's own graph cannot say: in it, a file that takes one name from a
+ * folder's index.ts imports the whole folder.
+ */
+export function modulesNeededBy(files: readonly string[]): ReadonlySet<string> {
+  const needed = new Set(files)
+  for (const module of needed)
+    for (const { names, file } of statementsOf(module, 'import')) {
+      if (basename(file) !== 'index.ts') needed.add(file)
+      else
+        for (const exported of statementsOf(file, 'export'))
+          if (exported.names.some((name) => names.includes(name))) needed.add(exported.file)
+    }
+  return needed
+}
