@@ -16,7 +16,7 @@ type Asked = { at?: number | undefined; page?: string | undefined }
 
 const empty: NodeLogReply = { lines: [], earlier: null, later: null, hasLater: false }
 
-/** Reads a part of a node's journal with the user's ticket. See "System log" in docs/pve-behaviour.md. */
+/** Reads a part of a node's journal with the user's ticket. See docs/pve-behaviour.md §16.1. */
 export async function readLog(source: Source, { at, page: token }: Asked): Promise<NodeLogReply> {
   if (token === undefined)
     return source.unit === undefined || source.unit === 'kernel' ? openJournal(source, at) : openUnit(source, at)

@@ -28,7 +28,7 @@ function microsecondsOf(entries: readonly Entry[]): number[] {
   })
 }
 
-/** As mini-journalreader selects and prints them; see "System log" in docs/pve-behaviour.md. */
+/** As mini-journalreader selects and prints them; see docs/pve-behaviour.md §16.1. */
 function journal(call: Call): string[] {
   const { node } = call
   const entries = journalOf(call.world, node)

@@ -9,7 +9,7 @@ const routineSeconds = 8 * 24 * hour
 
 type Routine = Omit<Entry, 'time'> & { every: number }
 
-/** What daemons write all day, and what they repeat about a fault. */
+/** The lines that daemons write all day, or repeat about a fault. */
 function routinesOf(world: World, node: Node): Routine[] {
   const failing = (node.description.disks ?? []).filter(({ health }) => health === 'FAILED')
   const cron = { every: hour, unit: 'cron', source: 'CRON[20417]' }

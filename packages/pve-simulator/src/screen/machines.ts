@@ -2,7 +2,7 @@ import { type Guest, isRunning, maxMemory, nameOf, uptimeOf } from '../world/gue
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
-/** What a simulated shell runs on: its host name, and the output of its commands. */
+/** The host of a simulated shell: its name, and the output of its commands. */
 export type Machine = { readonly name: string; readonly commands: ReadonlyMap<string, () => string> }
 
 type Facts = { name: string; kernel: string; memory: number; uptime: () => number }

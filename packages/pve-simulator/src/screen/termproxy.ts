@@ -6,7 +6,7 @@ import { type Shell, startShell } from './small-shell.ts'
 export type Terminal = { readonly user: string; readonly machine: Machine; readonly refusal: string | undefined }
 type Served = Terminal & { ticket: string; isOn: () => boolean }
 
-/** The server's side of PVE's termproxy; see "Text console" in docs/pve-behaviour.md. */
+/** The server's side of PVE's termproxy; see docs/pve-behaviour.md §15.1. */
 export function serveTerminal(socket: WebSocket, { user, ticket, machine, refusal, isOn }: Served): void {
   // One character per byte, because lengths count bytes, and messages need not end with a websocket frame.
   let received = ''

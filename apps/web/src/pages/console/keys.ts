@@ -7,7 +7,7 @@ export type CursorKey = keyof typeof cursorKeys
 export const cursorSequence = (key: CursorKey, isApplicationMode: boolean): string =>
   `${escape}${isApplicationMode ? 'O' : '['}${cursorKeys[key]}`
 
-/** What a key sends while Ctrl is held. Other input is unchanged. */
+/** The control character of a key, as if Ctrl were held. Other input is unchanged. */
 export const withControl = (text: string): string =>
   /^[ @-_a-z]$/.test(text) ? String.fromCodePoint((text.codePointAt(0) ?? 0) & 0x1f) : text
 
