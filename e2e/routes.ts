@@ -49,6 +49,7 @@ export const routes = [
   '/c/{cluster}/runs/ask?runbook=guests-wanted&vmid={guest},{container}',
   '/c/{cluster}/runs/ask?runbook=template-create',
   '/c/{cluster}/runs/1',
+  '/clusters',
   '/settings',
   '/settings/clusters',
   '/settings/clusters/add',

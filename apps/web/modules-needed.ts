@@ -16,18 +16,19 @@ function statementsOf(file: string, keyword: 'import' | 'export'): Statement[] {
   }))
 }
 
+function filesOf({ names, file }: Statement): string[] {
+  if (basename(file) !== 'index.ts') return [file]
+  return statementsOf(file, 'export').flatMap((one) =>
+    one.names.some((name) => names.includes(name)) ? [one.file] : [],
+  )
+}
+
 /**
  * The modules that these files need. The bundler's own graph cannot say: in it, a file that takes one name from a
  * folder's index.ts imports the whole folder.
  */
 export function modulesNeededBy(files: readonly string[]): ReadonlySet<string> {
   const needed = new Set(files)
-  for (const module of needed)
-    for (const { names, file } of statementsOf(module, 'import')) {
-      if (basename(file) !== 'index.ts') needed.add(file)
-      else
-        for (const exported of statementsOf(file, 'export'))
-          if (exported.names.some((name) => names.includes(name))) needed.add(exported.file)
-    }
+  for (const module of needed) for (const file of statementsOf(module, 'import').flatMap(filesOf)) needed.add(file)
   return needed
 }

@@ -43,7 +43,9 @@ test.describe('a shutdown that nobody hears', () => {
     const row = page.getByRole('article').filter({ hasText: 'mail: shutdown hangs' })
     await row.getByRole('button', { name: 'Force stop mail' }).click({ timeout: 90_000 })
     await page.getByRole('dialog').getByRole('button', { name: 'Force stop mail' }).click()
-    await expect(page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'mail', exact: true }) })).toContainText('stopped')
+    await expect(
+      page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'mail', exact: true }) }),
+    ).toContainText('stopped')
   })
 })
 

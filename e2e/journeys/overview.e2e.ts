@@ -99,7 +99,11 @@ test('with one cluster, the page of all clusters leads to its overview', async (
   await expect(page).toHaveURL(/\/c\/home-lab$/)
 })
 
-test('a full storage becomes the headline, with its chart and the way to free space', async ({ page, signIn, simulator }) => {
+test('a full storage becomes the headline, with its chart and the way to free space', async ({
+  page,
+  signIn,
+  simulator,
+}) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   await simulator.event('storage-fill', { storage: 'nas', percent: 99 })

@@ -10,7 +10,7 @@ type Tone = 'critical' | 'warn' | undefined
 
 /** The open findings of each guest, node and storage: the only judgement that lists, meters and pages draw. */
 export type OwnFindings = {
-  guest(guest: Pick<GuestRow, 'id'>): readonly FindingRow[]
+  guest: (guest: Pick<GuestRow, 'id'>) => readonly FindingRow[]
   node(node: Pick<NodeRow, 'name'>): readonly FindingRow[]
   storage(storage: Pick<StorageRow, 'storage' | 'node' | 'shared'>): readonly FindingRow[]
   /** For every meter: `<Meter {...findings.meter('storage', fraction)} label=… />`. */

@@ -21,11 +21,6 @@ const afterNames = new Set(
 
 /** These are only said of more than one. */
 const several = new Set([
-  'overview:moreNodes',
-  'overview:moreStorages',
-  'overview:sharedKind',
-  'overview:eachKind',
-  'overview:eachKindPartly',
   'overview:mapPacked',
   'node:packagesAll',
   'quorum:linksMany',
@@ -36,7 +31,6 @@ const several = new Set([
   'quorum:versionsSome',
   'rules:qdevice-with-odd-nodes.detail',
   'rules:sockets-many.says',
-  'rules:sockets-many.detail',
   'rules:vcpus-over-node.says',
   'runs:config.too-many-cores',
   'runs:rule.guests',

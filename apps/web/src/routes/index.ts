@@ -12,7 +12,6 @@ export {
   guestTabs,
   type NodeTab,
   nodeTabs,
-  type StorageTab,
   storageTabs,
   useTab,
 } from './tabs.ts'

@@ -37,17 +37,7 @@ export { StopTask } from './StopTask.tsx'
 export { type PlanView, usePlan } from './use-plan.ts'
 export { useNeedsMe, useOffered, useRuns } from './use-runs.ts'
 export { isHarmless, startIfHarmless, useRunHere } from './use-run-here.ts'
-export {
-  manyAtMost,
-  manySearch,
-  newKey,
-  type PlainOfMany,
-  powerOfMany,
-  toSearch,
-  toWanted,
-  type Wanted,
-  type WithWord,
-} from './wanted.ts'
+export { manyAtMost, manySearch, newKey, toSearch, toWanted, type Wanted } from './wanted.ts'
 export { noRoot, RootFields, type RootGiven, toRoot } from './RootFields.tsx'
 export { SavePoints, SavePointsOn } from './SavePoints.tsx'
 export { PlanDialog } from './PlanDialog.tsx'

@@ -3,11 +3,10 @@ import type { planSearch } from '../routes/index.ts'
 /** The run to plan, as search parameters of an address. */
 export type Wanted = { runbook: string; input: unknown }
 
-export const powerOfMany = ['start', 'shutdown', 'reboot', 'stop'] as const
-export type PowerOfMany = (typeof powerOfMany)[number]
+type PowerOfMany = 'start' | 'shutdown' | 'reboot' | 'stop'
 
 /** Further actions for many guests. Each needs one value that is the same for all of them. */
-export type WithWord = 'snapshot' | 'backup' | 'migrate'
+type WithWord = 'snapshot' | 'backup' | 'migrate'
 const withWord: Readonly<Record<WithWord, (vmid: number, word: string) => Wanted>> = {
   snapshot: (vmid, name) => ({ runbook: 'guest-snapshot', input: { vmid, name } }),
   backup: (vmid, storage) => ({ runbook: 'guest-backup', input: { vmid, storage } }),
@@ -24,7 +23,7 @@ const plain = {
   rescue: (vmid: number): Wanted => ({ runbook: 'guest-rescue', input: { vmid, after: 'off' } }),
   'clear-lock': (vmid: number): Wanted => ({ runbook: 'guest-clear-lock', input: { vmid } }),
 } as const
-export type PlainOfMany = keyof typeof plain
+type PlainOfMany = keyof typeof plain
 const isPlain = (action: string): action is PlainOfMany => Object.hasOwn(plain, action)
 
 type Search = ReturnType<typeof planSearch>

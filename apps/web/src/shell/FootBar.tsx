@@ -1,8 +1,9 @@
-import type { ReactNode } from 'react'
+import type { DemoInfo } from '@steward/contracts'
 import { useT } from '../messages/index.ts'
 import { loadPalette } from '../palette/index.ts'
 import type { PlaceKey } from '../routes/index.ts'
 import { cx, Icon, Popover, popoverItem } from '../ui/index.ts'
+import { DemoLine } from './DemoLine.tsx'
 import { PlaceCount } from './PlaceCount.tsx'
 import { PlaceLink } from './PlaceLink.tsx'
 import { useNavigation } from './use-navigation.ts'
@@ -17,12 +18,12 @@ const inBar = new Set<PlaceKey>(['overview', 'findings', 'guests', 'mine', 'acti
 type Props = {
   cluster: string | null
   onSearch: () => void
-  /** The first entry of More. */
-  first?: (close: () => void) => ReactNode
+  /** Its line is the first entry of More. */
+  demo: DemoInfo | null
 }
 
 /** The navigation of phones and narrow windows. */
-export function FootBar({ cluster, onSearch, first }: Props) {
+export function FootBar({ cluster, onSearch, demo }: Props) {
   const t = useT()
   const { groups, current } = useNavigation(cluster)
   const places = groups.flat()
@@ -74,7 +75,7 @@ export function FootBar({ cluster, onSearch, first }: Props) {
         >
           {(close) => (
             <>
-              {first?.(close)}
+              {demo && <DemoLine demo={demo} onDone={close} />}
               {others.map(({ key, icon, link }) => (
                 <PlaceLink key={key} {...link} isCurrent={key === current} className={popoverItem} onClick={close}>
                   <Icon name={icon} />

@@ -120,11 +120,7 @@ export function Shell() {
             </main>
           </div>
         </div>
-        <FootBar
-          cluster={cluster}
-          onSearch={() => setFinding(true)}
-          first={(close) => demo && !hasRail && <DemoLine demo={demo} onDone={close} />}
-        />
+        <FootBar cluster={cluster} onSearch={() => setFinding(true)} demo={hasRail ? null : (demo ?? null)} />
         <RunHost />
         {finding && cluster !== null && (
           <Suspense fallback={null}>

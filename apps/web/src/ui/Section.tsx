@@ -45,9 +45,6 @@ export function Section({ label, small, action, heavy = false, bare = false, chi
   )
 }
 
-/** Sections in it have their labels in a column of their own, as on pages of settings. */
-export const SideLabels = ({ children }: { children: ReactNode }) => <div data-side-labels>{children}</div>
-
 const cards = {
   /** Something that is locked or forbidden. */
   plain: 'border border-line px-6 py-5',

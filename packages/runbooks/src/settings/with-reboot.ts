@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Json, Runbook } from '../define-runbook.ts'
+import type { Json, Runbook, Step } from '../define-runbook.ts'
 import { guestPower } from '../guest/power.ts'
 import { say } from '../say.ts'
 
@@ -41,7 +41,7 @@ export function withReboot(book: Runbook): Runbook {
       if (reboot === undefined) return steps
       return [
         // Their remark is about pending values, which the reboot applies.
-        ...steps.map(({ remark: _, ...step }) => step),
+        ...steps.map(withoutRemark),
         // An undo writes the former values, which then wait for the next start.
         ...guestPower.steps(power(input), reboot, known).map((step) => ({ ...step, undo: 'nothing-to-undo' as const })),
       ]
@@ -55,4 +55,10 @@ export function withReboot(book: Runbook): Runbook {
     },
     next: (input, facts, told) => (rebootIn(facts) === undefined ? (book.next?.(input, facts, told) ?? []) : []),
   }
+}
+
+function withoutRemark(step: Step): Step {
+  const copy = { ...step }
+  delete copy.remark
+  return copy
 }

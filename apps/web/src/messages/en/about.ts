@@ -85,7 +85,7 @@ export const about = {
   safe2: 'Steward only reads with its API token. Changes use the account of the user who makes them.',
   safe3: 'Data is sent only to your clusters and to the notification targets that you set up',
   newConsole: 'New navigation, overview and tabs. Old addresses still work.',
-  newEditInPlace: 'Each setting of a guest is edited in its row, also host folders and devices of containers',
+  newEditInPlace: 'Each setting of a guest is edited in its row, also host directories and devices of containers',
   newAddresses: 'Lists show the IP address and the web page of each guest',
   newSearch: 'Search finds actions and settings, in English and Chinese',
   newTerminal: 'A text console with copy and paste, and the system log of each node',

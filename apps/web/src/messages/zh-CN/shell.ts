@@ -136,7 +136,7 @@ export const shell = translationOf<typeof english>()({
   'trouble-fill-storage': '写满存储',
   'trouble-hang-shutdown': '让关机卡住',
   'trouble-unplug-node': '拔掉节点电源',
-  'caused-fill-storage': '有人把一个大文件复制到了 nas，Steward 很快就会发现。',
+  'caused-fill-storage': '一个大文件被复制到了 nas，Steward 很快就会发现。',
   'caused-hang-shutdown': 'minecraft 没有响应关机，Steward 会在半分钟后报告。',
   'caused-unplug-node': 'cedar 已断电，Steward 很快就会发现。',
 })

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../facts/index.ts'
-import { useT } from '../../messages/index.ts'
+import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, Quote, sortRows } from '../../ui/index.ts'
 import { LastBackup } from '../guests/index.ts'
@@ -13,7 +13,11 @@ export function JobGuests({ label, guests }: { label: string; guests: readonly G
   if (guests.length === 0) return <p className="text-sm text-ink-3">{t('cluster:noGuests')}</p>
   const hasFailed = ({ lastBackup }: GuestRow) => Number(lastBackup?.failed === true)
   const rows = sortRows(guests, ({ name, id }) => name ?? id, false).toSorted((a, b) => hasFailed(b) - hasFailed(a))
-  const columns: Column<GuestRow>[] = [
+  return <DataTable label={label} columns={columnsOf(t, cluster)} rows={rows} keyOf={({ id }) => id} />
+}
+
+function columnsOf(t: T, cluster: string): Column<GuestRow>[] {
+  return [
     {
       id: 'guest',
       head: t('cluster:guest'),
@@ -39,5 +43,4 @@ export function JobGuests({ label, guests }: { label: string; guests: readonly G
         ),
     },
   ]
-  return <DataTable label={label} columns={columns} rows={rows} keyOf={({ id }) => id} />
 }

@@ -1,8 +1,9 @@
+import type { GuestRow } from '@steward/contracts'
 import type { PassThroughReplies } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pve, useNow } from '../../api/index.ts'
 import { GuestLinks, PvePart, rootRight, shownState, useClusterId, useFindings, useGuests } from '../../facts/index.ts'
-import { useT } from '../../messages/index.ts'
+import { type T, useT } from '../../messages/index.ts'
 import { type Column, DataTable, Empty, Quote, State } from '../../ui/index.ts'
 import { OwnProblems } from '../findings/index.ts'
 
@@ -19,8 +20,32 @@ export function ReplicationList() {
   const problems = useFindings().rows.filter(
     (row) => row.rule.startsWith('replication-') && shownState(row, now) === 'open',
   )
+  return (
+    <div className="pt-3">
+      <PvePart query={jobs} right={rootRight}>
+        {(rows) =>
+          rows.length === 0 ? (
+            <Empty title={t('cluster:replicationNone')}>{t('cluster:replicationNoneWhy')}</Empty>
+          ) : (
+            <>
+              <OwnProblems rows={problems} />
+              <DataTable
+                label={t('shell:tab-replication')}
+                columns={columnsOf(t, guests)}
+                rows={rows}
+                keyOf={({ id }) => id}
+              />
+            </>
+          )
+        }
+      </PvePart>
+    </div>
+  )
+}
+
+function columnsOf(t: T, guests: readonly GuestRow[]): Column<Job>[] {
   const guestOf = ({ guest }: Job) => guests.find(({ vmid }) => vmid === guest) ?? { id: String(guest), name: null }
-  const columns: Column<Job>[] = [
+  return [
     { id: 'guest', head: t('cluster:guest'), width: '16rem', cell: (job) => <GuestLinks guests={[guestOf(job)]} /> },
     {
       id: 'target',
@@ -36,20 +61,4 @@ export function ReplicationList() {
         disable === 1 ? <State mark="off">{t('cluster:jobOff')}</State> : <Quote text={schedule} max={60} mono />,
     },
   ]
-  return (
-    <div className="pt-3">
-      <PvePart query={jobs} right={rootRight}>
-        {(rows) =>
-          rows.length === 0 ? (
-            <Empty title={t('cluster:replicationNone')}>{t('cluster:replicationNoneWhy')}</Empty>
-          ) : (
-            <>
-              <OwnProblems rows={problems} />
-              <DataTable label={t('shell:tab-replication')} columns={columns} rows={rows} keyOf={({ id }) => id} />
-            </>
-          )
-        }
-      </PvePart>
-    </div>
-  )
 }

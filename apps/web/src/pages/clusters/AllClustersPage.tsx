@@ -37,7 +37,10 @@ type Known = NonNullable<ClusterLine['state']>
 
 function toColumns(t: T, now: number): Column<JudgedLine>[] {
   /** The last values of a cluster that cannot be read would look like present ones. */
-  const figure = (id: 'nodes' | 'guests' | 'backups' | 'updates', say: (state: Known) => Pick<AnswerWords, 'value' | 'tone'>): Column<JudgedLine> => ({
+  const figure = (
+    id: 'nodes' | 'guests' | 'backups' | 'updates',
+    say: (state: Known) => Pick<AnswerWords, 'value' | 'tone'>,
+  ): Column<JudgedLine> => ({
     id,
     head: t(id === 'backups' ? 'overview:backups' : `shell:${id}`),
     onPhone: 'never',
@@ -45,7 +48,13 @@ function toColumns(t: T, now: number): Column<JudgedLine>[] {
     cell: ({ state }) => {
       if (state?.facts.connection.state !== 'connected') return <span className="text-ink-3">?</span>
       const { value, tone } = say(state)
-      return tone ? <State mark={tone} tone={tone}>{value}</State> : <span className="whitespace-nowrap text-ink-2">{value}</span>
+      return tone ? (
+        <State mark={tone} tone={tone}>
+          {value}
+        </State>
+      ) : (
+        <span className="whitespace-nowrap text-ink-2">{value}</span>
+      )
     },
   })
   return [
@@ -59,12 +68,21 @@ function toColumns(t: T, now: number): Column<JudgedLine>[] {
         </Link>
       ),
     },
-    { id: 'state', head: t('overview:state'), onPhone: 'below', width: '32%', cell: (line) => <Standing line={line} now={now} /> },
+    {
+      id: 'state',
+      head: t('overview:state'),
+      onPhone: 'below',
+      width: '32%',
+      cell: (line) => <Standing line={line} now={now} />,
+    },
     figure('nodes', ({ nodes: { online, all } }) => ({
       value: online === all ? t('clusters:online', { count: all }) : t('clusters:onlineOf', { online, all }),
     })),
     figure('guests', ({ guests: { running, unknown } }) => ({
-      value: [t('overview:n-running', { count: running }), ...(unknown > 0 ? [t('overview:n-unknown', { count: unknown })] : [])].join(t('comma')),
+      value: [
+        t('overview:n-running', { count: running }),
+        ...(unknown > 0 ? [t('overview:n-unknown', { count: unknown })] : []),
+      ].join(t('comma')),
     })),
     figure('backups', ({ backups }) => sayBackups(t, backups, now)),
     figure('updates', ({ updates }) => sayUpdates(t, updates)),
@@ -81,10 +99,19 @@ function toColumns(t: T, now: number): Column<JudgedLine>[] {
 
 function Standing({ line: { headline, state }, now }: { line: JudgedLine; now: number }) {
   const t = useT()
-  if (!headline || !state) return <State mark="unknown" wrap>{t('clusters:signedOut')}</State>
+  if (!headline || !state)
+    return (
+      <State mark="unknown" wrap>
+        {t('clusters:signedOut')}
+      </State>
+    )
   const { connection } = state.facts
   if (connection.state === 'away')
-    return <State mark="unknown" wrap>{t('clusters:away', { age: formatAge(now - connection.since, localeOf(t)) })}</State>
+    return (
+      <State mark="unknown" wrap>
+        {t('clusters:away', { age: formatAge(now - connection.since, localeOf(t)) })}
+      </State>
+    )
   const { worst, problem, params } = headline
   return (
     <State mark={worst === 'fine' ? 'run' : worst} tone={worst === 'fine' ? 'plain' : worst} wrap>

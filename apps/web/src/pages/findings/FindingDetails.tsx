@@ -18,7 +18,9 @@ import { goneNodeOf, useNetworkChange } from './use-network-change.ts'
 export function FindingDetails({ row, all }: { row: FindingRow; all: readonly FindingRow[] }) {
   const t = useT()
   const named = useNamed()
-  const effects = all.filter(({ under, resolvedAt }) => under === row.id && (resolvedAt === null || row.resolvedAt !== null))
+  const effects = all.filter(
+    ({ under, resolvedAt }) => under === row.id && (resolvedAt === null || row.resolvedAt !== null),
+  )
   return (
     <div className="mt-3 mb-2 grid grid-cols-1 content-start gap-4">
       <div className="grid justify-items-start gap-1">
@@ -84,36 +86,36 @@ function Guide({ row }: { row: FindingRow }) {
   const t = useT()
   const isReturning = useNetworkChange(goneNodeOf(row))?.isReturning
   return (
-      <Card look="next">
-        <p className="text-sm font-medium">{t(isReturning ? 'findings:nextIfAway' : 'findings:next')}</p>
-        <p className="font-medium">{guideTitle(t, row)}</p>
-        {row.subject.kind === 'guest' && row.resolvedAt === null && (
-          <FixLink
+    <Card look="next">
+      <p className="text-sm font-medium">{t(isReturning ? 'findings:nextIfAway' : 'findings:next')}</p>
+      <p className="font-medium">{guideTitle(t, row)}</p>
+      {row.subject.kind === 'guest' && row.resolvedAt === null && (
+        <FixLink
+          fixes={[row.fix, row.rule]}
+          vmid={Number(row.subject.id.split('/')[0])}
+          {...(row.params['count'] === 1 && { snapshot: String(row.params['snapshots'] ?? '') })}
+        />
+      )}
+      {row.subject.kind === 'node' && row.resolvedAt === null && row.params['service'] !== undefined && (
+        <RunTexts>
+          <OfferLinks
             fixes={[row.fix, row.rule]}
-            vmid={Number(row.subject.id.split('/')[0])}
-            {...(row.params['count'] === 1 && { snapshot: String(row.params['snapshots'] ?? '') })}
+            about={{ node: row.subject.id.split('/')[0] ?? '', service: String(row.params['service']) }}
           />
-        )}
-        {row.subject.kind === 'node' && row.resolvedAt === null && row.params['service'] !== undefined && (
-          <RunTexts>
-            <OfferLinks
-              fixes={[row.fix, row.rule]}
-              about={{ node: row.subject.id.split('/')[0] ?? '', service: String(row.params['service']) }}
-            />
-          </RunTexts>
-        )}
-        {row.resolvedAt === null && row.rule === 'guest-not-restored' && <RestoreLink params={row.params} />}
-        {row.resolvedAt === null && row.rule === 'guest-lost-in-restore' && <BackupLinks params={row.params} />}
-        {guideLines(t, row).map((line) =>
-          line.startsWith('$ ') ? (
-            <CodeLine key={line} command={line.slice(2)} />
-          ) : (
-            <p key={line} className="text-sm">
-              {line}
-            </p>
-          ),
-        )}
-      </Card>
+        </RunTexts>
+      )}
+      {row.resolvedAt === null && row.rule === 'guest-not-restored' && <RestoreLink params={row.params} />}
+      {row.resolvedAt === null && row.rule === 'guest-lost-in-restore' && <BackupLinks params={row.params} />}
+      {guideLines(t, row).map((line) =>
+        line.startsWith('$ ') ? (
+          <CodeLine key={line} command={line.slice(2)} />
+        ) : (
+          <p key={line} className="text-sm">
+            {line}
+          </p>
+        ),
+      )}
+    </Card>
   )
 }
 
@@ -138,4 +140,3 @@ function RestoreLink({ params: { name, archive, node, vmid, run, here } }: Pick<
     </ButtonLink>
   )
 }
-

@@ -21,7 +21,9 @@ export function ProblemMenu({ problem }: { problem: Problem }) {
     <>
       <Menu
         label={t('actions:moreOf', { name: title })}
-        parts={() => [{ items: choices.map((one) => ({ label: t(`findings:${one}`), off, onChoose: () => setChoice(one) })) }]}
+        parts={() => [
+          { items: choices.map((one) => ({ label: t(`findings:${one}`), off, onChoose: () => setChoice(one) })) },
+        ]}
       />
       {choice && (
         <Suspense>

@@ -23,13 +23,21 @@ export function NodeLoads({ node, storages, isWide }: Props) {
   const name = inSentence(node.name)
   const memory = share(node.memory, node.memoryMax)
   const [disk] = storages
-    .filter((row) => row.node === node.name && !row.shared && row.content.some((kind) => kind === 'images' || kind === 'rootdir'))
+    .filter(
+      (row) =>
+        row.node === node.name && !row.shared && row.content.some((kind) => kind === 'images' || kind === 'rootdir'),
+    )
     .toSorted((a, b) => (filledPart(b) ?? 0) - (filledPart(a) ?? 0))
   const diskName = disk ? inSentence(disk.storage, 32) : t('overview:rootDisk')
   const diskKind = disk ? 'storage' : 'root'
   const filled = disk ? (disk.unknown === null ? filledPart(disk) : null) : share(node.rootUsed, node.rootMax)
   return (
-    <div className={cx('mt-1.5 mb-3 grid grid-cols-3 text-xs text-ink-3 max-sm:mt-0', isWide ? 'gap-x-6 xl:gap-x-10' : 'gap-x-2.5 xl:gap-x-5')}>
+    <div
+      className={cx(
+        'mt-1.5 mb-3 grid grid-cols-3 text-xs text-ink-3 max-sm:mt-0',
+        isWide ? 'gap-x-6 xl:gap-x-10' : 'gap-x-2.5 xl:gap-x-5',
+      )}
+    >
       <Load name={t('overview:cpu')} kind="cpu" fraction={node.cpu}>
         <Sparkline
           values={history?.find((one) => one.node === node.name)?.cpu ?? unread}
@@ -42,7 +50,11 @@ export function NodeLoads({ node, storages, isWide }: Props) {
         <Meter fraction={memory} tone={meter('memory', memory).tone} label={t('overview:memoryUsed', { node: name })} />
       </Load>
       <Load name={diskName} kind={diskKind} fraction={filled}>
-        <Meter fraction={filled} tone={meter(diskKind, filled).tone} label={t('overview:filledOf', { storage: diskName })} />
+        <Meter
+          fraction={filled}
+          tone={meter(diskKind, filled).tone}
+          label={t('overview:filledOf', { storage: diskName })}
+        />
       </Load>
     </div>
   )

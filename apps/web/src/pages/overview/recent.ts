@@ -12,8 +12,20 @@ export type Recent = { at: number; user: string | null } & (
   | { change: PastChange }
 )
 
-const verbs = ['start', 'stop', 'shutdown', 'reboot', 'snapshot', 'delsnapshot', 'rollback', 'migrate', 'restore', 'clone'] as const
-const verbOf = ({ type }: TaskRow) => verbs.find((verb) => type === `qm${verb}` || type === `vz${verb}` || type === `qmi${verb.slice(2)}`)
+const verbs = [
+  'start',
+  'stop',
+  'shutdown',
+  'reboot',
+  'snapshot',
+  'delsnapshot',
+  'rollback',
+  'migrate',
+  'restore',
+  'clone',
+] as const
+const verbOf = ({ type }: TaskRow) =>
+  verbs.find((verb) => type === `qm${verb}` || type === `vz${verb}` || type === `qmi${verb.slice(2)}`)
 /** Consoles fail whenever their window is closed early, and the backups have their own answer. */
 const isRoutine = ({ type }: TaskRow) => /^(vnc|spice|termproxy|vzdump$)/.test(type)
 
@@ -28,12 +40,23 @@ export function recentOf({ versions, tasks, changes }: Sources, since: number): 
     task.subject === id && at >= task.startedAt && at <= (task.endedAt ?? at) + seenWithinSec
   const reboots = tasks.filter((task) => verbOf(task) === 'reboot')
   const told = tasks
-    .filter((task) => !task.unconfirmed && (verbOf(task) !== undefined || (task.state === 'failed' && !isRoutine(task))))
-    .filter((task) => verbOf(task) !== 'start' || task.state === 'failed' || !reboots.some((reboot) => isNear(reboot, task.subject, task.startedAt)))
+    .filter(
+      (task) => !task.unconfirmed && (verbOf(task) !== undefined || (task.state === 'failed' && !isRoutine(task))),
+    )
+    .filter(
+      (task) =>
+        verbOf(task) !== 'start' ||
+        task.state === 'failed' ||
+        !reboots.some((reboot) => isNear(reboot, task.subject, task.startedAt)),
+    )
   const isExplained = ({ kind, id, at, what }: PastChange) =>
     kind === 'guest' && what !== 'new' && what !== 'gone' && told.some((task) => isNear(task, id, at))
   return [
-    ...versions.map((version) => ({ at: momentOf(version), user: version.by?.user ?? version.partlyBy?.[0]?.user ?? null, version })),
+    ...versions.map((version) => ({
+      at: momentOf(version),
+      user: version.by?.user ?? version.partlyBy?.[0]?.user ?? null,
+      version,
+    })),
     ...told.map((task) => ({ at: task.startedAt, user: task.user, task })),
     ...changes.filter((change) => !isExplained(change)).map((change) => ({ at: change.at, user: null, change })),
   ]
@@ -46,7 +69,14 @@ export function sayTask(t: T, task: TaskRow, guests: readonly GuestRow[], tasks:
   const verb = verbOf(task)
   if (verb && (task.state === 'ok' || task.state === 'warnings')) return t(`history:did-${verb}`, { name })
   const what = verb ? t(`history:task-${verb}`) : inSentence(task.type, 24)
-  return t(task.state === 'running' ? 'history:taskRuns' : task.state === 'failed' ? 'history:taskFailed' : 'history:taskUnknown', { name, what })
+  return t(
+    task.state === 'running'
+      ? 'history:taskRuns'
+      : task.state === 'failed'
+        ? 'history:taskFailed'
+        : 'history:taskUnknown',
+    { name, what },
+  )
 }
 
 const inMiB = new Set(['memory', 'balloon', 'swap'])
@@ -65,5 +95,10 @@ export function sayVersion(t: T, version: ObjectVersion, name: string): string {
     return isSize ? sizeFigure(Number(value) * 2 ** 20) : { value: inSentence(value, 30), unit: '' }
   })
   const before = `${from?.value} ${from?.unit === to?.unit ? '' : from?.unit}`.trim()
-  return t('history:setting', { name, what: inSentence(only.what, 30), from: before, to: `${to?.value} ${to?.unit}`.trim() })
+  return t('history:setting', {
+    name,
+    what: inSentence(only.what, 30),
+    from: before,
+    to: `${to?.value} ${to?.unit}`.trim(),
+  })
 }

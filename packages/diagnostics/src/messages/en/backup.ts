@@ -14,8 +14,10 @@ export const backup = {
   'backup-retention-missing.cost': 'The storage fills up and backups fail',
   'backup-job-missing.title': 'No backup job',
   'backup-job-missing.says': 'No backup job configured',
-  'backup-job-missing.detail': 'This affects {{guests}} guests. Backups made by scripts or in guests are not visible here.',
-  'backup-job-missing.detail_one': 'This affects {{guests}} guest. Backups made by scripts or in guests are not visible here.',
+  'backup-job-missing.detail':
+    'This affects {{guests}} guests. Backups made by scripts or in guests are not visible here.',
+  'backup-job-missing.detail_one':
+    'This affects {{guests}} guest. Backups made by scripts or in guests are not visible here.',
   'backup-job-missing.cost': 'Data is lost if a disk fails',
   'guests-not-backed-up.title': 'Guests without backup job',
   'guests-not-backed-up.says': '{{count}} guests without backup job',
@@ -23,7 +25,8 @@ export const backup = {
   'guests-not-backed-up.says_named_one': '{{names}} is in no backup job',
   'guests-not-backed-up.says_one': '{{count}} guest without backup job',
   'guests-not-backed-up.detail': 'No schedule covers the IDs {{guests}}',
-  'guests-not-backed-up.detail_named': 'No schedule covers the IDs {{guests}}. Backups made by scripts or in guests are not visible here.',
+  'guests-not-backed-up.detail_named':
+    'No schedule covers the IDs {{guests}}. Backups made by scripts or in guests are not visible here.',
   'guests-not-backed-up.cost': 'Without a backup, lost data cannot be restored',
   'guest-backup-old.title': 'Newest backup is old',
   'guest-backup-old.says': '{{name}}: newest good backup is {{days}} days old',

@@ -6,7 +6,8 @@ export const guest = {
   'guest-agent-off.cost': 'Shutdowns and backups are less reliable, and IP addresses are unknown',
   'guest-agent-silent.title': 'Guest agent not running',
   'guest-agent-silent.says': '{{name}}: guest agent not running',
-  'guest-agent-silent.detail': 'The option is enabled, but nothing answers. Likely cause: qemu-guest-agent is not installed.',
+  'guest-agent-silent.detail':
+    'The option is enabled, but nothing answers. Likely cause: qemu-guest-agent is not installed.',
   'guest-agent-silent.cost': 'Shutdowns and backups take longer and can fail',
   'guest-changes-pending.title': 'Pending changes',
   'guest-changes-pending.says': '{{name}}: pending changes',

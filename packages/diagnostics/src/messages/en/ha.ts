@@ -2,7 +2,8 @@
 export const ha = {
   'ha-service-error.title': 'HA resource in error state',
   'ha-service-error.says': '{{name}}: HA resource in error state',
-  'ha-service-error.detail': 'HA could not start or stop {{sid}} on {{node}}, and accepts only the request state disabled',
+  'ha-service-error.detail':
+    'HA could not start or stop {{sid}} on {{node}}, and accepts only the request state disabled',
   'ha-service-error.cost': 'The guest cannot be started, stopped or migrated',
   'ha-service-stuck.title': 'HA resource stuck in a state',
   'ha-service-stuck.says': '{{name}}: HA resource stays in state {{state}}',

@@ -20,7 +20,8 @@ export const lock = {
   'guest-hibernated-long.title': 'Guest hibernated for a long time',
   'guest-hibernated-long.says_one': '{{name}} hibernated for {{days}} day',
   'guest-hibernated-long.says': '{{name}} hibernated for {{days}} days',
-  'guest-hibernated-long.detail': 'The memory was saved to a storage of {{node}}, and stays there until the guest is resumed',
+  'guest-hibernated-long.detail':
+    'The memory was saved to a storage of {{node}}, and stays there until the guest is resumed',
   'guest-hibernated-long.cost': 'The saved memory takes up space',
   'container-mounted-long.title': 'Container disk still mounted',
   'container-mounted-long.says': '{{name}}: container disk is still mounted',

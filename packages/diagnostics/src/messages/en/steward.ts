@@ -51,7 +51,8 @@ export const steward = {
   'guest-not-restored.title': 'Removed guest not restored',
   'guest-not-restored.says': '{{name}} exists only as a backup',
   'guest-not-restored.detail': 'Removed from {{node}} by R-{{run}} and not restored yet. Its backup: {{archive}}',
-  'guest-not-restored.cost': 'The guest is off and missing from PVE’s lists. If the backup is deleted, its data is lost.',
+  'guest-not-restored.cost':
+    'The guest is off and missing from PVE’s lists. If the backup is deleted, its data is lost.',
   'pve-message-received.title': 'PVE sent a notification',
   'pve-message-received.says': '{{node}}: {{title}}',
   'pve-message-received.detail': 'Notification from PVE: {{text}}',
