@@ -49,6 +49,15 @@ test('a text console draws colours, follows its size, copies, pastes and reconne
   await page.keyboard.press('Enter')
   await expect(text).toContainText('marmalade: command not found')
 
+  for (const command of ['help', 'help', 'help']) await run(command)
+  await page.getByRole('button', { name: 'Copy text' }).click()
+  const copy = page.getByRole('dialog').getByRole('textbox')
+  await expect(copy).toHaveValue(/marmalade: command not found/)
+  await expect.poll(() => copy.evaluate((field) => field.scrollTop)).toBeGreaterThan(0)
+  await page.keyboard.press('Escape')
+  await expect(copy).toBeHidden()
+  await page.locator('.xterm').click()
+
   await run('exit')
   await expect(page.getByRole('status').filter({ hasText: 'connection closed' })).toBeVisible()
   await page.keyboard.press('Shift+Tab')

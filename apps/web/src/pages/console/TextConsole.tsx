@@ -83,4 +83,8 @@ export function TextConsole({ cluster, open, isOn, isStopped, isSerial }: Props)
   )
 }
 
-const scrollToEnd = (field: HTMLTextAreaElement | null): void => field?.scrollTo({ top: field.scrollHeight })
+/** The newest output is at the end. The dialog has its size only in the next frame. */
+function scrollToEnd(field: HTMLTextAreaElement | null): void {
+  field?.setSelectionRange(field.value.length, field.value.length)
+  requestAnimationFrame(() => field?.scrollTo({ top: field.scrollHeight }))
+}
