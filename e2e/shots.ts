@@ -8,9 +8,7 @@ import { findBrowser } from './find-browser.ts'
 
 /** Takes the pictures of the documents from the demo. Names given as arguments take only these. */
 const root = join(import.meta.dirname, '..')
-const desktop = { viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5 }
-/** With all storages of the home lab. */
-const tall = { viewport: { width: 1280, height: 880 } }
+const desktop = { viewport: { width: 1440, height: 860 }, deviceScaleFactor: 1.25 }
 const phone = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }
 
 type Shot = {
@@ -22,35 +20,40 @@ type Shot = {
 }
 
 const shots: readonly Shot[] = [
-  { name: 'overview', options: tall },
-  { name: 'overview-dark', options: { ...tall, colorScheme: 'dark' } },
-  { name: 'overview-zh', options: { ...tall, locale: 'zh-CN' } },
+  { name: 'overview' },
+  { name: 'overview-dark', options: { colorScheme: 'dark' } },
+  { name: 'overview-zh', options: { locale: 'zh-CN' } },
   { name: 'phone', options: phone },
+  { name: 'guest', open: editMemory },
   { name: 'clones', open: planClones },
   { name: 'board', open: pairBoard },
-  { name: 'problem', scenario: 'three-nodes-one-dead', open: (page) => page.getByText('What to do').waitFor() },
+  { name: 'problem', scenario: 'three-nodes-one-dead', open: (page) => page.getByText('What to do').first().waitFor() },
   { name: 'force-stop', scenario: 'hung-shutdown', open: openHangingGuest },
 ]
 
+async function editMemory(page: Page) {
+  await page.goto('/c/home-lab/guests/105/hardware?edit=memory')
+  await page.getByRole('main').getByRole('textbox').fill('8')
+  await page.getByRole('radio', { name: /^Reboot now/ }).check()
+}
+
 async function planClones(page: Page) {
   await page.goto('/c/home-lab/guests/900')
-  await page.getByRole('button', { name: 'Clone' }).click()
+  await page.getByRole('link', { name: 'Clone', exact: true }).click()
   await page.getByLabel('Name', { exact: true }).fill('web-#')
   await page.getByLabel('Number of clones').fill('3')
   await page.getByRole('button', { name: 'Next' }).click()
+  await page.getByLabel('Boot disk').fill('20')
   await page.getByRole('button', { name: 'Next' }).click()
   await page.getByLabel('IPv4/CIDR').fill('192.168.1.150/24')
   await page
     .getByLabel('SSH public keys')
     .fill('ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena')
-  await page.getByRole('button', { name: 'Show plan' }).click()
-  await page.getByRole('button', { name: /^Clone debian-13-template/ }).waitFor()
+  await page.getByText('No other guest is configured with these addresses').waitFor()
 }
 
 async function pairBoard(page: Page) {
-  await page.goto('/settings/boards/new')
-  await page.getByRole('button', { name: 'Save' }).click()
-  await page.waitForURL('**/settings/boards')
+  await page.goto('/settings/boards')
   const tablet = await page.context().newPage()
   await tablet.goto('/board')
   const code = await tablet.getByText(/^[A-Z0-9]{3} [A-Z0-9]{3}$/).textContent()
@@ -62,7 +65,8 @@ async function pairBoard(page: Page) {
 
 async function openHangingGuest(page: Page) {
   await page.goto('/c/hung-shutdown/guests/101')
-  await page.getByRole('button', { name: 'Force stop' }).first().waitFor()
+  await page.getByRole('button', { name: 'Force stop' }).first().click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Force stop web' }).waitFor()
 }
 
 async function startDemo(scenario: string) {
@@ -110,10 +114,7 @@ async function take(browser: Browser, baseURL: string, { name, scenario, options
   })
   const page = await context.newPage()
   await page.goto('/sign-in')
-  await page.locator('input[autocomplete=username]').fill('root')
-  const password = page.locator('input[type=password]')
-  await password.fill('steward-demo')
-  await password.press('Enter')
+  await page.getByRole('button', { name: /^(Enter the demo|进入演示)$/ }).click()
   await page.waitForURL('**/c/**')
   // Trouble is shown at once, and in a healthy cluster only the end of all checks says that there is none.
   if (scenario === undefined) await firstChecks(page)
@@ -121,8 +122,8 @@ async function take(browser: Browser, baseURL: string, { name, scenario, options
   // Texts and pictures of a page come right after it.
   await shown.locator('h1', { hasText: /\S/ }).waitFor()
   await shown.waitForTimeout(3_000)
-  // The strip of the demo is no part of the product.
-  await shown.evaluate(() => document.querySelector('aside:has(select)')?.remove())
+  // The line of the demo is no part of the product.
+  await shown.evaluate(() => document.querySelector('[data-demo]')?.remove())
   const devtools = await context.newCDPSession(shown)
   const { data } = await devtools.send('Page.captureScreenshot', { format: 'webp', quality: 80 })
   writeFileSync(join(root, 'docs/shots', `${name}.webp`), data, 'base64')

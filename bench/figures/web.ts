@@ -52,14 +52,14 @@ export const webList: Benchmark = {
 const pressAndWait = `new Promise((done) => {
   const begin = performance.now()
   new MutationObserver((_, observer) => {
-    if (!document.querySelector('main form input')) return
+    if (!document.querySelector('main input')) return
     observer.disconnect()
     requestAnimationFrame(() => done(performance.now() - begin))
   }).observe(document.body, { childList: true, subtree: true })
-  for (const button of document.querySelectorAll('[role=menuitem]')) if (button.textContent.trim() === 'Edit') button.click()
+  ;[...document.querySelectorAll('main a, main button')].find((one) => one.textContent.trim().startsWith('Edit')).click()
 })`
 
-/** From the press of "Edit" on a guest's page to a field that accepts typing. */
+/** From the press of "Edit" in a row of a guest's hardware to a field that accepts typing. */
 export const formOpen: Benchmark = {
   figures: ['form.open-ms'],
   run: () =>
@@ -70,11 +70,9 @@ export const formOpen: Benchmark = {
       try {
         const page = await signedIn(browser, steward.url, await steward.cookie())
         for (let round = 0; round < 6; round += 1) {
-          await page.goto(`${steward.url}/c/cluster/guests/101`)
-          await page.getByLabel('More actions', { exact: true }).click()
-          const edit = page.getByRole('menuitem', { name: 'Edit' })
-          await edit.waitFor()
-          // A person needs as long to find it in the menu.
+          await page.goto(`${steward.url}/c/cluster/guests/101/hardware`)
+          await page.getByRole('main').getByText('Edit', { exact: true }).first().hover()
+          // A person needs as long to press it.
           await page.waitForTimeout(500)
           // Measured in the page: a press and a look from outside cost more than the form.
           const opened = await page.evaluate<number>(pressAndWait)

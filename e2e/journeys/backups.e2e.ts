@@ -31,7 +31,7 @@ test('a guest that was deleted comes back from its backup, on another node and w
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 60_000 })
 
   await page.goto('/c/home-lab/storage/alder/nas')
-  await page.getByRole('button', { name: 'Load content' }).click()
+  await page.getByRole('link', { name: 'Content', exact: true }).click()
   await page
     .getByRole('link', { name: /^Restore .*-110-/ })
     .first()

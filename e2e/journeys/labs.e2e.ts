@@ -53,7 +53,7 @@ test.describe('a user of Active Directory', () => {
 test.describe('a node with hard disks', () => {
   test.use({ scenario: 'first-installation' })
   test('is asked for SMART values only on request', async ({ page, openSignedIn }) => {
-    await openSignedIn(page, '/c/first-installation/nodes/pve')
+    await openSignedIn(page, '/c/first-installation/nodes/pve/disks')
     const read = page.getByRole('button', { name: 'Read SMART values' })
     await expect(read).toBeVisible()
     await expect(page.getByText('PASSED')).toHaveCount(0)

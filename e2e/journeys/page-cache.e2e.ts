@@ -12,7 +12,7 @@ test.use({
   },
 })
 
-const isAlive = (page: Page) => expect(page.getByText(/updated (just now|\d+\ss ago)/)).toBeVisible()
+const isAlive = (page: Page) => expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
 
 test('eight addresses one after the other in one tab, and twice back: each page is alive', async ({
   page,

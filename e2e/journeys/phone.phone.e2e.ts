@@ -39,12 +39,14 @@ test('axe finds nothing serious, nothing is wider than the screen, and a finger 
 test.describe('a hung shutdown', () => {
   test.use({ scenario: 'hung-shutdown', viewport: { width: 360, height: 740 } })
 
-  test('from opening the app to a rescued guest in three taps', async ({ page, signIn }) => {
+  test('from opening the app to a rescued guest in two taps', async ({ page, signIn }) => {
     await signIn(page)
-    await page.getByRole('link', { name: 'web (101)' }).first().tap()
-    await page.getByRole('button', { name: 'Force stop', exact: true }).tap()
-    await page.getByRole('button', { name: 'Force stop web' }).tap()
-    await expect(page.getByText('Force stop web: Done')).toBeVisible()
+    await page
+      .getByRole('button', { name: /^Force stop.* web\b/ })
+      .first()
+      .tap()
+    await page.getByRole('dialog').getByRole('button', { name: 'Force stop web' }).tap()
+    await expect(page.getByRole('region', { name: 'Running changes' })).toContainText('Force stop web Done')
     expect(await isNotTooWide(page)).toBe(true)
   })
 })

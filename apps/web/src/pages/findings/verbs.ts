@@ -102,7 +102,7 @@ function nodeVerb({ rule, subject }: FindingRow, cluster: string): Verb | null {
       }
     }
     case 'node-rebooted-lately':
-      return page('log', paths.node(cluster, node, 'activity'))
+      return page('log', paths.node(cluster, node, 'log'))
     default:
       return null
   }
