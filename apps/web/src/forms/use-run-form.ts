@@ -57,7 +57,7 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
     mode: 'onChange',
     delayError: 300,
   })
-  const { getFieldState, getValues, setValue, setValues, watch } = methods
+  const { getFieldState, getValues, setValue, setValues, trigger, watch } = methods
   const about = aboutOf(form, watch(), known)
   const named = imageIn(form, about)
   if (named?.volid !== image?.volid || named?.node !== image?.node) setImage(named)
@@ -88,10 +88,15 @@ export function useRunForm({ form, vmid, draft, config, like = {} }: FormStart, 
         for (const field of follows) if (!written.current.has(field.name)) delete own[field.name]
         keep(own)
       }
+      // One field may answer the error of another, as a password does for a missing key.
+      const wrong = fieldsOf(form).flatMap((field) =>
+        field.name !== name && getFieldState(field.name).invalid ? [field.name] : [],
+      )
+      if (type === 'change' && wrong.length > 0) void trigger(wrong)
       suggest()
     })
     return () => subscription.unsubscribe()
-  }, [watch, keep, first, form])
+  }, [watch, keep, first, form, getFieldState, trigger])
 
   /** Sets a value that the form suggests. A field that shows an error is checked again. */
   const fill = useCallback(

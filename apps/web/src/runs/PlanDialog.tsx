@@ -31,7 +31,7 @@ export function PlanDialog({ wanted: first, title, onClose, onStarted }: Props) 
       {plan ? (
         <>
           {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
-          <PlanSummary plan={plan} />
+          <PlanSummary plan={plan} showsValues={plan.runbook.endsWith('-put-back')} />
           <PlanChoice wanted={wanted} onChange={setWanted} />
           <StartBar plan={plan} view={view} formId={formId} stacked>
             {cancel}

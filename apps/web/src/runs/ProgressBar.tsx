@@ -23,7 +23,8 @@ export function ProgressBar({ runs }: { runs: readonly FollowedRun[] }) {
   return (
     <section
       aria-label={t('run:followed')}
-      className="fixed end-gutter bottom-5 z-7 grid w-[min(34rem,calc(100vw-2rem))] grid-cols-1 gap-2 max-lg:bottom-18"
+      // In narrow windows the foot has the buttons of forms.
+      className="fixed end-gutter z-7 grid w-[min(34rem,calc(100vw-2rem))] grid-cols-1 gap-2 max-lg:top-1.5 lg:bottom-5"
     >
       {runs.map((run) => (
         <ClusterContext key={`${run.cluster} ${run.id}`} value={run.cluster}>

@@ -71,7 +71,7 @@ export function Menu({ label, text, icon, size = 'normal', look, tile = false, o
       </button>
       {open && (
         <Suspense fallback={null}>
-          <MenuPopup anchor={button} parts={parts()} onClose={() => setOpen(false)} />
+          <MenuPopup anchor={button} title={label} parts={parts()} onClose={() => setOpen(false)} />
         </Suspense>
       )}
     </>

@@ -4,13 +4,18 @@ import { cx } from './cx.ts'
 import { Icon } from './Icon.tsx'
 import type { MenuItem, MenuPart } from './Menu.tsx'
 
-type Props = { anchor: RefObject<HTMLButtonElement | null>; parts: readonly MenuPart[]; onClose: () => void }
+type Props = {
+  anchor: RefObject<HTMLButtonElement | null>
+  title: string
+  parts: readonly MenuPart[]
+  onClose: () => void
+}
 
 const popup =
   'max-h-(--available-height) min-w-52 overflow-y-auto rounded-lg bg-sheet p-1.5 text-sm shadow-pop outline-0 forced-colors:border'
 const narrow = 'max-w-[min(20rem,calc(100vw-1rem))]'
 
-export function MenuPopup({ anchor, parts, onClose }: Props) {
+export function MenuPopup({ anchor, title, parts, onClose }: Props) {
   const filled = parts.filter(({ items }) => items.length > 0)
   const columns = filled.filter(({ label }) => label !== undefined)
   const isWide = columns.length > 1
@@ -30,6 +35,11 @@ export function MenuPopup({ anchor, parts, onClose }: Props) {
             finalFocus={anchor}
             className={cx(popup, isWide ? 'max-w-[min(38rem,calc(100vw-1rem))] max-sm:w-screen' : narrow)}
           >
+            {isWide && (
+              <p aria-hidden="true" className="truncate px-2.5 py-1.5 font-semibold sm:hidden">
+                {title}
+              </p>
+            )}
             <div className={cx(isWide && 'gap-1.5 sm:flex')}>
               {columns.map(({ label, items }) => (
                 <Base.Group

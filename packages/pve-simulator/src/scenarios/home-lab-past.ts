@@ -23,6 +23,14 @@ const tasks: readonly TaskDescription[] = [
   })),
 ]
 
+/** With a key and a disk of the usual size, its clones need no further input. */
+const usableTemplate = {
+  scsi0: 'nas:900/base-900-disk-0.qcow2,discard=on,size=8G,ssd=1',
+  sshkeys: encodeURIComponent(
+    'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena@laptop',
+  ),
+}
+
 /** The home lab as the demo shows it. Its backups depend on the time of day, so tests use the plain one. */
 export function withPast(lab: WorldDescription, now: number): WorldDescription {
   const [job] = lab.jobs ?? []
@@ -48,7 +56,11 @@ export function withPast(lab: WorldDescription, now: number): WorldDescription {
     ...lab,
     // So that a visitor can bring back the node that they have unplugged.
     nodes: lab.nodes.map((node, index) => ({ ...node, wakeOnLan: `BC:24:11:00:00:1${index + 1}` })),
-    guests: guests.map((guest) => ({ ...guest, uptime: uptimeOf(guest) })),
+    guests: guests.map((guest) => ({
+      ...guest,
+      uptime: uptimeOf(guest),
+      ...(guest.vmid === 900 && { config: { ...guest.config, ...usableTemplate } }),
+    })),
     storages: (lab.storages ?? []).map((storage) =>
       storage.id === 'nas'
         ? {

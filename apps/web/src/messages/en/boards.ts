@@ -116,8 +116,7 @@ export const boards = {
   removeLead: 'Paired devices show nothing any more',
   devices: 'Devices',
   noDevices: 'No device paired',
-  noDevicesHere:
-    'Steward can only be opened on this computer. When other devices can open it, open its /board on the tablet.',
+  noDevicesHere: 'So far, only this computer can open Steward. A tablet has to open its page /board.',
   noDevicesWhy: 'Open {{address}} on the tablet. It shows a code.',
   device: 'Device',
   board: 'Board',

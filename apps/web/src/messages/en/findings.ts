@@ -188,4 +188,5 @@ export const findings = {
   'part-pveMessages': 'PVE notifications',
   'part-goneStorages': 'Removed storages',
   'part-strangers': 'Removed nodes',
+  related: 'Related',
 } as const

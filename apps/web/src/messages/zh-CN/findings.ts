@@ -184,4 +184,5 @@ export const findings = translationOf<typeof english>()({
   'part-pveMessages': 'PVE 通知',
   'part-goneStorages': '已移除的存储',
   'part-strangers': '已移除的节点',
+  related: '相关问题',
 })

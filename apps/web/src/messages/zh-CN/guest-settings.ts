@@ -51,7 +51,7 @@ export const guestSettings = translationOf<typeof english>()({
   cpu: 'CPU',
   'cpu-limit': 'CPU 限制',
   memory: '内存',
-  ballooning: 'Ballooning',
+  ballooning: '内存气球（Ballooning）',
   swap: 'Swap',
   disk: '磁盘',
   'disk-move': '移动磁盘',

@@ -109,7 +109,8 @@ function Effects({ row, picture }: { row: FindingRow; picture: Picture }) {
   const more = effects.length - shown.length
   return (
     <Column
-      label={t('findings:effects')}
+      // A missing node is the cause of a lost quorum, not its effect.
+      label={t(row.rule.startsWith('quorum-') ? 'findings:related' : 'findings:effects')}
       action={
         more > 0 && (
           <Link {...paths.finding(cluster, row.id)} className="tap link-action">

@@ -94,12 +94,18 @@ function General({ headline, readAt, isStale, picture }: Props) {
       title={title}
       size={headline.worst === 'fine' ? 'display' : 'headline'}
       lead={leadOf(t, headline.key, params, { unknown: counts.unknown, reading })}
+      keepsAside={!isStale}
       aside={
         isStale && readAt !== null ? (
           <StaleNote readAt={readAt} />
         ) : (
-          <div className="min-h-control max-sm:hidden">
-            <CreateMenu />
+          <div className="min-h-control">
+            <span className="max-sm:hidden">
+              <CreateMenu />
+            </span>
+            <span className="sm:hidden">
+              <CreateMenu short />
+            </span>
           </div>
         )
       }

@@ -5,7 +5,8 @@ import { useSpeech } from '../../messages/index.ts'
 import { type RailLook, railOf, sayRun, standingOf } from '../../runs/index.ts'
 import { cx, Icon } from '../../ui/index.ts'
 
-const gradient = 'max-sm:[--to:180deg] sm:[--to:90deg]'
+const inRowAtMost = 9
+const gradient = '@max-xl:[--to:180deg] @xl:[--to:90deg]'
 /** The line from one step to the next: broken where the run is paused, half drawn at the current step. */
 const ways: Record<RailLook, string> = {
   done: 'bg-ink',
@@ -20,7 +21,7 @@ const marks: Record<RailLook, string> = {
   wait: 'rounded-full border-line-2 bg-ground',
 }
 
-/** The run as a line: done is ink, now is accent, stopped is a yellow square. On a phone it goes down instead of along. */
+/** The run as a line: done is ink, now is accent, stopped is a yellow square. On a phone, and with many steps, it goes down instead of along. */
 export function RunRail({ run }: { run: RunReply }) {
   const { t, locale } = useSpeech()
   const now = useNow()
@@ -34,41 +35,43 @@ export function RunRail({ run }: { run: RunReply }) {
     return formatDuration(until - step.startedAt, locale, true)
   }
   return (
-    <ol className="grid pb-7 text-sm leading-[1.35] sm:auto-cols-[minmax(0,1fr)] sm:grid-flow-col">
-      {run.steps.map((step, index) => {
-        const look = looks[index] ?? 'wait'
-        return (
-          <li
-            key={step.id}
-            className="relative max-sm:min-h-touch max-sm:ps-8.5 max-sm:pb-4 sm:pe-4 sm:pt-7.5"
-            aria-current={look === 'now' ? 'step' : undefined}
-          >
-            {index < run.steps.length - 1 && (
+    <div className={cx('@container', run.steps.length > inRowAtMost && 'max-w-140')}>
+      <ol className="grid pb-7 text-sm leading-[1.35] @xl:auto-cols-[minmax(0,1fr)] @xl:grid-flow-col">
+        {run.steps.map((step, index) => {
+          const look = looks[index] ?? 'wait'
+          return (
+            <li
+              key={step.id}
+              className="relative @max-xl:min-h-touch @max-xl:ps-8.5 @max-xl:pb-4 @xl:pe-4 @xl:pt-7.5"
+              aria-current={look === 'now' ? 'step' : undefined}
+            >
+              {index < run.steps.length - 1 && (
+                <span
+                  className={cx(
+                    'absolute @max-xl:inset-y-0 @max-xl:left-[9px] @max-xl:w-[3px] @xl:inset-x-0 @xl:top-[9px] @xl:h-[3px]',
+                    ways[look],
+                  )}
+                />
+              )}
               <span
                 className={cx(
-                  'absolute max-sm:inset-y-0 max-sm:left-[9px] max-sm:w-[3px] sm:inset-x-0 sm:top-[9px] sm:h-[3px]',
-                  ways[look],
+                  'absolute top-0 left-0 grid size-5.25 place-items-center border-3 leading-none',
+                  marks[look],
                 )}
-              />
-            )}
-            <span
-              className={cx(
-                'absolute top-0 left-0 grid size-5.25 place-items-center border-3 leading-none',
-                marks[look],
-              )}
-            >
-              {look === 'done' && <Icon name="check" size={12} />}
-              {look === 'stop' && '!'}
-              {look === 'now' && <span className="size-1.75 rounded-full bg-accent" />}
-            </span>
-            <span className={cx('block text-balance wrap-anywhere', look === 'wait' ? 'text-ink-2' : 'font-medium')}>
-              {sayRun(t, step.title)}
-            </span>
-            <span className="text-xs text-ink-3 tabular-nums">{noteOf(step, look)}</span>
-            <span className="sr-only">{t(`run:step-${standingOf(step, run)}`, { time: noteOf(step, look) })}</span>
-          </li>
-        )
-      })}
-    </ol>
+              >
+                {look === 'done' && <Icon name="check" size={12} />}
+                {look === 'stop' && '!'}
+                {look === 'now' && <span className="size-1.75 rounded-full bg-accent" />}
+              </span>
+              <span className={cx('block text-balance wrap-anywhere', look === 'wait' ? 'text-ink-2' : 'font-medium')}>
+                {sayRun(t, step.title)}
+              </span>
+              <span className="text-xs text-ink-3 tabular-nums">{noteOf(step, look)}</span>
+              <span className="sr-only">{t(`run:step-${standingOf(step, run)}`, { time: noteOf(step, look) })}</span>
+            </li>
+          )
+        })}
+      </ol>
+    </div>
   )
 }

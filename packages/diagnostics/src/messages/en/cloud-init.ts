@@ -3,7 +3,7 @@ export const cloudInit = {
   'cloud-init-disk-tiny.title': 'Small disk of a cloud image',
   'cloud-init-disk-tiny.says': '{{name}}: disk {{disk}} is only {{size}} GiB',
   'cloud-init-disk-tiny.detail': 'Cloud images come with a minimal disk, which has to be resized after the import',
-  'cloud-init-disk-tiny.cost': 'First boot and updates can fail because the disk is full',
+  'cloud-init-disk-tiny.cost': 'First boot and updates can fill the disk, and then fail',
   'cloud-init-serial-missing.title': 'Cloud image without serial port',
   'cloud-init-serial-missing.says': '{{name}}: no serial port',
   'cloud-init-serial-missing.detail': 'Guest {{guest}} has a cloud-init drive, but no serial port',

@@ -5,7 +5,7 @@ export const cloudInit = translationOf<typeof english>()({
   'cloud-init-disk-tiny.title': '云镜像的磁盘过小',
   'cloud-init-disk-tiny.says': '{{name}} 的磁盘 {{disk}} 只有 {{size}} GiB',
   'cloud-init-disk-tiny.detail': '云镜像自带的磁盘很小，导入后需要扩容',
-  'cloud-init-disk-tiny.cost': '磁盘写满会导致首次启动和更新失败',
+  'cloud-init-disk-tiny.cost': '首次启动和更新可能写满磁盘而失败',
   'cloud-init-serial-missing.title': '云镜像没有串口',
   'cloud-init-serial-missing.says': '{{name}} 没有串口',
   'cloud-init-serial-missing.detail': '客户机 {{guest}} 有 Cloud-Init 盘，但没有串口',

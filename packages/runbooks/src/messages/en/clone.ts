@@ -35,7 +35,7 @@ export const clone = {
   'clone.nameserver': 'DNS server',
   'clone.nameserver-why': 'Empty: as on the node',
   'clone.access-kept': 'Without a new key or password, only the accounts of the source can sign in',
-  'clone.access-needed': 'The source has neither: enter a key or a password',
+  'clone.access-needed': 'A key or a password is needed, because the source has none',
   'clone.ip6': 'IPv6/CIDR',
   'clone.ip6-why': 'May be set beside IPv4. Several clones get this address and the following ones.',
   'clone.ip6-rule': 'Enter an IPv6 address with prefix length, for example fd00::20/64',

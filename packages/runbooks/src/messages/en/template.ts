@@ -94,7 +94,7 @@ export const template = {
   'template.no-access': 'Enter an SSH key, a GitHub account or a password',
   'template.agent': 'Install the guest agent',
   'template.agent-why':
-    'An image without it gets it: each clone installs it on its first boot, from a file that Steward writes by SSH access or that you create with one command.',
+    'If the image has none, each clone installs it on its first boot. This needs a file on the node, written by SSH access or by one command.',
   'template.agent-write': 'Write the cloud-init file for the guest agent to {{storage}}',
   'template.agent-missing': '{{file}} is not on {{storage}}',
   'template.dns': 'DNS server',

@@ -36,7 +36,7 @@ export const clone = translationOf<typeof english>()({
   'clone.nameserver': 'DNS 服务器',
   'clone.nameserver-why': '留空：与节点相同',
   'clone.access-kept': '不设置新公钥或密码时，只能使用来源系统中已有的账户登录',
-  'clone.access-needed': '来源两者都没有：请填写公钥或密码',
+  'clone.access-needed': '来源没有密钥或密码，需要填写其中一项',
   'clone.ip6': 'IPv6/CIDR',
   'clone.ip6-why': '可与 IPv4 同时设置。多个克隆依次使用此地址及其后的地址。',
   'clone.ip6-rule': '请输入带前缀长度的 IPv6 地址，例如 fd00::20/64',

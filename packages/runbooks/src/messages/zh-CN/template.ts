@@ -94,7 +94,7 @@ export const template = translationOf<typeof english>()({
   'template.no-access': '请输入 SSH 密钥、GitHub 账户或密码',
   'template.agent': '安装 Guest Agent',
   'template.agent-why':
-    '如果镜像中没有代理，每个克隆首次启动时会按一个文件安装它，该文件由 Steward 通过 SSH 写入，或由您用一条命令创建。',
+    '如果镜像中没有，每个克隆会在首次启动时安装。这需要节点上的一个文件，可通过 SSH 访问或一条命令写入。',
   'template.agent-write': '将 Guest Agent 的 cloud-init 文件写入 {{storage}}',
   'template.agent-missing': '{{storage}} 上没有 {{file}}',
   'template.dns': 'DNS 服务器',

@@ -38,7 +38,7 @@ function Known({ guest }: { guest: GuestRow }) {
   const { locale } = useSpeech()
   const now = useNow()
   return (
-    <ul className="grid gap-1 text-sm">
+    <ul className="grid gap-1 text-sm touch:gap-4.5 touch:pb-3.5">
       {guest.addresses.map(({ text, toldAt }) => (
         <li key={text} className="flex flex-wrap items-center gap-x-1.5 tabular-nums wrap-anywhere">
           {text}

@@ -8,18 +8,7 @@ import { formatDuration } from '../../../format/index.ts'
 import { saySystem } from '../../../guest-config/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths, useAddress } from '../../../routes/index.ts'
-import {
-  Badge,
-  buttonClass,
-  CopyButton,
-  Crumbs,
-  type HeadFact,
-  Icon,
-  ObjectHead,
-  Quote,
-  State,
-  Tag,
-} from '../../../ui/index.ts'
+import { Badge, buttonClass, Crumbs, type HeadFact, Icon, ObjectHead, Quote, State, Tag } from '../../../ui/index.ts'
 import { LastBackupFact } from './LastBackupFact.tsx'
 import { useGuestConfig, useMayRun } from './use-guest.ts'
 
@@ -64,7 +53,6 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
         )}
         <Icon name="right" size={12} />
         <span>{`${guest.kind === 'qemu' ? 'VM' : 'CT'} ${guest.id}`}</span>
-        <CopyButton text={guest.id} short />
       </Crumbs>
       <ObjectHead
         name={guest.name ?? guest.id}

@@ -31,7 +31,7 @@ export function GroupFrame({ label, links, children }: { label: string; links?: 
       aria-labelledby={id}
       className="grid grid-cols-1 gap-x-4 border-t border-line py-1 text-sm first:border-t-0 max-lg:pb-3 lg:grid-cols-[8.5rem_minmax(0,1fr)]"
     >
-      <div className="flex flex-wrap items-baseline gap-x-4 gap-y-0.5 pt-2.5 pb-1 lg:flex-col lg:pb-2">
+      <div className="flex flex-wrap items-baseline gap-x-4 gap-y-0.5 pt-2.5 pb-1 touch:pb-2.5 lg:flex-col lg:pb-2">
         <h2 id={id} className="font-semibold max-lg:me-auto">
           {label}
         </h2>
@@ -115,14 +115,14 @@ function Row({ row, ...shared }: Shared & { row: SettingRow }) {
   return (
     <li
       data-row
-      className="grid min-h-10 grid-cols-[5.5rem_minmax(0,1fr)_auto] items-center gap-x-4 border-line py-1 max-sm:gap-x-2.5 sm:grid-cols-[8.125rem_minmax(0,1fr)_auto] md:grid-cols-[8.125rem_minmax(0,1fr)_fit-content(30%)_minmax(7rem,auto)] touch:min-h-12 [[data-row]+&]:border-t"
+      className="grid min-h-10 touch:min-h-12 grid-cols-[5.5rem_minmax(0,1fr)_auto] items-center gap-x-4 border-line py-1 max-sm:gap-x-2.5 sm:grid-cols-[8.125rem_minmax(0,1fr)_auto] md:grid-cols-[8.125rem_minmax(0,1fr)_fit-content(30%)_minmax(7rem,auto)] touch:min-h-12 [[data-row]+&]:border-t"
     >
       <span className="wrap-anywhere text-ink-3">{label}</span>
       <RowValue row={row} pending={pending} />
       <code className="truncate font-mono text-xs text-ink-3 max-md:hidden" title={raw.join('\n').slice(0, 600)}>
         <Quote text={raw.join(' · ')} max={160} />
       </code>
-      <span className="flex items-center justify-end gap-2.5 whitespace-nowrap">
+      <span className="flex items-center justify-end gap-2.5 whitespace-nowrap touch:gap-5">
         {first && (
           <button
             type="button"
