@@ -1,7 +1,17 @@
 import type { RunPlan, RunRow } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
-import { api, invalidate, q, serverNow, toApiError, useIsBack, useSession, useSubmit } from '../api/index.ts'
+import {
+  api,
+  invalidate,
+  q,
+  retriesIfHeldBack,
+  serverNow,
+  toApiError,
+  useIsBack,
+  useSession,
+  useSubmit,
+} from '../api/index.ts'
 import { useClusterId } from '../facts/index.ts'
 import { newKey, type Wanted } from './wanted.ts'
 
@@ -32,7 +42,7 @@ export function usePlan(latest: Wanted, onStarted: (id: number) => void) {
     staleTime: justReadMs,
     gcTime: 0,
     placeholderData: keepPreviousData,
-    retry: false,
+    retry: retriesIfHeldBack,
     refetchInterval: ({ state }) => (state.data && state.data.busyWith !== null ? askAgainMs : false),
   })
   const plan = query.data

@@ -33,8 +33,7 @@ export function PageHead({ title, children, size = 'title', lead, aside, keepsAs
     <div
       className={cx(
         'grid items-end gap-x-6 gap-y-3 pb-5 has-[+[data-tabs]]:pb-3 max-sm:pb-4 sm:grid-cols-[minmax(0,1fr)_auto]',
-        keepsAside &&
-          'max-sm:grid-cols-[minmax(0,1fr)_fit-content(45%)] max-sm:items-center max-sm:gap-x-2 max-sm:pb-2',
+        keepsAside && 'max-sm:grid-cols-[minmax(0,1fr)_fit-content(45%)] max-sm:items-center max-sm:gap-x-2',
       )}
     >
       <div className="min-w-0">
