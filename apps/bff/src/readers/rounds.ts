@@ -8,6 +8,8 @@ import { storageRoom } from './storage-room.ts'
 import { versionRounds } from './version-rounds.ts'
 import { connectionRound, lostViewRound, ownViewRound } from './view-rounds.ts'
 
+const isAboutBackups = ({ id }: Round): boolean => id === 'brokenBackups' || id === 'newestBackups'
+
 /** The most important first: the picture, then rule input, as far as the budget allows. */
 export const rounds: readonly Round[] = [
   ownViewRound,
@@ -19,10 +21,11 @@ export const rounds: readonly Round[] = [
   configRound,
   ...versionRounds,
   ...factRounds.filter(({ last }) => !last),
-  // Users look for these in the list of guests, so they come before the facts that no one waits for.
+  // One call per storage or node, which must not wait for the addresses of all guests.
+  ...factRounds.filter(isAboutBackups),
   backupRunsRound,
-  ...factRounds.filter(({ id }) => id === 'newestBackups'),
+  // Users look for these in the list of guests, so they come before the facts that no one waits for.
   addressRound,
-  ...factRounds.filter(({ id, last }) => last && id !== 'newestBackups'),
+  ...factRounds.filter((round) => round.last && !isAboutBackups(round)),
   storageRoom,
 ]
