@@ -7,8 +7,8 @@ import type { Node } from '../world/node.ts'
 /** The seconds that the node's time zone is ahead of UTC now. */
 function offsetOf({ node, world }: Call): number {
   const timeZone = node.description.timezone ?? 'Etc/UTC'
-  const local = new Date(world.seconds() * 1000).toLocaleString('sv-SE', { timeZone })
-  return secondsOf(local) - world.seconds()
+  const now = world.seconds()
+  return secondsOf(new Date(now * 1000).toLocaleString('sv-SE', { timeZone })) - now
 }
 
 const secondsOf = (text: string): number =>
