@@ -26,7 +26,7 @@ export const console = {
   'key-right': 'Right arrow',
   copy: 'Copy text',
   copied: 'Copied',
-  copyWhy: 'Select the part that you want to copy',
+  copyWhy: 'Select the part to copy',
   hint: 'Shift+Tab leaves the terminal. Ctrl+C copies selected text, Ctrl+V pastes.',
   hintMac: 'Shift+Tab leaves the terminal. ⌘C copies selected text, ⌘V pastes.',
   hintSerial: 'A serial port shows nothing until the VM writes to it: press Enter.',

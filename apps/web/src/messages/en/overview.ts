@@ -154,7 +154,7 @@ export const overview = {
   storageNear: '{{name}} is nearly full',
   storageEnough: 'Enough space',
   storageFullest: '{{name}} is fullest: {{used}} of {{max}}',
-  storageFirst: '{{name}} fills first: {{used}} of {{max}}',
+  storageFirst: 'First to fill is {{name}}: {{used}} of {{max}}',
   storageYears: 'Lasts for years',
   storageMonths_one: 'Lasts {{count}} month',
   storageMonths_other: 'Lasts {{count}} months',
