@@ -66,7 +66,7 @@ describe.each(releases)('since release %s', (name) => {
       return [{ ...step, until: 'version' }, step]
     })
     // `firstLook` exists only during the first reading, which is slowed down until the field has been seen.
-    const slowDown = (ms: number) => simulator.event('latency', { ms, path: '/snapshot' })
+    const slowDown = (ms: number) => simulator.event('latency', { ms, path: '/certificates' })
     let isSlow = steps.some(({ until }) => until === 'firstLook')
     if (isSlow) await slowDown(3000)
     await play(

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, type RunWorld } from './testing.ts'
 import { expectEventually } from '../testing/expect-eventually.ts'
+import { eventually } from '../testing/time.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -42,7 +43,7 @@ test('nodes are updated at night one by one, stop at the first failure, and get 
   )
   const part = async (at: number) => (await world.read(id)).runs[at]?.id ?? 0
   // The limit only ends a test that hangs.
-  await expectEventually(() => part(1)).toBeGreaterThan(0)
+  await eventually(() => part(1), 'the update of the second node', { withinSec: 240 })
   const [hazel, rowan] = [await world.read(await part(0)), await world.settled(await part(1))]
   expect(hazel.state).toBe('succeeded')
   expect(hazel.steps.find((step) => step.id === 'upgrade')?.problem).toMatchObject({

@@ -25,7 +25,7 @@ test('the page of a run stops asking when it needs a sign-in', async () => {
     asked.push(path)
     return Response.json({ code: 'signed-out', requestId: '1', message: '' }, { status: 401 })
   })
-  queryClient.setQueryData(q('readSession').queryKey, { session: { mode: 'known' } } as never)
+  queryClient.setQueryData(q('readSession').queryKey, { session: { mode: 'known', ownGuests: [] } } as never)
   const root = createRootRoute()
   const routeTree = root.addChildren([createRoute({ getParentRoute: () => root, path: '$run', component: RunPage })])
   const router = createRouter({ routeTree, history: createMemoryHistory({ initialEntries: ['/7'] }) })
