@@ -34,7 +34,7 @@ export function ActivityPage() {
           </>
         )}
       </FactsFrame>
-      <OlderTasks search={view.search} names={view.names} />
+      {!facts.isLoading && <OlderTasks search={view.search} names={view.names} />}
     </>
   )
 }

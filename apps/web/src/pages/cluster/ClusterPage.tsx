@@ -46,10 +46,9 @@ function Tab({ tab, facts }: { tab: ClusterTab; facts: ClusterFacts }) {
       )
     case 'health':
       return (
-        <>
-          <HealthTab />
+        <HealthTab>
           <VersionsSection />
-        </>
+        </HealthTab>
       )
     case 'ha':
       return <HaSection />

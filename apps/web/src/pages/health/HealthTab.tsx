@@ -23,11 +23,12 @@ const lines: Readonly<Record<Layer, () => ReactNode>> = {
 }
 
 /** Compute, network and storage side by side, each with the problems that the rules have found there. */
-export function HealthTab() {
+export function HealthTab({ children }: { children: ReactNode }) {
   return (
     <FactsFrame facts={useNodes()}>
       <RuleTexts rows={4}>
         <Layers />
+        {children}
       </RuleTexts>
     </FactsFrame>
   )

@@ -189,7 +189,8 @@ function OpenRow({
     <div
       role="group"
       aria-label={label}
-      className="mt-0.5 mb-2 grid scroll-my-20 grid-cols-1 gap-x-4 gap-y-3 rounded-lg border border-line-2 bg-sheet p-4 max-sm:-mx-2 max-sm:px-3 lg:-ms-4 lg:grid-cols-[8.0625rem_minmax(0,20.5rem)_minmax(0,1fr)] lg:py-5 lg:pe-5"
+      // With a minimum height, the rows below stay in place while the fields and the plan load.
+      className="mt-0.5 mb-2 grid scroll-my-20 grid-cols-1 gap-x-4 gap-y-3 rounded-lg border border-line-2 bg-sheet p-4 max-sm:-mx-2 max-sm:px-3 lg:-ms-4 lg:min-h-50 lg:grid-cols-[8.0625rem_minmax(0,20.5rem)_minmax(0,1fr)] lg:py-5 lg:pe-5"
     >
       <h3 className="font-semibold wrap-anywhere lg:pt-2">{label}</h3>
       <RunTexts fallback={waiting}>
