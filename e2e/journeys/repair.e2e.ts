@@ -116,7 +116,8 @@ test.describe('a node is to be opened', () => {
 
   test('its guests are moved or shut down, and come back afterwards', async ({ page, openSignedIn, simulator }) => {
     await openSignedIn(page, '/c/maintenance/nodes/alder')
-    await page.getByRole('link', { name: 'Migrate all guests' }).click()
+    await page.getByRole('button', { name: 'More actions: alder' }).click()
+    await page.getByRole('menuitem', { name: 'Migrate all guests' }).click()
     await expect(headline(page)).toHaveText('Migrate all guests off alder')
     await expect(page.getByText('hostpci0 is a local device of this node')).toBeVisible()
     await expect(page.getByText('HA moves 1 guest: shop')).toBeVisible()
@@ -169,7 +170,8 @@ test.describe('corosync does not start', () => {
     await simulator.event('corosync-file-set', { node: 'hazel', text: 'totem {\n' })
     await simulator.event('corosync-stop', { node: 'hazel' })
     await openSignedIn(page, '/c/maintenance/nodes/hazel')
-    await page.getByRole('link', { name: 'Start corosync on hazel' }).first().click()
+    await page.getByRole('button', { name: 'Start service hazel' }).click()
+    await page.getByRole('dialog').getByRole('link', { name: 'Full plan' }).click()
     await expect(headline(page)).toHaveText('Start corosync on hazel')
     await page.getByRole('button', { name: 'Start corosync on hazel' }).click()
     await page.getByRole('link', { name: 'Repair corosync.conf on hazel' }).click({ timeout: 90_000 })
@@ -188,7 +190,8 @@ test.describe('a node dies during a migration, on a phone', () => {
 
   test('the change asks, says where the guest is, and leads to the node', async ({ page, openSignedIn, simulator }) => {
     await openSignedIn(page, '/c/healthy/nodes/beech')
-    await page.getByRole('link', { name: 'Migrate all guests' }).tap()
+    await page.getByRole('button', { name: 'More actions: beech' }).tap()
+    await page.getByRole('menuitem', { name: 'Migrate all guests' }).tap()
     await page.getByRole('button', { name: /^Migrate all guests/ }).tap()
     await expect(page).toHaveURL(/runs\/\d+$/)
     await simulator.event('node-power-off', { node: 'beech' })
