@@ -37,7 +37,7 @@ export function ObjectHead({ name, state, actions, facts }: Props) {
         </div>
         <div className="min-h-control max-sm:min-h-14.5">{actions}</div>
       </div>
-      <dl className="mt-4.5 flex flex-wrap gap-x-11 gap-y-2 max-xl:gap-x-7 max-sm:mt-3.5 max-sm:grid max-sm:grid-cols-2 max-sm:gap-x-4">
+      <dl className="mt-4.5 flex flex-wrap gap-x-11 gap-y-2 max-xl:gap-x-7 max-sm:mt-3.5 max-sm:grid max-sm:grid-cols-2 max-sm:gap-x-4 max-sm:pb-1">
         {facts.map(({ label, value, onPhone = false }) => (
           <div key={label} className={cx('min-w-0', !onPhone && 'max-sm:hidden')}>
             <dt className="text-xs text-ink-3">{label}</dt>
