@@ -125,22 +125,28 @@ describe('a person with few rights', () => {
         })),
       )
     let plans = 0
-    for (const { id: runbook } of runbooks)
+    for (const { id: runbook } of runbooks) {
+      // Requests are limited per address and per user, and a refused one would check nothing.
+      const browser = world.steward.browser(mia.cookie())
+      world.steward.clock.jump(1)
       for (const vmid of [...own, 113])
         for (const input of inputs(vmid).slice(0, vmid === own[0] ? 8 : 1)) {
           const body = { runbook, input }
-          const said = await mia.call('planRun', { params, body }).then(
+          const said = await browser.call('planRun', { params, body }).then(
             (plan) => {
               plans += 1
               return JSON.stringify(plan)
             },
-            (error: unknown) => String(error),
+            // The number of a request can look like a VMID.
+            (error: unknown) => String(error).replace(/"requestId":"[^"]*"/, ''),
           )
+          expect(said).not.toContain('Too many requests')
           expect(
             namedIn(said).filter((word) => word !== String(vmid)),
             `${runbook} ${vmid}: ${said}`,
           ).toEqual([])
         }
+    }
     expect(plans).toBeGreaterThan(40)
   })
 
