@@ -13,6 +13,8 @@ export function installPersonLimit(
   let minute = 0
   const counts = new Map<string, number>()
   app.addHook('preHandler', async (request) => {
+    // A browser with an empty cache loads about two hundred of the app's files, which cost little.
+    if (!request.routeOptions.url?.startsWith('/api/')) return
     const session = requestAuth.session(request)
     const [holder] = session?.holders.values() ?? []
     if (!holder) return
