@@ -9,7 +9,8 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
   await simulator.event('card-plug', { node: 'birch' })
   await signIn(page)
   await page.getByRole('navigation').getByRole('link', { name: 'Nodes', exact: true }).first().click()
-  await page.getByRole('link', { name: 'birch' }).first().click()
+  // Until the list is there, the overview's links would match.
+  await page.getByRole('table').getByRole('link', { name: 'birch', exact: true }).click()
   await page.getByRole('link', { name: 'Network', exact: true }).click()
   const network = page.getByRole('region', { name: 'Network' })
   await expect(network).toContainText('jellyfin')

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { followRequests } from '../follow-requests.ts'
 import config from '../playwright.config.ts'
 import { calm, expect, test } from '../world.ts'
 
@@ -23,9 +24,12 @@ test('eight addresses one after the other in one tab, and twice back: each page 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   const home = page.url()
   const addresses = ['nodes', 'nodes/alder', 'storage', 'activity', 'findings', 'guests', 'guests/105', 'cluster']
+  const loaded = followRequests(page)
   for (const address of addresses) {
     await page.goto(`${home}/${address}`)
     await isAlive(page)
+    // Chromium does not keep a page that is left while much of it is still being downloaded.
+    await loaded()
     await page.evaluate(() => (document.documentElement.dataset['stays'] = 'in memory'))
   }
   for (const [address, state] of [
