@@ -1,5 +1,5 @@
 import { emptyPicture, type GuestConfigFacts, type Picture } from '@steward/snapshot'
-import type { GuestRow, NodeRow, StorageRow, TaskRow } from '@steward/contracts'
+import { type GuestRow, type NodeRow, type StorageRow, type TaskRow, upgradeGuestRow } from '@steward/contracts'
 import { z } from 'zod'
 
 const row = <T extends { id: string }>() =>
@@ -37,15 +37,6 @@ export function packPicture(picture: Picture, configs: ReadonlyMap<string, Guest
   })
 }
 
-/** Earlier releases did not store these. */
-const withNewFields = (guest: GuestRow): GuestRow => ({
-  ...guest,
-  addresses: guest.addresses ?? (guest.address ? [guest.address] : []),
-  webPage: guest.webPage ?? null,
-  proposedWebPage: guest.proposedWebPage ?? null,
-  lastBackup: guest.lastBackup ?? null,
-})
-
 /** null if it has another format; then Steward starts without a picture. No reading is later than `now` (Unix seconds). */
 export function unpackPicture(stored: { at: number; text: string }, now = Infinity) {
   const parsed = Packed.safeParse(JSON.parse(stored.text))
@@ -55,7 +46,7 @@ export function unpackPicture(stored: { at: number; text: string }, now = Infini
   const webPages = new Map(parsed.data.webPages)
   const picture: Picture = {
     ...emptyPicture,
-    guests: byId(guests.map(withNewFields)),
+    guests: byId(guests.map(upgradeGuestRow)),
     nodes: byId(nodes),
     // Earlier releases did not store it.
     storages: byId(storages.map((storage) => ({ ...storage, free: storage.free ?? null }))),

@@ -9,11 +9,11 @@ const address = '/last-known'
 let kept: Map<string, Response>
 
 /** As in a browser that was closed without signing out. */
-function left(endsAt: number) {
+function left(endsAt: number, rows: object[] = []) {
   const state = { session: { user: 'lena@pve', expiresAt: endsAt } }
   const lists = [
     { queryKey, data: state, updatedAt: 1 },
-    { queryKey: guests, data: { rows: [] }, updatedAt: 1 },
+    { queryKey: guests, data: { rows }, updatedAt: 1 },
   ]
   kept.set(address, Response.json({ endsAt, lists }))
 }
@@ -54,4 +54,14 @@ test('after the server reports no session, the browser keeps no data for the nex
   left(now() + 3600)
   expect((await readSession()).session).toBeNull()
   await expect.poll(() => kept.size).toBe(0)
+})
+
+test('guests that an earlier release has kept get the fields that it did not have', async () => {
+  offline()
+  const ip = { text: '192.168.1.20', toldAt: null }
+  left(now() + 3600, [{ id: '100', address: ip }])
+  await readSession()
+  expect(queryClient.getQueryData(guests)).toEqual({
+    rows: [{ id: '100', address: ip, addresses: [ip], webPage: null, proposedWebPage: null, lastBackup: null }],
+  })
 })

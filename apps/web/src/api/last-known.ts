@@ -1,3 +1,4 @@
+import { type GuestRow, upgradeGuestRow } from '@steward/contracts'
 import type { QueryKey } from '@tanstack/react-query'
 import { q, queryClient } from './query.ts'
 
@@ -57,6 +58,13 @@ export async function restore(): Promise<void> {
   if (!(endsAt * 1000 > Date.now())) return forget()
   for (const { queryKey, data, updatedAt } of lists)
     if (queryClient.getQueryData(queryKey) === undefined) queryClient.setQueryData(queryKey, data, { updatedAt })
+  // The service worker may have installed a new release since the data was saved.
+  for (const { queryKey, updatedAt } of lists.filter(({ queryKey: [name] }) => name === 'listGuests'))
+    queryClient.setQueryData<{ rows: GuestRow[] }>(
+      queryKey,
+      (list) => list && { ...list, rows: list.rows.map(upgradeGuestRow) },
+      { updatedAt },
+    )
 }
 
 export const forget = async (): Promise<void> => void (await (await open())?.delete(address))

@@ -1,0 +1,10 @@
+import type { GuestRow } from './facts.ts'
+
+/** Adds the fields that are missing in a row stored by an earlier release, on the server or in a browser. */
+export const upgradeGuestRow = (guest: GuestRow): GuestRow => ({
+  ...guest,
+  addresses: guest.addresses ?? (guest.address ? [guest.address] : []),
+  webPage: guest.webPage ?? null,
+  proposedWebPage: guest.proposedWebPage ?? null,
+  lastBackup: guest.lastBackup ?? null,
+})
