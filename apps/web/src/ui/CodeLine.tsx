@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { useT } from '../messages/index.ts'
 import { Button, IconButton } from './Button.tsx'
+import { copyText } from './clipboard.ts'
 import { Quote } from './Quote.tsx'
 
 /** Longer than any call or command for people, and short enough to draw. */
@@ -73,9 +74,7 @@ export function CopyButton({ text, short = false }: { text: string; short?: bool
   const t = useT()
   const [state, setState] = useState<'copy' | 'copied' | 'copyNot'>('copy')
   const copy = () => {
-    // Only a secure page has a clipboard; over plain http in a home network there is none.
-    const writing = navigator.clipboard?.writeText(text) ?? Promise.reject(new Error('no clipboard'))
-    writing.then(
+    copyText(text).then(
       () => setState('copied'),
       () => setState('copyNot'),
     )

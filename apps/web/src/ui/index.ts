@@ -1,6 +1,7 @@
 export { Badge, Tag } from './Badge.tsx'
 export { Button, buttonClass, ButtonLink, IconButton } from './Button.tsx'
 export { cleanText, inSentence, shortened } from './clean-text.ts'
+export { copyCommand } from './clipboard.ts'
 export { AddressLine, CallLine, CodeBlock, CodeLine, CodeLines, CopyButton } from './CodeLine.tsx'
 export { Clauses, Crumbs } from './Crumbs.tsx'
 export { cx } from './cx.ts'

@@ -3,6 +3,7 @@ import { Terminal } from '@xterm/xterm'
 import '@xterm/xterm/css/xterm.css'
 import { shortcutOf } from './keys.ts'
 import { openWithStrictStyles } from './strict-styles.ts'
+import { copyCommand } from '../../ui/index.ts'
 
 export const isMac = /Mac|iPhone|iPad/.test(navigator.userAgent)
 
@@ -41,8 +42,7 @@ export function openTerminal(parent: HTMLElement): { terminal: Terminal; dispose
 export function copySelection(terminal: Terminal): boolean {
   if (!terminal.hasSelection()) return false
   terminal.focus()
-  // oxlint-disable-next-line typescript/no-deprecated -- over plain http there is no navigator.clipboard
-  const isCopied = document.execCommand('copy')
+  const isCopied = copyCommand()
   if (isCopied) terminal.clearSelection()
   return isCopied
 }

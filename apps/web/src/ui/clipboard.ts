@@ -1,0 +1,18 @@
+/** Copies the selection, or the data that a listener of the `copy` event sets. False if the browser refuses. */
+// oxlint-disable-next-line typescript/no-deprecated -- over plain http there is no navigator.clipboard
+export const copyCommand = (): boolean => document.execCommand('copy')
+
+/** Also works over plain http, which is common in a home network. Has to be called during a click. */
+export async function copyText(text: string): Promise<void> {
+  if (navigator.clipboard) return navigator.clipboard.writeText(text)
+  let isSet = false
+  const setText = (event: ClipboardEvent) => {
+    event.preventDefault()
+    event.clipboardData?.setData('text/plain', text)
+    isSet = event.clipboardData !== null
+  }
+  document.addEventListener('copy', setText)
+  const isCopied = copyCommand()
+  document.removeEventListener('copy', setText)
+  if (!isCopied || !isSet) throw new Error('the browser refused to copy')
+}
