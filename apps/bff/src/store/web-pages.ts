@@ -1,6 +1,6 @@
 import type { Database } from './database.ts'
 
-/** A link that a user has confirmed. `guestSince` tells the guest apart from others that have had its VMID. */
+/** A link that a user has confirmed. `guestSince` distinguishes the guest from earlier ones with the same VMID. */
 export type ConfirmedPage = { vmid: string; url: string; guestSince: number }
 
 export type WebPageStore = {
