@@ -1,6 +1,6 @@
 import { forceStopOfferSec, type GuestRow, type TaskRow } from '@steward/contracts'
 import { useAsTimeGoes } from '../api/index.ts'
-import { useT } from '../messages/index.ts'
+import { type T, useT } from '../messages/index.ts'
 import { guestState, type StateWords } from './guest-state.ts'
 import { useOwnFindings } from './own-findings.ts'
 import { useTasks } from './use-facts.ts'
@@ -21,20 +21,36 @@ export function useOverdueShutdown(id: string): TaskRow | null {
   return useAsTimeGoes((now) => isOverdue(task, now)) && task ? task : null
 }
 
-/** PVE calls a guest running until its shutdown has ended. It only hangs once the rule says so. */
-export function useGuestState(guest: GuestRow): StateWords {
+/** `since`: when the state began; null if that is not known. */
+type TimedState = StateWords & { since: number | null }
+
+export function useGuestState(guest: GuestRow): TimedState {
   const t = useT()
   const task = shutdownOf(useTasks().rows, guest.id)
-  const hangs = useOwnFindings()
+  const isStuck = useOwnFindings()
     .guest(guest)
     .some(({ rule }) => rule === 'shutdown-stuck')
+  return stateDuringShutdown(guest, { task, isStuck }, t)
+}
+
+/** PVE calls a guest running until its shutdown has ended. The rule also reports a shutdown that PVE has given up. */
+export function stateDuringShutdown(
+  guest: GuestRow,
+  { task, isStuck }: { task: TaskRow | undefined; isStuck: boolean },
+  t: T,
+): TimedState {
   const words = guestState(guest, t)
-  if (guest.unknown !== null || guest.state !== 'running') return words
-  if (hangs) return { ...words, mark: 'warn', tone: 'warn', word: t('facts:guestHangs') }
-  if (!task) return words
-  return {
-    ...words,
-    mark: 'busy',
-    word: t(task.type.endsWith('reboot') ? 'facts:guestRebooting' : 'facts:guestShuttingDown'),
-  }
+  if (guest.unknown !== null || guest.state !== 'running') return { ...words, since: null }
+  const since = task?.startedAt ?? null
+  if (isStuck)
+    return {
+      ...words,
+      mark: 'warn',
+      tone: 'warn',
+      word: t(task ? 'facts:guestHangs' : 'facts:guestNotShutDown'),
+      since,
+    }
+  if (!task) return { ...words, since: guest.startedAt }
+  const word = t(task.type.endsWith('reboot') ? 'facts:guestRebooting' : 'facts:guestShuttingDown')
+  return { ...words, mark: 'busy', word, since }
 }

@@ -2,6 +2,7 @@ export const facts = {
   guestShuttingDown: 'shutting down',
   guestRebooting: 'rebooting',
   guestHangs: 'shutdown hangs',
+  guestNotShutDown: 'did not shut down',
   'guest-running': 'running',
   'guest-stopped': 'stopped',
   'guest-paused': 'paused',

@@ -5,6 +5,7 @@ export const facts = translationOf<typeof english>()({
   guestShuttingDown: '正在关机',
   guestRebooting: '正在重启',
   guestHangs: '关机卡住',
+  guestNotShutDown: '未能关机',
   'guest-running': '运行中',
   'guest-stopped': '已停止',
   'guest-paused': '已暂停',

@@ -67,12 +67,11 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
 function TrueState({ guest }: { guest: GuestRow }) {
   const { t, locale } = useSpeech()
   const now = useNow()
-  const { mark, tone, word, reason } = useGuestState(guest)
+  const { mark, tone, word, reason, since } = useGuestState(guest)
   const shutdown = shutdownOf(useTasks().rows, guest.id)
   const isDiagnosed = useAddress().search.do === 'diagnose'
   // The diagnosis has the shutdown's age, as of its last reading.
-  const since = shutdown ? (isDiagnosed ? null : shutdown.startedAt) : guest.startedAt
-  const hasAge = since !== null && guest.state === 'running' && guest.unknown === null
+  const hasAge = since !== null && !(shutdown && isDiagnosed)
   const said = hasAge ? t('guestSettings:stateFor', { state: word, age: formatDuration(now - since, locale) }) : word
   return (
     <p className="flex flex-wrap items-center gap-x-3 gap-y-1">

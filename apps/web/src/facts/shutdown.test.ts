@@ -1,0 +1,18 @@
+import type { TaskRow } from '@steward/contracts'
+import { guestRow } from '@steward/contracts/testing'
+import { expect, test } from 'vitest'
+import { loadTexts } from '../messages/index.ts'
+import { stateDuringShutdown } from './shutdown.ts'
+
+const t = await loadTexts('en')
+const guest = guestRow(101, { state: 'running', startedAt: 1000 })
+const shutdown = { type: 'qmshutdown', startedAt: 5000 } as TaskRow
+
+test.each([
+  [undefined, false, 'running', 1000],
+  [shutdown, false, 'shutting down', 5000],
+  [shutdown, true, 'shutdown hangs', 5000],
+  [undefined, true, 'did not shut down', null],
+])('only a guest that simply runs has the age of its start (%#)', (task, isStuck, word, since) => {
+  expect(stateDuringShutdown(guest, { task, isStuck }, t)).toMatchObject({ word, since })
+})
