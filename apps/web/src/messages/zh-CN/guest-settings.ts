@@ -37,7 +37,7 @@ export const guestSettings = translationOf<typeof english>()({
   fileSystems: '文件系统',
   insideGuest: '客户机内',
   fullIn_other: '{{count}} 天后写满',
-  restore: '恢复',
+  restore: '还原',
   backupDays: '最近 {{days}} 天中有 {{kept}} 天的备份',
   today: '今天',
 
@@ -51,7 +51,7 @@ export const guestSettings = translationOf<typeof english>()({
   cpu: 'CPU',
   'cpu-limit': 'CPU 限制',
   memory: '内存',
-  ballooning: '内存气球（Ballooning）',
+  ballooning: 'Ballooning',
   swap: 'Swap',
   disk: '磁盘',
   'disk-move': '移动磁盘',

@@ -67,7 +67,7 @@ function Job({ job, guests }: { job: BackupJob; guests: readonly GuestRow[] }) {
 
 /** null for a list of VMIDs: the names below say it. */
 function selectionOf({ all, exclude, pool }: BackupJob, t: T): string | null {
-  if (exclude) return t('cluster:allBut', { ids: inSentence(exclude, 120) })
+  if (exclude) return t('cluster:allBut', { ids: inSentence(exclude.replaceAll(/,\s*/g, ', '), 120) })
   if (all === 1) return t('cluster:allGuests')
   return pool === undefined ? null : t('cluster:poolGuests', { pool: inSentence(pool) })
 }
