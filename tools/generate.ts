@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join, sep } from 'node:path'
 import { errorCodes, passThrough, routes } from '@steward/contracts'
 import { calls, innerChecks, versionDifferences } from '@steward/pve-client'
 import { rulesPage } from './generate-rules-page.ts'
@@ -66,18 +66,18 @@ function put(file: string, text: string) {
 
 /** The list of rules is generated, so that a new rule changes no shared file. */
 function ruleIndex(): string {
-  const ids = readdirSync(join(root, 'packages/diagnostics/src/rules'))
-    .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts') && file !== 'index.ts')
-    .map((file) => file.slice(0, -3))
-    .toSorted((a, b) => (a < b ? -1 : 1))
+  const files = globSync('*/**/*.ts', { cwd: join(root, 'packages/diagnostics/src/rules') })
+    .filter((file) => !file.endsWith('.test.ts'))
+    .map((file) => ({ id: basename(file, '.ts'), directory: dirname(file).replaceAll(sep, '/') }))
+    .toSorted((a, b) => (a.id < b.id ? -1 : 1))
   const nameOf = (id: string) => id.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase())
   return [
     '// Written by `pnpm generate` from the files of this folder.',
-    "import type { AnyRule } from '../define-rule.ts'",
-    ...ids.map((id) => `import { ${nameOf(id)} } from './${id}.ts'`),
+    "import type { AnyRule } from '../engine/define-rule.ts'",
+    ...files.map(({ id, directory }) => `import { ${nameOf(id)} } from './${directory}/${id}.ts'`),
     '',
     'export const rules: readonly AnyRule[] = [',
-    ...ids.map((id) => `  ${nameOf(id)},`),
+    ...files.map(({ id }) => `  ${nameOf(id)},`),
     ']',
     '',
   ].join('\n')

@@ -33,10 +33,10 @@ export function newRule({ create, before }: Edit, [id = '', area = 'guest']: rea
     throw new NotPossible(`There is no area "${area}". Areas: ${Object.keys(textsOf).join(', ')}`)
   const folder = 'packages/diagnostics/src'
   create(
-    `${folder}/rules/${id}.ts`,
-    `import { defineRule } from '../define-rule.ts'
-import { seen } from '../evidence.ts'
-import { guestParams, guestSubject } from '../guest-facts.ts'
+    `${folder}/rules/${area}/${id}.ts`,
+    `import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /** Why this is a problem, and where PVE says so. */
 export const ${camel(id)} = defineRule({
@@ -61,9 +61,9 @@ export const ${camel(id)} = defineRule({
 `,
   )
   create(
-    `${folder}/rules/${id}.test.ts`,
+    `${folder}/rules/${area}/${id}.test.ts`,
     `import { expect, test } from 'vitest'
-import { guest, read, subjectsOf } from '../testing/facts.ts'
+import { guest, read, subjectsOf } from '../../testing/facts.ts'
 import { ${camel(id)} } from './${id}.ts'
 
 test('reports only guests with the tag', () => {

@@ -1,26 +1,28 @@
 import { bannedIn } from '@steward/messages/banned-words'
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { globSync, readFileSync } from 'node:fs'
+import { basename, join, sep } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import type { Context, Settings } from './engine/define-rule.ts'
+import { retired } from './engine/retired.ts'
+import { runRule, runRules } from './engine/run-rules.ts'
 import { en } from './messages/en.ts'
 import { zhCN } from './messages/zh-CN.ts'
-import type { Context, Settings } from './define-rule.ts'
-import { partsOf, now } from './testing/facts.ts'
-import { retired } from './retired.ts'
 import { rules } from './rules/index.ts'
-import { runRule, runRules } from './run-rules.ts'
+import { partsOf, now } from './testing/facts.ts'
 
-const files = readdirSync(join(import.meta.dirname, 'rules')).filter(
-  (file) => file.endsWith('.ts') && file !== 'index.ts',
-)
+const files = globSync('*/**/*.ts', { cwd: join(import.meta.dirname, 'rules') })
+const fileOf = (id: string) => files.find((file) => basename(file) === `${id}.ts`) ?? ''
 const english: Record<string, string> = { ...en.rules }
 const chinese: Record<string, string> = { ...zhCN.rules }
 const guides: Record<string, string> = { ...en.guides }
 
-test('every rule has a file of its name with a test next to it, and is in the list', () => {
-  const named = files.filter((file) => !file.endsWith('.test.ts')).map((file) => file.slice(0, -3))
+test('every rule is in the list, and has a file and a test in the directory of its area', () => {
+  const named = files.filter((file) => !file.endsWith('.test.ts')).map((file) => basename(file, '.ts'))
   expect(rules.map((rule) => rule.id).toSorted()).toEqual(named.toSorted())
-  for (const id of named) expect(files, id).toContain(`${id}.test.ts`)
+  for (const { id, area } of rules) {
+    expect(fileOf(id).split(sep)[0], id).toBe(area)
+    expect(files, id).toContain(fileOf(id).replace(/\.ts$/, '.test.ts'))
+  }
 })
 
 test('ids are unique, in kebab case, and never those of removed rules', () => {
@@ -65,7 +67,7 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
   })
 
   test('says which effects of a plan it concerns, unless it is only ever a notice', () => {
-    const source = readFileSync(join(import.meta.dirname, 'rules', `${id}.ts`), 'utf8')
+    const source = readFileSync(join(import.meta.dirname, 'rules', fileOf(id)), 'utf8')
     const isNoticeOnly = rule.severity === 'notice' && !/'(warning|critical)'/.test(source)
     expect(isNoticeOnly || rule.effects !== undefined).toBe(true)
   })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { evidenceInChinese } from './zh-CN/evidence.ts'
 
-const rules = import.meta.glob<string>('../../../../packages/diagnostics/src/rules/*.ts', {
+const rules = import.meta.glob<string>('../../../../packages/diagnostics/src/rules/**/*.ts', {
   query: '?raw',
   import: 'default',
   eager: true,

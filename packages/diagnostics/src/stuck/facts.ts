@@ -1,5 +1,5 @@
 import type { QuorumFacts, SteadyGuest, SteadyNode, StorageRow, TaskRow } from '@steward/contracts'
-import type { PveHaRow, Missing, Read } from '../rule-input.ts'
+import type { PveHaRow, Missing, Read } from '../engine/rule-input.ts'
 
 /** A task that PVE has just confirmed as running (`source=active`: the node checks process id and start time). */
 export type ActiveTask = {

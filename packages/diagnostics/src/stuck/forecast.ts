@@ -1,6 +1,6 @@
 import type { SteadyGuest } from '@steward/contracts'
 import { isAtLeast, isEnabled, parseStartup } from '@steward/pve-format'
-import { agentEnabled } from '../guest-config.ts'
+import { agentEnabled } from '../helpers/guest-config.ts'
 import type { HaStance } from './ha-stance.ts'
 
 export type ForecastFacts = {

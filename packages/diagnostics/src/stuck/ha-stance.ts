@@ -1,5 +1,5 @@
-import { isDead } from '../ha.ts'
-import { isMissing } from '../rule-input.ts'
+import { isMissing } from '../engine/rule-input.ts'
+import { isDead } from '../helpers/ha.ts'
 import type { StuckFacts } from './facts.ts'
 
 /**

@@ -1,7 +1,6 @@
-import { isMissing } from '../rule-input.ts'
-import { isMaking } from '../lock-owners.ts'
-import { isShutdown } from '../task-kinds.ts'
-import type { Station, StuckAnswer, StuckFacts, StuckVerdict } from './facts.ts'
+import { isMissing } from '../engine/rule-input.ts'
+import { isMaking } from '../helpers/lock-owners.ts'
+import { isShutdown } from '../helpers/task-kinds.ts'
 import {
   agentStation,
   haStation,
@@ -13,7 +12,8 @@ import {
   tasksOn,
   taskStation,
   unconfirmedOn,
-} from './stations.ts'
+} from './checks.ts'
+import type { Station, StuckAnswer, StuckFacts, StuckVerdict } from './facts.ts'
 
 /**
  * Answers "why is it stuck?": checks quorum, HA, tasks, the config lock and its owner, signs of a held lock file, run

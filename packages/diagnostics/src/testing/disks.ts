@@ -1,4 +1,4 @@
-import type { NodeDisk, ThinPool, ZfsPoolStatus } from '../rule-input.ts'
+import type { NodeDisk, ThinPool, ZfsPoolStatus } from '../engine/rule-input.ts'
 import { byKey, node, read, storage } from './facts.ts'
 
 type State = 'online' | 'offline'

@@ -1,7 +1,7 @@
 import type { QuorumFacts, StorageRow, TaskRow } from '@steward/contracts'
-import type { AnyRule, Params, Profile } from '../define-rule.ts'
-import type { ByKey, RuleInput, GuestConfig, Missing, Parts, Read } from '../rule-input.ts'
-import { runRule, type Judged, type Outcome } from '../run-rules.ts'
+import type { AnyRule, Params, Profile } from '../engine/define-rule.ts'
+import type { ByKey, RuleInput, GuestConfig, Missing, Parts, Read } from '../engine/rule-input.ts'
+import { runRule, type Judged, type Outcome } from '../engine/run-rules.ts'
 
 export { guestRow as guest, nodeRow as node } from '@steward/contracts/testing'
 

@@ -1,4 +1,4 @@
-import type { PveHaRow } from '../rule-input.ts'
+import type { PveHaRow } from '../engine/rule-input.ts'
 
 export const service = (vmid: number, more: Partial<PveHaRow> = {}): PveHaRow => ({
   id: `service:vm:${vmid}`,

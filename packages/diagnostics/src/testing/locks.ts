@@ -1,4 +1,4 @@
-import type { RuleInput } from '../rule-input.ts'
+import type { RuleInput } from '../engine/rule-input.ts'
 import { guest, node, now, read, task } from './facts.ts'
 
 /** Guest 101 with a lock that has been observed for this many seconds, and the running tasks. */

@@ -1,4 +1,4 @@
-import type { Certificate, Repositories, Subscription } from '../rule-input.ts'
+import type { Certificate, Repositories, Subscription } from '../engine/rule-input.ts'
 import { byKey, node, read } from './facts.ts'
 
 export const certificates = (list: readonly Certificate[], names = ['alder']) => ({

@@ -1,4 +1,4 @@
-import type { NetworkInterface } from '../rule-input.ts'
+import type { NetworkInterface } from '../engine/rule-input.ts'
 import { byKey, node, read } from './facts.ts'
 
 /** One node with these interfaces. */

@@ -1,4 +1,4 @@
-import type { ReplicationJob } from '../rule-input.ts'
+import type { ReplicationJob } from '../engine/rule-input.ts'
 import { byKey, node, now, read } from './facts.ts'
 
 export const job = (more: Partial<ReplicationJob> = {}): ReplicationJob => ({

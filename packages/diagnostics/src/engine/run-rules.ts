@@ -1,0 +1,181 @@
+import {
+  subjectKey,
+  type AnyRule,
+  type Found,
+  type Params,
+  type Profile,
+  type Severity,
+  type Subject,
+  type Evidence,
+} from './define-rule.ts'
+import { remember } from './memoize.ts'
+import { isMissing, type Missing, type InputName, type Parts } from './rule-input.ts'
+
+export type Outcome =
+  | ({ rule: string; state: 'ok' } & Looked)
+  | ({ rule: string; state: 'found'; findings: Judged[] } & Looked)
+  | { rule: string; state: 'not-checked'; part: string; missing: Missing }
+  | { rule: string; state: 'off' }
+  | { rule: string; state: 'crashed'; message: string }
+type Looked = {
+  /** Keys (nodes, guests) that could not be checked, with the reason. */
+  unseen: Unseen[]
+  /** When the result may change without new input (Unix seconds). */
+  againAt?: number
+}
+export type Unseen = { part: string; key: string; missing: Missing }
+
+/** A problem without its history: rule and subject identify it. */
+export type Judged = {
+  id: string
+  rule: string
+  subject: Subject
+  severity: Severity
+  params: Params
+  evidence: readonly Evidence[]
+  explains: readonly Subject[]
+  /** See `Found`. */
+  unsure?: boolean
+  began?: number
+}
+
+export type RunSettings = {
+  profile: Profile
+  now: number
+  /** Rule id → enabled or disabled by a user. */
+  switches: ReadonlyMap<string, boolean>
+  /** `<rule>.<setting>` → value set by a user. */
+  thresholds: ReadonlyMap<string, number>
+  /** Patterns of subjects to leave out: `tag:lab`, `name:test-*`, `guest/105`. */
+  ignores(rule: string, subject: Subject): boolean
+}
+
+/**
+ * Runs the rules. A rule without its input is "not checked"; one that throws becomes a problem of Steward itself and
+ * does not stop the others.
+ */
+export function runRules(rules: readonly AnyRule[], parts: Parts, settings: RunSettings): Outcome[] {
+  return rules.map((rule) => runRule(rule, parts, settings))
+}
+
+export function runRule(rule: AnyRule, parts: Parts, settings: RunSettings): Outcome {
+  if (!isOn(rule, settings)) return { rule: rule.id, state: 'off' }
+  for (const name of rule.needs) {
+    const part = parts[name]
+    if (isMissing(part)) return { rule: rule.id, state: 'not-checked', part: name, missing: part }
+  }
+  const unseen = unseenOf(rule, parts)
+  const { now, profile } = settings
+  let againAt = Infinity
+  const passed = (since: number, seconds: number) => {
+    const at = since + seconds
+    if (now < at) againAt = Math.min(againAt, at)
+    return now >= at
+  }
+  try {
+    const context = { now, passed, profile, settings: thresholdsOf(rule, settings) }
+    const found = call(rule, parts, context).filter((item) => !settings.ignores(rule.id, item.subject))
+    const looked = { unseen, ...(againAt < Infinity && { againAt }) }
+    return found.length === 0
+      ? { rule: rule.id, state: 'ok', ...looked }
+      : { rule: rule.id, state: 'found', findings: found.map((item) => judged(rule, item, parts.guests)), ...looked }
+  } catch (error) {
+    return { rule: rule.id, state: 'crashed', message: error instanceof Error ? error.message : String(error) }
+  }
+}
+
+/**
+ * `needs` was checked before, and the thresholds come from the rule's own settings, so the arguments have the right
+ * types.
+ */
+function call(rule: AnyRule, parts: unknown, context: unknown): readonly Found[] {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  return (rule.check as (facts: unknown, context: unknown) => readonly Found[])(parts, context)
+}
+
+export const isOn = (rule: AnyRule, settings: Pick<RunSettings, 'switches' | 'profile'>) =>
+  settings.switches.get(rule.id) ?? !(rule.offIn?.includes(settings.profile) ?? false)
+
+/**
+ * A rule for nodes or guests checks those that were read, and the others are listed. If none was read, it is not
+ * checked at all.
+ */
+const unseenOf = (rule: AnyRule, parts: Parts): Unseen[] => rule.needs.flatMap((name) => unseenIn(name, parts[name]))
+
+/** Cached, because many rules need the same input, and thousands of guests may be missing in it. */
+const listed = new WeakMap<object, Unseen[]>()
+function unseenIn(name: InputName, part: object): Unseen[] {
+  if (isMissing(part) || !('missing' in part) || !(part.missing instanceof Map)) return nothingUnseen
+  const held = listed.get(part)
+  if (held) return held
+  const missingIn: ReadonlyMap<string, Missing> = part.missing
+  const made = [...missingIn].map(([key, missing]) => ({ part: name, key, missing }))
+  listed.set(part, made)
+  return made
+}
+const nothingUnseen: Unseen[] = []
+
+function thresholdsOf(rule: AnyRule, settings: RunSettings): Record<string, number> {
+  return Object.fromEntries(
+    Object.entries(rule.settings ?? {}).map(([name, setting]) => {
+      const chosen = settings.thresholds.get(`${rule.id}.${name}`)
+      return [
+        name,
+        chosen === undefined ? setting[settings.profile] : Math.min(setting.max, Math.max(setting.min, chosen)),
+      ]
+    }),
+  )
+}
+
+/** Adds the guest's name for the headline, because some rules only know its VMID. */
+function paramsOf({ subject, params = {} }: Found, guests: Parts['guests']): Params {
+  if (subject.kind !== 'guest' || 'name' in params) return params
+  // One rule may find several problems in a guest: `100/qmstart`.
+  const [vmid = ''] = subject.id.split('/')
+  return { name: isMissing(guests) ? vmid : (namesIn(guests).get(vmid) ?? vmid), ...params }
+}
+const namesIn = remember(
+  (guests: Exclude<Parts['guests'], Missing>) => new Map(guests.value.map(({ id, name }) => [id, name ?? id])),
+)
+
+const judged = (rule: AnyRule, found: Found, guests: Parts['guests']): Judged => ({
+  id: `${rule.id}:${subjectKey(found.subject)}`,
+  rule: rule.id,
+  subject: found.subject,
+  severity: found.severity ?? rule.severity,
+  params: paramsOf(found, guests),
+  evidence: found.evidence,
+  explains: found.explains ?? [],
+  ...(found.unsure ? { unsure: true } : {}),
+  ...(found.began === undefined ? {} : { began: found.began }),
+})
+
+const weight: Record<Severity, number> = { critical: 3, warning: 2, notice: 1 }
+
+/**
+ * Groups problems below the more serious one that causes them, so that each cause is shown once and nothing is lost.
+ */
+export function fold(findings: readonly Judged[]): { cause: Judged; folded: Judged[] }[] {
+  const causes = findings
+    .filter((finding) => finding.explains.length > 0)
+    .toSorted((a, b) => weight[b.severity] - weight[a.severity])
+  const under = new Map<Judged, Judged>()
+  for (const cause of causes) {
+    const explained = new Set(cause.explains.map(subjectKey))
+    for (const finding of findings) {
+      if (finding === cause || under.has(finding) || under.get(cause) === finding) continue
+      if (explained.has(subjectKey(finding.subject)) && weight[finding.severity] <= weight[cause.severity])
+        under.set(finding, cause)
+    }
+  }
+  const byRoot = Map.groupBy(findings, (finding) => rootOf(finding, under))
+  return findings
+    .filter((finding) => !under.has(finding))
+    .map((cause) => ({ cause, folded: (byRoot.get(cause) ?? []).filter((finding) => finding !== cause) }))
+}
+
+function rootOf(finding: Judged, under: ReadonlyMap<Judged, Judged>): Judged {
+  let at = finding
+  for (let next = under.get(at); next && next !== finding; next = under.get(at)) at = next
+  return at
+}

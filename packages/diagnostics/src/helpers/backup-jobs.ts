@@ -1,0 +1,49 @@
+import type { SteadyGuest } from '@steward/contracts'
+import type { Subject } from '../engine/define-rule.ts'
+import { isMissing, type BackupJob, type Parts, type StorageConfig } from '../engine/rule-input.ts'
+import { parseProperty } from '@steward/pve-format'
+
+export const jobSubject = (job: BackupJob): Subject => ({ kind: 'job', id: job.id })
+
+/** PVE returns the limits as a property string, or as an object. */
+function limits(prune: unknown): boolean {
+  const options: Record<string, unknown> =
+    typeof prune === 'string'
+      ? { ...parseProperty(prune).options }
+      : typeof prune === 'object' && prune !== null
+        ? { ...prune }
+        : {}
+  return Object.entries(options).some(
+    ([name, value]) => /^keep-(last|hourly|daily|weekly|monthly|yearly)$/.test(name) && Number(value) > 0,
+  )
+}
+
+/**
+ * Neither the job nor its storage limits the number of backups. A backup server prunes with its own jobs, which are not
+ * visible here.
+ */
+export function keepsAll(job: BackupJob, storages: readonly StorageConfig[]): boolean {
+  const storage = storages.find((one) => one.storage === job.storage)
+  if (!storage || storage.type === 'pbs') return false
+  return !limits(job['prune-backups']) && !limits(storage['prune-backups'])
+}
+
+/** Whether an enabled job backs this guest up. */
+export function covers(job: BackupJob, guest: SteadyGuest): boolean {
+  const lists = (text: string | undefined) => text?.split(/[,;\s]+/).includes(guest.id) ?? false
+  if (job.enabled === 0 || (job.node !== undefined && job.node !== guest.node)) return false
+  if (job.all === 1) return !lists(job.exclude)
+  return job.pool === undefined ? lists(job.vmid) : job.pool === guest.pool
+}
+
+/**
+ * A backup server that is off between backups: the job's hook script wakes it and enables its storage. That works as
+ * long as the last backup has not failed.
+ */
+export function wakesItsStorage(job: BackupJob, tasks: Parts['tasks']): boolean {
+  if (job.enabled === 0 || job.script === undefined || isMissing(tasks)) return false
+  const runs = tasks.value.filter(
+    ({ type, node, state }) => type === 'vzdump' && state !== 'running' && node === (job.node ?? node),
+  )
+  return runs.toSorted((a, b) => b.startedAt - a.startedAt)[0]?.state !== 'failed'
+}

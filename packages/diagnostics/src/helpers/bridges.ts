@@ -1,0 +1,18 @@
+import type { RuleInput, NetworkInterface, Read, NodeNetwork } from '../engine/rule-input.ts'
+import type { Inspected } from './inspected-guests.ts'
+
+type Interfaces = { part: Read<NodeNetwork>; find(name: string): NetworkInterface | undefined }
+
+/**
+ * The interfaces of a guest's node, if the list can be trusted for this guest. PVE's list already contains pending
+ * changes, and lacks bridges from included files, whose existence a running guest proves.
+ */
+export function interfacesFor(item: Inspected, { nodeNetwork }: Pick<RuleInput, 'nodeNetwork'>): Interfaces | null {
+  if (item.guest.state !== 'stopped') return null
+  const part = nodeNetwork.read.get(item.guest.node)
+  if (!part || part.value.interfaces.length === 0 || (part.value.changes ?? '') !== '') return null
+  return { part, find: (name) => part.value.interfaces.find((row) => row.iface === name) }
+}
+
+/** Only PVE's own names are checked: others may be SDN networks, which are not in this list. */
+export const isPlainBridge = (bridge: string | null): bridge is string => bridge !== null && /^vmbr\d+$/.test(bridge)

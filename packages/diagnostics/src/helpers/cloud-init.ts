@@ -1,0 +1,58 @@
+import type { RuleInput, GuestConfig } from '../engine/rule-input.ts'
+import { parseProperty, type Disk, type Network } from '@steward/pve-format'
+import { remember } from '../engine/memoize.ts'
+import { disksOf, netsOf } from './guest-config.ts'
+import { vmsOf, type Inspected } from './inspected-guests.ts'
+
+export type WithDrive = Inspected & { drive: Disk }
+
+/** VMs with a cloud-init drive, without which the settings have no effect. */
+export const cloudInitVmsOf = (facts: Pick<RuleInput, 'guests' | 'guestConfigs'>) => withDrive(vmsOf(facts))
+const withDrive = remember((machines: readonly Inspected[]): readonly WithDrive[] =>
+  machines.flatMap((item) => {
+    const drive = driveOf(item.config)
+    return drive ? [{ ...item, drive }] : []
+  }),
+)
+/** The drive that carries the settings to the guest; null if there is none. */
+export const driveOf = remember(
+  (config: GuestConfig): Disk | null => disksOf(config).find(({ role }) => role === 'cloudinit') ?? null,
+)
+
+/** A part in cicustom replaces the one that PVE would generate, so the settings for that part have no effect. */
+export function customPartsOf({ values }: GuestConfig): Readonly<Record<string, string>> {
+  const text = values['cicustom']
+  return text === undefined ? noParts : parseProperty(text).options
+}
+const noParts: Readonly<Record<string, string>> = {}
+
+export type IpConfig = {
+  key: string
+  index: string
+  ip: string | null
+  gw: string | null
+  ip6: string | null
+  gw6: string | null
+  net: Network | undefined
+}
+
+/** "ip=192.0.2.7/24,gw=192.0.2.1" of each interface, with the interface. */
+export const ipConfigsOf = remember((config: GuestConfig): readonly IpConfig[] => {
+  const nets = new Map(netsOf(config).map((net) => [net.key, net]))
+  return Object.entries(config.values).flatMap(([key, raw]) => {
+    const index = /^ipconfig(\d+)$/.exec(key)?.[1]
+    if (index === undefined) return []
+    const { ip, gw, ip6, gw6 } = parseProperty(raw).options
+    return [
+      { key, index, ip: ip ?? null, gw: gw ?? null, ip6: ip6 ?? null, gw6: gw6 ?? null, net: nets.get(`net${index}`) },
+    ]
+  })
+})
+
+/** VMs whose network configuration PVE generates from the settings. */
+export const networkedOf = (facts: Pick<RuleInput, 'guests' | 'guestConfigs'>) => networked(cloudInitVmsOf(facts))
+const networked = remember((machines: readonly WithDrive[]) =>
+  machines
+    .filter(({ config }) => customPartsOf(config)['network'] === undefined)
+    .map((item) => ({ ...item, ipConfigs: ipConfigsOf(item.config) })),
+)

@@ -1,0 +1,52 @@
+import {
+  agentIsOn,
+  type Disk,
+  isDataDisk,
+  memoryIn,
+  type Network,
+  parseBootOrder,
+  parseCpuType,
+  parseDisks,
+  parseNetworks,
+  parseProperty,
+} from '@steward/pve-format'
+import { remember } from '../engine/memoize.ts'
+import type { GuestConfig } from '../engine/rule-input.ts'
+
+/** Parsed parts of a configuration, which all rules share. */
+export const disksOf = remember(({ values }: GuestConfig): readonly Disk[] => parseDisks(values))
+export const dataDisksOf = remember((config: GuestConfig): readonly Disk[] => disksOf(config).filter(isDataDisk))
+export const netsOf = remember(({ values }: GuestConfig): readonly Network[] => parseNetworks(values))
+export const bootOrderOf = remember(({ values }: GuestConfig) => parseBootOrder(values['boot']))
+
+export const agentEnabled = remember(({ values }: GuestConfig): boolean => agentIsOn(values['agent']))
+
+/** A number; a missing one has PVE's default, and an invalid one is ignored. */
+export function countOf(text: string | undefined, otherwise: number): number | null {
+  if (text === undefined) return otherwise
+  return /^\d+$/.test(text) ? Number(text) : null
+}
+export const vcpusOf = remember((config: GuestConfig): number | null => {
+  const cores = countOf(config.values['cores'], 1)
+  const sockets = countOf(config.values['sockets'], 1)
+  return cores === null || sockets === null ? null : cores * sockets
+})
+/** MiB. */
+export const memoryOf = remember(({ values }: GuestConfig): number | null => countOf(memoryIn(values), 0))
+/** "host", "x86-64-v2-AES" …; null for PVE's default. */
+export const cpuTypeOf = remember((config: GuestConfig): string | null => parseCpuType(config.values['cpu']))
+
+/** All devices of a node that are passed through, including mapped ones. */
+export const passedDevicesOf = remember((config: GuestConfig): readonly string[] =>
+  Object.entries(config.values).flatMap(([key, raw]) => {
+    if (!/^(hostpci|usb)\d+$/.test(key)) return []
+    const { first, options } = parseProperty(raw)
+    const device = first === null ? (options['host'] ?? options['mapping'] ?? '') : first
+    return device === '' || device === 'spice' ? [] : [key]
+  }),
+)
+
+/** Devices without a mapping. A mapping names a device on each node, so it does not tie the guest to one. */
+export const rawDevicesOf = remember((config: GuestConfig): readonly string[] =>
+  passedDevicesOf(config).filter((key) => parseProperty(config.values[key] ?? '').options['mapping'] === undefined),
+)

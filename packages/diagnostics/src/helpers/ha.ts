@@ -1,0 +1,31 @@
+import type { Subject } from '../engine/define-rule.ts'
+import type { PveHaRow } from '../engine/rule-input.ts'
+
+export type HaService = PveHaRow & { sid: string; vmid: string; subject: Subject }
+
+/** The guests that HA manages, from rows such as "service:vm:510". */
+export const servicesOf = (rows: readonly PveHaRow[]): HaService[] =>
+  rows.flatMap((row) => {
+    const sid = row.sid ?? ''
+    const vmid = /^(?:vm|ct):(\d+)$/.exec(sid)?.[1]
+    return row.type === 'service' && vmid !== undefined
+      ? [{ ...row, sid, vmid, subject: { kind: 'guest' as const, id: vmid } }]
+      : []
+  })
+
+/** Those that HA moves and restarts, without "ignored" ones and those that are being removed from HA. */
+export const activeOf = (rows: readonly PveHaRow[]) =>
+  servicesOf(rows).filter(
+    (service) => service.request_state !== 'ignored' && !['ignored', 'deleting'].includes(service.state ?? ''),
+  )
+
+export const isDead = (row: PveHaRow) => /old timestamp/.test(row.status ?? '')
+export const isDisarmed = (rows: readonly PveHaRow[]) =>
+  rows.some((row) => row.type === 'fencing' && (row['armed-state'] ?? '').startsWith('disarm'))
+
+/**
+ * The agent's text is such as "pve1 (active, watchdog active, …)". The master closes its own watchdog when it loses
+ * quorum, and so does an agent in maintenance mode once its resources have left (docs/pve-behaviour.md §14.3).
+ */
+export const holdsWatchdog = ({ type, status = '' }: Pick<PveHaRow, 'type' | 'status'>): boolean =>
+  type === 'lrm' && /\(active\b|watchdog active/.test(status)

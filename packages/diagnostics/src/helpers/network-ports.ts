@@ -1,0 +1,37 @@
+import { portsOf } from '@steward/pve-format'
+import type { NetworkInterface } from '../engine/rule-input.ts'
+
+/** The physical cards that an interface finally uses: those of its bridge, bond or VLAN. */
+export function cardsUnder(
+  iface: string,
+  interfaces: readonly NetworkInterface[],
+  above: readonly string[] = [],
+): string[] {
+  // Ends at a loop, which no valid configuration has.
+  if (above.includes(iface)) return []
+  const item = interfaces.find((one) => one.iface === iface)
+  const below = item ? belowOf(item) : [iface.split(/[.:]/)[0] ?? iface].filter((name) => name !== iface)
+  if (below.length === 0) return item === undefined || item.type === 'eth' ? [iface] : []
+  return [...new Set(below.flatMap((name) => cardsUnder(name, interfaces, [...above, iface])))]
+}
+
+function belowOf(item: NetworkInterface): string[] {
+  if (item.bridge_ports !== undefined) return portsOf(item.bridge_ports)
+  if (item.slaves !== undefined) return portsOf(item.slaves)
+  const raw = item['vlan-raw-device'] ?? item.iface.split(/[.:]/)[0] ?? item.iface
+  return raw === item.iface ? [] : [raw]
+}
+
+/** Names that the kernel or PVE's pinning gives to network cards. All others (VLANs, bonds, tunnels) depend on the configuration. */
+const card = /^(?:(?:eth|en|ib|usb|wl)\w+|(?:nic|if)\d+)$/
+
+/**
+ * A port without its card. PVE lists every card of the host; one that is only in the configuration is missing from the
+ * list, or has neither `exists` nor `active` (pve-common: src/PVE/INotify.pm).
+ */
+export function isMissing(port: string, interfaces: readonly NetworkInterface[]): boolean {
+  const found = interfaces.find((item) => item.iface === port)
+  if (!found) return card.test(port)
+  if (found.exists === 0) return !found.active
+  return card.test(port) && (found.type === 'eth' || found.type === 'unknown') && !found.exists && !found.active
+}

@@ -1,0 +1,16 @@
+import type { SteadyGuest } from '@steward/contracts'
+import { rememberBoth } from '../engine/memoize.ts'
+import type { RuleInput, Read, Snapshot } from '../engine/rule-input.ts'
+
+type Listed = { guest: SteadyGuest; part: Read<readonly Snapshot[]>; snapshots: readonly Snapshot[] }
+
+/** Guests with snapshots. PVE's list also contains the present state, as "current". */
+export const snapshotsOf = ({ guests, snapshots }: Pick<RuleInput, 'guests' | 'snapshots'>) => listed(guests, snapshots)
+const listed = rememberBoth((guests: RuleInput['guests'], snapshots: RuleInput['snapshots']): readonly Listed[] =>
+  guests.value.flatMap((guest) => {
+    const part = snapshots.read.get(guest.id)
+    if (!part) return []
+    const own = part.value.filter((snapshot) => snapshot.name !== 'current')
+    return own.length === 0 ? [] : [{ guest, part, snapshots: own }]
+  }),
+)

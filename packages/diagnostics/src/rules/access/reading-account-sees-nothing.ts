@@ -1,0 +1,24 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** Without permissions, PVE returns empty lists instead of an error; but every node has at least one storage. */
+export const readingAccountSeesNothing = defineRule({
+  id: 'reading-account-sees-nothing',
+  area: 'access',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodes', 'guests', 'storages'],
+  lasting: false,
+  fix: 'grant-reading',
+  check: ({ nodes, guests, storages }) => {
+    if (nodes.value.length === 0 || guests.value.length > 0 || storages.value.length > 0) return []
+    return [
+      {
+        subject: { kind: 'steward', id: 'reading-account' },
+        params: { nodes: nodes.value.length },
+        evidence: [seen(nodes, 'nodes', nodes.value.length), seen(guests, 'guests', 0), seen(storages, 'storages', 0)],
+        explains: [{ kind: 'steward', id: 'tasks' }],
+      },
+    ]
+  },
+})

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { read, subjectsOf } from '../../testing/facts.ts'
+import { backupJobDisabled } from './backup-job-disabled.ts'
+
+const job = (more = {}) => ({ id: 'backup-1', enabled: 1, schedule: 'daily', storage: 'nas', ...more })
+
+test('accepts an enabled job, for which PVE leaves the key out', () => {
+  expect(subjectsOf(backupJobDisabled, { backupJobs: read([job(), job({ enabled: undefined })]) })).toEqual([])
+})
+test('reports a disabled job', () => {
+  expect(subjectsOf(backupJobDisabled, { backupJobs: read([job({ enabled: 0 })]) })).toEqual(['job/backup-1'])
+})
+test('handles an empty list of jobs', () => {
+  expect(subjectsOf(backupJobDisabled, { backupJobs: read([]) })).toEqual([])
+})

@@ -1,0 +1,23 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** Without any job, all data is lost after a failure. Other backups (by scripts, inside guests) are not visible. */
+export const backupJobMissing = defineRule({
+  id: 'backup-job-missing',
+  area: 'backup',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['backupJobs', 'guests'],
+  fix: 'make-backup-job',
+  check: ({ backupJobs, guests }) => {
+    const count = guests.value.filter((guest) => !guest.template).length
+    if (backupJobs.value.length > 0 || count === 0) return []
+    return [
+      {
+        subject: { kind: 'cluster' as const, id: 'backup' },
+        params: { guests: count },
+        evidence: [seen(backupJobs, 'backup jobs', 0)],
+      },
+    ]
+  },
+})

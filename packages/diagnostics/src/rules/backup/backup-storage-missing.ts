@@ -1,0 +1,29 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { jobSubject, wakesItsStorage } from '../../helpers/backup-jobs.ts'
+
+/** The job will fail every time. */
+export const backupStorageMissing = defineRule({
+  id: 'backup-storage-missing',
+  area: 'backup',
+  severity: 'critical',
+  effects: 'none',
+  needs: ['backupJobs', 'storageConfig'],
+  wants: ['tasks'],
+  fix: 'mend-backup-job',
+  check: ({ backupJobs, storageConfig, tasks }) =>
+    backupJobs.value
+      .filter(
+        (job) =>
+          job.enabled !== 0 &&
+          job.storage !== undefined &&
+          !storageConfig.value.some(
+            (storage) => storage.storage === job.storage && (storage.disable !== 1 || wakesItsStorage(job, tasks)),
+          ),
+      )
+      .map((job) => ({
+        subject: jobSubject(job),
+        params: { job: job.id, storage: job.storage ?? '' },
+        evidence: [seen(backupJobs, `storage of ${job.id}`, job.storage)],
+      })),
+})

@@ -1,0 +1,53 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { covers } from '../../helpers/backup-jobs.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+const daySec = 86_400
+
+/** The days between two runs of a schedule that is rarer than weekly; otherwise 0. */
+function pauseOf(schedule = ''): number {
+  if (/yearly|annually|(?:^|\s)(?:\*-)?\d[\d,./]*-[\d*]/.test(schedule)) return 366
+  if (schedule.includes('quarterly')) return 92
+  return /monthly|\*-\d/.test(schedule) ? 31 : 0
+}
+
+/**
+ * A job includes the guest, but its newest usable backup is old: the job fails for it, does not run, or its newer
+ * backups are damaged. Guests without a job have another rule, and a guest without any backup may be new.
+ */
+export const guestBackupOld = defineRule({
+  id: 'guest-backup-old',
+  area: 'backup',
+  severity: 'warning',
+  effects: { warns: ['deletes-disks'] },
+  needs: ['guests', 'backupJobs', 'newestBackups'],
+  settings: { age: { unit: 'days', home: 10, production: 8, min: 1, max: 365 } },
+  onlyInTests: 'backups are hidden from the token that reads the simulated worlds',
+  fix: 'look-at-old-backup',
+  check: ({ guests, backupJobs, newestBackups }, { settings }) => {
+    const all = [...newestBackups.read.values()].flatMap((part) => part.value.map((one) => ({ ...one, part })))
+    const byGuest = Map.groupBy(all, ({ vmid }) => vmid)
+    return guests.value.flatMap((guest) => {
+      const [newest] = (byGuest.get(guest.vmid) ?? []).toSorted((a, b) => b.takenAt - a.takenAt)
+      if (!newest || guest.template) return []
+      const jobs = backupJobs.value.filter((job) => covers(job, guest))
+      // A storage that could not be read, such as a backup server that sleeps, may have a newer one.
+      const readAt = jobs.map(
+        ({ storage = 'local' }) =>
+          (newestBackups.read.get(storage) ?? newestBackups.read.get(`${guest.node}/${storage}`))?.readAt ?? 0,
+      )
+      // Backups can only be listed while a person is signed in, so their age counts at the time of the list.
+      const days = Math.floor((Math.min(...readAt) - newest.takenAt) / daySec)
+      if (jobs.length === 0 || days < settings.age + Math.min(...jobs.map(({ schedule }) => pauseOf(schedule))))
+        return []
+      return [
+        {
+          subject: guestSubject(guest),
+          params: { ...guestParams(guest), days, count: days, job: jobs[0]?.id ?? '' },
+          evidence: [seen(newest.part, 'ctime', new Date(newest.takenAt * 1000).toISOString())],
+        },
+      ]
+    })
+  },
+})

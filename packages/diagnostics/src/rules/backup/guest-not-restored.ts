@@ -1,0 +1,23 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** A node can only join without guests, so a guest that was not restored afterwards only exists as a backup. */
+export const guestNotRestored = defineRule({
+  id: 'guest-not-restored',
+  area: 'backup',
+  severity: 'critical',
+  effects: 'none',
+  needs: ['removedGuests'],
+  settings: {},
+  atOnce: true,
+  onlyInTests: 'a simulated world has no changes of Steward',
+  fix: 'restore-removed-guest',
+  check: ({ removedGuests }) =>
+    removedGuests.value
+      .filter(({ hasFailed }) => !hasFailed)
+      .map(({ run, vmid, name, node, archive, isHere }) => ({
+        subject: { kind: 'guest', id: `${vmid}/restore` },
+        params: { run, vmid, name, node, archive, storage: archive.split(':')[0] ?? '', here: Number(isHere) },
+        evidence: [seen(removedGuests, 'backup', archive)],
+      })),
+})

@@ -1,0 +1,38 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/**
+ * Reports all guests in one problem, because PVE itself lists those without a job. A cluster without any job has
+ * another rule.
+ */
+export const guestsNotBackedUp = defineRule({
+  id: 'guests-not-backed-up',
+  area: 'backup',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['backupJobs', 'notBackedUp', 'guests'],
+  fix: 'make-backup-job',
+  check: ({ backupJobs, notBackedUp, guests }, { profile }) => {
+    if (backupJobs.value.length === 0) return []
+    const templates = new Set(guests.value.filter((guest) => guest.template).map((guest) => guest.vmid))
+    const left = notBackedUp.value.filter((guest) => !templates.has(guest.vmid)).map((guest) => guest.vmid)
+    if (left.length === 0) return []
+    const nameOf = (vmid: number) => guests.value.find((guest) => guest.vmid === vmid)?.name ?? String(vmid)
+    return [
+      {
+        subject: { kind: 'cluster' as const, id: 'backup' },
+        // At home, leaving some guests out is usually a choice.
+        severity: profile === 'home' ? ('notice' as const) : ('warning' as const),
+        params: {
+          count: left.length,
+          guests: listed(left.slice(0, 10).map(String)),
+          names: listed(left.slice(0, 10).map(nameOf)),
+          // Stored findings of earlier releases have no names.
+          context: 'named',
+        },
+        evidence: left.slice(0, 20).map((vmid) => seen(notBackedUp, 'in no backup job', vmid)),
+      },
+    ]
+  },
+})

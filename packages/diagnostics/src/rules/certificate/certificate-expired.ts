@@ -1,0 +1,27 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { certificatesOf } from '../../helpers/certificates.ts'
+
+/** Nodes use pve-ssl.pem among themselves, even if browsers get another certificate. */
+export const certificateExpired = defineRule({
+  id: 'certificate-expired',
+  area: 'certificate',
+  severity: 'critical',
+  effects: 'none',
+  needs: ['nodes', 'nodeCertificates'],
+  fix: 'renew-certificate',
+  learnMore: 'https://pve.proxmox.com/wiki/Certificate_Management',
+  check: ({ nodes, nodeCertificates }, { now }) =>
+    certificatesOf(nodeCertificates, nodes).flatMap(({ node, part, certificate, subject }) => {
+      const { filename, notafter } = certificate
+      if (notafter === undefined || notafter > now) return []
+      return [
+        {
+          subject,
+          severity: filename === 'pveproxy-ssl.pem' ? ('warning' as const) : ('critical' as const),
+          params: { node: node.name, file: filename, days: Math.floor((now - notafter) / 86_400) },
+          evidence: [seen(part, `${filename} notafter`, notafter), seen(part, 'issuer', certificate.issuer)],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,43 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import type { Certificate } from '../../engine/rule-input.ts'
+import { certificatesOf } from '../../helpers/certificates.ts'
+
+/**
+ * PVE checks once a day, and renews its own certificates two weeks before they end, and those from ACME a month before
+ * (pve-manager: bin/pveupdate). Only a certificate with less time left was not renewed.
+ */
+const renewedBefore = ({ filename, notafter = 0, notbefore }: Certificate): number => {
+  if (filename === 'pve-ssl.pem') return 13
+  const days = notbefore === undefined ? Number.POSITIVE_INFINITY : (notafter - notbefore) / 86_400
+  // Certificates with such a short life are meant to be renewed automatically.
+  return days <= 100 ? 28 : Number.POSITIVE_INFINITY
+}
+
+export const certificateExpiring = defineRule({
+  id: 'certificate-expiring',
+  area: 'certificate',
+  severity: 'notice',
+  effects: 'none',
+  needs: ['nodes', 'nodeCertificates'],
+  settings: {
+    ahead: { unit: 'days', home: 30, production: 30, min: 2, max: 365 },
+    soon: { unit: 'days', home: 7, production: 7, min: 1, max: 90 },
+  },
+  fix: 'renew-certificate',
+  check: ({ nodes, nodeCertificates }, { now, settings }) =>
+    certificatesOf(nodeCertificates, nodes).flatMap(({ node, part, certificate, subject }) => {
+      const { filename, notafter } = certificate
+      if (notafter === undefined || notafter <= now) return []
+      const days = (notafter - now) / 86_400
+      if (days > Math.min(settings.ahead, renewedBefore(certificate))) return []
+      return [
+        {
+          subject,
+          severity: days <= settings.soon ? ('warning' as const) : ('notice' as const),
+          params: { node: node.name, file: filename, days: Math.floor(days) },
+          evidence: [seen(part, `${filename} notafter`, notafter), seen(part, 'issuer', certificate.issuer)],
+        },
+      ]
+    }),
+})

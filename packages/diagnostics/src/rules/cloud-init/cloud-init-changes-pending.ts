@@ -1,0 +1,40 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import type { PendingRow } from '../../engine/rule-input.ts'
+import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
+import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/**
+ * PVE writes the drive at each start, so only a running guest can have an outdated one (qemu-server:
+ * src/PVE/QemuServer/Cloudinit.pm).
+ */
+export const cloudInitChangesPending = defineRule({
+  id: 'cloud-init-changes-pending',
+  area: 'cloud-init',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs', 'cloudInit'],
+  fix: 'regenerate-cloud-init',
+  learnMore: 'https://pve.proxmox.com/wiki/Cloud-Init_Support',
+  check: (facts) =>
+    cloudInitVmsOf(facts)
+      .filter(isRunning)
+      .flatMap((item) => {
+        const part = facts.cloudInit.read.get(item.guest.id)
+        // A reading from before this start describes the previous drive.
+        if (!part || item.guest.startedAt === null || part.readAt <= item.guest.startedAt) return []
+        const rows = part.value.filter((row) => Boolean(row.delete) || isOther(row))
+        if (rows.length === 0) return []
+        return [
+          foundIn(item, [], {
+            params: { keys: listed(rows.map((row) => row.key)) },
+            evidence: rows.map((row) => seen(part, row.key, said(row))),
+          }),
+        ]
+      }),
+})
+
+const isOther = ({ value, pending }: PendingRow) => pending !== undefined && pending !== value
+/** Hides passwords and keys, because the page of problems must not show them. */
+const said = ({ key, value, pending }: PendingRow) =>
+  key === 'cipassword' || key === 'sshkeys' ? 'another one' : `${value ?? 'absent'} → ${pending ?? 'absent'}`

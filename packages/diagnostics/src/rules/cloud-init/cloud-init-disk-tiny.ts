@@ -1,0 +1,31 @@
+import { bootDevices } from '@steward/pve-format'
+import { defineRule } from '../../engine/define-rule.ts'
+import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
+import { dataDisksOf } from '../../helpers/guest-config.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { gib } from '../../helpers/numbers.ts'
+
+const enough = 4 * 1024 ** 3
+
+/**
+ * Cloud images have a size of two or three gigabytes and grow with the disk at boot; a disk that was never enlarged is
+ * full within days.
+ */
+export const cloudInitDiskTiny = defineRule({
+  id: 'cloud-init-disk-tiny',
+  area: 'cloud-init',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'grow-cloud-disk',
+  check: (facts) =>
+    cloudInitVmsOf(facts).flatMap((item) => {
+      const disks = dataDisksOf(item.config).filter((disk) => disk.storage !== null)
+      const order = bootDevices(item.config.values)
+      const first = order.flatMap((key) => disks.filter((disk) => disk.key === key))[0]
+      // Without an order, the system's disk is only known if there is a single disk.
+      const system = first ?? (disks.length === 1 ? disks[0] : undefined)
+      if (!system || system.size === null || system.size === 0 || system.size >= enough) return []
+      return [foundIn(item, [system.key], { params: { disk: system.key, size: gib(system.size) } })]
+    }),
+})

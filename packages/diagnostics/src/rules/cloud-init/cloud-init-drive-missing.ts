@@ -1,0 +1,31 @@
+import { isCloudInitVolume, parseDisk } from '@steward/pve-format'
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { driveOf } from '../../helpers/cloud-init.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+import { scanVms, some } from '../../helpers/scan-configs.ts'
+
+const setting = /^(ciuser|cipassword|sshkeys|cicustom|ipconfig\d+)$/
+
+/** The names of its settings, if it has neither a drive nor a pending one. */
+const settingsWithoutDrive = scanVms((config) => {
+  const { values, pending } = config
+  const keys = Object.keys(values).filter((key) => setting.test(key) && values[key] !== '')
+  if (pending.some((row) => isCloudInitVolume(parseDisk(row.key, row.pending ?? '').volume))) return null
+  return driveOf(config) === null ? some(keys) : null
+})
+
+/** The settings only reach the guest through the drive, which some users remove on purpose after the first boot. */
+export const cloudInitDriveMissing = defineRule({
+  id: 'cloud-init-drive-missing',
+  area: 'cloud-init',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'move-cloud-init-drive',
+  check: (facts) =>
+    // Only names are shown, because a value may be a password.
+    settingsWithoutDrive(facts).map(({ item, held: keys }) =>
+      foundIn(item, [], { params: { keys: listed(keys) }, evidence: [seen(item.part, 'settings', listed(keys))] }),
+    ),
+})

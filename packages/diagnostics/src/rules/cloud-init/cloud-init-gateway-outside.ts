@@ -1,0 +1,30 @@
+import { isInNetwork, parseCidr, parseIpv4 } from '@steward/pve-format'
+import { defineRule } from '../../engine/define-rule.ts'
+import { networkedOf } from '../../helpers/cloud-init.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/**
+ * Usually the prefix length is wrong. Some hosting providers assign a /32 address with a gateway in another network.
+ */
+export const cloudInitGatewayOutside = defineRule({
+  id: 'cloud-init-gateway-outside',
+  area: 'cloud-init',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'mend-cloud-init-network',
+  check: (facts) =>
+    networkedOf(facts).flatMap((item) => {
+      const wrong = item.ipConfigs.flatMap(({ key, ip, gw }) => {
+        const network = parseCidr(ip)
+        const gateway = parseIpv4(gw)
+        if (!network || gateway === null || isInNetwork(gateway, network)) return []
+        return [{ key, prefix: network.prefix }]
+      })
+      if (wrong.length === 0) return []
+      const keys = wrong.map(({ key }) => key)
+      const severity = wrong.every(({ prefix }) => prefix === 32) ? 'notice' : 'warning'
+      return [foundIn(item, keys, { params: { keys: listed(keys) }, severity })]
+    }),
+})

@@ -1,0 +1,33 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { cloudInitVmsOf, customPartsOf, ipConfigsOf } from '../../helpers/cloud-init.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+import { scanVms, some } from '../../helpers/scan-configs.ts'
+
+const contradicting = scanVms((config) =>
+  customPartsOf(config)['network'] === undefined
+    ? some(
+        ipConfigsOf(config)
+          .filter(({ ip, gw, ip6, gw6 }) => (ip === 'dhcp' && gw) || ((ip6 === 'dhcp' || ip6 === 'auto') && gw6))
+          .map(({ key }) => key),
+      )
+    : null,
+)
+
+/** PVE accepts this combination with just a warning, but generates an invalid network configuration. */
+export const cloudInitGatewayWithDhcp = defineRule({
+  id: 'cloud-init-gateway-with-dhcp',
+  area: 'cloud-init',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'mend-cloud-init-network',
+  check: (facts) => {
+    const driven = new Set(cloudInitVmsOf(facts).map(({ guest }) => guest.id))
+    return contradicting(facts).map(({ item, held: keys }) => {
+      // Without a drive, the problem only takes effect when one is added.
+      const severity = driven.has(item.guest.id) ? 'warning' : 'notice'
+      return foundIn(item, keys, { params: { keys: listed(keys) }, severity })
+    })
+  },
+})

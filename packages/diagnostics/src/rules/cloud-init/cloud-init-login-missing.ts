@@ -1,0 +1,19 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { cloudInitVmsOf, customPartsOf } from '../../helpers/cloud-init.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+
+/** Cloud images have no password. Custom user data and vendor data may contain an account. */
+export const cloudInitLoginMissing = defineRule({
+  id: 'cloud-init-login-missing',
+  area: 'cloud-init',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'set-cloud-init-login',
+  learnMore: 'https://pve.proxmox.com/wiki/Cloud-Init_Support',
+  check: (facts) =>
+    cloudInitVmsOf(facts)
+      .filter(({ config: { values } }) => !values['cipassword'] && !values['sshkeys'])
+      .filter(({ config }) => !customPartsOf(config)['user'] && !customPartsOf(config)['vendor'])
+      .map((item) => foundIn(item, ['ciuser', 'cicustom', item.drive.key])),
+})

@@ -1,0 +1,16 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const joined = scanVms(({ values }) => (/[^\s,],+[^\s,]/.test(values['nameserver'] ?? '') ? true : null))
+
+/** PVE accepts a comma but then writes both as one invalid address; they have to be separated by spaces. */
+export const cloudInitNameserverComma = defineRule({
+  id: 'cloud-init-nameserver-comma',
+  area: 'cloud-init',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'mend-cloud-init-network',
+  check: (facts) => joined(facts).map(({ item }) => foundIn(item, ['nameserver'])),
+})

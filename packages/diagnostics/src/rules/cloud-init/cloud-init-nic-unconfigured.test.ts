@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { cloud, twoCards } from '../../testing/cloud-init.ts'
+import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { odd, template, vm } from '../../testing/guests.ts'
+import { cloudInitNicUnconfigured as rule } from './cloud-init-nic-unconfigured.ts'
+
+test('accepts settings for all cards, or for none', () => {
+  expect(subjectsOf(rule, cloud({ ...twoCards, ipconfig0: 'ip=dhcp', ipconfig1: 'ip=dhcp' }))).toEqual([])
+  expect(subjectsOf(rule, cloud(twoCards))).toEqual([])
+})
+
+test('reports one of two cards without settings', () => {
+  expect(paramsOf(rule, cloud({ ...twoCards, ipconfig0: 'ip=dhcp' }))).toMatchObject({
+    guest: '100',
+    name: 'guest-100',
+    nics: 'net1',
+  })
+})
+
+test('ignores settings without a card, custom data, guests without a drive, and templates', () => {
+  expect(subjectsOf(rule, cloud({ ipconfig0: 'ip=dhcp', ipconfig7: 'ip=dhcp' }))).toEqual([])
+  const values = { ...twoCards, ipconfig0: 'ip=dhcp' }
+  expect(subjectsOf(rule, cloud({ ...values, cicustom: 'network=nas:snippets/n.yaml' }))).toEqual([])
+  expect(subjectsOf(rule, vm(values))).toEqual([])
+  expect(subjectsOf(rule, cloud(values, template))).toEqual([])
+})
+
+test('counts an empty setting as one', () => {
+  for (const ipconfig0 of odd) expect(subjectsOf(rule, cloud({ ipconfig0 }))).toEqual([])
+  expect(subjectsOf(rule, cloud({ ipconfigx: 'ip=dhcp' }))).toEqual([])
+})

@@ -1,0 +1,17 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+
+/** Guests with UEFI, especially on q35, may not see an IDE drive, and small cloud kernels have no driver for it. */
+export const cloudInitOnIdeWithOvmf = defineRule({
+  id: 'cloud-init-on-ide-with-ovmf',
+  area: 'cloud-init',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'move-cloud-init-drive',
+  check: (facts) =>
+    cloudInitVmsOf(facts)
+      .filter(({ config, drive }) => drive.bus === 'ide' && config.values['bios'] === 'ovmf')
+      .map((item) => foundIn(item, [item.drive.key, 'bios', 'machine'], { params: { drive: item.drive.key } })),
+})

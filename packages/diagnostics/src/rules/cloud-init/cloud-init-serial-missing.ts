@@ -1,0 +1,16 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { cloudInitVmsOf } from '../../helpers/cloud-init.ts'
+import { foundIn, isLinux } from '../../helpers/inspected-guests.ts'
+
+/** Most cloud images use a serial port as their first console; some panic at the first boot without one. */
+export const cloudInitSerialMissing = defineRule({
+  id: 'cloud-init-serial-missing',
+  area: 'cloud-init',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'add-serial-console',
+  check: (facts) =>
+    cloudInitVmsOf(facts)
+      .filter((item) => isLinux(item) && !Object.keys(item.config.values).some((key) => /^serial\d$/.test(key)))
+      .map((item) => foundIn(item, ['serial0', item.drive.key])),
+})

@@ -1,0 +1,33 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { cloudInitVmsOf, customPartsOf } from '../../helpers/cloud-init.ts'
+import { foundIn, hasSeveralNodes, isLocal } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+const storageOf = (volume: string) => (volume.includes(':') ? (volume.split(':')[0] ?? null) : null)
+
+/** PVE reads the file at every start, so the guest only starts on a node that has it. */
+export const cloudInitSnippetLocal = defineRule({
+  id: 'cloud-init-snippet-local',
+  area: 'cloud-init',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs', 'nodes', 'storages'],
+  fix: 'share-snippets',
+  check: (facts) => {
+    if (!hasSeveralNodes(facts.nodes)) return []
+    return cloudInitVmsOf(facts).flatMap((item) => {
+      const local = Object.values(customPartsOf(item.config)).flatMap((volume) => {
+        const storage = storageOf(volume)
+        return storage !== null && isLocal(facts.storages, item.guest, storage) ? [storage] : []
+      })
+      if (local.length === 0) return []
+      const storages = [...new Set(local)]
+      return [
+        foundIn(item, ['cicustom'], {
+          params: { node: item.guest.node, storages: listed(storages) },
+          evidence: storages.map((storage) => seen(facts.storages, `${storage} shared`, false)),
+        }),
+      ]
+    })
+  },
+})

@@ -1,0 +1,20 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { cloudInitVmsOf, customPartsOf } from '../../helpers/cloud-init.ts'
+import { foundIn, isLinux } from '../../helpers/inspected-guests.ts'
+
+/**
+ * By default, PVE lets cloud-init install all upgrades at the first boot; meanwhile no other packages can be installed.
+ */
+export const cloudInitUpgradeDefault = defineRule({
+  id: 'cloud-init-upgrade-default',
+  area: 'cloud-init',
+  severity: 'notice',
+  offIn: ['home'],
+  needs: ['guests', 'guestConfigs'],
+  fix: 'choose-cloud-init-upgrades',
+  check: (facts) =>
+    cloudInitVmsOf(facts)
+      .filter((item) => isLinux(item) && item.config.values['ciupgrade'] === undefined)
+      .filter(({ config }) => customPartsOf(config)['user'] === undefined)
+      .map((item) => foundIn(item, ['ciupgrade', item.drive.key])),
+})

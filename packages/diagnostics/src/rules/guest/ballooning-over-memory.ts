@@ -1,0 +1,20 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { countOf, memoryOf } from '../../helpers/guest-config.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const overfull = scanVms((config) => {
+  const balloon = countOf(config.values['balloon'], 0)
+  const memory = memoryOf(config)
+  return balloon === null || memory === null || memory === 0 || balloon <= memory ? null : { balloon, memory }
+})
+
+/** PVE refuses this value ("balloon value too large"), but a file that was edited by hand can have it. */
+export const ballooningOverMemory = defineRule({
+  id: 'ballooning-over-memory',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'size-guest',
+  check: (facts) => overfull(facts).map(({ item, held }) => foundIn(item, ['balloon', 'memory'], { params: held })),
+})

@@ -1,0 +1,35 @@
+import { baseOf, bootDifference, parseDisks } from '@steward/pve-format'
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const templates = scanVms(
+  (config) =>
+    parseDisks(config.values)
+      .map(({ volume }) => baseOf(volume ?? ''))
+      .find((vmid) => vmid !== null) ?? null,
+)
+
+/** A linked clone has its template's system, which may not find its disk on other hardware. */
+export const cloneUnlikeTemplate = defineRule({
+  id: 'clone-unlike-template',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  onlyInTests: 'clones are made with the hardware of their template',
+  fix: 'make-like-template',
+  check: (facts) =>
+    templates(facts).flatMap(({ item, held: source }) => {
+      const template = facts.guestConfigs.read.get(String(source))
+      const difference = template ? bootDifference(item.config.values, template.value.values) : null
+      if (!template || !difference) return []
+      const { option, own, wanted } = difference
+      return [
+        foundIn(item, [option], {
+          params: { option, own, wanted, source: String(source) },
+          evidence: [seen(template, option, template.value.values[option])],
+        }),
+      ]
+    }),
+})

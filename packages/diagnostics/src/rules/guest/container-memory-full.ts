@@ -1,0 +1,29 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { percentOf } from '../../helpers/numbers.ts'
+
+/** Unlike a VM’s, a container’s memory usage is exact; at the limit, the kernel kills processes inside. */
+export const containerMemoryFull = defineRule({
+  id: 'container-memory-full',
+  area: 'guest',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guestUsage'],
+  settings: { full: { unit: 'percent', home: 95, production: 92, min: 50, max: 100 } },
+  confirmSec: 600,
+  fix: 'give-container-more',
+  check: ({ guestUsage }, { settings }) =>
+    guestUsage.value.flatMap((guest) => {
+      const percent =
+        guest.kind === 'lxc' && guest.state === 'running' ? percentOf(guest.memory, guest.memoryMax) : null
+      if (percent === null || percent < settings.full) return []
+      return [
+        {
+          subject: guestSubject(guest, 'memory'),
+          params: { ...guestParams(guest), percent: Math.floor(percent) },
+          evidence: [seen(guestUsage, 'mem', guest.memory), seen(guestUsage, 'maxmem', guest.memoryMax)],
+        },
+      ]
+    }),
+})

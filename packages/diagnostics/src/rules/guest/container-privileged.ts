@@ -1,0 +1,17 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { isOn } from '@steward/pve-format'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { scanContainers } from '../../helpers/scan-configs.ts'
+
+const unshifted = scanContainers(({ values }) => (isOn(values['unprivileged']) ? null : true))
+
+/** Without the mapping of user ids, root in the container is root on the node if a process ever escapes. */
+export const containerPrivileged = defineRule({
+  id: 'container-privileged',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'make-container-unprivileged',
+  learnMore: 'https://pve.proxmox.com/wiki/Unprivileged_LXC_containers',
+  check: (facts) => unshifted(facts).map(({ item }) => foundIn(item, ['unprivileged'])),
+})

@@ -1,0 +1,26 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { cpuTypeOf, rawDevicesOf } from '../../helpers/guest-config.ts'
+import { foundIn, vmsOf } from '../../helpers/inspected-guests.ts'
+import { onlineOf } from '../../helpers/nodes.ts'
+
+/**
+ * "host" gives the guest every feature of this CPU; a live migration to a CPU with other features crashes the guest.
+ */
+export const cpuHostInMixedCluster = defineRule({
+  id: 'cpu-host-in-mixed-cluster',
+  area: 'guest',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs', 'nodes'],
+  fix: 'choose-cpu-type',
+  learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
+  check: (facts) => {
+    const known = onlineOf(facts.nodes).filter((node) => node.cpuModel !== null && !node.ghost)
+    if (new Set(known.map((node) => node.cpuModel)).size < 2) return []
+    const models = known.map((node) => seen(facts.nodes, `${node.name} processor`, node.cpuModel))
+    return vmsOf(facts)
+      .filter(({ config }) => cpuTypeOf(config) === 'host' && rawDevicesOf(config).length === 0)
+      .map((item) => foundIn(item, ['cpu'], { evidence: models }))
+  },
+})

@@ -1,0 +1,24 @@
+import { isEnabled } from '@steward/pve-format'
+import { defineRule } from '../../engine/define-rule.ts'
+import { cpuTypeOf } from '../../helpers/guest-config.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const onDefault = scanVms((config) => {
+  const { values } = config
+  if ((values['arch'] ?? 'x86_64') !== 'x86_64' || !isEnabled(values, 'kvm')) return null
+  // A CPU type in QEMU's own arguments overrides this one.
+  if ((values['args'] ?? '').includes('-cpu')) return null
+  return (cpuTypeOf(config) ?? 'kvm64') === 'kvm64' ? true : null
+})
+
+/** This is PVE's default, so the API and old versions create VMs with it. It lacks AES and all newer features. */
+export const cpuKvm64 = defineRule({
+  id: 'cpu-kvm64',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'choose-cpu-type',
+  learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_cpu',
+  check: (facts) => onDefault(facts).map(({ item }) => foundIn(item, ['cpu'])),
+})

@@ -1,0 +1,28 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { bootPlanOf } from '../../../helpers/boot-order.ts'
+import { foundIn } from '../../../helpers/inspected-guests.ts'
+import { listed } from '../../../helpers/numbers.ts'
+import { scanVms } from '../../../helpers/scan-configs.ts'
+
+const gone = scanVms((config) => {
+  const plan = bootPlanOf(config)
+  const missing = plan?.missing.filter((device) => /^[a-z]+\d+$/.test(device)) ?? []
+  return plan && missing.length > 0 ? { missing, boots: plan.boots } : null
+})
+
+/** PVE skips missing devices, so this matters most if no other device can boot. */
+export const bootOrderDeviceMissing = defineRule({
+  id: 'boot-order-device-missing',
+  area: 'guest',
+  severity: 'notice',
+  effects: { warns: ['starts-guest'] },
+  needs: ['guests', 'guestConfigs'],
+  fix: 'mend-boot-order',
+  check: (facts) =>
+    gone(facts).map(({ item, held: { missing, boots } }) =>
+      foundIn(item, ['boot', ...missing], {
+        params: { devices: listed(missing) },
+        severity: boots ? 'notice' : 'warning',
+      }),
+    ),
+})

@@ -1,0 +1,26 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { bootPlanOf } from '../../../helpers/boot-order.ts'
+import { dataDisksOf } from '../../../helpers/guest-config.ts'
+import { foundIn } from '../../../helpers/inspected-guests.ts'
+import { listed } from '../../../helpers/numbers.ts'
+import { scanVms, some } from '../../../helpers/scan-configs.ts'
+
+const disksPassedOver = scanVms((config) => {
+  const plan = bootPlanOf(config)
+  // In this case the missing device is the cause, and has its own rule.
+  if (!plan || plan.boots || plan.missing.length > 0) return null
+  return some(dataDisksOf(config).flatMap((disk) => (disk.storage === null ? [] : [disk.key])))
+})
+
+/** A guest that would not boot from any of its disks: it waits for the network or shows "No bootable device". */
+export const bootOrderWithoutDisk = defineRule({
+  id: 'boot-order-without-disk',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'mend-boot-order',
+  check: (facts) =>
+    disksPassedOver(facts).map(({ item, held: keys }) =>
+      foundIn(item, ['boot', ...keys], { params: { disks: listed(keys) } }),
+    ),
+})

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { findingsOf, guest, read, subjectsOf } from '../../../testing/facts.ts'
+import { containerDiskFull } from './container-disk-full.ts'
+
+const facts = (used: number | null, max: number | null, more = {}) => ({
+  guestUsage: read([guest(101, { kind: 'lxc', diskUsed: used, diskMax: max, ...more })]),
+})
+
+test('accepts usage below the threshold', () => {
+  expect(subjectsOf(containerDiskFull, facts(89, 100))).toEqual([])
+})
+
+test('reports usage from the threshold on', () => {
+  expect(findingsOf(containerDiskFull, facts(90, 100))).toMatchObject([
+    { severity: 'warning', params: { percent: 90 } },
+  ])
+  expect(findingsOf(containerDiskFull, facts(97, 100))).toMatchObject([{ severity: 'critical' }])
+})
+
+test('ignores VMs, whose number has another meaning, and stopped containers', () => {
+  expect(subjectsOf(containerDiskFull, facts(99, 100, { kind: 'qemu' }))).toEqual([])
+  expect(subjectsOf(containerDiskFull, facts(99, 100, { state: 'stopped' }))).toEqual([])
+})
+
+test('handles unknown, zero and negative values', () => {
+  for (const [used, max] of [
+    [null, 100],
+    [5, null],
+    [5, 0],
+    [-5, 100],
+  ] as const)
+    expect(subjectsOf(containerDiskFull, facts(used, max))).toEqual([])
+})

@@ -1,0 +1,29 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { listed } from '../../../helpers/numbers.ts'
+import { isOn, type Disk } from '@steward/pve-format'
+import { dataDisksOf } from '../../../helpers/guest-config.ts'
+import { foundIn } from '../../../helpers/inspected-guests.ts'
+import { scanConfigs, some } from '../../../helpers/scan-configs.ts'
+
+/**
+ * Backups include a VM's disk unless that is disabled, and a container's mount point only if that is enabled. They
+ * always include a container's root disk, and never directories of the node.
+ */
+const isLeftOut = ({ bus, storage, options }: Disk) => {
+  if (storage === null || bus === 'rootfs') return false
+  return bus === 'mp' ? !isOn(options['backup']) : /^(0|off|no)$/.test(options['backup'] ?? '')
+}
+
+const leftOut = scanConfigs((config) =>
+  some(dataDisksOf(config).flatMap((disk) => (isLeftOut(disk) ? [disk.key] : []))),
+)
+
+export const diskExcludedFromBackup = defineRule({
+  id: 'disk-excluded-from-backup',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'sort-out-disks',
+  check: (facts) =>
+    leftOut(facts).map(({ item, held: keys }) => foundIn(item, keys, { params: { disks: listed(keys) } })),
+})

@@ -1,0 +1,22 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { dataDisksOf } from '../../../helpers/guest-config.ts'
+import { foundIn, isLinux } from '../../../helpers/inspected-guests.ts'
+import { listed } from '../../../helpers/numbers.ts'
+import { scanVms, some } from '../../../helpers/scan-configs.ts'
+
+const emulated = scanVms((config) =>
+  isLinux({ config })
+    ? some(dataDisksOf(config).flatMap((disk) => (disk.bus === 'ide' && disk.storage ? [disk.key] : [])))
+    : null,
+)
+
+/** Every Linux has drivers for VirtIO, while an IDE disk is emulated command by command. Other systems may need it. */
+export const diskOnIde = defineRule({
+  id: 'disk-on-ide',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'adjust-disk-options',
+  check: (facts) =>
+    emulated(facts).map(({ item, held: keys }) => foundIn(item, keys, { params: { disks: listed(keys) } })),
+})

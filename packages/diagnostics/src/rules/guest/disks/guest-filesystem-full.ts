@@ -1,0 +1,50 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { seen } from '../../../engine/evidence.ts'
+import { remember } from '../../../engine/memoize.ts'
+import type { Agent, RuleInput, Read } from '../../../engine/rule-input.ts'
+import { guestParams, guestSubject } from '../../../helpers/guests.ts'
+import { gib, percentOf } from '../../../helpers/numbers.ts'
+
+/** The lowest possible threshold: emptier file systems are filtered out once for each reading of the agents. */
+const least = 50
+
+const fillingOf = remember((agents: RuleInput['agents']) =>
+  [...agents.read].flatMap(([id, agent]: [string, Read<Agent>]) =>
+    (agent.value.fileSystems ?? []).flatMap((system) => {
+      const percent = percentOf(system.used, system.max)
+      return percent !== null && percent >= least ? [{ id, agent, ...system, percent }] : []
+    }),
+  ),
+)
+
+/** The usage of file systems inside a VM, which only its agent can report. */
+export const guestFilesystemFull = defineRule({
+  id: 'guest-filesystem-full',
+  area: 'guest',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'agents'],
+  settings: {
+    filling: { unit: 'percent', home: 90, production: 85, min: least, max: 99 },
+    nearlyFull: { unit: 'percent', home: 97, production: 95, min: 60, max: 100 },
+  },
+  fix: 'free-guest-disk',
+  check: ({ guests, agents }, { settings }) => {
+    const filling = fillingOf(agents).filter(({ percent }) => percent >= settings.filling)
+    if (filling.length === 0) return []
+    const byId = new Map(guests.value.map((guest) => [guest.id, guest]))
+    return filling.flatMap(({ id, agent, mount, used, max, percent }) => {
+      const guest = byId.get(id)
+      // A reading from before it was stopped or rolled back says nothing about the next start.
+      if (guest?.state !== 'running' || (guest.startedAt ?? 0) > agent.readAt) return []
+      return [
+        {
+          subject: guestSubject(guest, mount),
+          severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+          params: { ...guestParams(guest), mount, percent: Math.floor(percent), free: gib(max - used) },
+          evidence: [seen(agent, `used-bytes of ${mount}`, used), seen(agent, `total-bytes of ${mount}`, max)],
+        },
+      ]
+    })
+  },
+})

@@ -1,0 +1,22 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { dataDisksOf } from '../../../helpers/guest-config.ts'
+import { foundIn, isLinux, isWindows } from '../../../helpers/inspected-guests.ts'
+import { listed } from '../../../helpers/numbers.ts'
+import { scanVms, some } from '../../../helpers/scan-configs.ts'
+
+const onLsi = scanVms((config) => {
+  if (!isLinux({ config }) && !isWindows({ config })) return null
+  if (!/^lsi(53c810)?$/.test(config.values['scsihw'] ?? 'lsi')) return null
+  return some(dataDisksOf(config).flatMap((disk) => (disk.bus === 'scsi' && disk.storage ? [disk.key] : [])))
+})
+
+/** PVE's default is an emulated controller from the nineties. Unknown systems may need it. */
+export const scsiControllerLsi = defineRule({
+  id: 'scsi-controller-lsi',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'adjust-disk-options',
+  check: (facts) =>
+    onLsi(facts).map(({ item, held: keys }) => foundIn(item, ['scsihw', ...keys], { params: { disks: listed(keys) } })),
+})

@@ -1,0 +1,33 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { seen } from '../../../engine/evidence.ts'
+import { snapshotsOf } from '../../../helpers/snapshots.ts'
+
+/**
+ * A snapshot keeps every block that was overwritten since: the older it is, the more space it takes and the less use it
+ * has.
+ */
+export const snapshotOld = defineRule({
+  id: 'snapshot-old',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'snapshots'],
+  settings: { age: { unit: 'days', home: 30, production: 30, min: 1, max: 3650 } },
+  fix: 'tidy-snapshots',
+  check: (facts, { now, settings }) =>
+    snapshotsOf(facts).flatMap(({ guest, part, snapshots }) => {
+      // PVE returns 0 if the configuration has no time.
+      const old = snapshots.flatMap(({ name, snaptime }) =>
+        snaptime && now - snaptime > settings.age * 86_400
+          ? [{ name, days: Math.floor((now - snaptime) / 86_400) }]
+          : [],
+      )
+      if (old.length === 0) return []
+      return [
+        {
+          subject: { kind: 'guest', id: guest.id },
+          params: { guest: guest.id, count: old.length, days: Math.max(...old.map((item) => item.days)) },
+          evidence: old.map((item) => seen(part, `snapshot ${item.name}`, `${item.days} days old`)),
+        },
+      ]
+    }),
+})

@@ -1,0 +1,45 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { seen } from '../../../engine/evidence.ts'
+import type { RuleInput, Read, Snapshot } from '../../../engine/rule-input.ts'
+import { guestParams, guestSubject } from '../../../helpers/guests.ts'
+import { listed } from '../../../helpers/numbers.ts'
+import { snapshotsOf } from '../../../helpers/snapshots.ts'
+
+/** The interval of readings: a snapshot that is incomplete in two of them is not just being created. */
+const readEverySec = 7200
+
+/**
+ * The creation or removal of a snapshot never finished: PVE keeps `snapstate` in its section of the configuration
+ * (pve-guest-common: src/PVE/AbstractConfig.pm).
+ */
+export const snapshotUnfinished = defineRule({
+  id: 'snapshot-unfinished',
+  area: 'guest',
+  severity: 'warning',
+  effects: { warns: ['takes-snapshot', 'rolls-back-snapshot'] },
+  needs: ['guests', 'snapshots', 'tasks'],
+  confirmSec: readEverySec + 300,
+  fix: 'remove-unfinished-snapshot',
+  check: (facts) =>
+    snapshotsOf(facts).flatMap(({ guest, part, snapshots }) => {
+      const open = snapshots.filter(({ snapstate }) => snapstate !== undefined && snapstate !== '')
+      if (open.length === 0 || wasBusy(guest.id, part, facts.tasks)) return []
+      return [
+        {
+          subject: guestSubject(guest, 'snapshots'),
+          params: { ...guestParams(guest), count: open.length, snapshots: listed(open.map(({ name }) => name)) },
+          evidence: open.map(({ name, snapstate }) => seen(part, `snapstate of ${name}`, snapstate)),
+        },
+      ]
+    }),
+})
+
+/** A snapshot task of this guest was running at the reading, so an incomplete one was normal. */
+const wasBusy = (guest: string, { readAt }: Read<readonly Snapshot[]>, tasks: RuleInput['tasks']) =>
+  tasks.value.some(
+    (task) =>
+      task.subject === guest &&
+      /snapshot|rollback/.test(task.type) &&
+      task.startedAt <= readAt &&
+      (task.endedAt ?? Infinity) >= readAt,
+  )

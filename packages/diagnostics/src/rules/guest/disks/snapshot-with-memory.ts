@@ -1,0 +1,25 @@
+import { defineRule } from '../../../engine/define-rule.ts'
+import { seen } from '../../../engine/evidence.ts'
+import { snapshotsOf } from '../../../helpers/snapshots.ts'
+
+/** The memory is saved in a separate volume, which is larger than the guest's memory. */
+export const snapshotWithMemory = defineRule({
+  id: 'snapshot-with-memory',
+  area: 'guest',
+  severity: 'notice',
+  offIn: ['home'],
+  needs: ['guests', 'snapshots'],
+  fix: 'tidy-snapshots',
+  check: (facts) =>
+    snapshotsOf(facts).flatMap(({ guest, part, snapshots }) => {
+      const heavy = snapshots.filter((snapshot) => Boolean(snapshot.vmstate))
+      if (heavy.length === 0) return []
+      return [
+        {
+          subject: { kind: 'guest', id: guest.id },
+          params: { guest: guest.id, count: heavy.length },
+          evidence: heavy.map((snapshot) => seen(part, `snapshot ${snapshot.name} vmstate`, snapshot.vmstate)),
+        },
+      ]
+    }),
+})

@@ -1,0 +1,26 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { agentEnabled } from '../../helpers/guest-config.ts'
+import { foundIn, isLinux, isRunning, isWindows } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const withoutAgent = scanVms((config) => {
+  if (agentEnabled(config) || !(isLinux({ config }) || isWindows({ config }))) return null
+  // Enabled but waiting for the next start: that is reported as a pending change.
+  return config.pending.some((row) => row.key === 'agent' && row.pending !== undefined) ? null : true
+})
+
+/** Without the agent, PVE can only press the power button, and a backup cannot make the guest flush its data. */
+export const guestAgentOff = defineRule({
+  id: 'guest-agent-off',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  // It ends as soon as the guest stops.
+  atOnce: true,
+  fix: 'install-guest-agent',
+  learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',
+  check: (facts) =>
+    withoutAgent(facts)
+      .filter(({ item }) => isRunning(item))
+      .map(({ item }) => foundIn(item, ['agent', 'ostype'])),
+})

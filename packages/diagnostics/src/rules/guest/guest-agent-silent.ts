@@ -1,0 +1,53 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { parseProperty } from '@steward/pve-format'
+import { remember } from '../../engine/memoize.ts'
+import type { RuleInput, GuestConfig } from '../../engine/rule-input.ts'
+import { agentEnabled, disksOf } from '../../helpers/guest-config.ts'
+import { ignoredShutdown } from '../../helpers/ignored-shutdown.ts'
+import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const startUpSec = 180
+/** A new VM with an image in its CD drive is being installed, and has no agent yet. */
+const installSec = 86_400
+const enabled = scanVms((config) => (agentEnabled(config) ? { installingUntil: installingUntil(config) } : null))
+
+function installingUntil(config: GuestConfig): number {
+  const hasDisc = disksOf(config).some((disk) => disk.role === 'cdrom' && disk.storage !== null)
+  const madeAt = Number(parseProperty(config.values['meta'] ?? '').options['ctime'] ?? 0)
+  return hasDisc ? madeAt + installSec : 0
+}
+const silentOf = remember(
+  (agents: RuleInput['agents']) => new Map([...agents.read].filter(([, agent]) => !agent.value.answers)),
+)
+
+/**
+ * PVE first sends a shutdown to the agent, and waits for its answer. Only a ping some time after the start counts,
+ * because a guest that is still booting does not answer either.
+ */
+export const guestAgentSilent = defineRule({
+  id: 'guest-agent-silent',
+  area: 'guest',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs', 'agents', 'tasks'],
+  fix: 'install-guest-agent',
+  learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',
+  check: (facts, { now }) => {
+    const silent = silentOf(facts.agents)
+    if (silent.size === 0) return []
+    return enabled(facts).flatMap(({ item, held }) => {
+      const agent = silent.get(item.guest.id)
+      const { startedAt } = item.guest
+      if (!agent || !isRunning(item) || now < held.installingUntil) return []
+      if (startedAt === null || agent.readAt - startedAt <= startUpSec) return []
+      // The guest was shut down at that moment, which says nothing about its agent.
+      if (/VM \d+ (is )?not running/.test(agent.value.message ?? '')) return []
+      // A guest ends its agent early in a shutdown, even if the shutdown then hangs.
+      const shutdown = ignoredShutdown(item.guest, facts.tasks.value)
+      if (shutdown && agent.value.since >= shutdown.startedAt) return []
+      return [foundIn(item, ['agent'], { evidence: [seen(agent, 'agent ping', agent.value.message)] })]
+    })
+  },
+})

@@ -1,0 +1,32 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import type { GuestConfig } from '../../engine/rule-input.ts'
+import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+import { scanConfigs, some } from '../../helpers/scan-configs.ts'
+
+type Row = GuestConfig['pending'][number]
+const said = ({ key, value, pending }: Row) =>
+  key === 'cipassword' ? 'another password' : `${value ?? 'absent'} → ${pending ?? 'absent'}`
+
+const waiting = scanConfigs(({ pending }) =>
+  some(pending.filter((row) => Boolean(row.delete) || (row.pending !== undefined && row.pending !== row.value))),
+)
+
+/** A restart from inside the guest keeps the same QEMU process and does not apply them; PVE's own reboot does. */
+export const guestChangesPending = defineRule({
+  id: 'guest-changes-pending',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'apply-pending-changes',
+  check: (facts) =>
+    waiting(facts)
+      .filter(({ item }) => isRunning(item))
+      .map(({ item, held: rows }) =>
+        foundIn(item, [], {
+          params: { keys: listed(rows.map((row) => row.key)) },
+          evidence: rows.map((row) => seen(item.part, row.key, said(row))),
+        }),
+      ),
+})

@@ -1,0 +1,22 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { parseProperty } from '@steward/pve-format'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const portMissing = scanVms(({ values }) => {
+  const { first, options } = parseProperty(values['vga'] ?? '')
+  const port = first === null ? (options['type'] ?? '') : first
+  return /^serial[0-3]$/.test(port) && values[port] === undefined ? port : null
+})
+
+/** The display uses a serial port that does not exist, so the console stays empty. */
+export const guestVgaSerialWithoutSerial = defineRule({
+  id: 'guest-vga-serial-without-serial',
+  area: 'guest',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'add-serial-console',
+  check: (facts) =>
+    portMissing(facts).map(({ item, held: port }) => foundIn(item, ['vga', port], { params: { port } })),
+})

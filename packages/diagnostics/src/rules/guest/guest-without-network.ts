@@ -1,0 +1,19 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { scanConfigs } from '../../helpers/scan-configs.ts'
+
+const isNetwork = (key: string) => /^(net|hostpci|usb|lxc\.net.*)\d*$/.test(key)
+const unconnected = scanConfigs(({ values, pending }) => {
+  if (values['args'] !== undefined || values['lxc'] !== undefined || Object.keys(values).some(isNetwork)) return null
+  return pending.some((row) => /^net\d+$/.test(row.key)) ? null : true
+})
+
+/** A passed-through card, or one in custom QEMU arguments, may be a network that is not visible here. */
+export const guestWithoutNetwork = defineRule({
+  id: 'guest-without-network',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'mend-guest-network',
+  check: (facts) => unconnected(facts).map(({ item }) => foundIn(item, ['net0'])),
+})

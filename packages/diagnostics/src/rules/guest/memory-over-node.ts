@@ -1,0 +1,36 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { memoryOf } from '../../helpers/guest-config.ts'
+import { foundIn, nodeOf } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const mib = 1024 ** 2
+const bytesOf = scanVms((config) => {
+  const memory = memoryOf(config)
+  return memory === null ? null : memory * mib
+})
+
+/** A container's memory is only a limit; a VM may actually use all of it. */
+export const memoryOverNode = defineRule({
+  id: 'memory-over-node',
+  area: 'guest',
+  severity: 'warning',
+  effects: { warns: ['starts-guest'] },
+  needs: ['guests', 'guestConfigs', 'nodes'],
+  fix: 'size-guest',
+  check: (facts) => {
+    // A VM that fits on the smallest node fits on all, so most guests need no further check.
+    const least = Math.min(...facts.nodes.value.map((node) => node.memoryMax ?? 0).filter((bytes) => bytes > 0))
+    return bytesOf(facts).flatMap(({ item, held: memory }) => {
+      const node = memory > least ? nodeOf(facts.nodes, item.guest) : undefined
+      if (!node || node.memoryMax === null || node.memoryMax <= 0 || memory <= node.memoryMax) return []
+      return [
+        foundIn(item, ['memory', 'balloon'], {
+          // In MiB, like PVE's own field: in GiB, a VM of 16 would be called too large for a node of 16.
+          params: { node: node.name, memory: memory / mib, total: Math.floor(node.memoryMax / mib) },
+          evidence: [seen(facts.nodes, `${node.name} maxmem`, node.memoryMax)],
+        }),
+      ]
+    })
+  },
+})

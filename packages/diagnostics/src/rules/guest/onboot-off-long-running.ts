@@ -1,0 +1,28 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
+import { scanConfigs } from '../../helpers/scan-configs.ts'
+
+const unset = scanConfigs(({ values }) => (values['onboot'] === undefined ? true : null))
+
+/**
+ * An explicit 0 is a choice, and HA starts its guests without the setting. The others were started once and are in use.
+ */
+export const onbootOffLongRunning = defineRule({
+  id: 'onboot-off-long-running',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  settings: { running: { unit: 'days', home: 7, production: 7, min: 1, max: 365 } },
+  // It ends as soon as the guest stops.
+  atOnce: true,
+  fix: 'start-with-node',
+  check: (facts, { now, settings }) =>
+    unset(facts).flatMap(({ item }) => {
+      const { startedAt, ha } = item.guest
+      if (!isRunning(item) || startedAt === null || ha !== null) return []
+      const days = Math.floor((now - startedAt) / 86_400)
+      if (now - startedAt <= settings.running * 86_400) return []
+      return [foundIn(item, ['onboot'], { params: { days }, evidence: [seen(facts.guests, 'started', startedAt)] })]
+    }),
+})

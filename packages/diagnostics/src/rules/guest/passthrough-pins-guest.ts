@@ -1,0 +1,26 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { rawDevicesOf } from '../../helpers/guest-config.ts'
+import { foundIn, hasSeveralNodes } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+import { scanVms, some } from '../../helpers/scan-configs.ts'
+
+const withDevices = scanVms((config) => some(rawDevicesOf(config)))
+
+/**
+ * PVE refuses to migrate it: "can't migrate VM which uses local devices". A mapping names a device on each node, so it
+ * does not prevent migration.
+ */
+export const passthroughPinsGuest = defineRule({
+  id: 'passthrough-pins-guest',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs', 'nodes'],
+  fix: 'map-devices',
+  learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#resource_mapping',
+  check: (facts) =>
+    hasSeveralNodes(facts.nodes)
+      ? withDevices(facts).map(({ item, held: devices }) =>
+          foundIn(item, devices, { params: { node: item.guest.node, devices: listed(devices) } }),
+        )
+      : [],
+})

@@ -1,0 +1,33 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { passedDevicesOf } from '../../helpers/guest-config.ts'
+import { foundIn, isRunning, vmsOf } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/** Ubuntu's "6.8.0-1012-kvm", Debian's "6.12.38+deb13-cloud-amd64", Alpine's "6.12.8-0-virt": built without most drivers. */
+const withoutDrivers = /-(kvm|virt)$|-cloud-\w+$/
+
+/** Needs the kernel from the agent, because the configuration does not contain it. */
+export const passthroughWithCloudKernel = defineRule({
+  id: 'passthrough-with-cloud-kernel',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs', 'agents'],
+  lasting: true,
+  fix: 'install-full-kernel',
+  check: (facts) =>
+    vmsOf(facts)
+      .filter(isRunning)
+      .flatMap((item) => {
+        const agent = facts.agents.read.get(item.guest.id)
+        const kernel = agent?.value.kernel ?? null
+        const devices = passedDevicesOf(item.config)
+        if (!agent || kernel === null || devices.length === 0 || !withoutDrivers.test(kernel)) return []
+        return [
+          foundIn(item, devices, {
+            params: { devices: listed(devices), kernel },
+            evidence: [seen(agent, 'kernel-release', kernel)],
+          }),
+        ]
+      }),
+})

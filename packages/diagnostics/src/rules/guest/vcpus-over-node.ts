@@ -1,0 +1,31 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { vcpusOf } from '../../helpers/guest-config.ts'
+import { foundIn, nodeOf } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const processors = scanVms(vcpusOf)
+
+/** PVE refuses the start: "MAX <n> vcpus allowed per VM on this node". A container just gets fewer. */
+export const vcpusOverNode = defineRule({
+  id: 'vcpus-over-node',
+  area: 'guest',
+  severity: 'warning',
+  effects: { warns: ['starts-guest'] },
+  needs: ['guests', 'guestConfigs', 'nodes'],
+  fix: 'size-guest',
+  check: (facts) => {
+    // A VM that fits on the smallest node fits on all, so most guests need no further check.
+    const least = Math.min(...facts.nodes.value.map((node) => node.cpuMax ?? 0).filter((count) => count > 0))
+    return processors(facts).flatMap(({ item, held: vcpus }) => {
+      const node = vcpus > least ? nodeOf(facts.nodes, item.guest) : undefined
+      if (!node || node.cpuMax === null || node.cpuMax <= 0 || vcpus <= node.cpuMax) return []
+      return [
+        foundIn(item, ['cores', 'sockets'], {
+          params: { node: node.name, vcpus, threads: node.cpuMax },
+          evidence: [seen(facts.nodes, `${node.name} maxcpu`, node.cpuMax)],
+        }),
+      ]
+    })
+  },
+})

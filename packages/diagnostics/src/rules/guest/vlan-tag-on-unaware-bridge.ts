@@ -1,0 +1,58 @@
+import { portsOf } from '@steward/pve-format'
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { isMissing, type Network, type NetworkInterface } from '../../engine/rule-input.ts'
+import { interfacesFor } from '../../helpers/bridges.ts'
+import { netsOf } from '../../helpers/guest-config.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { listed } from '../../helpers/numbers.ts'
+import { scanConfigs, some } from '../../helpers/scan-configs.ts'
+
+const tagged = scanConfigs((config) =>
+  some(
+    netsOf(config).flatMap((net) =>
+      net.bridge !== null && /^\d+$/.test(net.options['tag'] ?? '') ? [{ net, bridge: net.bridge }] : [],
+    ),
+  ),
+)
+
+/**
+ * On a bridge that is not VLAN aware, PVE creates another bridge for the tag on the physical port, which works. Without
+ * a port, the start fails: "no physical interface on bridge 'vmbr1'". A VNet that is not VLAN aware takes no tag at all.
+ */
+export const vlanTagOnUnawareBridge = defineRule({
+  id: 'vlan-tag-on-unaware-bridge',
+  area: 'guest',
+  severity: 'warning',
+  effects: { warns: ['starts-guest'] },
+  needs: ['guests', 'guestConfigs', 'nodeNetwork'],
+  wants: ['vnets'],
+  fix: 'mend-guest-network',
+  learnMore: 'https://pve.proxmox.com/wiki/Network_Configuration#sysadmin_network_vlan',
+  check: (facts) =>
+    tagged(facts).flatMap(({ item, held }) => {
+      const interfaces = interfacesFor(item, facts)
+      if (!interfaces) return []
+      const stuck = held.flatMap(({ net, bridge: name }): { net: Network; bridge: NetworkInterface }[] => {
+        const vnet = isMissing(facts.vnets) ? undefined : facts.vnets.value.find((one) => one.vnet === name)
+        if (vnet) return vnet.vlanaware ? [] : [{ net, bridge: { iface: name, type: 'vnet' } }]
+        const bridge = interfaces.find(name)
+        if (bridge?.type !== 'bridge' || bridge.bridge_vlan_aware) return []
+        return portsOf(bridge.bridge_ports).length === 0 ? [{ net, bridge }] : []
+      })
+      if (stuck.length === 0) return []
+      return [
+        foundIn(
+          item,
+          stuck.map(({ net }) => net.key),
+          {
+            params: { node: item.guest.node, bridges: listed(new Set(stuck.map(({ bridge }) => bridge.iface))) },
+            evidence: stuck.flatMap(({ bridge }) => [
+              seen(interfaces.part, `${bridge.iface} bridge_vlan_aware`, bridge.bridge_vlan_aware),
+              seen(interfaces.part, `${bridge.iface} bridge_ports`, bridge.bridge_ports),
+            ]),
+          },
+        ),
+      ]
+    }),
+})

@@ -1,0 +1,18 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { foundIn } from '../../helpers/inspected-guests.ts'
+import { scanVms } from '../../helpers/scan-configs.ts'
+
+const without = scanVms(({ values }) =>
+  values['ostype'] === 'win11' && values['tpmstate0'] === undefined ? true : null,
+)
+
+/** PVE's type "win11" also covers servers from 2022 on, which need no TPM, so this is only a notice. */
+export const windows11WithoutTpm = defineRule({
+  id: 'windows11-without-tpm',
+  area: 'guest',
+  severity: 'notice',
+  needs: ['guests', 'guestConfigs'],
+  fix: 'add-firmware-disks',
+  learnMore: 'https://pve.proxmox.com/wiki/QEMU/KVM_Virtual_Machines#qm_tpm',
+  check: (facts) => without(facts).map(({ item }) => foundIn(item, ['ostype', 'tpmstate0', 'bios'])),
+})

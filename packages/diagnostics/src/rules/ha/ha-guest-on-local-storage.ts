@@ -1,0 +1,47 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { dataDisksOf } from '../../helpers/guest-config.ts'
+import { activeOf } from '../../helpers/ha.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/** HA would start the guest on a node without its disk. For a replicated guest, the other node has a copy. */
+export const haGuestOnLocalStorage = defineRule({
+  id: 'ha-guest-on-local-storage',
+  area: 'ha',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['ha', 'guests', 'guestConfigs', 'storages', 'nodeReplication'],
+  lasting: true,
+  fix: 'share-ha-disks',
+  learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',
+  check: ({ ha, guests, guestConfigs, storages, nodeReplication }) => {
+    const replicated = new Set(
+      [...nodeReplication.read.values()].flatMap((part) =>
+        part.value.filter((job) => !job.disable).map((job) => String(job.guest ?? job.id.split('-')[0])),
+      ),
+    )
+    const isLocal = new Set(storages.value.filter((row) => !row.shared).map((row) => row.id))
+    if (new Set(storages.value.map((row) => row.node)).size < 2) return []
+    return activeOf(ha.value).flatMap((service) => {
+      const config = guestConfigs.read.get(service.vmid)
+      const node = guests.value.find((row) => row.id === service.vmid)?.node
+      if (!config || node === undefined || replicated.has(service.vmid)) return []
+      const local = dataDisksOf(config.value).filter(
+        (disk) => disk.storage !== null && isLocal.has(`${node}/${disk.storage}`),
+      )
+      if (local.length === 0) return []
+      const names = new Set(local.flatMap((disk) => disk.storage ?? []))
+      return [
+        {
+          subject: service.subject,
+          params: { guest: service.vmid, storages: listed(names), disks: local.length },
+          evidence: [
+            ...local.map((disk) => seen(config, disk.key, config.value.values[disk.key] ?? '')),
+            seen(storages, 'shared', false),
+            seen(ha, service.sid, service.state),
+          ],
+        },
+      ]
+    })
+  },
+})

@@ -1,0 +1,37 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { activeOf, isDead } from '../../helpers/ha.ts'
+import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
+
+/** The row of a removed node may remain, but no longer stands for a manager. */
+export const haManagerOfNodeDead = defineRule({
+  id: 'ha-manager-of-node-dead',
+  area: 'ha',
+  severity: 'warning',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
+  needs: ['ha', 'nodes'],
+  confirmSec: 60,
+  fix: 'restart-lrm',
+  check: ({ ha, nodes }, { passed }) => {
+    const members = new Set(
+      nodes.value.filter((node) => !node.ghost && !hasJustBooted(node, passed)).map((node) => node.name),
+    )
+    const services = activeOf(ha.value)
+    if (services.length === 0) return []
+    return ha.value
+      .filter((row) => row.type === 'lrm' && isDead(row))
+      .flatMap((row) => {
+        const name = row.node ?? row.id.replace(/^lrm:/, '')
+        if (!members.has(name)) return []
+        const here = services.filter((service) => service.node === name)
+        return [
+          {
+            subject: nodeSubject(name, 'lrm'),
+            params: { node: name, guests: here.length },
+            evidence: [seen(ha, row.id, row.status)],
+            explains: here.map((service) => service.subject),
+          },
+        ]
+      })
+  },
+})

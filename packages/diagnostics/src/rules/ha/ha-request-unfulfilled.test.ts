@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { guest, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { service } from '../../testing/ha.ts'
+import { haRequestUnfulfilled } from './ha-request-unfulfilled.ts'
+
+const facts = (row: Parameters<typeof service>[1], values: Parameters<typeof guest>[1]) => ({
+  ha: read([service(510, row)]),
+  guests: read([guest(510, values)]),
+})
+
+test('accepts guests in their requested state', () => {
+  expect(subjectsOf(haRequestUnfulfilled, facts({}, {}))).toEqual([])
+  const off = facts({ request_state: 'stopped', state: 'stopped' }, { state: 'stopped' })
+  expect(subjectsOf(haRequestUnfulfilled, off)).toEqual([])
+})
+
+test('reports a different state, in both directions', () => {
+  expect(paramsOf(haRequestUnfulfilled, facts({ state: 'starting' }, { state: 'stopped' }))).toMatchObject({
+    guest: '510',
+    wanted: 'started',
+    state: 'stopped',
+    node: 'alder',
+  })
+  expect(subjectsOf(haRequestUnfulfilled, facts({ request_state: 'stopped', state: 'request_stop' }, {}))).toHaveLength(
+    1,
+  )
+})
+
+test('ignores paused guests, which HA counts as running, and states that have their own rules', () => {
+  expect(subjectsOf(haRequestUnfulfilled, facts({}, { state: 'paused' }))).toEqual([])
+  for (const state of ['freeze', 'error', 'ignored', 'deleting', 'fence'])
+    expect(subjectsOf(haRequestUnfulfilled, facts({ state }, { state: 'stopped' }))).toEqual([])
+})
+
+test('handles outdated states and unlisted guests', () => {
+  const stale = facts({}, { state: 'stopped', unknown: 'statistics-stalled' })
+  expect(subjectsOf(haRequestUnfulfilled, stale)).toEqual([])
+  expect(subjectsOf(haRequestUnfulfilled, { ha: read([service(510)]), guests: read([]) })).toEqual([])
+  expect(subjectsOf(haRequestUnfulfilled, facts({ request_state: undefined }, { state: 'stopped' }))).toEqual([])
+})

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { service } from '../../testing/ha.ts'
+import { haServiceError } from './ha-service-error.ts'
+
+test('accepts all other states', () => {
+  for (const state of ['started', 'stopped', 'queued', 'freeze', 'fence', 'ignored'])
+    expect(subjectsOf(haServiceError, { ha: read([service(510, { state })]) })).toEqual([])
+})
+
+test('reports the error state', () => {
+  expect(paramsOf(haServiceError, { ha: read([service(513, { state: 'error', crm_state: 'error' })]) })).toMatchObject({
+    guest: '513',
+    sid: 'vm:513',
+    node: 'alder',
+  })
+})
+
+test('ignores services that are being removed or cleared', () => {
+  for (const state of ['deleting', 'clearing error flag'])
+    expect(subjectsOf(haServiceError, { ha: read([service(513, { state, crm_state: 'error' })]) })).toEqual([])
+})
+
+test('handles missing rows and values, and services that are not guests', () => {
+  expect(subjectsOf(haServiceError, { ha: read([]) })).toEqual([])
+  expect(subjectsOf(haServiceError, { ha: read([{ id: 'service:x', type: 'service', state: 'error' }]) })).toEqual([])
+  expect(subjectsOf(haServiceError, { ha: read([service(510, { state: undefined })]) })).toEqual([])
+})

@@ -1,0 +1,30 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { servicesOf } from '../../helpers/ha.ts'
+
+const passing = new Set(['fence', 'recovery', 'migrate', 'relocate'])
+
+/** Fencing takes about two minutes; a migration takes as long as its task is running. */
+export const haServiceStuck = defineRule({
+  id: 'ha-service-stuck',
+  area: 'ha',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['ha', 'tasks'],
+  confirmSec: 600,
+  fix: 'unstick-ha',
+  check: ({ ha, tasks }) => {
+    const moving = new Set(
+      tasks.value.flatMap((task) =>
+        task.state === 'running' && !task.unconfirmed && task.type.endsWith('migrate') ? [task.subject] : [],
+      ),
+    )
+    return servicesOf(ha.value)
+      .filter((service) => passing.has(service.state ?? '') && !moving.has(service.vmid))
+      .map((service) => ({
+        subject: service.subject,
+        params: { guest: service.vmid, sid: service.sid, state: service.state ?? '', node: service.node ?? '–' },
+        evidence: [seen(ha, `${service.sid} state`, service.state), seen(ha, 'node', service.node)],
+      }))
+  },
+})

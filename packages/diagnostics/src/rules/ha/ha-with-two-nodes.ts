@@ -1,0 +1,28 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { activeOf, isDisarmed } from '../../helpers/ha.ts'
+
+/** The remaining node has no quorum, so its watchdog resets it again and again. */
+export const haWithTwoNodes = defineRule({
+  id: 'ha-with-two-nodes',
+  area: 'ha',
+  severity: 'warning',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
+  needs: ['ha', 'quorum'],
+  confirmSec: 300,
+  fix: 'add-qdevice',
+  learnMore: 'https://pve.proxmox.com/wiki/High_Availability#_requirements',
+  check: ({ ha, quorum }) => {
+    const { votes, qdevice } = quorum.value
+    const guests = activeOf(ha.value).length
+    if (votes.length !== 2 || qdevice !== null || guests === 0 || isDisarmed(ha.value)) return []
+    return [
+      {
+        subject: { kind: 'cluster', id: 'ha' },
+        params: { first: votes[0]?.node ?? '', second: votes[1]?.node ?? '', guests },
+        evidence: [seen(quorum, 'nodes', votes.length), seen(ha, 'guests under HA', guests)],
+        explains: [{ kind: 'cluster', id: 'qdevice' }],
+      },
+    ]
+  },
+})

@@ -1,0 +1,28 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { lockOwners } from '../../helpers/lock-owners.ts'
+
+/**
+ * The task is still running, so the lock is valid; but for a long time the guest cannot be changed, moved or backed up.
+ */
+export const lockHeldLong = defineRule({
+  id: 'lock-held-long',
+  area: 'lock',
+  severity: 'notice',
+  needs: ['guests', 'nodes', 'tasks', 'observed'],
+  settings: { after: { unit: 'hours', home: 6, production: 4, min: 1, max: 168 } },
+  fix: 'ask-why-stuck',
+  check: (facts, { now, passed, settings }) =>
+    lockOwners(facts).flatMap(({ guest, lock, owner, since }) => {
+      if (typeof owner === 'string' || since === null || !passed(since, settings.after * 3600)) return []
+      return [
+        {
+          subject: guestSubject(guest, 'lock'),
+          began: since,
+          params: { ...guestParams(guest), lock: lock.word, hours: Math.floor((now - since) / 3600), type: owner.type },
+          evidence: [seen(facts.guests, 'lock', lock.word), seen(facts.tasks, 'running task', owner.id)],
+        },
+      ]
+    }),
+})

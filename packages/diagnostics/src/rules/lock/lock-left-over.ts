@@ -1,0 +1,39 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { lockOwners } from '../../helpers/lock-owners.ts'
+
+/** Until then the list of tasks may be older than the lock. */
+const newTaskSec = 20
+
+/**
+ * A config lock without a running task that may own it (docs/pve-behaviour.md §5.1). Not reported if the tasks of other
+ * users are hidden.
+ */
+export const lockLeftOver = defineRule({
+  id: 'lock-left-over',
+  area: 'lock',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'nodes', 'tasks', 'observed'],
+  settings: { after: { unit: 'minutes', home: 3, production: 5, min: 2, max: 1440 } },
+  lasting: true,
+  fix: 'ask-why-stuck',
+  check: (facts, { now, passed, settings }) =>
+    lockOwners(facts).flatMap(({ guest, lock, owner, since: seenSince, brokeOffAt }) => {
+      if (owner !== 'none' || lock.lasting || lock.halfMade || seenSince === null) return []
+      if (!passed(seenSince, brokeOffAt === null ? settings.after * 60 : newTaskSec)) return []
+      const since = Math.min(seenSince, brokeOffAt ?? seenSince)
+      if (!passed(since, settings.after * 60)) return []
+      return [
+        {
+          subject: guestSubject(guest, 'lock'),
+          began: since,
+          params: { ...guestParams(guest), lock: lock.word, minutes: Math.floor((now - since) / 60) },
+          evidence: [seen(facts.guests, 'lock', lock.word), seen(facts.tasks, 'tasks that could own it', 0)],
+          // The lock was left by a snapshot that never finished.
+          explains: [guestSubject(guest, 'snapshots')],
+        },
+      ]
+    }),
+})

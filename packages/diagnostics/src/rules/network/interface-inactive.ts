@@ -1,0 +1,38 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import type { NetworkInterface } from '../../engine/rule-input.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+
+/**
+ * Configured to start at boot, but not up. Cards are left out: without a cable they are down. PVE lists interfaces with
+ * their pending changes, so those are not checked (pve-common: src/PVE/INotify.pm).
+ */
+export const interfaceInactive = defineRule({
+  id: 'interface-inactive',
+  area: 'network',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodes', 'nodeNetwork'],
+  lasting: false,
+  fix: 'bring-interface-up',
+  check: ({ nodes, nodeNetwork }) =>
+    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) =>
+      part.value.interfaces
+        .filter((item) => isDown(item) && !isChanging(item.iface, part.value.changes))
+        .map((item) => ({
+          subject: nodeSubject(node.name, item.iface),
+          params: { node: node.name, iface: item.iface, type: item.type },
+          evidence: [
+            seen(part, `${item.iface} autostart`, item.autostart),
+            seen(part, `${item.iface} active`, item.active ?? 'absent'),
+          ],
+        })),
+    ),
+})
+
+/** An alias shares its card's state, and types that PVE does not know have none. */
+const judged = new Set(['bridge', 'bond', 'vlan', 'OVSBridge', 'OVSBond', 'OVSIntPort'])
+const isDown = (item: NetworkInterface) => Boolean(item.autostart) && !item.active && judged.has(item.type)
+
+const isChanging = (iface: string, changes: string | null) =>
+  changes !== null && changes.split(/[\s:]+/).includes(iface)

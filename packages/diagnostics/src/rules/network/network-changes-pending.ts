@@ -1,0 +1,26 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+
+export const networkChangesPending = defineRule({
+  id: 'network-changes-pending',
+  area: 'network',
+  severity: 'notice',
+  needs: ['nodes', 'nodeNetwork'],
+  // The settings may still be being edited.
+  confirmSec: 900,
+  atOnce: true,
+  fix: 'apply-network',
+  check: ({ nodes, nodeNetwork }) =>
+    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) => {
+      const lines = (part.value.changes ?? '').split('\n').filter((line) => /^[+-](?![+-]{2} )/.test(line))
+      if (lines.length === 0) return []
+      return [
+        {
+          subject: nodeSubject(node.name, 'network-changes'),
+          params: { node: node.name, lines: lines.length },
+          evidence: [seen(part, 'changes', lines.slice(0, 8).join('\n'))],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,29 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+
+export const nodeAddressByDhcp = defineRule({
+  id: 'node-address-by-dhcp',
+  area: 'network',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodes', 'nodeNetwork'],
+  fix: 'fix-address',
+  check: ({ nodes, nodeNetwork }) =>
+    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) => {
+      const { interfaces } = part.value
+      const leased = interfaces.find((item) => item.method === 'dhcp' && item.type !== 'loopback')
+      // If the node's own address is static, DHCP is for something else.
+      const written = interfaces.some(
+        (item) => item.method === 'static' && (item.address === node.address || item.gateway !== undefined),
+      )
+      if (!leased || written) return []
+      return [
+        {
+          subject: nodeSubject(node.name, 'address'),
+          params: { node: node.name, iface: leased.iface },
+          evidence: [seen(part, `${leased.iface} method`, leased.method), seen(nodes, 'address', node.address)],
+        },
+      ]
+    }),
+})

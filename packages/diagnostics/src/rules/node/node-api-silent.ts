@@ -1,0 +1,63 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
+
+/** Unchanged usage data is noticed after 30 s, and may be ten seconds old when it arrives. */
+const figuresTellSec = 45
+/**
+ * By then the cluster has noticed a node that is off. Before that it still sees the node, and a refused connection may
+ * come from a router.
+ */
+const clusterTellsSec = 20
+
+/**
+ * The cluster sees the node, but its API does not respond. If its usage data does not change either, the cause is
+ * pmxcfs, which both depend on. If the data keeps changing for long enough, pveproxy hangs or has stopped.
+ */
+export const nodeApiSilent = defineRule({
+  id: 'node-api-silent',
+  area: 'node',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['quorum', 'nodes', 'observed'],
+  atOnce: true,
+  // An update restarts it, which takes a few seconds.
+  confirmSec: 4,
+  fix: 'repair-service',
+  check: ({ quorum, nodes, observed }, { now, passed }) =>
+    quorum.value.views.flatMap(({ node, notAsked, refused, unreachable }) => {
+      const row = nodes.value.find(({ name }) => name === node)
+      if (notAsked !== 'silent' || !row || row.state === 'offline' || hasJustBooted(row, passed)) return []
+      const standing = row.state === 'online' ? row.stalledSince : null
+      // A node that waits for pmxcfs still accepts connections.
+      const silentSince = observed.value.silentSince?.get(node) ?? now
+      const isOn = passed(silentSince, clusterTellsSec)
+      const isSure = isOn && (refused || passed(silentSince, figuresTellSec))
+      const cause =
+        standing === null
+          ? {
+              params: {
+                node,
+                service: 'pveproxy',
+                ...(unreachable && isOn ? { context: 'apart' } : !isSure && { context: 'unclear' }),
+              },
+              evidence: [],
+              explains: [],
+            }
+          : {
+              // All changes there depend on it, and HA restarts a node that does not report to it.
+              severity: 'critical' as const,
+              params: { node, service: 'pve-cluster', context: 'pmxcfs' },
+              evidence: [seen(nodes, 'figures stand still since', standing)],
+              explains: [nodeSubject(node, 'statistics')],
+            }
+      const silence = seen({ ...quorum, call: `GET /cluster/status (${node})` }, `answer of ${node}`, 'none')
+      return [
+        {
+          ...cause,
+          subject: nodeSubject(node, 'api'),
+          evidence: [silence, ...cause.evidence],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,31 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+
+export const nodeCpuHigh = defineRule({
+  id: 'node-cpu-high',
+  area: 'node',
+  severity: 'notice',
+  effects: 'none',
+  needs: ['nodeUsage'],
+  settings: {
+    high: { unit: 'percent', home: 85, production: 85, min: 50, max: 100 },
+    veryHigh: { unit: 'percent', home: 95, production: 95, min: 50, max: 100 },
+  },
+  // Short peaks are normal.
+  confirmSec: 300,
+  fix: 'relieve-cpu',
+  check: ({ nodeUsage }, { settings }) =>
+    onlineOf(nodeUsage).flatMap(({ name, cpu, cpuMax }) => {
+      const percent = cpu === null ? null : cpu * 100
+      if (percent === null || percent < settings.high) return []
+      return [
+        {
+          subject: nodeSubject(name, 'cpu'),
+          severity: percent >= settings.veryHigh ? ('warning' as const) : ('notice' as const),
+          params: { node: name, percent: Math.floor(percent), cores: cpuMax ?? 0 },
+          evidence: [seen(nodeUsage, 'cpu', cpu), seen(nodeUsage, 'maxcpu', cpuMax)],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,44 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { figuresOfNode, guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
+
+/**
+ * It accepts connections without answering, and the cluster has lost it: either the whole node hangs, or only its
+ * cluster file system, while its guests are running. These cases cannot be told apart from outside.
+ */
+export const nodeHangs = defineRule({
+  id: 'node-hangs',
+  area: 'node',
+  severity: 'critical',
+  effects: 'none',
+  needs: ['quorum', 'nodes', 'guests', 'storages'],
+  atOnce: true,
+  // A node that is off also looks like this until a connection has failed.
+  confirmSec: 2,
+  fix: 'repair-service',
+  onlyInTests: 'reading once beside a node that hangs waits for minutes',
+  check: ({ quorum, nodes, guests, storages }) =>
+    quorum.value.views.flatMap(({ node, notAsked }) => {
+      const row = nodes.value.find(({ name }) => name === node)
+      if (notAsked !== 'silent' || row?.state !== 'offline') return []
+      return [
+        {
+          subject: nodeSubject(node),
+          params: { node, service: 'pve-cluster' },
+          evidence: [
+            seen({ ...quorum, call: `GET /cluster/status (${node})` }, `answer of ${node}`, 'none'),
+            seen(nodes, 'state', row.state),
+          ],
+          explains: [
+            nodeSubject(node, 'api'),
+            nodeSubject(node, 'statistics'),
+            ...figuresOfNode(node),
+            nodeSubject(node, 'lrm'),
+            { kind: 'cluster', id: 'votes' } as const,
+            ...guestsOf(node, guests),
+            ...storagesOf(node, storages),
+          ],
+        },
+      ]
+    }),
+})

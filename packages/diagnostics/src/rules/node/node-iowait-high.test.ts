@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { nodeIowaitHigh } from './node-iowait-high.ts'
+
+const facts = (ioWait: number | null, more = {}) => ({ nodeUsage: read([node('alder', { ioWait, ...more })]) })
+
+test('reports values from the threshold on in both profiles', () => {
+  expect(subjectsOf(nodeIowaitHigh, facts(0.29))).toEqual([])
+  expect(paramsOf(nodeIowaitHigh, facts(0.3))).toMatchObject({ node: 'alder', percent: 30 })
+  expect(subjectsOf(nodeIowaitHigh, facts(0.2), { profile: 'production' })).toEqual(['node/alder/iowait'])
+})
+
+test('handles unknown values and offline nodes', () => {
+  expect(subjectsOf(nodeIowaitHigh, facts(null))).toEqual([])
+  expect(subjectsOf(nodeIowaitHigh, facts(1, { state: 'offline' }))).toEqual([])
+})

@@ -1,0 +1,27 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+
+export const nodeIowaitHigh = defineRule({
+  id: 'node-iowait-high',
+  area: 'node',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodeUsage'],
+  settings: { high: { unit: 'percent', home: 30, production: 20, min: 5, max: 100 } },
+  // Backups and scrubs keep disks busy, so only a lasting value is a problem.
+  confirmSec: 600,
+  fix: 'relieve-disks',
+  check: ({ nodeUsage }, { settings }) =>
+    onlineOf(nodeUsage).flatMap(({ name, ioWait }) => {
+      const percent = ioWait === null ? null : ioWait * 100
+      if (percent === null || percent < settings.high) return []
+      return [
+        {
+          subject: nodeSubject(name, 'iowait'),
+          params: { node: name, percent: Math.floor(percent) },
+          evidence: [seen({ call: `GET /nodes/${name}/status`, readAt: nodeUsage.readAt }, 'wait', ioWait)],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,23 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject } from '../../helpers/nodes.ts'
+
+/** PVE does not report the start of maintenance, so the time counts from the first reading that shows it. */
+export const nodeMaintenanceLong = defineRule({
+  id: 'node-maintenance-long',
+  area: 'node',
+  severity: 'notice',
+  needs: ['nodes'],
+  confirmSec: 24 * 3600,
+  fix: 'end-maintenance',
+  check: ({ nodes }) =>
+    nodes.value
+      .filter((node) => node.maintenance && node.state === 'online')
+      .map(({ name }) => ({
+        subject: nodeSubject(name),
+        params: { node: name },
+        evidence: [
+          seen({ call: 'GET /cluster/ha/status/current', readAt: nodes.readAt }, `lrm:${name}`, 'maintenance'),
+        ],
+      })),
+})

@@ -1,0 +1,52 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import type { PveNodeStatus } from '../../engine/rule-input.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { gib, percentOf } from '../../helpers/numbers.ts'
+
+export const nodeMemoryHigh = defineRule({
+  id: 'node-memory-high',
+  area: 'node',
+  severity: 'warning',
+  effects: { warns: ['starts-guest'] },
+  needs: ['nodes', 'nodeStatus'],
+  settings: {
+    high: { unit: 'percent', home: 90, production: 85, min: 50, max: 100 },
+    veryHigh: { unit: 'percent', home: 97, production: 95, min: 50, max: 100 },
+  },
+  confirmSec: 300,
+  fix: 'relieve-node',
+  check: ({ nodes, nodeStatus }, { settings }) =>
+    readOnline(nodeStatus, nodes).flatMap(({ node, part }) => {
+      const { memory, arc } = part.value
+      const withArc = inUse(memory)
+      const used = withArc === null ? null : withArc - (arc ?? 0)
+      const percent = percentOf(used, memory?.total)
+      if (used === null || percent === null || percent < settings.high) return []
+      return [
+        {
+          subject: nodeSubject(node.name, 'memory'),
+          severity: percent >= settings.veryHigh ? ('critical' as const) : ('warning' as const),
+          params: {
+            node: node.name,
+            percent: Math.floor(percent),
+            used: gib(used),
+            total: gib(memory?.total ?? 0),
+            ...(arc !== undefined && { context: 'without-arc' }),
+          },
+          evidence: [
+            seen(part, 'memory.total', memory?.total),
+            seen(part, 'memory.available', memory?.available),
+            seen(part, 'memory.used', memory?.used),
+            seen(part, 'arcsize', arc),
+          ],
+        },
+      ]
+    }),
+})
+
+/** Leaves out the cache, which the kernel frees when memory is needed. */
+function inUse(memory: PveNodeStatus['memory']): number | null {
+  if (memory?.total !== undefined && memory.available !== undefined) return memory.total - memory.available
+  return memory?.used ?? null
+}

@@ -1,0 +1,88 @@
+import type { SteadyGuest } from '@steward/contracts'
+import { defineRule, type Subject } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { type RuleInput, isMissing, type Parts } from '../../engine/rule-input.ts'
+import { dataDisksOf } from '../../helpers/guest-config.ts'
+import { figuresOfNode, guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/** Its guests are unknown, never "ok": PVE still calls them running for five minutes. */
+export const nodeOffline = defineRule({
+  id: 'node-offline',
+  area: 'node',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodes', 'guests', 'storages', 'tasks'],
+  wants: ['quorum', 'guestConfigs'],
+  atOnce: true,
+  fix: 'bring-node-back',
+  check: ({ nodes, guests, storages, tasks, quorum, guestConfigs }) =>
+    nodes.value
+      .filter((node) => node.state === 'offline' && !node.ghost && !isToldOtherwise(node.name, quorum))
+      .map(({ name, address }) => {
+        // Templates are never started.
+        const here = guests.value.filter((guest) => guest.node === name && !guest.template)
+        const wanted = here.filter((guest) => guest.offOnPurpose === null && guest.state !== 'stopped')
+        const movable = here.filter((guest) => isOnShared(guest, { storages, guestConfigs }))
+        const running = tasks.value.filter((task) => task.node === name && task.unconfirmed)
+        return {
+          subject: nodeSubject(name),
+          unsure: mayLive(name, quorum),
+          severity: wanted.length > 0 ? ('critical' as const) : ('warning' as const),
+          params: {
+            node: name,
+            wanted: wanted.length,
+            guests: here.length,
+            movable: listed(movable.map((guest) => guest.name ?? guest.id)),
+            ...(here.length === 0
+              ? { context: 'empty' }
+              : movable.length === 0 && { context: isRead(here, guestConfigs) ? 'none' : 'unread' }),
+          },
+          evidence: [
+            seen(nodes, 'state', 'offline'),
+            seen(nodes, 'address', address),
+            seen(guests, 'guests that should run', wanted.length),
+          ],
+          explains: [
+            nodeSubject(name),
+            nodeSubject(name, 'statistics'),
+            ...figuresOfNode(name),
+            nodeSubject(name, 'lrm'),
+            { kind: 'cluster', id: 'votes' } satisfies Subject,
+            ...guestsOf(name, guests),
+            ...storagesOf(name, storages),
+            ...running.map((task): Subject => ({ kind: 'task', id: task.id })),
+          ],
+        }
+      }),
+})
+
+type Disks = { storages: RuleInput['storages']; guestConfigs: Parts['guestConfigs'] }
+
+/** All its disks are on shared storage: once the node is certainly off, the guest can be started on another one. */
+function isOnShared({ id, node }: SteadyGuest, { storages, guestConfigs }: Disks): boolean {
+  const config = isMissing(guestConfigs) ? undefined : guestConfigs.read.get(id)
+  const isShared = (name: string | null) =>
+    storages.value.some((row) => row.node === node && row.storage === name && row.shared)
+  return config !== undefined && dataDisksOf(config.value).every(({ storage }) => isShared(storage))
+}
+
+/** For a node that was off when Steward started, the guests' disks are not known. */
+const isRead = (guests: readonly SteadyGuest[], configs: Parts['guestConfigs']): boolean =>
+  guests.every(({ id }) => !isMissing(configs) && configs.read.has(id))
+
+const viewOf = (name: string, quorum: Parts['quorum']) =>
+  isMissing(quorum) ? undefined : quorum.value.views.find((view) => view.node === name)
+
+/** Steward waits for its answer, or it answers Steward but not the others: the next reading will show a split. */
+const mayLive = (name: string, quorum: Parts['quorum']): boolean => {
+  const view = viewOf(name, quorum)
+  return view !== undefined && (view.notAsked === 'not-yet' || view.online !== null)
+}
+
+/** A node that is disconnected, or whose services have stopped, is on, and has its own rules. */
+const isToldOtherwise = (name: string, quorum: Parts['quorum']): boolean => {
+  const view = viewOf(name, quorum)
+  const isSplit = !isMissing(quorum) && quorum.value.state === 'split' && view?.quorate === false
+  return isSplit || ['no-file-system', 'no-daemon', 'silent'].includes(view?.notAsked ?? '')
+}

@@ -1,0 +1,37 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { gib, percentOf } from '../../helpers/numbers.ts'
+
+/** A full root file system stops pmxcfs, and with it all changes and sign-ins. */
+export const nodeRootFilling = defineRule({
+  id: 'node-root-filling',
+  area: 'node',
+  severity: 'warning',
+  effects: { blocksIfCritical: ['installs-packages'] },
+  needs: ['nodeUsage'],
+  settings: {
+    filling: { unit: 'percent', home: 85, production: 85, min: 50, max: 99 },
+    nearlyFull: { unit: 'percent', home: 95, production: 95, min: 60, max: 100 },
+  },
+  confirmSec: 120,
+  fix: 'free-root',
+  check: ({ nodeUsage }, { settings }) =>
+    onlineOf(nodeUsage).flatMap(({ name, rootUsed, rootMax }) => {
+      const percent = percentOf(rootUsed, rootMax)
+      if (percent === null || percent < settings.filling) return []
+      return [
+        {
+          subject: nodeSubject(name, 'root'),
+          severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+          params: {
+            node: name,
+            percent: Math.floor(percent),
+            free: gib((rootMax ?? 0) - (rootUsed ?? 0)),
+            total: gib(rootMax ?? 0),
+          },
+          evidence: [seen(nodeUsage, 'disk', rootUsed), seen(nodeUsage, 'maxdisk', rootMax)],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,55 @@
+import { defineRule, type Subject } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { isMissing, type Parts } from '../../engine/rule-input.ts'
+import { missedSeverity } from '../../helpers/node-services.ts'
+import { hasJustBooted, nodeSubject, readOnline } from '../../helpers/nodes.ts'
+
+export const nodeServiceDown = defineRule({
+  id: 'node-service-down',
+  area: 'node',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodes', 'nodeServices'],
+  wants: ['tasks'],
+  // While a node boots, a single reading may show any of them as stopped.
+  secondReading: true,
+  // A service that is running is up, so the problem ends at once.
+  atOnce: true,
+  fix: 'repair-service',
+  check: ({ nodes, nodeServices, tasks }, { passed }) => {
+    const members = nodes.value.filter(({ ghost }) => !ghost).length
+    return readOnline(nodeServices, nodes).flatMap(({ node, part }) =>
+      part.value.flatMap((service) => {
+        const severity = missedSeverity(service, members)
+        if (severity === null) return []
+        const hasFailed = service['active-state'] === 'failed' || service.state === 'failed'
+        if (!hasFailed && (hasJustBooted(node, passed) || startsGuests(node.name, tasks))) return []
+        return [
+          {
+            subject: nodeSubject(node.name, service.service),
+            severity,
+            params: { node: node.name, service: service.service, state: service.state, context: service.service },
+            evidence: [
+              seen(part, `${service.service} state`, service.state),
+              seen(part, `${service.service} active-state`, service['active-state']),
+              seen(part, `${service.service} unit-state`, service['unit-state']),
+            ],
+            explains: consequences(node.name, service.service),
+          },
+        ]
+      }),
+    )
+  },
+})
+
+/** After a boot, some services wait until the last guest was started, which may take many minutes. */
+const startsGuests = (node: string, tasks: Parts['tasks']): boolean =>
+  !isMissing(tasks) &&
+  tasks.value.some((task) => task.node === node && task.type === 'startall' && task.state === 'running')
+
+function consequences(node: string, service: string): Subject[] {
+  // This is the reason why the others have lost the node.
+  if (service === 'corosync') return [{ kind: 'cluster', id: 'quorum' }, nodeSubject(node)]
+  if (service === 'pvestatd') return [nodeSubject(node, 'statistics')]
+  return service === 'pve-ha-lrm' ? [nodeSubject(node, 'lrm')] : []
+}

@@ -1,0 +1,56 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { isMissing } from '../../engine/rule-input.ts'
+import { guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
+import { hungIn } from '../../helpers/storages.ts'
+
+/**
+ * PVE drops figures after 300 s, and `node-statistics-unknown` is confirmed 30 s later. Until then this problem stays, or
+ * none would be shown.
+ */
+const handoverSec = 345
+
+/** pvestatd updates the usage data every 10 s; a storage that hangs blocks it, and PVE shows old data for 5 minutes. */
+export const nodeStatisticsStalled = defineRule({
+  id: 'node-statistics-stalled',
+  area: 'node',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodes', 'guests', 'storages'],
+  wants: ['pvestatd', 'quorum'],
+  settings: { standing: { unit: 'seconds', home: 30, production: 30, min: 30, max: 300 } },
+  // The problem ends when the data changes again.
+  atOnce: true,
+  confirmSec: 5,
+  fix: 'find-dead-storage',
+  check: ({ nodes, guests, storages, pvestatd, quorum }, { now, passed, settings }) =>
+    nodes.value.flatMap(({ name, state, stalledSince }) => {
+      const standing = stalledSince === null ? 0 : now - stalledSince
+      const isLong = stalledSince !== null && passed(stalledSince, settings.standing)
+      const hasStopped = !isMissing(pvestatd) && pvestatd.value.some((one) => one.node === name && !one.runs)
+      const isDropped = state === 'unknown' && stalledSince !== null && !passed(stalledSince, handoverSec)
+      if ((state !== 'online' && !isDropped) || (!isLong && !hasStopped)) return []
+      // If its API does not respond either, the cause is not a storage but pmxcfs (see node-api-silent).
+      if (!isMissing(quorum) && quorum.value.views.some((view) => view.node === name && view.notAsked === 'silent'))
+        return []
+      return [
+        {
+          subject: nodeSubject(name, 'statistics'),
+          params: {
+            node: name,
+            minutes: Math.max(1, Math.floor(standing / 60)),
+            ...(hasStopped && { service: 'pvestatd', context: 'stopped' }),
+          },
+          evidence: [seen(nodes, 'figures stand still since', stalledSince)],
+          explains: [
+            ...guestsOf(name, guests),
+            // A storage that is known to hang is the cause.
+            ...storagesOf(name, {
+              ...storages,
+              value: storages.value.filter((row) => row.unknown !== 'read-failed' && !hungIn(pvestatd)(row)),
+            }),
+          ],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { findingsOf, guest, node, read, subjectsOf } from '../../testing/facts.ts'
+import { nodeStatisticsUnknown } from './node-statistics-unknown.ts'
+
+const facts = (values: Parameters<typeof node>[1]) => ({
+  nodes: read([node('alder', values)]),
+  guests: read([guest(100, { state: 'unknown', unknown: 'statistics-stalled', name: null })]),
+  storages: read([]),
+})
+
+test('ignores nodes with data, and offline nodes', () => {
+  expect(subjectsOf(nodeStatisticsUnknown, facts({}))).toEqual([])
+  expect(subjectsOf(nodeStatisticsUnknown, facts({ state: 'offline', unknown: 'node-offline' }))).toEqual([])
+})
+
+test('reports an online node without data', () => {
+  const [finding] = findingsOf(nodeStatisticsUnknown, facts({ state: 'unknown', unknown: 'statistics-stalled' }))
+  expect(finding).toMatchObject({ subject: { id: 'alder/statistics' }, params: { node: 'alder' } })
+  expect(finding?.explains).toContainEqual({ kind: 'guest', id: '100' })
+})
+
+test('ignores data that was not read yet', () => {
+  expect(subjectsOf(nodeStatisticsUnknown, facts({ state: 'unknown', unknown: 'not-read-yet' }))).toEqual([])
+  expect(subjectsOf(nodeStatisticsUnknown, facts({ state: 'unknown', unknown: null }))).toEqual([])
+})

@@ -1,0 +1,24 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
+
+/** PVE discards data that is older than 300 s: the node is online, but nothing on it is known. */
+export const nodeStatisticsUnknown = defineRule({
+  id: 'node-statistics-unknown',
+  area: 'node',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodes', 'guests', 'storages'],
+  // After a node has created or joined a cluster or was started, its data is unknown until the first update.
+  confirmSec: 30,
+  fix: 'find-dead-storage',
+  check: ({ nodes, guests, storages }) =>
+    nodes.value
+      .filter((node) => node.state === 'unknown' && node.unknown === 'statistics-stalled')
+      .map(({ name, state }) => ({
+        subject: nodeSubject(name, 'statistics'),
+        params: { node: name },
+        evidence: [seen(nodes, 'state of the node', state)],
+        explains: [nodeSubject(name), ...guestsOf(name, guests), ...storagesOf(name, storages)],
+      })),
+})

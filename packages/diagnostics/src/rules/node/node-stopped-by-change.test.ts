@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { findingsOf, now, read } from '../../testing/facts.ts'
+import { nodeStoppedByChange } from './node-stopped-by-change.ts'
+
+const found = (ageSec: number) =>
+  findingsOf(nodeStoppedByChange, {
+    stoppingNodes: read([{ run: 17, node: 'alder', reboots: true, since: now - ageSec }]),
+    guests: read([]),
+    storages: read([]),
+  })
+
+test('names the change that reboots a node', () => {
+  expect(found(20)).toMatchObject([{ params: { node: 'alder', run: 17 } }])
+})
+
+test('no longer explains a node that is missing after ten minutes', () => {
+  expect(found(700)).toEqual([])
+})

@@ -1,0 +1,37 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { gib, percentOf } from '../../helpers/numbers.ts'
+
+/** Used swap is normal: the kernel moves unused pages there. It only matters if memory is short too. */
+export const nodeSwapHeavy = defineRule({
+  id: 'node-swap-heavy',
+  area: 'node',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['nodeUsage'],
+  settings: {
+    swap: { unit: 'percent', home: 60, production: 50, min: 10, max: 100 },
+    memory: { unit: 'percent', home: 85, production: 85, min: 50, max: 100 },
+  },
+  confirmSec: 600,
+  fix: 'relieve-node',
+  check: ({ nodeUsage }, { settings }) =>
+    onlineOf(nodeUsage).flatMap(({ name, swapUsed, swapMax, memory, memoryMax }) => {
+      const swap = percentOf(swapUsed, swapMax)
+      const used = percentOf(memory, memoryMax)
+      if (swap === null || used === null || swap < settings.swap || used < settings.memory) return []
+      return [
+        {
+          subject: nodeSubject(name, 'swap'),
+          params: { node: name, swap: Math.floor(swap), memory: Math.floor(used), size: gib(swapMax ?? 0) },
+          evidence: [
+            seen(nodeUsage, 'swap.used', swapUsed),
+            seen(nodeUsage, 'swap.total', swapMax),
+            seen(nodeUsage, 'mem', memory),
+            seen(nodeUsage, 'maxmem', memoryMax),
+          ],
+        },
+      ]
+    }),
+})

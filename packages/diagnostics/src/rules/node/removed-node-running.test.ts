@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest'
+import { findingsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { removedNodeRunning } from './removed-node-running.ts'
+
+test('accepts removed nodes that stay off', () => {
+  expect(subjectsOf(removedNodeRunning, { strangers: read([]) })).toEqual([])
+})
+
+test('reports each removed node that is running again', () => {
+  expect(findingsOf(removedNodeRunning, { strangers: read(['cedar', 'birch']) })).toMatchObject([
+    { subject: { kind: 'node', id: 'cedar/removed' }, params: { node: 'cedar' } },
+    { subject: { kind: 'node', id: 'birch/removed' }, params: { node: 'birch' } },
+  ])
+})

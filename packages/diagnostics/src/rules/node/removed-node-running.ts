@@ -1,0 +1,24 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject } from '../../helpers/nodes.ts'
+
+/**
+ * It still has its old configuration, with guests that may have been started on other nodes since, on the same shared
+ * disks.
+ */
+export const removedNodeRunning = defineRule({
+  id: 'removed-node-running',
+  area: 'node',
+  severity: 'critical',
+  effects: 'none',
+  needs: ['strangers'],
+  atOnce: true,
+  fix: 'switch-off-removed-node',
+  learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_remove_a_cluster_node',
+  check: ({ strangers }) =>
+    strangers.value.map((node) => ({
+      subject: nodeSubject(node, 'removed'),
+      params: { node },
+      evidence: [seen(strangers, `${node} calls itself a member`, true)],
+    })),
+})

@@ -1,0 +1,86 @@
+import type { SteadyGuest } from '@steward/contracts'
+import { isOn } from '@steward/pve-format'
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import type { RuleInput } from '../../engine/rule-input.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { isConsole, mayHold } from '../../helpers/task-kinds.ts'
+
+/**
+ * Unless it was seen to stop by itself, it may still be started: by its node, which starts guests one after another, or
+ * by a person.
+ */
+const slowSec = 600
+
+/**
+ * It should start with its node, and no person has stopped it: either it stopped by itself, or it was never started.
+ */
+export const guestDownUnexpectedly = defineRule({
+  id: 'guest-down-unexpectedly',
+  area: 'power',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs', 'nodes', 'tasks', 'observed'],
+  // During a restart, it is off for a few seconds after the task has ended.
+  confirmSec: 120,
+  fix: 'look-at-start',
+  check: ({ guests, guestConfigs, nodes, tasks, observed }, { passed }) => {
+    const bootedAt = new Map(nodes.value.map(({ name, startedAt }) => [name, startedAt]))
+    return guests.value.flatMap((guest) => {
+      // HA decides itself which guests run, and has its own rules here.
+      if (guest.state !== 'stopped' || guest.offOnPurpose !== null || guest.ha !== null) return []
+      const config = guestConfigs.read.get(guest.id)
+      const wanted = config !== undefined && isOn(config.value.values['onboot'])
+      if (!config || !wanted) return []
+      const offSince = observed.value.stateSince.get(`${guest.id}:stopped`) ?? guests.readAt
+      if (hasTask(guest, { tasks, observed, offSince })) return []
+      const lastWork = lastWorkOn(guest, tasks, offSince)
+      const booted = bootedAt.get(guest.node) ?? null
+      // A new guest, such as a clone, is not expected to run before its node boots again.
+      if ((observed.value.stateSince.get(`${guest.id}:new`) ?? 0) > (booted ?? 0)) return []
+      const crashed =
+        observed.value.wentOff.has(guest.id) && lastWork === 0 && booted !== null && passed(booted, slowSec)
+      return [
+        {
+          subject: guestSubject(guest),
+          began: offSince,
+          unsure: !crashed && !passed(Math.max(offSince, lastWork, booted ?? 0), slowSec),
+          params: {
+            ...guestParams(guest),
+            ...(guest.kind === 'lxc' && { context: 'container' }),
+            ...(hasBrokenMigration(guest, tasks) && { context: 'migration' }),
+          },
+          evidence: [seen(guests, 'state', guest.rawState), seen(config, 'onboot', config.value.values['onboot'])],
+        },
+      ]
+    })
+  },
+})
+
+type Work = Pick<RuleInput, 'tasks' | 'observed'> & { offSince: number }
+
+/** A task has stopped it for a while, or is about to start it. Left-over locks have their own rules. */
+function hasTask(guest: SteadyGuest, { tasks, observed, offSince }: Work): boolean {
+  // A backup of a guest that was off before does not change its state.
+  if (guest.lock === 'backup') return (observed.value.lockSince.get(`${guest.id}:backup`) ?? offSince) <= offSince
+  if (guest.lock !== null) return true
+  return tasks.value.some((task) => task.state === 'running' && !task.unconfirmed && mayHold(task, guest))
+}
+
+/** Its newest task is a migration that failed, or whose node was lost. */
+function hasBrokenMigration({ id }: SteadyGuest, tasks: RuleInput['tasks']): boolean {
+  const [last] = tasks.value
+    .filter(({ subject, type }) => subject === id && !isIdle(type))
+    .toSorted((a, b) => b.startedAt - a.startedAt)
+  return last !== undefined && last.type.endsWith('migrate') && (last.unconfirmed || last.state === 'failed')
+}
+
+/** The time of the last action on it since it went off, such as a restore (Unix seconds); 0: none. */
+const lastWorkOn = ({ id }: SteadyGuest, tasks: RuleInput['tasks'], offSince: number): number =>
+  Math.max(
+    0,
+    ...tasks.value
+      .filter(({ subject, type, startedAt }) => subject === id && startedAt > offSince && !isIdle(type))
+      .map(({ startedAt, endedAt }) => endedAt ?? startedAt),
+  )
+const isIdle = (type: string) => type === 'vzdump' || isConsole(type)

@@ -1,0 +1,28 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/** PVE still calls it running, because its process exists. */
+export const guestFrozen = defineRule({
+  id: 'guest-frozen',
+  area: 'power',
+  severity: 'critical',
+  effects: 'none',
+  needs: ['guests', 'qemuAnswers'],
+  secondReading: true,
+  fix: 'end-frozen-guest',
+  check: ({ guests, qemuAnswers }) =>
+    guests.value.flatMap((guest) => {
+      const answer = qemuAnswers.read.get(guest.id)
+      if (guest.state !== 'running' || guest.unknown !== null || answer?.value !== false) return []
+      // A check from before its start was about another process.
+      if (guest.startedAt !== null && answer.readAt < guest.startedAt) return []
+      return [
+        {
+          subject: guestSubject(guest),
+          params: guestParams(guest),
+          evidence: [seen(answer, 'QEMU answers', answer.value), seen(guests, 'state', guest.rawState)],
+        },
+      ]
+    }),
+})

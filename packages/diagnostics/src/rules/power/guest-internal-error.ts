@@ -1,0 +1,22 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/** QEMU has met an error from which it cannot recover; only a restart of the guest helps. */
+export const guestInternalError = defineRule({
+  id: 'guest-internal-error',
+  area: 'power',
+  severity: 'critical',
+  effects: 'none',
+  needs: ['guests'],
+  atOnce: true,
+  fix: 'restart-broken-guest',
+  check: ({ guests }) =>
+    guests.value
+      .filter((guest) => guest.state === 'internal-error')
+      .map((guest) => ({
+        subject: guestSubject(guest),
+        params: guestParams(guest),
+        evidence: [seen(guests, 'state', guest.rawState)],
+      })),
+})

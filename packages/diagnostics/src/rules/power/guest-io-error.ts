@@ -1,0 +1,25 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/**
+ * QEMU pauses a guest whose disk cannot be written, usually because its storage is full. No data is lost as long as the
+ * guest is not reset.
+ */
+export const guestIoError = defineRule({
+  id: 'guest-io-error',
+  area: 'power',
+  severity: 'critical',
+  effects: { warns: ['takes-snapshot'] },
+  needs: ['guests'],
+  atOnce: true,
+  fix: 'resume-after-io-error',
+  check: ({ guests }) =>
+    guests.value
+      .filter((guest) => guest.state === 'io-error')
+      .map((guest) => ({
+        subject: guestSubject(guest),
+        params: guestParams(guest),
+        evidence: [seen(guests, 'state', guest.rawState)],
+      })),
+})

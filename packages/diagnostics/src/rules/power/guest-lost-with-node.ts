@@ -1,0 +1,28 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { isOn } from '@steward/pve-format'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/** It ran when its node failed, and will not be started again: it neither starts at boot nor is managed by HA. */
+export const guestLostWithNode = defineRule({
+  id: 'guest-lost-with-node',
+  area: 'power',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests', 'guestConfigs'],
+  atOnce: true,
+  fix: 'look-at-start',
+  check: ({ guests, guestConfigs }) =>
+    guests.value.flatMap((guest) => {
+      if (guest.state !== 'stopped' || !guest.lostWithNode || guest.ha !== null) return []
+      const config = guestConfigs.read.get(guest.id)
+      if (!config || isOn(config.value.values['onboot'])) return []
+      return [
+        {
+          subject: guestSubject(guest),
+          params: guestParams(guest),
+          evidence: [seen(guests, 'state', guest.rawState), seen(config, 'onboot', config.value.values['onboot'])],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,25 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/**
+ * A guest without a lock was paused on purpose, or by an incomplete migration. Backups pause stopped guests for a
+ * moment, so the rule waits.
+ */
+export const guestPaused = defineRule({
+  id: 'guest-paused',
+  area: 'power',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests'],
+  confirmSec: 900,
+  fix: 'resume-or-stop',
+  check: ({ guests }) =>
+    guests.value
+      .filter((guest) => guest.state === 'paused' && guest.lock === null)
+      .map((guest) => ({
+        subject: guestSubject(guest),
+        params: guestParams(guest),
+        evidence: [seen(guests, 'state', guest.rawState)],
+      })),
+})

@@ -1,0 +1,22 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/** Backups start a stopped guest in this state; it only lasts if a start has failed. */
+export const guestPrelaunch = defineRule({
+  id: 'guest-prelaunch',
+  area: 'power',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests'],
+  confirmSec: 600,
+  fix: 'resume-or-stop',
+  check: ({ guests }) =>
+    guests.value
+      .filter((guest) => guest.state === 'prelaunch' && guest.lock === null)
+      .map((guest) => ({
+        subject: guestSubject(guest),
+        params: guestParams(guest),
+        evidence: [seen(guests, 'state', guest.rawState)],
+      })),
+})

@@ -1,0 +1,22 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/** The system has shut down but the QEMU process remains: it still takes memory, and PVE calls the guest running. */
+export const guestShutInside = defineRule({
+  id: 'guest-shut-inside',
+  area: 'power',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['guests'],
+  confirmSec: 300,
+  fix: 'end-shut-guest',
+  check: ({ guests }) =>
+    guests.value
+      .filter((guest) => guest.state === 'shutdown' && guest.lock === null)
+      .map((guest) => ({
+        subject: guestSubject(guest),
+        params: guestParams(guest),
+        evidence: [seen(guests, 'state', guest.rawState)],
+      })),
+})

@@ -1,0 +1,50 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { isPower, isStart, wasStopped } from '../../helpers/task-kinds.ts'
+
+/** The guest was already running, or is on another node: neither means that it cannot start. */
+const isNoFailure = (exit: string | null) => /already running|configuration file .* does not exist/i.test(exit ?? '')
+
+/** The last attempt to start it has failed and it is still off: it will not start by itself. */
+export const guestStartFailed = defineRule({
+  id: 'guest-start-failed',
+  area: 'power',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['tasks', 'guests'],
+  settings: { within: { unit: 'hours', home: 72, production: 72, min: 1, max: 720 } },
+  lasting: true,
+  fix: 'look-at-start',
+  check: ({ tasks, guests }, { now, settings }) =>
+    guests.value.flatMap((guest) => {
+      if (guest.state !== 'stopped' || guest.template) return []
+      const own = tasks.value.filter(
+        (task) => task.subject === guest.id && isPower(task.type) && !isNoFailure(task.exit),
+      )
+      // A later successful stop or shutdown proves that it was running.
+      const last = own
+        .toSorted((a, b) => b.startedAt - a.startedAt)
+        .find(({ type, state }) => isStart(type) || state === 'ok')
+      if (
+        !last ||
+        !isStart(last.type) ||
+        last.state !== 'failed' ||
+        wasStopped(last.exit) ||
+        now - last.startedAt > settings.within * 3600
+      )
+        return []
+      return [
+        {
+          subject: guestSubject(guest),
+          began: last.endedAt ?? last.startedAt,
+          params: {
+            ...guestParams(guest),
+            error: last.exit ?? '–',
+            ...(guest.kind === 'lxc' && { context: 'container' }),
+          },
+          evidence: [seen(tasks, last.id, last.exit), seen(guests, 'state', guest.rawState)],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,49 @@
+import { shutdownPatienceSec } from '@steward/contracts'
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+import { ignoredShutdown } from '../../helpers/ignored-shutdown.ts'
+
+/**
+ * After 60 s PVE stops waiting, and only its task list shows that, so the problem remains until the guest was stopped,
+ * started again or shut down.
+ */
+export const shutdownStuck = defineRule({
+  id: 'shutdown-stuck',
+  area: 'power',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['tasks', 'guests'],
+  settings: {
+    patience: { unit: 'seconds', home: shutdownPatienceSec, production: shutdownPatienceSec, min: 15, max: 3600 },
+    told: { unit: 'hours', home: 24, production: 24, min: 1, max: 720 },
+  },
+  atOnce: true,
+  fix: 'shut-down-otherwise',
+  check: ({ tasks, guests }, { now, passed, settings }) =>
+    guests.value.flatMap((guest) => {
+      if (guest.state === 'stopped' || guest.template) return []
+      const last = ignoredShutdown(guest, tasks.value)
+      if (!last) return []
+      const waited = now - last.startedAt
+      if (!passed(last.startedAt, settings.patience) || waited > settings.told * 3600) return []
+      return [
+        {
+          subject: guestSubject(guest),
+          began: last.startedAt,
+          params: {
+            ...guestParams(guest),
+            minutes: Math.max(1, Math.floor(waited / 60)),
+            user: last.user,
+            type: last.type,
+            ...(last.state !== 'running' ? { context: 'ended' } : waited < 60 && { context: 'first' }),
+          },
+          evidence: [
+            seen(tasks, 'task', last.id),
+            seen(tasks, 'its end', last.exit),
+            seen(guests, 'state', guest.rawState),
+          ],
+        },
+      ]
+    }),
+})

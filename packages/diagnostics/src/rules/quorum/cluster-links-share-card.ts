@@ -1,0 +1,49 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import type { PveConfigNode, NetworkInterface } from '../../engine/rule-input.ts'
+import { cardsUnder } from '../../helpers/network-ports.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/**
+ * Two links over one card fail together. The API returns the configured addresses of the links but not their state,
+ * which only `corosync-cfgtool` shows, in a shell.
+ */
+export const clusterLinksShareCard = defineRule({
+  id: 'cluster-links-share-card',
+  area: 'quorum',
+  severity: 'notice',
+  needs: ['clusterNodes', 'nodes', 'nodeNetwork'],
+  fix: 'separate-corosync-links',
+  learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#pvecm_redundancy',
+  check: ({ clusterNodes, nodes, nodeNetwork }) =>
+    readOnline(nodeNetwork, nodes).flatMap(({ node, part }) => {
+      const member = clusterNodes.value.find((one) => one.node === node.name)
+      const links = member ? linksOf(member, part.value.interfaces) : []
+      const [first] = links
+      // A link with an unknown card may use another one.
+      if (!first || links.length < 2 || links.some(({ card }) => card === null || card !== first.card)) return []
+      return [
+        {
+          subject: nodeSubject(node.name, 'links'),
+          params: { node: node.name, card: first.card ?? '', addresses: listed(links.map(({ address }) => address)) },
+          evidence: [
+            ...links.map(({ key, address }) => seen(clusterNodes, `${key} of ${node.name}`, address)),
+            seen(part, 'card under all of them', first.card),
+          ],
+        },
+      ]
+    }),
+})
+
+type Link = { key: string; address: string; card: string | null }
+
+function linksOf(member: PveConfigNode, interfaces: readonly NetworkInterface[]): Link[] {
+  return Object.entries(member).flatMap(([key, address]) => {
+    if (!/^ring\d_addr$/.test(key) || typeof address !== 'string' || address === '') return []
+    const own = interfaces.find((item) => item.address === address || item.address6 === address)
+    const cards = own ? cardsUnder(own.iface, interfaces) : []
+    // A bond of several cards still works if one fails.
+    return [{ key, address, card: cards.length === 1 ? (cards[0] ?? null) : null }]
+  })
+}

@@ -1,0 +1,26 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** `pvecm expected` lasts until the membership changes; `two_node` in corosync.conf looks the same but is permanent. */
+export const expectedVotesLowered = defineRule({
+  id: 'expected-votes-lowered',
+  area: 'quorum',
+  severity: 'warning',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
+  needs: ['quorum'],
+  // The votes themselves only change after two readings.
+  atOnce: true,
+  fix: 'raise-expected-votes',
+  check: ({ quorum }) => {
+    const { expectedLowered, expected, present } = quorum.value
+    if (!expectedLowered) return []
+    return [
+      {
+        subject: { kind: 'cluster', id: 'expected-votes' },
+        params: { expected: expected ?? 0, present: present ?? 0 },
+        evidence: [seen(quorum, 'votes configured', expected), seen(quorum, 'votes present and enough', present)],
+        explains: [{ kind: 'cluster', id: 'votes' }],
+      },
+    ]
+  },
+})

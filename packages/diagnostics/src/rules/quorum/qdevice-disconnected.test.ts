@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { findingsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { qdeviceDisconnected } from './qdevice-disconnected.ts'
+
+const withState = (state: string, host: string | null = '192.0.2.9:5403') => ({
+  quorum: read(quorum({ qdevice: { state, host, votes: 1 } })),
+})
+
+test('accepts a cluster without a QDevice, and a connected one', () => {
+  expect(subjectsOf(qdeviceDisconnected, { quorum: read(quorum()) })).toEqual([])
+  expect(subjectsOf(qdeviceDisconnected, withState('Connected'))).toEqual([])
+})
+
+test('reports a QDevice whose server cannot be reached', () => {
+  expect(findingsOf(qdeviceDisconnected, withState('Connect failed'))).toMatchObject([
+    { params: { state: 'Connect failed', host: '192.0.2.9:5403' }, explains: [{ kind: 'cluster', id: 'votes' }] },
+  ])
+})
+
+test('handles a missing host and an unknown state', () => {
+  expect(findingsOf(qdeviceDisconnected, withState('', null))[0]?.params).toEqual({ state: '', host: '–' })
+})

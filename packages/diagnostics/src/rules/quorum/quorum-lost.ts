@@ -1,0 +1,79 @@
+import type { QuorumVote } from '@steward/contracts'
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { isMissing, type PveHaRow } from '../../engine/rule-input.ts'
+import { activeOf, holdsWatchdog, isDisarmed } from '../../helpers/ha.ts'
+import { nodeSubject } from '../../helpers/nodes.ts'
+
+/**
+ * Uses the views of all nodes and the HA manager: `/cluster/status` alone is unreliable in both directions
+ * (docs/pve-behaviour.md §6.4).
+ */
+export const quorumLost = defineRule({
+  id: 'quorum-lost',
+  area: 'quorum',
+  severity: 'critical',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
+  needs: ['quorum'],
+  wants: ['ha'],
+  atOnce: true,
+  fix: 'restore-quorum',
+  learnMore: 'https://pve.proxmox.com/wiki/Cluster_Manager#_quorum',
+  check: ({ quorum, ha }, { passed }) => {
+    const { state, present, needed, expected, votes, views } = quorum.value
+    if (state !== 'lost') return []
+    const reset = isMissing(ha) ? [] : aboutToReset(ha.value, votes, passed)
+    return [
+      {
+        subject: { kind: 'cluster', id: 'quorum' },
+        // The missing nodes may have quorum, which would be a split.
+        unsure: views.some(({ notAsked }) => notAsked === 'not-yet'),
+        params: {
+          present: present ?? '?',
+          needed: needed ?? '?',
+          expected: expected ?? '?',
+          ...(reset.length > 0 && { context: 'ha', nodes: reset.join(', ') }),
+        },
+        evidence: [
+          seen(quorum, 'votes present', present),
+          seen(quorum, 'votes needed', needed),
+          ...views
+            .filter((view) => view.quorate !== null)
+            .map((view) =>
+              seen(
+                { call: `GET /cluster/ha/status/current (${view.node})`, readAt: view.readAt ?? quorum.readAt },
+                `quorate as ${view.node} sees it`,
+                view.quorate,
+              ),
+            ),
+        ],
+        // From the side that is cut off, each absent node would look like a problem of its own.
+        explains: votes.filter((vote) => vote.present === false).map((vote) => nodeSubject(vote.node)),
+      },
+    ]
+  },
+})
+
+/** The watchdog's 60 s, and the time until the node is gone. */
+const resetAfterSec = 80
+
+/**
+ * Nodes whose watchdog is armed: those with HA resources, and those whose agent is still active after its
+ * last resource has left (docs/pve-behaviour.md §14.3). The last status of a missing node's HA agent shows when quorum
+ * was lost.
+ */
+function aboutToReset(
+  rows: readonly PveHaRow[],
+  votes: readonly QuorumVote[],
+  passed: (since: number, seconds: number) => boolean,
+): string[] {
+  const isPresent = (name: string | undefined) => votes.some(({ node, present }) => node === name && present)
+  const lostAt = Math.max(
+    0,
+    ...rows.flatMap((row) => (row.type === 'lrm' && !isPresent(row.node) ? (row.timestamp ?? []) : [])),
+  )
+  if (isDisarmed(rows) || passed(lostAt, resetAfterSec)) return []
+  const services = activeOf(rows)
+  const armed = [...services.filter(({ state }) => state === 'started'), ...rows.filter(holdsWatchdog)]
+  return [...new Set(armed.flatMap(({ node }) => (isPresent(node) ? (node ?? []) : [])))]
+}

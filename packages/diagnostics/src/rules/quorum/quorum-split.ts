@@ -1,0 +1,38 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject } from '../../helpers/nodes.ts'
+import { byName, listed } from '../../helpers/numbers.ts'
+
+/** One side has quorum and the other does not: this takes the views of all nodes, because each only reports its own. */
+export const quorumSplit = defineRule({
+  id: 'quorum-split',
+  area: 'quorum',
+  severity: 'critical',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
+  needs: ['quorum'],
+  atOnce: true,
+  // A node that has just failed may have answered a moment before: each is asked again within three seconds.
+  confirmSec: 3,
+  fix: 'heal-split',
+  check: ({ quorum }) => {
+    const { state } = quorum.value
+    const views = byName(quorum.value.views, (view) => view.node)
+    if (state !== 'split') return []
+    const cut = views.filter((view) => view.quorate === false)
+    const whole = views.filter((view) => view.quorate === true)
+    return [
+      {
+        subject: { kind: 'cluster', id: 'quorum' },
+        params: { inside: listed(whole.map((view) => view.node)), outside: listed(cut.map((view) => view.node)) },
+        evidence: [...whole, ...cut].map((view) =>
+          seen(
+            { call: `GET /cluster/ha/status/current (${view.node})`, readAt: view.readAt ?? quorum.readAt },
+            `quorate as ${view.node} sees it`,
+            view.quorate,
+          ),
+        ),
+        explains: cut.map((view) => nodeSubject(view.node)),
+      },
+    ]
+  },
+})

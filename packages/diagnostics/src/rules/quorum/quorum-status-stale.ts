@@ -1,0 +1,26 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** `/cluster/status` is a cache that is only updated when the membership changes (docs/pve-behaviour.md §6.4). */
+export const quorumStatusStale = defineRule({
+  id: 'quorum-status-stale',
+  area: 'quorum',
+  severity: 'notice',
+  needs: ['quorum'],
+  confirmSec: 60,
+  fix: 'refresh-status',
+  check: ({ quorum }) => {
+    const { statusIsStale, state } = quorum.value
+    if (!statusIsStale) return []
+    return [
+      {
+        subject: { kind: 'cluster', id: 'status' },
+        params: state === 'quorate' ? {} : { context: state },
+        evidence: [
+          seen(quorum, 'cluster status and HA manager agree', false),
+          seen(quorum, 'believed', `HA manager: ${state}`),
+        ],
+      },
+    ]
+  },
+})

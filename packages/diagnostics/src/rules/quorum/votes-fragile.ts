@@ -1,0 +1,37 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/** The next failure stops changes. For two nodes without a QDevice that is always the case, and has its own rule. */
+export const votesFragile = defineRule({
+  id: 'votes-fragile',
+  area: 'quorum',
+  severity: 'warning',
+  effects: { warns: ['stops-node'], scope: 'cluster' },
+  needs: ['quorum'],
+  confirmSec: 60,
+  fix: 'bring-node-back',
+  check: ({ quorum }) => {
+    const { state, votes, mayFail, present, needed, expected, qdevice } = quorum.value
+    if (state !== 'quorate' || mayFail !== 0 || votes.length < 2) return []
+    if (present === null || needed === null || expected === null) return []
+    const absent = votes.filter((vote) => vote.present === false).map((vote) => vote.node)
+    if (votes.length === 2 && qdevice === null && absent.length === 0) return []
+    return [
+      {
+        subject: { kind: 'cluster', id: 'votes' },
+        params: {
+          present,
+          needed,
+          expected,
+          ...(absent.length === 0 ? { absent: '–', context: 'whole' } : { absent: listed(absent) }),
+        },
+        evidence: [
+          seen(quorum, 'votes present', present),
+          seen(quorum, 'votes needed', needed),
+          seen(quorum, 'votes expected', expected),
+        ],
+      },
+    ]
+  },
+})

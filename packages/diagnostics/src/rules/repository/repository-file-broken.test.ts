@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { packageSources, repositories } from '../../testing/maintenance.ts'
+import { repositoryFileBroken } from './repository-file-broken.ts'
+
+test('accepts files that can be parsed', () => {
+  expect(subjectsOf(repositoryFileBroken, packageSources(repositories([{ component: 'main' }])))).toEqual([])
+})
+
+test('reports two files that cannot be parsed', () => {
+  const errors = [
+    { path: '/etc/apt/a.list', error: 'parse error' },
+    { path: '/etc/apt/b.list', error: 'unreadable' },
+  ]
+  expect(paramsOf(repositoryFileBroken, packageSources(repositories([], {}, { errors })))).toMatchObject({
+    node: 'alder',
+    files: '/etc/apt/a.list, /etc/apt/b.list',
+    error: 'parse error',
+  })
+})
+
+test('handles an error without a message, and ignores notes', () => {
+  const errors = [{ path: '', error: '' }]
+  expect(subjectsOf(repositoryFileBroken, packageSources(repositories([], {}, { errors })))).toHaveLength(1)
+  const infos = [{ path: '/etc/apt/a.list', index: 0, kind: 'warning', message: 'old suite' }]
+  expect(subjectsOf(repositoryFileBroken, packageSources(repositories([], {}, { infos })))).toEqual([])
+})

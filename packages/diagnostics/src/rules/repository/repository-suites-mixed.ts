@@ -1,0 +1,35 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { listed } from '../../helpers/numbers.ts'
+import { enabledOf, isOfPve } from '../../helpers/repositories.ts'
+
+const releases = ['buster', 'bullseye', 'bookworm', 'trixie', 'forky', 'duke']
+
+/** Only for Debian and PVE: other vendors often use one suite for all releases. */
+export const repositorySuitesMixed = defineRule({
+  id: 'repository-suites-mixed',
+  area: 'repository',
+  severity: 'warning',
+  effects: { blocks: ['installs-packages'] },
+  needs: ['nodes', 'nodeRepositories'],
+  fix: 'set-repositories',
+  check: ({ nodes, nodeRepositories }) =>
+    readOnline(nodeRepositories, nodes).flatMap(({ node, part }) => {
+      const basic = enabledOf(part.value).filter((item) => isOfPve(item) || isOfDebian(item))
+      const suites = new Set(basic.flatMap((item) => (item.Suites ?? []).map((suite) => suite.split(/[-/]/)[0] ?? '')))
+      const mixed = releases.filter((release) => suites.has(release))
+      if (mixed.length < 2) return []
+      return [
+        {
+          subject: nodeSubject(node.name, 'suites'),
+          params: { node: node.name, suites: listed(mixed) },
+          evidence: basic.map((item) => seen(part, listed(item.URIs ?? []), listed(item.Suites ?? []))),
+        },
+      ]
+    }),
+})
+
+const isOfDebian = (repository: { URIs?: readonly string[] | undefined; Components?: readonly string[] | undefined }) =>
+  (repository.URIs ?? []).some((uri) => /^https?:\/\/([\w-]+\.)*debian\.org\//.test(uri)) ||
+  (repository.Components ?? []).includes('contrib')

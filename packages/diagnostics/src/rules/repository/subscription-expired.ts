@@ -1,0 +1,30 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+
+/** Only for an earlier subscription: having none is fine. */
+export const subscriptionExpired = defineRule({
+  id: 'subscription-expired',
+  area: 'repository',
+  severity: 'warning',
+  effects: { warns: ['installs-packages'] },
+  needs: ['nodes', 'nodeSubscription'],
+  fix: 'check-subscription',
+  check: ({ nodes, nodeSubscription }) =>
+    readOnline(nodeSubscription, nodes).flatMap(({ node, part }) => {
+      const { status, nextduedate, message } = part.value
+      if (status !== 'expired' && status !== 'invalid' && status !== 'suspended') return []
+      return [
+        {
+          subject: nodeSubject(node.name, 'subscription'),
+          params: { node: node.name, status, due: nextduedate ?? '–' },
+          evidence: [
+            seen(part, 'status', status),
+            seen(part, 'nextduedate', nextduedate),
+            seen(part, 'message', message),
+          ],
+          explains: [nodeSubject(node.name, 'enterprise')],
+        },
+      ]
+    }),
+})

@@ -1,0 +1,24 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/**
+ * A tablet's key changes at each visit: if an old one is used again, it is a copy, or the browser was restored from a
+ * backup.
+ */
+export const boardDeviceLocked = defineRule({
+  id: 'board-device-locked',
+  area: 'steward',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['lockedDevices'],
+  settings: {},
+  atOnce: true,
+  onlyInTests: 'a simulated world has no household boards',
+  fix: 'pair-device-again',
+  check: ({ lockedDevices }) =>
+    lockedDevices.value.map(({ id, name }) => ({
+      subject: { kind: 'steward', id: `boards/${id}` },
+      params: { device: name },
+      evidence: [seen(lockedDevices, 'key', 'used again after it was replaced')],
+    })),
+})

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { browserNotificationsExpired } from './browser-notifications-expired.ts'
+
+const facts = (isExpired: boolean) => ({
+  failingTargets: read([{ id: 'phone', name: 'Phone', tries: 1, answer: '410 gone', isExpired }]),
+})
+
+test('reports a browser whose subscription has expired at once', () => {
+  expect(subjectsOf(browserNotificationsExpired, facts(true))).toEqual(['steward/notifications/phone'])
+  expect(paramsOf(browserNotificationsExpired, facts(true))).toMatchObject({ target: 'Phone' })
+})
+
+test('ignores a target that only fails', () => {
+  expect(subjectsOf(browserNotificationsExpired, facts(false))).toEqual([])
+})

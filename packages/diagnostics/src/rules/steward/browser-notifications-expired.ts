@@ -1,0 +1,23 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** The push service reports the subscription as permanently invalid: only the person can renew it, in that browser. */
+export const browserNotificationsExpired = defineRule({
+  id: 'browser-notifications-expired',
+  area: 'steward',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['failingTargets'],
+  settings: {},
+  atOnce: true,
+  onlyInTests: 'a simulated world has no notification targets',
+  fix: 'allow-browser-again',
+  check: ({ failingTargets }) =>
+    failingTargets.value
+      .filter(({ isExpired }) => isExpired)
+      .map(({ id, name, answer }) => ({
+        subject: { kind: 'steward', id: `notifications/${id}` },
+        params: { target: name },
+        evidence: [seen(failingTargets, 'answer', answer)],
+      })),
+})

@@ -1,0 +1,24 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** Users who rely on it get no notifications; this problem is sent to the other targets. */
+export const notificationTargetFailing = defineRule({
+  id: 'notification-target-failing',
+  area: 'steward',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['failingTargets'],
+  // A single attempt may fail while a service restarts.
+  settings: { failures: { unit: 'count', home: 3, production: 2, min: 1, max: 50 } },
+  atOnce: true,
+  onlyInTests: 'a simulated world has no notification targets',
+  fix: 'mend-notification-target',
+  check: ({ failingTargets }, { settings }) =>
+    failingTargets.value
+      .filter(({ tries, isExpired }) => !isExpired && tries >= settings.failures)
+      .map(({ id, name, tries, answer }) => ({
+        subject: { kind: 'steward', id: `notifications/${id}` },
+        params: { target: name, answer },
+        evidence: [seen(failingTargets, 'attempts', tries), seen(failingTargets, 'answer', answer)],
+      })),
+})

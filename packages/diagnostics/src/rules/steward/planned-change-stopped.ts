@@ -1,0 +1,23 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+const context: Readonly<Record<string, string>> = { failed: 'failed', partly: 'failed', paused: 'paused' }
+
+/** A change that was scheduled for the night runs unattended, so it has to be reported if it waits or has failed. */
+export const plannedChangeStopped = defineRule({
+  id: 'planned-change-stopped',
+  area: 'steward',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['plannedChanges'],
+  settings: {},
+  atOnce: true,
+  onlyInTests: 'a simulated world has no changes of Steward',
+  fix: 'continue-planned-change',
+  check: ({ plannedChanges }) =>
+    plannedChanges.value.map(({ id, state }) => ({
+      subject: { kind: 'steward', id: `runs/${id}` },
+      params: { id, ...(context[state] && { context: context[state] }) },
+      evidence: [seen(plannedChanges, 'state', state)],
+    })),
+})

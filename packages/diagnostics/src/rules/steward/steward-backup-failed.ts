@@ -1,0 +1,25 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** The last attempt failed. Steward keeps the earlier copies and retries every hour. */
+export const stewardBackupFailed = defineRule({
+  id: 'steward-backup-failed',
+  area: 'steward',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['ownData'],
+  atOnce: true,
+  onlyInTests: 'a simulated world has no backups of Steward',
+  fix: 'fix-steward-backup',
+  check: ({ ownData }) => {
+    const { backupFailure } = ownData.value
+    if (backupFailure === null) return []
+    return [
+      {
+        subject: { kind: 'steward', id: 'data/backup' },
+        params: { answer: backupFailure },
+        evidence: [seen(ownData, 'error', backupFailure)],
+      },
+    ]
+  },
+})

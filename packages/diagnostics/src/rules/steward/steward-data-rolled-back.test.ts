@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest'
+import { read, subjectsOf } from '../../testing/facts.ts'
+import { stewardDataRolledBack } from './steward-data-rolled-back.ts'
+
+test('reports that the data has gone back in time', () => {
+  const fine = { fullFolder: null, backupFailure: null, rolledBackAt: null }
+  expect(subjectsOf(stewardDataRolledBack, { ownData: read(fine) })).toEqual([])
+  expect(subjectsOf(stewardDataRolledBack, { ownData: read({ ...fine, rolledBackAt: 1_800_000_000 }) })).toEqual([
+    'steward/data/rollback',
+  ])
+})

@@ -1,0 +1,24 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** Usually intended, but the history and the audit log now have a gap. */
+export const stewardDataRolledBack = defineRule({
+  id: 'steward-data-rolled-back',
+  area: 'steward',
+  severity: 'notice',
+  needs: ['ownData'],
+  atOnce: true,
+  onlyInTests: 'a simulated world cannot roll back Steward',
+  fix: 'review-steward-rollback',
+  check: ({ ownData }) => {
+    const { rolledBackAt } = ownData.value
+    if (rolledBackAt === null) return []
+    return [
+      {
+        subject: { kind: 'steward', id: 'data/rollback' },
+        params: {},
+        evidence: [seen(ownData, 'time', new Date(rolledBackAt * 1000).toISOString())],
+      },
+    ]
+  },
+})

@@ -1,0 +1,25 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** Steward keeps reading, but refuses changes and stores no history. */
+export const stewardDiskFull = defineRule({
+  id: 'steward-disk-full',
+  area: 'steward',
+  severity: 'critical',
+  effects: 'none',
+  needs: ['ownData'],
+  atOnce: true,
+  onlyInTests: 'the disk is not part of a simulated world',
+  fix: 'free-steward-disk',
+  check: ({ ownData }) => {
+    const { fullFolder } = ownData.value
+    if (fullFolder === null) return []
+    return [
+      {
+        subject: { kind: 'steward', id: 'data/disk' },
+        params: { path: fullFolder },
+        evidence: [seen(ownData, 'path', fullFolder)],
+      },
+    ]
+  },
+})

@@ -1,0 +1,25 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** Connected clusters grow. Steward goes on reading all of them, but may become slow or run out of memory. */
+export const stewardOverLimit = defineRule({
+  id: 'steward-over-limit',
+  area: 'steward',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['overload'],
+  atOnce: true,
+  onlyInTests: 'it needs more than 20,000 guests, or a small heap',
+  fix: 'relieve-steward',
+  check: ({ overload }) => {
+    if (overload.value === null) return []
+    const { of, value, max } = overload.value
+    return [
+      {
+        subject: { kind: 'steward', id: 'limits' },
+        params: { value, max, ...(of !== 'guests' && { context: of }) },
+        evidence: [seen(overload, of, value)],
+      },
+    ]
+  },
+})

@@ -1,0 +1,19 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** This is information for users who have enabled the check, not a problem, so it sends no notifications. */
+export const stewardReleaseNewer = defineRule({
+  id: 'steward-release-newer',
+  area: 'steward',
+  severity: 'notice',
+  needs: ['newerVersions'],
+  atOnce: true,
+  onlyInTests: 'nobody asks for releases until it is switched on',
+  fix: 'update-steward',
+  check: ({ newerVersions }) =>
+    newerVersions.value.map((version) => ({
+      subject: { kind: 'steward', id: 'release' },
+      params: { version },
+      evidence: [seen(newerVersions, 'newest release', version)],
+    })),
+})

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import type { CephStatus } from '../../engine/rule-input.ts'
+import { findingsOf, read } from '../../testing/facts.ts'
+import { cephUnhealthy } from './ceph-unhealthy.ts'
+
+const status = (more: Partial<CephStatus> = {}): CephStatus => ({
+  health: 'HEALTH_OK',
+  checks: [],
+  osds: 6,
+  osdsUp: 6,
+  ...more,
+})
+const found = (value: CephStatus | null) => findingsOf(cephUnhealthy, { ceph: read(value) })
+const check = (name: string, message = '') => ({ name, severity: 'HEALTH_WARN', message })
+
+test('accepts a healthy Ceph, and none at all', () => {
+  expect(found(status())).toEqual([])
+  expect(found(null)).toEqual([])
+})
+
+test('reports an OSD that is down as a warning, with Ceph’s message', () => {
+  const down = status({ health: 'HEALTH_WARN', osdsUp: 5, checks: [check('OSD_DOWN', '1 osds down')] })
+  expect(found(down)).toMatchObject([{ severity: 'warning', params: { up: 5, osds: 6, checks: '1 osds down' } }])
+})
+
+test('reports errors and full pools as critical', () => {
+  expect(found(status({ health: 'HEALTH_ERR' }))).toMatchObject([{ severity: 'critical' }])
+  expect(found(status({ health: 'HEALTH_WARN', checks: [check('POOL_FULL')] }))).toMatchObject([
+    { severity: 'critical', params: { checks: 'POOL_FULL' } },
+  ])
+})
+
+test('handles missing numbers of OSDs', () => {
+  expect(found(status({ health: 'HEALTH_WARN', osds: null, osdsUp: null }))).toMatchObject([{ params: { osds: '?' } }])
+})
+
+test('the flag noout alone is a notice', () => {
+  const checks = [check('OSDMAP_FLAGS', 'noout flag(s) set')]
+  expect(found(status({ health: 'HEALTH_WARN', checks }))).toMatchObject([{ severity: 'notice' }])
+})

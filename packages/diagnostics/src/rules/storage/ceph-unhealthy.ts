@@ -1,0 +1,42 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/** Ceph stops all writes to a full pool or OSD, although it may only call that a warning. */
+const full = /^(POOL_FULL|OSD_FULL)$/
+
+/** Ceph's own health checks: OSDs that are down, full pools, damaged data. Its messages are passed on. */
+export const cephUnhealthy = defineRule({
+  id: 'ceph-unhealthy',
+  area: 'storage',
+  severity: 'warning',
+  effects: { blocksIfCritical: ['stops-node'], scope: 'cluster' },
+  needs: ['ceph'],
+  atOnce: true,
+  fix: 'look-at-ceph',
+  learnMore: 'https://docs.ceph.com/en/latest/rados/operations/health-checks/',
+  check: ({ ceph }) => {
+    const status = ceph.value
+    if (status === null || status.health === 'HEALTH_OK') return []
+    const isGrave = status.health === 'HEALTH_ERR' || status.checks.some(({ name }) => full.test(name))
+    // Set on purpose for maintenance, also by a rolling update.
+    const isOnlyNoout =
+      status.checks.length > 0 && status.checks.every(({ message }) => message === 'noout flag(s) set')
+    return [
+      {
+        subject: { kind: 'cluster', id: 'ceph' },
+        severity: isGrave ? ('critical' as const) : isOnlyNoout ? ('notice' as const) : ('warning' as const),
+        params: {
+          health: status.health,
+          up: status.osdsUp ?? '?',
+          osds: status.osds ?? '?',
+          checks: listed(status.checks.map(({ name, message }) => (message === '' ? name : message))),
+        },
+        evidence: [
+          seen(ceph, 'health.status', status.health),
+          ...status.checks.map(({ name, message }) => seen(ceph, name, message)),
+        ],
+      },
+    ]
+  },
+})

@@ -1,0 +1,35 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { disksOf } from '../../helpers/guest-config.ts'
+import { guestParams } from '../../helpers/guests.ts'
+
+/** A disabled storage is missing from all lists, and guests with a disk or an ISO image on it cannot start. */
+export const storageDisabledInUse = defineRule({
+  id: 'storage-disabled-in-use',
+  area: 'storage',
+  severity: 'warning',
+  effects: { warns: ['starts-guest'], scope: 'storage' },
+  needs: ['storageConfig', 'guests', 'guestConfigs'],
+  fix: 'enable-storage',
+  check: ({ storageConfig, guests, guestConfigs }) =>
+    storageConfig.value
+      .filter((storage) => storage.disable === 1)
+      .flatMap((storage) => {
+        const users = guests.value.filter((guest) => {
+          const config = guestConfigs.read.get(guest.id)
+          return (
+            config !== undefined &&
+            disksOf(config.value).some((disk) => disk.storage === storage.storage && disk.role !== 'unused')
+          )
+        })
+        const [first] = users
+        if (!first) return []
+        return [
+          {
+            subject: { kind: 'storage' as const, id: storage.storage },
+            params: { storage: storage.storage, count: users.length, first: guestParams(first).guest },
+            evidence: [seen(storageConfig, `disable of ${storage.storage}`, storage.disable)],
+          },
+        ]
+      }),
+})

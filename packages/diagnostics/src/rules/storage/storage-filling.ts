@@ -1,0 +1,57 @@
+import type { StorageRow } from '@steward/contracts'
+import { filledPart } from '@steward/pve-format'
+import { defineRule, type Subject } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { isMissing, type Parts } from '../../engine/rule-input.ts'
+import { guestSubject } from '../../helpers/guests.ts'
+import { gib, percentOf } from '../../helpers/numbers.ts'
+import { oncePerStorage, storageParams, storageSubject, usersOf } from '../../helpers/storages.ts'
+
+/**
+ * Writes already fail at this usage: a few kilobytes always remain (PVE reports 57344 free bytes for a full storage).
+ */
+const full = 99.5
+
+/** QEMU pauses a guest if a write fails. PVE does not say which disk it was, so it must be one on a full storage. */
+function pausedBy(row: StorageRow, { guests, guestConfigs }: Pick<Parts, 'guests' | 'guestConfigs'>): Subject[] {
+  if (isMissing(guests) || isMissing(guestConfigs)) return []
+  const there = { ...guests, value: guests.value.filter((guest) => guest.state === 'io-error') }
+  const nodes = row.shared ? new Set(there.value.map((guest) => guest.node)) : [row.node]
+  return [...nodes].flatMap((node) =>
+    usersOf({ ...row, node }, there, guestConfigs).map((guest) => guestSubject(guest)),
+  )
+}
+
+/** Reports a shared storage once, whichever node has read it. */
+export const storageFilling = defineRule({
+  id: 'storage-filling',
+  area: 'storage',
+  severity: 'warning',
+  effects: { warns: ['takes-space'], scope: 'storage' },
+  needs: ['storages'],
+  wants: ['guests', 'guestConfigs'],
+  settings: {
+    filling: { unit: 'percent', home: 85, production: 80, min: 50, max: 99 },
+    nearlyFull: { unit: 'percent', home: 95, production: 95, min: 60, max: 100 },
+  },
+  confirmSec: 60,
+  fix: 'free-storage',
+  check: ({ storages, guests, guestConfigs }, { settings }) =>
+    oncePerStorage(storages.value).flatMap((row) => {
+      const percent = row.state === 'available' ? percentOf(filledPart(row), 1) : null
+      if (percent === null || percent < settings.filling) return []
+      return [
+        {
+          subject: storageSubject(row),
+          severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+          params: {
+            ...storageParams(row),
+            percent: Math.floor(percent),
+            free: gib(row.free ?? (row.max ?? 0) - (row.used ?? 0)),
+          },
+          evidence: [seen(storages, `used of ${row.id}`, row.used), seen(storages, `total of ${row.id}`, row.max)],
+          explains: percent < full ? [] : pausedBy(row, { guests, guestConfigs }),
+        },
+      ]
+    }),
+})

@@ -1,0 +1,40 @@
+import { capacityOf } from '@steward/pve-format'
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { fullIn } from '../../helpers/growth.ts'
+import { oncePerStorage, storageParams, storageSubject } from '../../helpers/storages.ts'
+
+/** A linear forecast from at least three days of history; only until the storage is full enough for the other rule. */
+export const storageFullSoon = defineRule({
+  id: 'storage-full-soon',
+  area: 'storage',
+  severity: 'notice',
+  needs: ['storages', 'observed'],
+  settings: { within: { unit: 'days', home: 14, production: 30, min: 1, max: 180 } },
+  fix: 'free-storage',
+  check: ({ storages, observed }, { settings }) =>
+    oncePerStorage(storages.value).flatMap((row) => {
+      const points = observed.value.storageUsed.get(row.shared ? row.storage : row.id) ?? []
+      const capacity = capacityOf(row)
+      const full = row.state === 'available' && capacity !== null ? fullIn(points, capacity) : null
+      if (full === null || full.days > settings.within) return []
+      const { days, from, to } = full
+      return [
+        {
+          subject: storageSubject(row, 'growth'),
+          params: {
+            ...storageParams(row),
+            days: Math.max(1, Math.floor(days)),
+            from: Math.max(1, Math.floor(from)),
+            // The forecast says when to act: more than a year ahead, a date is of no use.
+            to: Math.max(Math.floor(from) + 1, Math.ceil(Math.min(to ?? 365, 365))),
+          },
+          evidence: [
+            seen(observed, 'first seen used', points[0]?.used),
+            seen(observed, 'last seen used', points.at(-1)?.used),
+            seen(storages, `total of ${row.id}`, row.max),
+          ],
+        },
+      ]
+    }),
+})

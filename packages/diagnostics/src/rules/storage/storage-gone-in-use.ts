@@ -1,0 +1,34 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { disksOf } from '../../helpers/guest-config.ts'
+import { guestParams, guestSubject } from '../../helpers/guests.ts'
+
+/**
+ * PVE opens every drive before a start, including ISO images: "storage '…' does not exist" (pve-storage:
+ * src/PVE/Storage.pm).
+ */
+export const storageGoneInUse = defineRule({
+  id: 'storage-gone-in-use',
+  area: 'storage',
+  severity: 'warning',
+  effects: { warns: ['starts-guest'] },
+  needs: ['guests', 'guestConfigs', 'goneStorages'],
+  fix: 'leave-storage',
+  check: ({ guests, guestConfigs, goneStorages }) =>
+    guests.value.flatMap((guest) => {
+      const config = guestConfigs.read.get(guest.id)
+      if (!config) return []
+      return goneStorages.value.flatMap((storage) => {
+        const drives = disksOf(config.value).filter((disk) => disk.storage === storage && disk.role !== 'unused')
+        const [first] = drives
+        if (!first) return []
+        return [
+          {
+            subject: guestSubject(guest),
+            params: { ...guestParams(guest), storage, drive: drives.map(({ key }) => key).join(', ') },
+            evidence: [seen(config, first.key, first.volume), seen(goneStorages, storage, 'does not exist')],
+          },
+        ]
+      })
+    }),
+})

@@ -1,0 +1,30 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/**
+ * `shared 1` promises that every node sees the same files; PVE relies on it and does not copy disks when it moves a
+ * guest. Of the storage types that are always local, only Btrfs accepts the option (pve-storage:
+ * src/PVE/Storage/BTRFSPlugin.pm; the others do not list it among their options). A plain directory may be a mounted
+ * network file system.
+ */
+export const storageSharedButLocal = defineRule({
+  id: 'storage-shared-but-local',
+  area: 'storage',
+  severity: 'warning',
+  effects: 'none',
+  needs: ['storageConfig', 'nodes'],
+  fix: 'unshare-storage',
+  check: ({ storageConfig, nodes }) =>
+    nodes.value.filter((node) => !node.ghost).length < 2
+      ? []
+      : storageConfig.value
+          .filter((storage) => storage.type === 'btrfs' && storage.shared === 1)
+          .map((storage) => ({
+            subject: { kind: 'storage' as const, id: storage.storage },
+            params: { storage: storage.storage, type: storage.type },
+            evidence: [
+              seen(storageConfig, `type of ${storage.storage}`, storage.type),
+              seen(storageConfig, `shared of ${storage.storage}`, storage.shared),
+            ],
+          })),
+})

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest'
+import { byKey, config, findingsOf, guest, node, read, storage, subjectsOf } from '../../testing/facts.ts'
+import { storageUnavailable } from './storage-unavailable.ts'
+
+const facts = (
+  row: ReturnType<typeof storage>,
+  more: Parameters<typeof node>[1] = {},
+  state: 'running' | 'stopped' = 'running',
+) => ({
+  storages: read([row]),
+  nodes: read([node('alder', more)]),
+  guests: read([guest(101, { state })]),
+  guestConfigs: byKey({ 101: config({ scsi0: 'tank:vm-101-disk-0,size=8G' }) }),
+})
+const dead = storage('alder', 'tank', { state: 'unknown', unknown: 'read-failed' })
+
+test('accepts available storages', () => {
+  expect(subjectsOf(storageUnavailable, facts(storage('alder', 'tank')))).toEqual([])
+})
+
+test('has a higher severity if a running guest uses the storage', () => {
+  expect(findingsOf(storageUnavailable, facts(dead))).toMatchObject([{ severity: 'critical', params: { guests: 1 } }])
+  expect(findingsOf(storageUnavailable, facts(dead, {}, 'stopped'))).toMatchObject([{ severity: 'warning' }])
+  expect(findingsOf(storageUnavailable, facts({ ...dead, storage: 'other' }))).toMatchObject([
+    { severity: 'warning', params: { guests: 0 } },
+  ])
+})
+
+test('ignores offline nodes and missing permissions, but not a node whose usage data the storage has blocked', () => {
+  expect(subjectsOf(storageUnavailable, facts(dead, { state: 'offline' }))).toEqual([])
+  expect(subjectsOf(storageUnavailable, facts(dead, { stalledSince: 1 }))).toEqual(['storage/alder/tank'])
+  expect(subjectsOf(storageUnavailable, facts({ ...dead, unknown: 'no-right' }))).toEqual([])
+})
+
+test('handles a storage of an unlisted node', () => {
+  expect(subjectsOf(storageUnavailable, facts({ ...dead, node: 'gone' }))).toEqual([])
+})
+
+test('reports a shared storage that blocks its node before PVE calls it unknown', () => {
+  const held = {
+    ...facts(storage('alder', 'tank')),
+    pvestatd: read([{ node: 'alder', runs: true, waitsFor: ['tank'] }]),
+  }
+  expect(subjectsOf(storageUnavailable, held)).toEqual(['storage/alder/tank'])
+  expect(
+    subjectsOf(storageUnavailable, { ...held, pvestatd: read([{ node: 'birch', runs: true, waitsFor: ['tank'] }]) }),
+  ).toEqual([])
+})
+
+test('reports a shared storage that hangs once, as the cause on all its nodes', () => {
+  const rows = ['alder', 'birch', 'cedar'].map((name) => storage(name, 'nas', { shared: true }))
+  const [found, ...more] = findingsOf(storageUnavailable, {
+    ...facts(dead),
+    storages: read(rows),
+    pvestatd: read(['birch', 'alder'].map((name) => ({ node: name, runs: true, waitsFor: ['nas'] }))),
+  })
+  expect(more).toEqual([])
+  expect(found).toMatchObject({ subject: { id: 'nas' }, params: { nodes: 'alder, birch' } })
+  expect(found?.explains?.map(({ id }) => id)).toEqual(['alder/statistics', 'birch/statistics', 'cedar/statistics'])
+})

@@ -1,0 +1,65 @@
+import type { StorageRow } from '@steward/contracts'
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { isMissing } from '../../engine/rule-input.ts'
+import { wakesItsStorage } from '../../helpers/backup-jobs.ts'
+import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
+import { listed } from '../../helpers/numbers.ts'
+import { hungIn, storageId, storageParams, storageSubject, usersOf } from '../../helpers/storages.ts'
+
+/**
+ * A storage that does not respond blocks starts, stops and backups of its guests, and finally the node’s usage data. A
+ * shared one is reported once, however many nodes have lost it.
+ */
+export const storageUnavailable = defineRule({
+  id: 'storage-unavailable',
+  area: 'storage',
+  severity: 'warning',
+  effects: { warns: ['starts-guest', 'takes-space', 'relies-on-backup', 'deletes-disks'], scope: 'storage' },
+  needs: ['storages', 'nodes', 'guests', 'guestConfigs'],
+  wants: ['pvestatd', 'backupJobs', 'tasks'],
+  atOnce: true,
+  fix: 'find-dead-storage',
+  check: ({ storages, nodes, guests, guestConfigs, pvestatd, backupJobs, tasks }) => {
+    const hangs = hungIn(pvestatd)
+    const online = new Set(onlineOf(nodes).map((node) => node.name))
+    const isMissed = (row: StorageRow) =>
+      hangs(row) || (row.state !== 'available' && row.unknown === 'read-failed' && online.has(row.node))
+    return [...Map.groupBy(storages.value.filter(isMissed), storageId)].flatMap(([id, rows]) => {
+      const [first] = rows
+      if (!first) return []
+      const users = rows.flatMap((row) => usersOf(row, guests, guestConfigs))
+      const jobs = isMissing(backupJobs) ? [] : backupJobs.value
+      const isAsleep =
+        users.length === 0 &&
+        !rows.some(hangs) &&
+        jobs.some((job) => job.storage === first.storage && wakesItsStorage(job, tasks))
+      return [
+        {
+          subject: storageSubject(first),
+          severity: isAsleep
+            ? ('notice' as const)
+            : users.some((guest) => guest.state !== 'stopped')
+              ? ('critical' as const)
+              : ('warning' as const),
+          params: {
+            ...storageParams(first),
+            nodes: listed(rows.map(({ node }) => node)),
+            guests: users.length,
+            ...(users.length === 0
+              ? { context: 'unused' }
+              : { names: listed([...new Set(users.map(({ name, id }) => name ?? id))]) }),
+          },
+          evidence: rows.map((row) =>
+            seen(storages, `status of ${row.id}`, hangs(row) ? 'no answer' : (row.unknown ?? row.state)),
+          ),
+          // pvestatd waits for it, and then reports nothing about the other storages either. The nodes are checked one
+          // by one.
+          explains: (rows.some(hangs) ? storages.value.filter((row) => storageId(row) === id) : rows).map(({ node }) =>
+            nodeSubject(node, 'statistics'),
+          ),
+        },
+      ]
+    })
+  },
+})

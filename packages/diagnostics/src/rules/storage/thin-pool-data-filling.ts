@@ -1,0 +1,36 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { percentOf } from '../../helpers/numbers.ts'
+import { storagesOnThinPool } from '../../helpers/pool-storages.ts'
+
+/** A full thin pool immediately stops every guest that writes to it. */
+export const thinPoolDataFilling = defineRule({
+  id: 'thin-pool-data-filling',
+  area: 'storage',
+  severity: 'warning',
+  effects: { blocksIfCritical: ['takes-space'], scope: 'storage' },
+  needs: ['nodes', 'storages', 'nodeThinPools'],
+  wants: ['storageConfig'],
+  settings: {
+    filling: { unit: 'percent', home: 85, production: 80, min: 50, max: 99 },
+    nearlyFull: { unit: 'percent', home: 95, production: 95, min: 60, max: 100 },
+  },
+  fix: 'free-thin-pool',
+  check: ({ nodes, storages, storageConfig, nodeThinPools }, { settings }) =>
+    readOnline(nodeThinPools, nodes).flatMap(({ node, part }) =>
+      part.value.flatMap((pool) => {
+        const percent = percentOf(pool.used, pool.lv_size)
+        if (percent === null || percent < settings.filling) return []
+        return [
+          {
+            subject: nodeSubject(node.name, `${pool.vg}-${pool.lv}`),
+            severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+            params: { node: node.name, pool: `${pool.vg}/${pool.lv}`, percent: Math.floor(percent) },
+            evidence: [seen(part, 'used', pool.used), seen(part, 'lv_size', pool.lv_size)],
+            explains: storagesOnThinPool(node.name, pool, part.value, { storages, storageConfig }),
+          },
+        ]
+      }),
+    ),
+})

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+import { zfs } from '../../testing/disks.ts'
+import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { zfsPoolDegraded } from './zfs-pool-degraded.ts'
+
+test('accepts online pools, and nodes without pools', () => {
+  expect(subjectsOf(zfsPoolDegraded, zfs([{ name: 'tank', health: 'ONLINE' }]))).toEqual([])
+  expect(subjectsOf(zfsPoolDegraded, zfs([]))).toEqual([])
+})
+
+test('reports every bad state', () => {
+  for (const health of ['DEGRADED', 'FAULTED', 'UNAVAIL', 'SUSPENDED'])
+    expect(paramsOf(zfsPoolDegraded, zfs([{ name: 'tank', health }]))).toMatchObject({
+      node: 'alder',
+      pool: 'tank',
+      health,
+    })
+})
+
+test('handles unknown and missing states, and offline nodes', () => {
+  expect(
+    subjectsOf(
+      zfsPoolDegraded,
+      zfs([
+        { name: 'tank', health: '-' },
+        { name: 'b', health: '' },
+      ]),
+    ),
+  ).toEqual([])
+  expect(subjectsOf(zfsPoolDegraded, zfs([{ name: 'tank', health: 'DEGRADED' }], 'offline'))).toEqual([])
+})
+
+test('names the failed disk, and no idle spare', () => {
+  const devices = ['ONLINE', 'FAULTED', 'AVAIL'].map((state, at) => ({
+    name: `/dev/sd${'abc'[at]}1`,
+    state,
+    errors: 0,
+  }))
+  expect(paramsOf(zfsPoolDegraded, zfs([{ name: 'tank', health: 'DEGRADED', devices }]))).toMatchObject({
+    disks: 'sdb1',
+  })
+})

@@ -1,0 +1,42 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { listed } from '../../helpers/numbers.ts'
+
+/**
+ * A pool stays ONLINE while it loses data, and a pool on a single disk never becomes DEGRADED. Errors of a disk that ZFS
+ * could repair are an early warning. Disks that have failed altogether are named by `zfs-pool-degraded`.
+ */
+export const zfsPoolErrors = defineRule({
+  id: 'zfs-pool-errors',
+  area: 'storage',
+  severity: 'warning',
+  effects: { warns: ['stops-node'] },
+  needs: ['nodes', 'nodeZfs'],
+  fix: 'repair-zfs-errors',
+  learnMore: 'https://openzfs.github.io/openzfs-docs/msg/ZFS-8000-8A/',
+  check: ({ nodes, nodeZfs }) =>
+    readOnline(nodeZfs, nodes).flatMap(({ node, part }) =>
+      part.value.flatMap(({ name, errors = '', devices = [] }) => {
+        const hasLostData = /^(?:[1-9]\d* data errors?|Permanent errors)/.test(errors)
+        const faulty = devices.filter((device) => device.errors > 0 && device.state === 'ONLINE')
+        if (!hasLostData && faulty.length === 0) return []
+        return [
+          {
+            subject: nodeSubject(node.name, `zfs-${name}`),
+            severity: hasLostData ? ('critical' as const) : ('warning' as const),
+            params: {
+              node: node.name,
+              pool: name,
+              disks: listed(faulty.map((device) => device.name.replace(/^.*\//, ''))),
+              ...(hasLostData && { context: 'data', errors }),
+            },
+            evidence: [
+              seen(part, `errors of ${name}`, errors),
+              ...faulty.map((device) => seen(part, `errors of ${device.name}`, device.errors)),
+            ],
+          },
+        ]
+      }),
+    ),
+})

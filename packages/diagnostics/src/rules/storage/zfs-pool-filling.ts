@@ -1,0 +1,41 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
+import { gib, percentOf } from '../../helpers/numbers.ts'
+import { storagesOnZfsPool } from '../../helpers/pool-storages.ts'
+
+/** ZFS never overwrites blocks, so a pool becomes slow long before it is full. */
+export const zfsPoolFilling = defineRule({
+  id: 'zfs-pool-filling',
+  area: 'storage',
+  severity: 'warning',
+  effects: { warns: ['takes-space'], scope: 'storage' },
+  needs: ['nodes', 'nodeZfs'],
+  wants: ['storages', 'storageConfig'],
+  settings: {
+    filling: { unit: 'percent', home: 80, production: 80, min: 50, max: 99 },
+    nearlyFull: { unit: 'percent', home: 90, production: 90, min: 60, max: 100 },
+  },
+  fix: 'free-zfs',
+  check: ({ nodes, nodeZfs, storages, storageConfig }, { settings }) =>
+    readOnline(nodeZfs, nodes).flatMap(({ node, part }) =>
+      part.value.flatMap(({ name, alloc, size }) => {
+        const percent = percentOf(alloc, size)
+        if (percent === null || percent < settings.filling) return []
+        return [
+          {
+            subject: nodeSubject(node.name, `zfs-${name}`),
+            severity: percent >= settings.nearlyFull ? ('critical' as const) : ('warning' as const),
+            params: {
+              node: node.name,
+              pool: name,
+              percent: Math.floor(percent),
+              free: gib((size ?? 0) - (alloc ?? 0)),
+            },
+            evidence: [seen(part, `alloc of ${name}`, alloc), seen(part, `size of ${name}`, size)],
+            explains: storagesOnZfsPool(node.name, name, { storages, storageConfig }),
+          },
+        ]
+      }),
+    ),
+})

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest'
+import { now, paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { taskFailedRepeatedly } from './task-failed-repeatedly.ts'
+
+const failed = (hoursAgo: number, more = {}) =>
+  task({ id: `UPID:${hoursAgo}`, startedAt: now - hoursAgo * 3600, state: 'failed', exit: 'no such disk', ...more })
+const found = (...tasks: ReturnType<typeof task>[]) => subjectsOf(taskFailedRepeatedly, { tasks: read(tasks) })
+
+test('reports a task from a certain number of failures in a certain time', () => {
+  expect(found(failed(1), failed(2))).toEqual([])
+  expect(found(failed(1), failed(2), failed(24))).toEqual(['guest/100/qmstart'])
+  expect(found(failed(1), failed(2), failed(25))).toEqual([])
+  expect(paramsOf(taskFailedRepeatedly, { tasks: read([failed(1), failed(2), failed(3)]) })).toMatchObject({
+    type: 'qmstart',
+    about: '100',
+    node: 'alder',
+    count: 3,
+    error: 'no such disk',
+  })
+})
+
+test('accepts a task that has succeeded since', () => {
+  expect(found(task({ startedAt: now - 60 }), failed(1), failed(2), failed(3))).toEqual([])
+})
+
+test('ignores cancelled tasks and consoles, and counts other guests and types separately', () => {
+  expect(found(...[1, 2, 3].map((hours) => failed(hours, { exit: 'received interrupt' })))).toEqual([])
+  expect(found(...[1, 2, 3].map((hours) => failed(hours, { type: 'vncproxy' })))).toEqual([])
+  expect(found(...[1, 2, 3].map((hours) => failed(hours, { subject: String(hours) })))).toEqual([])
+  expect(found(failed(1), failed(2), failed(3, { type: 'qmstop' }))).toEqual([])
+})
+
+test('assigns tasks without a guest to their node', () => {
+  const update = { type: 'aptupdate', subject: '' }
+  expect(found(failed(1, update), failed(2, update), failed(3, update))).toEqual(['node/alder/aptupdate'])
+  expect(found(failed(1, update), failed(2, update), failed(3, { ...update, node: 'birch' }))).toEqual([])
+})
+
+test('handles missing and unknown results', () => {
+  expect(found(...[1, 2, 3].map((hours) => failed(hours, { exit: null })))).toHaveLength(1)
+  expect(found(...[1, 2, 3].map((hours) => failed(hours, { state: 'unknown' })))).toEqual([])
+})

@@ -1,0 +1,21 @@
+import { defineRule } from '../../engine/define-rule.ts'
+import { seen } from '../../engine/evidence.ts'
+
+/** A node that is off cannot report that its tasks have ended, so PVE lists them as running until it is back. */
+export const taskUnconfirmed = defineRule({
+  id: 'task-unconfirmed',
+  area: 'task',
+  severity: 'notice',
+  needs: ['tasks'],
+  confirmSec: 60,
+  atOnce: true,
+  fix: 'bring-node-back',
+  check: ({ tasks }) =>
+    tasks.value
+      .filter((task) => task.unconfirmed)
+      .map((task) => ({
+        subject: { kind: 'task' as const, id: task.id },
+        params: { type: task.type, about: task.subject === '' ? task.node : task.subject, node: task.node },
+        evidence: [seen(tasks, 'listed as', 'running'), seen(tasks, 'started at', task.startedAt)],
+      })),
+})
