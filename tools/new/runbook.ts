@@ -10,15 +10,15 @@ export function newRunbook({ create, before, refuseTexts }: Edit, [id = '']: rea
   const file = id.replace('guest-', '')
   refuseTexts(`${folder}/messages/en`, file)
   create(
-    `${folder}/guest/${file}.ts`,
+    `${folder}/guest/config/${file}.ts`,
     `import * as z from 'zod'
-import { pveAct } from '../acts.ts'
-import { defineRunbook } from '../define-runbook.ts'
-import { guest, text } from '../fields.ts'
-import { say } from '../say.ts'
-import { path } from '../text.ts'
-import { exists, quorum, unlocked } from './checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from './facts.ts'
+import { pveAct } from '../../acts.ts'
+import { defineRunbook } from '../../define-runbook.ts'
+import { guest, text } from '../../form/fields.ts'
+import { say } from '../../say.ts'
+import { path } from '../../text.ts'
+import { exists, quorum, unlocked } from '../shared/checks.ts'
+import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -77,7 +77,7 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestFacts & { 
   before(
     `${folder}/registry.ts`,
     /\n\/\*\*[^\n]*\*\/\nexport const runbooks/,
-    `import { ${camel(id)} } from './guest/${file}.ts'\n`,
+    `import { ${camel(id)} } from './guest/config/${file}.ts'\n`,
   )
   before(`${folder}/registry.ts`, /\]\n\nconst byId/, `  ${camel(id)},\n`)
   before(

@@ -1,6 +1,6 @@
 import type { PlannedAct, PlannedPlace, Said, ShellWay } from '@steward/contracts'
 import { riskOf, commandText, type ShellCommand } from './channel/commands.ts'
-import type { Secret } from './fields.ts'
+import type { Secret } from './form/fields.ts'
 import { fill, isSecret, refsIn, shellText, toPlannedText, type Output, type Ref, type Text } from './text.ts'
 
 /**

@@ -2,7 +2,7 @@ import type { RunCheck, RunHold, RunImpact, RunSubject, Said, ScreenCommands } f
 import type * as z from 'zod'
 import type { Act } from './acts.ts'
 import type { Effect } from './effects/effect.ts'
-import type { SourceGuest, Typed } from './fields.ts'
+import type { SourceGuest, Typed } from './form/fields.ts'
 import type { GuestNow, PveReader, TaskEndNow } from './pve-reader.ts'
 import type { RunKey } from './say.ts'
 import type { Found, Known, Output, OutputName, Outputs, Text } from './text.ts'

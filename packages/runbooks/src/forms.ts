@@ -1,11 +1,11 @@
 import './no-eval.ts'
 import { typedInGib } from '@steward/pve-format'
-import { fieldsOf, formOf, type FormField, type RunForm } from './form.ts'
+import { fieldsOf, formOf, type FormField, type RunForm } from './form/form.ts'
 import { findRunbook } from './registry.ts'
 
 /** The part of the package for browsers: forms, checked by the same schemas as on the server. */
-export type { About, Choice, Inside, Typed, UploadPlace } from './fields.ts'
-export { isPublicKey } from './fields.ts'
+export type { About, Choice, Inside, Typed, UploadPlace } from './form/fields.ts'
+export { isPublicKey } from './form/fields.ts'
 export { portTrouble } from './network/facts.ts'
 export {
   fieldsOf,
@@ -18,10 +18,10 @@ export {
   type FormField,
   type RunForm,
   type Suggested,
-} from './form.ts'
+} from './form/form.ts'
 
-export { mostGuests, problemsOf, WantedGuests, type Wanted } from './wanted/schema.ts'
-export { stateOf } from './wanted/state.ts'
+export { mostGuests, problemsOf, WantedGuests, type Wanted } from './desired-state/schema.ts'
+export { stateOf } from './desired-state/state.ts'
 
 export function findForm(runbook: string): RunForm | null {
   const book = findRunbook(runbook)
@@ -44,4 +44,4 @@ function inGib(field: FormField): FormField {
 }
 
 export { shellWord } from './shell-words.ts'
-export { cloneName } from './guest/clone-name.ts'
+export { cloneName } from './guest/clone/clone-name.ts'

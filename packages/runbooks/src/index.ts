@@ -12,10 +12,10 @@ export {
   type WayOf,
 } from './acts.ts'
 export { joinedBy } from './cluster/join.ts'
-export { isSecretValue, secret, TypedSecret, type Secret } from './fields.ts'
-export { formOf, problemsIn, withoutSecrets } from './form.ts'
-export { holdsPrivateKey } from './private-key.ts'
-export { fixes } from './guest/fixes.ts'
+export { isSecretValue, secret, TypedSecret, type Secret } from './form/fields.ts'
+export { formOf, problemsIn, withoutSecrets } from './form/form.ts'
+export { holdsPrivateKey } from './form/private-key.ts'
+export { fixes } from './guest/config/fixes.ts'
 export {
   heldNetworkIn,
   packagesIn,
@@ -59,11 +59,11 @@ export { savePointOf, type SavePoint } from './save-point/mark.ts'
 export { readSavePoint } from './save-point/take.ts'
 export { say } from './say.ts'
 export { shellWord } from './shell-words.ts'
-export { makePlan, planOf, planWithout, toPlannedSteps, type Planned } from './plan.ts'
-export { writtenBy } from './export/as-before.ts'
-export { nextLines } from './guest/config-change.ts'
-export { copiedBy } from './export/lasting.ts'
-export { askedUntil } from './engine/ask.ts'
+export { makePlan, planOf, planWithout, toPlannedSteps, type Planned } from './engine/plan.ts'
+export { writtenBy } from './export/config-guard.ts'
+export { nextLines } from './guest/config/config-change.ts'
+export { copiedBy } from './export/desired-state.ts'
+export { askedUntil } from './engine/confirmation.ts'
 export {
   askedStep,
   chooseConfirm,
@@ -83,11 +83,11 @@ export {
   type PlannedStart,
   type RunRecord,
   type StepRecord,
-} from './record.ts'
+} from './engine/record.ts'
 export { changesMembership, findRunbook, runbooks } from './registry.ts'
 export { fillInput, later, output, path, text, type Found, type Known, type Output, type Outputs } from './text.ts'
-export { agentIsOn } from './guest/agent.ts'
-export { planDifference } from './plan-difference.ts'
+export { agentIsOn } from './guest/config/agent.ts'
+export { planDifference } from './engine/plan-difference.ts'
 export { worstImpact } from './effects/impact.ts'
 export { effectsOfCall } from './effects/required.ts'
 export { mapParameters } from './list-parameters.ts'

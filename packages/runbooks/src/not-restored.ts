@@ -1,6 +1,6 @@
 import type { GuestKind } from '@steward/contracts'
 import type { Runbook } from './define-runbook.ts'
-import { isActive, knownTo, mayHaveChanged, type RunRecord } from './record.ts'
+import { isActive, knownTo, mayHaveChanged, type RunRecord } from './engine/record.ts'
 import { fill, isSecret } from './text.ts'
 
 /** A guest that a run has removed for a restore that did not succeed. */

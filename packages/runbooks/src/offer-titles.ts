@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
 import type { Json } from './define-runbook.ts'
-import { fixes } from './guest/fixes.ts'
-import { powerActions, type PowerAction } from './guest/power.ts'
+import { fixes } from './guest/config/fixes.ts'
+import { powerActions, type PowerAction } from './guest/power/power.ts'
 import { say } from './say.ts'
 
 /** `textOf` returns a text of the offer's input. */

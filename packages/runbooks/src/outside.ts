@@ -1,5 +1,5 @@
 import type { Said } from '@steward/contracts'
-import type { About } from './fields.ts'
+import type { About } from './form/fields.ts'
 import { say } from './say.ts'
 
 /** Why a server outside PVE could not be read. */

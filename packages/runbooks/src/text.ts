@@ -1,6 +1,6 @@
 import type { Blank, PlannedText } from '@steward/contracts'
 import * as z from 'zod'
-import type { Secret } from './fields.ts'
+import type { Secret } from './form/fields.ts'
 import { shellWord } from './shell-words.ts'
 
 /** Texts from PVE that are used in later calls. */

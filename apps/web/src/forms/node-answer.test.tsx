@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { ownAddress } from '../../../../packages/runbooks/src/fields.ts'
-import { formOf } from '../../../../packages/runbooks/src/form.ts'
+import { ownAddress } from '../../../../packages/runbooks/src/form/fields.ts'
+import { formOf } from '../../../../packages/runbooks/src/form/form.ts'
 import { QueryClientProvider } from '@tanstack/react-query'
 import { cleanup, render, screen } from '@testing-library/react'
 import { useForm } from 'react-hook-form'

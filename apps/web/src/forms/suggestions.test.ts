@@ -1,8 +1,8 @@
 import type { NodeRow, StorageRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import * as z from 'zod'
-import { node, storage } from '../../../../packages/runbooks/src/fields.ts'
-import { formOf } from '../../../../packages/runbooks/src/form.ts'
+import { node, storage } from '../../../../packages/runbooks/src/form/fields.ts'
+import { formOf } from '../../../../packages/runbooks/src/form/form.ts'
 import type { Known } from './known.ts'
 import { suggestAll } from './use-run-form.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import * as z from 'zod'
 import { defineRunbook, type Step } from '../define-runbook.ts'
+import { makePlan } from '../engine/plan.ts'
 import type { PveReader } from '../pve-reader.ts'
-import { makePlan } from '../plan.ts'
 import { say } from '../say.ts'
 import { riskOf, type ShellCommand } from './commands.ts'
 

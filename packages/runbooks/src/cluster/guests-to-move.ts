@@ -1,8 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
 import { isEnabled, type ConfigValues, identityIn, isDataDisk, parseDisks } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
-import { diskContent, isUnsaved, placesFor, storagesOf } from '../guest/backup-contents.ts'
-import { readBackupProblems } from '../guest/backup-start.ts'
+import { diskContent, isUnsaved, placesFor, storagesOf } from '../guest/backup/backup-contents.ts'
+import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
 import { say } from '../say.ts'
 

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { UnconnectedPve } from '../acts.ts'
-import { certificate, moreNodes, number, secret, text, toggle } from '../fields.ts'
+import { certificate, moreNodes, number, secret, text, toggle } from '../form/fields.ts'
 import { say } from '../say.ts'
 
 export const Input = z.object({

@@ -1,7 +1,7 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
-import { address } from '../fields.ts'
+import { address } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { membershipHold } from './create.ts'

@@ -1,8 +1,8 @@
 import type { NodeRow } from '@steward/contracts'
 import { systems } from '@steward/images'
 import { expect, test } from 'vitest'
-import type { About, Inside, Typed } from '../fields.ts'
-import { fieldsOf, formOf, isShown } from '../form.ts'
+import type { About, Inside, Typed } from '../form/fields.ts'
+import { fieldsOf, formOf, isShown } from '../form/form.ts'
 import { diskImport } from './import.ts'
 
 const form = formOf(diskImport)

@@ -1,10 +1,10 @@
 import { printBootOrder } from '@steward/pve-format'
-import { fixedBootOrder } from '../guest/boot-order.ts'
-import { busOf, formatOn, freeSlots, isWindows, usualOptions, type Bus } from '../guest/slots.ts'
+import { fixedBootOrder } from '../guest/config/boot-order.ts'
+import { busOf, formatOn, freeSlots, isWindows, usualOptions, type Bus } from '../guest/config/slots.ts'
 import { fetchedVolume, volidOf } from '../storage/files.ts'
 import { cpuFor } from '../template/read.ts'
-import { firmwareFor } from './firmware.ts'
 import { text, type Output, type Text } from '../text.ts'
+import { firmwareFor } from './firmware.ts'
 import type { Input } from './input.ts'
 import { systemOf, type Facts } from './read.ts'
 

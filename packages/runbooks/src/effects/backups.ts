@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { parseVolume, type Disk } from '@steward/pve-format'
 import { ok, warn } from '../define-runbook.ts'
-import { diskName, isUnsaved } from '../guest/backup-contents.ts'
+import { diskName, isUnsaved } from '../guest/backup/backup-contents.ts'
 import type { BackupNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { EffectGuest, ReliesOnBackup } from './effect.ts'

@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { ownValue } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
-import { listOf } from '../guest/facts.ts'
+import { listOf } from '../guest/shared/read-guest.ts'
 import type { HaNow, PveReader, VotesNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { InstallsPackages, StopsNode } from './effect.ts'

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { effectOfCancelling } from './advance.ts'
-import { chooseRetry, chooseUndo } from '../record.ts'
-import { PveAway, TicketGone, ReadRefused } from './ports.ts'
-import { openToy, setTo, taskFailed, taskOk, toySays, toyStep, toyUndo, valueOf, type Toy } from './toy.ts'
 import { pveAct } from '../acts.ts'
 import type { Step } from '../define-runbook.ts'
 import { output, text } from '../text.ts'
+import { effectOfCancelling } from './advance.ts'
+import { PveAway, TicketGone, ReadRefused } from './ports.ts'
+import { chooseRetry, chooseUndo } from './record.ts'
+import { openToy, setTo, taskFailed, taskOk, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 
 let toy: Toy
 const world = () => toy

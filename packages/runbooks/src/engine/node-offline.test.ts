@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import type { Step } from '../define-runbook.ts'
 import type { NodeLife } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
-import { chooseRetry, isActive } from '../record.ts'
 import { PveAway } from './ports.ts'
-import { openToy, setTo, toyStep, type Toy } from './toy.ts'
+import { chooseRetry, isActive } from './record.ts'
+import { openToy, setTo, toyStep, type Toy } from './testing/toy.ts'
 
 const away = () => {
   throw new PveAway('No route to host', { node: 'a' })

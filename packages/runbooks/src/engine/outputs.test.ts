@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { pveAct, toPlanned } from '../acts.ts'
 import type { Step } from '../define-runbook.ts'
-import { makePlan } from '../plan.ts'
-import { chooseRetry } from '../record.ts'
 import { output, path, text } from '../text.ts'
-import { openToy, toySays, toyStep, type Toy } from './toy.ts'
+import { makePlan } from './plan.ts'
+import { chooseRetry } from './record.ts'
+import { openToy, toySays, toyStep, type Toy } from './testing/toy.ts'
 
 let toy: Toy
 const world = () => toy

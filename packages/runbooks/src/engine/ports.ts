@@ -1,7 +1,7 @@
 import type { PausedFor } from '@steward/contracts'
 import type { Act, Target } from '../acts.ts'
 import type { PveReader, TaskEndNow } from '../pve-reader.ts'
-import type { Intent, RunRecord } from '../record.ts'
+import type { Intent, RunRecord } from './record.ts'
 
 /** The result of a write. */
 export type Sent =

@@ -1,6 +1,6 @@
 import type { PausedFor, RunState } from '@steward/contracts'
-import type { RunRecord, StepRecord } from '../record.ts'
 import { ReadRefused, type Ports } from './ports.ts'
+import type { RunRecord, StepRecord } from './record.ts'
 
 export const recordOf = (run: RunRecord, id: string): StepRecord => {
   const record = run.steps.find((step) => step.id === id)

@@ -1,10 +1,10 @@
 import type { PausedFor, Said } from '@steward/contracts'
 import type { Step } from '../define-runbook.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
-import type { RunRecord, StepRecord } from '../record.ts'
 import { say } from '../say.ts'
 import { type Found, Outputs } from '../text.ts'
 import { type Ports, ReadRefused } from './ports.ts'
+import type { RunRecord, StepRecord } from './record.ts'
 import { enter } from './states.ts'
 
 export type StepResult =

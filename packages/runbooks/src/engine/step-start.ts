@@ -1,11 +1,11 @@
 import type { Said } from '@steward/contracts'
 import type { Act } from '../acts.ts'
 import type { Step } from '../define-runbook.ts'
-import { isCancelled, mayHaveChanged, type RunRecord, wasSent } from '../record.ts'
 import { say } from '../say.ts'
 import { type Ports, ReadRefused } from './ports.ts'
-import { noteStake, otherStake } from './stake.ts'
+import { isCancelled, mayHaveChanged, type RunRecord, wasSent } from './record.ts'
 import { close, type Doing, fail, type StepResult, undoOf } from './step-end.ts'
+import { noteStake, otherStake } from './target-state.ts'
 
 const firstWriteWithinSec = 12 * 3600
 

@@ -1,17 +1,17 @@
 import type { Said } from '@steward/contracts'
 import { type Act, isRisky, targetOf } from '../acts.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
-import { isCancelled, newIntent, type RunRecord, type StepRecord } from '../record.ts'
 import { say } from '../say.ts'
-import { askFirst } from './ask.ts'
+import { askFirst } from './confirmation.ts'
 import { needShellNode } from './node-offline.ts'
 import { plainReason } from './plain-reason.ts'
 import { Overtaken, type Ports, PveAway, ReadRefused, type Sent, taskAppearsMs, wasNeverSent } from './ports.ts'
 import { whyItFailed } from './reason.ts'
-import { noteFailed, otherStake } from './stake.ts'
+import { isCancelled, newIntent, type RunRecord, type StepRecord } from './record.ts'
 import { enter } from './states.ts'
 import { close, type Doing, fail, type StepResult, undoOf } from './step-end.ts'
 import { heldBack, prepare } from './step-start.ts'
+import { noteFailed, otherStake } from './target-state.ts'
 
 const verifySec = 20
 const maxTries = 2

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Step } from '../define-runbook.ts'
-import { chooseRetry } from '../record.ts'
 import { PveAway } from './ports.ts'
-import { openToy, setTo, toySays, toyStep, toyUndo, valueOf, type Toy } from './toy.ts'
+import { chooseRetry } from './record.ts'
+import { openToy, setTo, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 
 /** Sets the number to 1 while `work` is done, and to 0 again afterwards. */
 function openHeld(work: Partial<Step>, hold: Partial<Step> = {}): Toy {

@@ -1,6 +1,6 @@
 import type { Step } from '../define-runbook.ts'
-import { mayHaveChanged, type RunRecord } from '../record.ts'
 import type { Ports } from './ports.ts'
+import { mayHaveChanged, type RunRecord } from './record.ts'
 import { recordOf } from './states.ts'
 import { undoOf } from './step-end.ts'
 import { takeBack } from './undo.ts'

@@ -1,13 +1,13 @@
 import type { Said } from '@steward/contracts'
 import { targetOf, type Act } from '../acts.ts'
 import type { Step, Undo } from '../define-runbook.ts'
-import { mayHaveChanged, newIntent, type RunRecord, type StepRecord, type SentUndo } from '../record.ts'
 import { say } from '../say.ts'
-import { taskAppearsMs, wasNeverSent, type Ports, type Sent } from './ports.ts'
+import { changedSince } from './changed-since.ts'
 import { plainReason } from './plain-reason.ts'
-import { changedSince } from './since.ts'
-import { otherStake } from './stake.ts'
+import { taskAppearsMs, wasNeverSent, type Ports, type Sent } from './ports.ts'
+import { mayHaveChanged, newIntent, type RunRecord, type StepRecord, type SentUndo } from './record.ts'
 import { end, enter, pause, recordOf } from './states.ts'
+import { otherStake } from './target-state.ts'
 
 /** How long it may take until the former state shows, in seconds. */
 const seenSec = 20

@@ -1,7 +1,7 @@
 import type { PlannedText } from '@steward/contracts'
 import { isOn, parseProperty } from '@steward/pve-format'
 import { Scalar } from 'yaml'
-import { keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './lasting.ts'
+import { keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './desired-state.ts'
 
 /** Marks text with braces, so that Ansible does not treat it as a template. */
 export function unsafe(text: string): Scalar | string {

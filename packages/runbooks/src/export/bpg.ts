@@ -9,8 +9,8 @@ import {
   parseSize,
   type ConfigValues,
 } from '@steward/pve-format'
-import { isCloudInitDrive } from '../guest/drive-line.ts'
-import { identifierOf, keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './lasting.ts'
+import { isCloudInitDrive } from '../guest/config/drive-line.ts'
+import { identifierOf, keysIn, secretIn, textIn, type KeptImage, type KeptVm, type Lasting } from './desired-state.ts'
 
 /**
  * The names and blocks that Terraform's provider `bpg/proxmox` shares with Pulumi's, which is made from it. Names are

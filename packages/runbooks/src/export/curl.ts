@@ -1,7 +1,7 @@
 import { parameterPairs } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
-import { onlyAsBefore, shellAsBefore } from './as-before.ts'
+import { onlyAsBefore, shellAsBefore } from './config-guard.ts'
 import {
   askFound,
   blanksOf,

@@ -1,6 +1,6 @@
 import type { ExportForm } from '@steward/contracts'
 import { toAnsible } from './ansible.ts'
-import { withoutDigest } from './as-before.ts'
+import { withoutDigest } from './config-guard.ts'
 import { toCurl } from './curl.ts'
 import type { Exported, Plan, Written } from './forms.ts'
 import { toPulumi } from './pulumi.ts'

@@ -1,7 +1,7 @@
 import type { PlannedAct, PlannedStep, PlannedText, Said } from '@steward/contracts'
 import { say } from '../say.ts'
+import type { Lasting } from './desired-state.ts'
 import { blanksOf, secretsOf, write } from './forms.ts'
-import type { Lasting } from './lasting.ts'
 
 /** Notes that every format needs. */
 export function commonNotes(steps: readonly PlannedStep[]): Said[] {

@@ -1,8 +1,8 @@
 import { say } from '../say.ts'
 import { isReference, resourcesOf, type Arguments, type Resource, type Value } from './bpg.ts'
-import { lastingOf } from './lasting.ts'
-import { commonNotes, providerNotes } from './notes.ts'
+import { lastingOf } from './desired-state.ts'
 import type { Exported, Written } from './forms.ts'
+import { commonNotes, providerNotes } from './notes.ts'
 
 /** A program for Pulumi's provider `@muhlba91/pulumi-proxmoxve`, which reads PVE's address from its own variables. */
 export function toPulumi({ title, steps, words, configs }: Exported): Written {

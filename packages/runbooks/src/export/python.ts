@@ -1,7 +1,8 @@
 import type { PlannedStep, PlannedText } from '@steward/contracts'
 import { mapParameters } from '../list-parameters.ts'
 import { say } from '../say.ts'
-import { notAsBefore } from './as-before.ts'
+import { notAsBefore } from './config-guard.ts'
+import { lastingOf, type KeptVm, type Lasting } from './desired-state.ts'
 import {
   comment,
   endOfPlace,
@@ -14,7 +15,6 @@ import {
   type Written,
   type ExportedStep,
 } from './forms.ts'
-import { lastingOf, type KeptVm, type Lasting } from './lasting.ts'
 import { commonNotes } from './notes.ts'
 
 const head = `import os

@@ -2,8 +2,8 @@ import type { PlannedAct } from '@steward/contracts'
 import { parameterPairs } from '../list-parameters.ts'
 import { say } from '../say.ts'
 import { shellLine, shellWord } from '../shell-words.ts'
-import { onlyAsBefore, shellAsBefore } from './as-before.ts'
 import { decoded } from '../text.ts'
+import { onlyAsBefore, shellAsBefore } from './config-guard.ts'
 import {
   askFound,
   comment,

@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import { say } from '../say.ts'
 import { cpuOf, isReference, memoryOf, resourcesOf, type Arguments, type Value } from './bpg.ts'
+import { lastingOf } from './desired-state.ts'
 import { comment, isPve, write, type Exported, type Written } from './forms.ts'
-import { lastingOf } from './lasting.ts'
 import { commonNotes, providerNotes } from './notes.ts'
 
 const Power = z.object({ vmid: z.number(), action: z.string() })

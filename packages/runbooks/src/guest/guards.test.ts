@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import type { Step } from '../define-runbook.ts'
 import { withSafetyChecks } from '../effects/guards.ts'
+import { knownTo } from '../engine/record.ts'
 import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
-import { knownTo } from '../record.ts'
-import { exists } from './checks.ts'
-import { guestDelete } from './delete.ts'
-import { powerStep } from './power.ts'
-import { guestForceStop } from './force-stop.ts'
-import { restoreStep } from './restore.ts'
-import { guest } from './testing.ts'
 import { readerWith, type ReaderParts } from '../reader/testing.ts'
+import { restoreStep } from './backup/restore.ts'
+import { guestDelete } from './delete.ts'
+import { guestForceStop } from './power/force-stop.ts'
+import { powerStep } from './power/power.ts'
+import { exists } from './shared/checks.ts'
+import { guest } from './testing/guest.ts'
 
 const waiting: LiveTask = { upid: 'UPID:one', type: 'qmshutdown', id: '101', user: 'lena@pve', startedAt: 1 }
 

@@ -1,8 +1,8 @@
 import { parseNetwork, plainAddress } from '@steward/pve-format'
-import { address, choice, type About } from '../fields.ts'
+import { address, choice, type About } from '../form/fields.ts'
+import { chosen } from '../form/suggest.ts'
 import { say } from '../say.ts'
 import { isContainer, type NewLines } from '../settings/lines.ts'
-import { chosen } from '../suggest.ts'
 
 /** The present settings of the card in the form; null for a new one. */
 export function cardIn(about: About) {

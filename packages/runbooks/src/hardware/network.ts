@@ -1,12 +1,20 @@
 import { isOn, parseProperty, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../define-runbook.ts'
-import { bridge as bridgeField, choice, guest as guestField, nic as nicField, number, text, toggle } from '../fields.ts'
-import { wrong } from '../form.ts'
-import { configBook, readChange, type ConfigFacts } from '../guest/config.ts'
-import { noChange } from '../guest/config-change.ts'
-import { titleParams } from '../guest/facts.ts'
-import { freeCard, isWindows } from '../guest/slots.ts'
+import {
+  bridge as bridgeField,
+  choice,
+  guest as guestField,
+  nic as nicField,
+  number,
+  text,
+  toggle,
+} from '../form/fields.ts'
+import { wrong } from '../form/form.ts'
+import { configBook, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { noChange } from '../guest/config/config-change.ts'
+import { freeCard, isWindows } from '../guest/config/slots.ts'
+import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { textOf, withParts } from '../settings/lines.ts'
 import { addressParts, addressShape, cardIn, hasItsAddresses } from './card-addresses.ts'

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { ownValue, usersOf } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
-import { networkInterface, node as nodeField, ports as portsField, toggle, type About } from '../fields.ts'
+import { networkInterface, node as nodeField, ports as portsField, toggle, type About } from '../form/fields.ts'
 import { say } from '../say.ts'
 import {
   applyNext,

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { block, defineRunbook, type Runbook } from '../define-runbook.ts'
-import { networkInterface, node as nodeField, number, ports as portsField, text, toggle } from '../fields.ts'
+import { networkInterface, node as nodeField, number, ports as portsField, text, toggle } from '../form/fields.ts'
 import { say, type RunKey } from '../say.ts'
 import {
   applyNext,

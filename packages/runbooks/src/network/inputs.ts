@@ -1,8 +1,8 @@
 import { parseCidr, parseIpv4 } from '@steward/pve-format'
 import * as z from 'zod'
-import { choice, number, text, type About } from '../fields.ts'
+import { choice, number, text, type About } from '../form/fields.ts'
+import { chosen } from '../form/suggest.ts'
 import { say } from '../say.ts'
-import { chosen } from '../suggest.ts'
 import type { Settings } from './facts.ts'
 
 type Ask = NonNullable<Parameters<typeof text>[0]>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ShellCommand } from '../channel/commands.ts'
+import { knownTo } from '../engine/record.ts'
 import { readerWith, type ReaderParts } from '../reader/testing.ts'
-import { knownTo } from '../record.ts'
 import { networkApply } from './apply.ts'
 import { keepStep } from './way-back.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { knownTo } from '../record.ts'
+import { knownTo } from '../engine/record.ts'
 import { containerCreate } from './container.ts'
 
 test('only root@pam can enable features of a privileged container', () => {

@@ -1,9 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Need, type Step } from '../define-runbook.ts'
-import * as field from '../fields.ts'
-import type { About } from '../fields.ts'
-import { wrong } from '../form.ts'
+import * as field from '../form/fields.ts'
+import type { About } from '../form/fields.ts'
+import { wrong } from '../form/form.ts'
+import { bestNode, bestStorage, chosen } from '../form/suggest.ts'
 import {
   addressChecks,
   addressHolds,
@@ -13,13 +14,12 @@ import {
   ownGateway,
   readAddressFacts,
   type AddressFacts,
-} from '../guest/addresses.ts'
-import { createGuest, made, startGuest } from '../guest/new-guest.ts'
-import { allocate, atVmid, vmidField, vmidHolds } from '../guest/vmid.ts'
+} from '../guest/clone/addresses.ts'
+import { createGuest, made, startGuest } from '../guest/clone/new-guest.ts'
+import { allocate, atVmid, vmidField, vmidHolds } from '../guest/clone/vmid.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { isThere, type FilePlace, volidOf } from '../storage/files.ts'
-import { bestNode, bestStorage, chosen } from '../suggest.ts'
 import { call } from '../template/calls.ts'
 import { path, text } from '../text.ts'
 import { placeChecks, readPlace, spaceForGuest, type PlaceFacts } from './place.ts'

@@ -1,8 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
 import { block } from '../define-runbook.ts'
 import { takesSpace, type TakesSpace } from '../effects/effect.ts'
-import { quorum } from '../guest/checks.ts'
-import { readVmid, vmidChecks, type VmidFacts } from '../guest/vmid.ts'
+import { readVmid, vmidChecks, type VmidFacts } from '../guest/clone/vmid.ts'
+import { quorum } from '../guest/shared/checks.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 

@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import type { About, Typed } from '../fields.ts'
-import { fieldsOf, formOf, suggestIn } from '../form.ts'
+import type { About, Typed } from '../form/fields.ts'
+import { fieldsOf, formOf, suggestIn } from '../form/form.ts'
 import { vmCreate } from './vm.ts'
 
 const form = formOf(vmCreate)

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
-import { endAct, Upid } from '../guest/end-task.ts'
+import { endAct, Upid } from '../guest/power/end-task.ts'
 import type { LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 

@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
-import { quorum } from '../guest/checks.ts'
+import { quorum } from '../guest/shared/checks.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName, whenNodeFails } from '../repair/off.ts'
 import { say } from '../say.ts'

@@ -1,7 +1,7 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { warn, type Part } from '../define-runbook.ts'
-import { guestMigrate } from '../guest/migrate.ts'
+import { guestMigrate } from '../guest/migrate/migrate.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { guest } from '../guest/testing/guest.ts'
 import type { ShutdownPolicy } from '../pve-reader.ts'
-import { guest } from '../guest/testing.ts'
 import { nodePower } from './power.ts'
 
 const node = { name: 'alder', online: true, memoryFree: null, version: null, maintenance: false }

@@ -1,11 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { listOf } from '../guest/facts.ts'
-import { path } from '../text.ts'
 import { block, defineRunbook, type Json, ok, type Step, warn } from '../define-runbook.ts'
+import { listOf } from '../guest/shared/read-guest.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { path } from '../text.ts'
 import { cephChecks, cephSteps, readCephBefore, type CephBefore } from '../updates/ceph.ts'
 
 const Input = z.object({

@@ -1,7 +1,7 @@
 import { readFetches } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
-import { node as nodeField } from '../fields.ts'
+import { node as nodeField } from '../form/fields.ts'
 import type { PveReader, RepositoryNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { call } from '../template/calls.ts'

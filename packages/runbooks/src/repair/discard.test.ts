@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { knownTo } from '../record.ts'
+import { knownTo } from '../engine/record.ts'
 import { guestDiscard } from './discard.ts'
 
 const input = { vmid: 202, by: 'ash' }

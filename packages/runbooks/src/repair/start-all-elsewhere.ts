@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { namesOf } from '../cluster/guests-to-move.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { Vmid } from '../guest/facts.ts'
+import { Vmid } from '../guest/shared/read-guest.ts'
 import type { FiledGuest, NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { declaredOff, isGone, nodeName, offCheck } from './off.ts'

@@ -4,7 +4,7 @@ import { block, defineRunbook, ok, type Part } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
 import { createContext, type Context } from '../effects/result.ts'
 import { rollsBackToNewestOnly } from '../effects/rollback.ts'
-import { checksToRollBack, readToRollBack, rollbackSteps, type RollbackFacts } from '../guest/rollback.ts'
+import { checksToRollBack, readToRollBack, rollbackSteps, type RollbackFacts } from '../guest/snapshot/rollback.ts'
 import { momentOf, say } from '../say.ts'
 import {
   judgeEach,

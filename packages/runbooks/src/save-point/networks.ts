@@ -2,9 +2,9 @@ import type { RunCheck } from '@steward/contracts'
 import type { KeptSettings } from '@steward/pve-format'
 import { warn, type NextRun } from '../define-runbook.ts'
 import { readNetwork } from '../network/facts.ts'
-import type { Lines } from '../put-back/former.ts'
-import { interfacesIn, isMethod, linesOfNetwork } from '../put-back/network.ts'
 import type { PveReader } from '../pve-reader.ts'
+import type { Lines } from '../revert/former.ts'
+import { interfacesIn, isMethod, linesOfNetwork } from '../revert/network.ts'
 import { say } from '../say.ts'
 
 /** The settings of each node's network. */

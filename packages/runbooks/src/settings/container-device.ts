@@ -1,10 +1,10 @@
 import { isOn, numbered, withDefaultKey, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
-import { choice, guest as guestField, number, text, toggle, type About } from '../fields.ts'
-import { titleParams } from '../guest/facts.ts'
+import { choice, guest as guestField, number, text, toggle, type About } from '../form/fields.ts'
+import { chosen } from '../form/suggest.ts'
+import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import { chosen } from '../suggest.ts'
 import { containerBook, readContainerChange, type ContainerFacts } from './container.ts'
 import { lineOf, onOrAbsent, textOf, withParts } from './lines.ts'
 

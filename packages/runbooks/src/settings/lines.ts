@@ -1,6 +1,6 @@
 import { printProperty, withOption, type ConfigValues } from '@steward/pve-format'
-import type { About } from '../fields.ts'
-import { noChange, type Change } from '../guest/config-change.ts'
+import type { About } from '../form/fields.ts'
+import { noChange, type Change } from '../guest/config/config-change.ts'
 
 /** New lines of a configuration. null removes a line, and undefined leaves it as it is. */
 export type NewLines = Readonly<Record<string, string | null | undefined>>

@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
 import { parseBootOrder, withDefaultKey, type ConfigValues } from '@steward/pve-format'
-import type { PartProblem } from '../guest/cards.ts'
-import type { Lines } from '../guest/config-change.ts'
+import type { Lines } from '../guest/config/config-change.ts'
+import type { PartProblem } from '../guest/config/network-devices.ts'
 import { say } from '../say.ts'
 
 const risk = (part: string, says: Said): PartProblem => ({ part, isSure: false, says })

@@ -10,8 +10,8 @@ import {
   type ConfigValues,
 } from '@steward/pve-format'
 import type * as z from 'zod'
-import { bootOrder, choice, guestName, nameservers, number, text, toggle, type Ask } from '../fields.ts'
-import { cpuLimitField } from '../guest/cpu-limit-field.ts'
+import { bootOrder, choice, guestName, nameservers, number, text, toggle, type Ask } from '../form/fields.ts'
+import { cpuLimitField } from '../guest/config/cpu-limit-field.ts'
 import type { RunKey } from '../say.ts'
 import { say } from '../say.ts'
 import { isAsked, isContainer, isVm, lineOf, onOrAbsent, textOf, withParts, type NewLines } from './lines.ts'

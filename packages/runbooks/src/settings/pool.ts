@@ -1,9 +1,9 @@
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { guest as guestField, pool as poolField } from '../fields.ts'
-import { exists, quorum } from '../guest/checks.ts'
-import { readGuest, titleParams, type GuestFacts } from '../guest/facts.ts'
+import { guest as guestField, pool as poolField } from '../form/fields.ts'
+import { exists, quorum } from '../guest/shared/checks.ts'
+import { readGuest, titleParams, type GuestFacts } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { About, Typed } from '../fields.ts'
+import type { About, Typed } from '../form/fields.ts'
 import { fillIn, findForm, findRowForm, firstTyped, type RunForm } from '../forms.ts'
 
 const config = { memory: '6144', scsi0: 'local:101/vm-101-disk-0.raw,size=32G' }

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { Json, Runbook, Step } from '../define-runbook.ts'
-import { guestPower } from '../guest/power.ts'
+import { guestPower } from '../guest/power/power.ts'
 import { say } from '../say.ts'
 
 /** `reboot` is not in the form: a row offers it beside its fields. */

@@ -1,5 +1,5 @@
 import { readChecksum } from '@steward/images'
-import { text, type Ask } from '../fields.ts'
+import { text, type Ask } from '../form/fields.ts'
 import { say } from '../say.ts'
 
 /** The checksum of a file that PVE downloads, checked while it is typed. */

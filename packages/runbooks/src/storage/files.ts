@@ -2,12 +2,12 @@ import type { Checksum } from '@steward/images'
 import type { UploadContent } from '@steward/pve-format'
 import type { PveAct } from '../acts.ts'
 import type { Json, Step } from '../define-runbook.ts'
-import { endAct } from '../guest/end-task.ts'
+import { endAct } from '../guest/power/end-task.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
 import { call } from '../template/calls.ts'
-import { sayInUse } from './in-use.ts'
 import { output, path, text, type Known, type Output } from '../text.ts'
+import { sayInUse } from './in-use.ts'
 
 /** A file on a storage: a disk image, an ISO image, a container template. */
 export type FilePlace = { node: string; storage: string; content: UploadContent; file: string }

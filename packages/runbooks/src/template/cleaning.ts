@@ -1,5 +1,5 @@
 import type { PersonAct } from '../acts.ts'
-import { isWindows } from '../guest/slots.ts'
+import { isWindows } from '../guest/config/slots.ts'
 
 type Commands = PersonAct['commands']
 

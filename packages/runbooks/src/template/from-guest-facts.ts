@@ -1,9 +1,9 @@
 import * as z from 'zod'
-import { choice, freeVmid, guest, guestName, text, toggle } from '../fields.ts'
-import { wrong } from '../form.ts'
+import { choice, freeVmid, guest, guestName, text, toggle } from '../form/fields.ts'
+import { wrong } from '../form/form.ts'
+import type { VmidFacts } from '../guest/clone/vmid.ts'
+import type { GuestFacts } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import type { GuestFacts } from '../guest/facts.ts'
-import type { VmidFacts } from '../guest/vmid.ts'
 
 export type Facts = GuestFacts & {
   /** `off`: the agent is enabled, but the guest is off. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fieldOf, type About, type Typed } from '../fields.ts'
+import { fieldOf, type About, type Typed } from '../form/fields.ts'
 import { Input } from './input.ts'
 
 const about = (typed: Record<string, Typed>): About => ({

@@ -17,14 +17,14 @@ import {
   text,
   toggle,
   type About,
-} from '../fields.ts'
-import { wrong } from '../form.ts'
-import { kvmField } from '../guest/kvm.ts'
-import { vmidField } from '../guest/vmid.ts'
+} from '../form/fields.ts'
+import { wrong } from '../form/form.ts'
+import { bestNode, bestStorage, chosen } from '../form/suggest.ts'
+import { vmidField } from '../guest/clone/vmid.ts'
+import { kvmField } from '../guest/config/kvm.ts'
 import { privateHost } from '../outside.ts'
 import { say } from '../say.ts'
 import { checksum } from '../storage/checksum-field.ts'
-import { bestNode, bestStorage, chosen } from '../suggest.ts'
 import { canInstallAgent } from './agent-snippet.ts'
 import { fileOf, nameAfter } from './image-source.ts'
 

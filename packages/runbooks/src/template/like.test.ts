@@ -1,6 +1,6 @@
 import { writeNotes } from '@steward/images'
 import { expect, test } from 'vitest'
-import { fillIn, formOf } from '../form.ts'
+import { fillIn, formOf } from '../form/form.ts'
 import { templateCreate } from './create.ts'
 import { likeTemplate } from './like.ts'
 

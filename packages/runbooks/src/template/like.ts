@@ -10,9 +10,9 @@ import {
   parseProperty,
   systemDisk,
 } from '@steward/pve-format'
-import type { SourceGuest, Typed } from '../fields.ts'
-import { sizeOf } from '../guest/disk.ts'
-import { usesKvm } from '../guest/kvm.ts'
+import type { SourceGuest, Typed } from '../form/fields.ts'
+import { sizeOf } from '../guest/config/disk.ts'
+import { usesKvm } from '../guest/config/kvm.ts'
 import { hasAgentSnippet } from './agent-snippet.ts'
 
 /** The settings of an old template as form values. PVE returns everything except the password. */

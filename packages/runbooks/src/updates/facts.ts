@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { choice, node as nodeField } from '../fields.ts'
+import { choice, node as nodeField } from '../form/fields.ts'
 import { Targets } from '../node/moves.ts'
 import type { GuestNow, LiveTask, MigrationNow, UpdateNow } from '../pve-reader.ts'
 import type { CephBefore } from './ceph.ts'

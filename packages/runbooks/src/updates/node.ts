@@ -1,13 +1,13 @@
 import type { RunCheck } from '@steward/contracts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
-import { quorum } from '../guest/checks.ts'
-import { listOf } from '../guest/facts.ts'
+import { quorum } from '../guest/shared/checks.ts'
+import { listOf } from '../guest/shared/read-guest.ts'
 import { findHaMoves, findMoves, targetsOf } from '../node/moves.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { cephChecks, readCephBefore } from './ceph.ts'
-import { updateSteps } from './steps.ts'
 import { UpdateForm, type UpdateFacts, type UpdateInput } from './facts.ts'
+import { updateSteps } from './steps.ts'
 
 /** Updates the packages of one node: its guests are moved meanwhile, or are off during the reboot. */
 export const nodeUpdate = defineRunbook<UpdateInput, UpdateFacts>({

@@ -1,0 +1,162 @@
+import type { RunCheck } from '@steward/contracts'
+import { isOn, type ConfigValues } from '@steward/pve-format'
+import type * as z from 'zod'
+import { block, defineRunbook, warn, type Need, type Step } from '../define-runbook.ts'
+import { attachStep } from '../guest/config/attach.ts'
+import { orderStep } from '../guest/config/boot-order.ts'
+import { configBook, configChecks, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { changeStep, noChange, withoutSizes, onlyNew } from '../guest/config/config-change.ts'
+import { isDrive } from '../guest/config/config-keys.ts'
+import { growthChecks, growthSteps, readGrowing, type Growing } from '../guest/config/disk.ts'
+import { isCdrom } from '../guest/config/drive-line.ts'
+import { notATemplate, unprotected } from '../guest/shared/checks.ts'
+import { present, titleParams } from '../guest/shared/read-guest.ts'
+import { spaceForDisk, storageChecks } from '../hardware/add-disk.ts'
+import type { PveReader, StorageNow } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { differenceOf, needsRestart, type Difference, type NewDisk } from './difference.ts'
+import { WantedGuest } from './schema.ts'
+import { stateOf } from './state.ts'
+
+type Wanted = z.output<typeof WantedGuest>
+export type WantedFacts = ConfigFacts & {
+  grow: readonly (Growing & { disk: string; gib: number })[]
+  add: readonly (NewDisk & { to: StorageNow | null })[]
+  order: string | null
+  orderNow: string | null
+  refused: Difference['refused']
+  /** The guest was changed since the document was made. */
+  isOld: boolean
+  isProtected: boolean
+  /** Lines that a running guest only applies at its next start. */
+  later: readonly string[]
+}
+const book = configBook<Wanted>()
+
+/** Changes a guest to match a document, with the same steps as the forms for each part. */
+export const guestWanted = defineRunbook<Wanted, WantedFacts>({
+  ...book,
+  id: 'guest-wanted',
+  input: WantedGuest,
+  read: readWanted,
+  title: ({ vmid }, { guest }) => say('wanted.title', titleParams(vmid, guest)),
+  checks: (_, facts) => [...configChecks(facts).filter(({ id }) => id !== 'same'), ...differenceChecks(facts)],
+  steps: (_, facts) => stepsOf(facts),
+  effects: (_, facts) => facts.add.map((one) => spaceForDisk(present(facts), one)),
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  saves: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
+  needs: (input, facts) => [...book.needs(input, facts), ...placesNeeded(input, facts)],
+})
+
+export async function readWanted({ vmid, digest, ...wanted }: Wanted, pve: PveReader): Promise<WantedFacts> {
+  let difference: Difference = { change: noChange, grow: [], add: [], order: null, refused: [] }
+  let config: ConfigValues = {}
+  const change = await readChange(
+    vmid,
+    (_, guest, _taken, next) => {
+      config = next
+      difference = differenceOf(guest, next, wanted)
+      return difference.change
+    },
+    pve,
+  )
+  const facts = onlyNew(change)
+  const { guest } = facts
+  const { grow, add, order, refused } = difference
+  const storages = guest && add.length > 0 ? await pve.storage.on(guest.node) : []
+  const placeOf = (disk: NewDisk): StorageNow | null => {
+    const to = storages.find(({ storage }) => storage === disk.storage)
+    return to ? { ...to, content: [...to.content] } : null
+  }
+  return {
+    ...facts,
+    grow: guest
+      ? await Promise.all(grow.map(async (one) => ({ ...one, ...(await readGrowing(guest, one.disk, config, pve)) })))
+      : [],
+    add: add.map((disk) => ({ ...disk, to: placeOf(disk) })),
+    order,
+    orderNow: config['boot'] ?? null,
+    refused,
+    isOld: guest !== null && digest !== undefined && digest !== stateOf(guest.kind, config, guest.node).digest,
+    isProtected: isOn(config['protection']),
+    later:
+      guest?.status === 'running'
+        ? [...needsRestart(guest.kind, facts, config), ...(order === null ? [] : ['boot'])]
+        : [],
+  }
+}
+
+export const isDifferent = ({ wanted, grow, add, order, refused }: WantedFacts): boolean =>
+  Object.keys(wanted).length + grow.length + add.length + refused.length > 0 || order !== null
+
+function differenceChecks(facts: WantedFacts): RunCheck[] {
+  if (!facts.guest) return []
+  if (!isDifferent(facts)) return [block('same', say('wanted.same', { name: facts.guest.name }))]
+  const detached = Object.keys(facts.wanted).filter(
+    (key) => facts.wanted[key] === null && isDrive(key) && !isCdrom(facts.before[key] ?? ''),
+  )
+  return [
+    ...(facts.isOld ? [block('digest', say('wanted.old', { name: facts.guest.name }))] : []),
+    ...facts.refused.map(({ at, says }) => block(at, says)),
+    ...(detached.length > 0
+      ? [warn('detached', say('wanted.detached', { disks: detached.join(', ') })), ...unprotected(facts.isProtected)]
+      : []),
+    ...(facts.add.length > 0
+      ? [...notATemplate(facts), ...unprotected(facts.isProtected && facts.guest.kind === 'lxc')]
+      : []),
+    ...facts.grow.flatMap((one) => named(growthChecks(one, one), `disks.${one.disk}.size`)),
+    ...facts.add.flatMap((one) => named(storageChecks(one, one.to), `disks.${one.slot}.storage`)),
+    ...(facts.later.length > 0 ? [warn('later', say('wanted.later', { keys: facts.later.join(', ') }))] : []),
+  ]
+}
+
+/** Problems are reported with their place in the document; checks that pass are left out. */
+const named = (checks: readonly RunCheck[], at: string): RunCheck[] =>
+  checks.filter(({ level }) => level !== 'ok').map((check) => ({ ...check, id: at }))
+
+/**
+ * Disks grow first: PVE saves a pending line with the size that the disk had at that moment. The plan's digest only
+ * applies to the first step, because each step changes it.
+ */
+function stepsOf(facts: WantedFacts): Step[] {
+  const guest = present(facts)
+  const { grow, add, order, orderNow, digest } = facts
+  const changes = Object.keys(facts.wanted).length > 0
+  const drives = Object.fromEntries(add.map(({ slot, line }) => [slot, line]))
+  return [
+    ...grow.flatMap((one, at) =>
+      growthSteps(guest, one, { ...one, ...(at === 0 && { digest }) }).map((step) => ({
+        ...step,
+        id: `${step.id}-${one.disk}`,
+      })),
+    ),
+    ...(changes
+      ? [changeStep(guest, { ...facts, wanted: withoutSizes(facts.wanted) }, { isFirst: grow.length === 0 })]
+      : []),
+    ...(add.length > 0
+      ? [
+          attachStep({
+            guest,
+            digest: changes || grow.length > 0 ? null : digest,
+            drives,
+            title: say('hardware.add-disk', { name: guest.name }),
+            source: add.map(({ storage, gib }) => `${storage}, ${gib} GiB`).join('; '),
+          }),
+        ]
+      : []),
+    ...(order === null
+      ? []
+      : [{ ...orderStep(guest, order, say('wanted.order')), change: [{ what: 'boot', from: orderNow, to: order }] }]),
+  ]
+}
+
+/** In addition to permissions on the guest: the storages for new disks, and the bridges for network cards. */
+function placesNeeded({ vmid, networks }: Wanted, { add, grow, order, wanted }: WantedFacts): Need[] {
+  const storages = new Set([...add, ...grow].map(({ storage }) => storage))
+  const bridges = new Set(Object.keys(wanted).flatMap((key) => networks?.[key]?.bridge ?? []))
+  return [
+    ...(storages.size > 0 || order !== null ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' }] : []),
+    ...[...storages].map((id) => ({ path: `/storage/${id}`, privilege: 'Datastore.AllocateSpace' })),
+    ...[...bridges].map((id) => ({ path: `/sdn/zones/localnetwork/${id}`, privilege: 'SDN.Use' })),
+  ]
+}

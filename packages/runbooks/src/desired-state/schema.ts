@@ -1,0 +1,166 @@
+import type { Said } from '@steward/contracts'
+import { isOff, isOn, parseSize } from '@steward/pve-format'
+import * as z from 'zod'
+import { bridgeName, fieldOf, Vmid, type FieldKind } from '../form/fields.ts'
+import { isSaid, wrong } from '../form/form.ts'
+import { settable } from '../guest/config/config-keys.ts'
+import { optionShape } from '../guest/config/config-options.ts'
+import { say } from '../say.ts'
+
+const textOf = (given: unknown): string | null =>
+  typeof given === 'string' || typeof given === 'number' || typeof given === 'boolean' ? String(given) : null
+
+/**
+ * The schema of a guest's document. Every value may be a text, because YAML reads `no` as false and `010` as eight: its
+ * type is decided here. Parsing a parsed value again does not change it. It accepts all that PVE does, so that an
+ * unedited document always passes; stricter rules for new values belong to the comparison with the guest.
+ */
+const leaf = <Value>(read: (text: string) => Value | undefined, says: Said) =>
+  z.unknown().transform((given, context): Value => {
+    const text = textOf(given)
+    const value = text === null ? undefined : read(text)
+    if (value !== undefined) return value
+    context.addIssue({ code: 'custom', ...wrong(says) })
+    return z.NEVER
+  })
+
+const matching = (form: RegExp, says: Said) => leaf((text) => (form.test(text.trim()) ? text.trim() : undefined), says)
+
+const readFlag = (text: string): boolean | undefined =>
+  isOn(text.trim()) ? true : isOff(text.trim()) ? false : undefined
+const flag = () => leaf(readFlag, say('wanted.flag'))
+
+/** Converts a text as the form field for the same option does. */
+function fromText(kind: FieldKind['kind'] | undefined, text: string): unknown {
+  const plain = text.trim()
+  if (kind === 'switch') return readFlag(plain) ?? plain
+  if (plain === '') return null
+  if (kind === 'tags') return plain.split(/[\s,;]+/)
+  return kind === 'number' && /^\d{1,15}$/.test(plain) ? Number(plain) : plain
+}
+
+/** Uses the schema of the form field for this option, with its messages. */
+const option = <Schema extends z.ZodType>(schema: Schema) =>
+  z.unknown().transform((given, context): z.output<Schema> => {
+    const field = fieldOf(schema)
+    const text = textOf(given)
+    const parsed = schema.safeParse(text === null ? given : fromText(field?.kind, text))
+    if (parsed.success) return parsed.data
+    context.addIssue({ code: 'custom', ...wrong(field?.rule ?? say('rule.wrong')) })
+    return z.NEVER
+  })
+
+/** A comma would begin another option of the same line. */
+const part = () => matching(/^[^\s,\p{Cc}]{1,2000}$/u, say('rule.wrong'))
+const size = () =>
+  leaf((text) => {
+    const plain = text.trim().replace(/\s*([KMGT])(i?B)?$/i, (_, unit: string) => unit.toUpperCase())
+    return (parseSize(plain) ?? 0) > 0 ? plain : undefined
+  }, say('wanted.size'))
+
+const Network = z
+  .strictObject({
+    /** Only for VMs. */
+    model: matching(/^[a-z][a-z0-9_-]{1,30}$/, say('rule.wrong')),
+    mac: matching(/^([0-9a-f]{2}:){5}[0-9a-f]{2}$/i, say('wanted.mac')),
+    /** Only for containers: the name of the interface inside. */
+    name: matching(/^[\w.-]{1,64}$/, say('rule.wrong')),
+    bridge: matching(bridgeName, say('rule.wrong')),
+    tag: matching(/^([1-9]\d{0,2}|[1-3]\d{3}|40[0-8]\d|409[0-4])$/, say('rule.number', { min: 1, max: 4094 })),
+    firewall: flag(),
+    link_down: flag(),
+    rate: part(),
+    mtu: part(),
+    queues: part(),
+    trunks: part(),
+    ip: part(),
+    gw: part(),
+    ip6: part(),
+    gw6: part(),
+  })
+  .partial()
+export type WantedNetwork = z.output<typeof Network>
+
+const Disk = z
+  .strictObject({
+    /** An existing volume; a new disk has none. */
+    volume: matching(/^[^,\p{Cc}]{1,300}$/u, say('rule.wrong')),
+    storage: matching(/^[A-Za-z][A-Za-z0-9._-]*$/, say('rule.wrong')),
+    size: size(),
+    /** Mount path inside the container. */
+    path: matching(/^[^,\p{Cc}]{1,4096}$/u, say('hardware.path-rule')),
+    discard: matching(/^(on|ignore)$/, say('wanted.one-of', { values: 'on, ignore' })),
+    ssd: flag(),
+    iothread: flag(),
+    cache: matching(
+      /^(none|writethrough|writeback|directsync|unsafe)$/,
+      say('wanted.one-of', { values: 'none, writethrough, writeback, directsync, unsafe' }),
+    ),
+    backup: flag(),
+    replicate: flag(),
+  })
+  .partial()
+export type WantedDisk = z.output<typeof Disk>
+
+/** Options that have their own place in the document, or are not editable as text. */
+const elsewhere =
+  /^(name|hostname|description|tags|cores|sockets|memory|swap|onboot|protection|agent|boot|sshkeys|freeze)$/
+export const isPlainOption = (key: string): boolean => settable(key) && !elsewhere.test(key)
+
+const Wanted = z
+  .strictObject({
+    /** Identifies the state from which the document was made, so that later changes are not overwritten. */
+    digest: matching(/^[0-9a-f]{16}$/, say('rule.wrong')),
+    node: matching(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/, say('rule.wrong')),
+    name: matching(/^(?=.{1,255}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/i, say('rule.name')),
+    description: leaf((text) => (text.length <= 8192 ? text : undefined), say('rule.text', { max: 8192 })),
+    tags: option(optionShape.tags),
+    cores: option(optionShape.cores),
+    sockets: option(optionShape.sockets),
+    memory: option(optionShape.memory),
+    swap: option(optionShape.swap),
+    onboot: option(optionShape.onboot),
+    protection: option(optionShape.protection),
+    agent: option(optionShape.agent),
+    boot: z.array(matching(/^[a-z]+\d{1,2}$/, say('rule.wrong'))).max(50),
+    networks: z.record(z.string().regex(/^net\d{1,2}$/), Network),
+    disks: z.record(z.string().regex(/^((scsi|virtio|sata|ide)\d{1,2}|mp\d{1,3}|rootfs)$/), Disk),
+    /** By drive: an ISO image, or `none`. */
+    cdroms: z.record(
+      z.string().regex(/^(scsi|sata|ide)\d{1,2}$/),
+      matching(
+        /^(none|cdrom|\/dev\/(?:sr\d{1,2}|cdrom|dvd|disk\/by-(?:id|path)\/[\w.:+-]{1,200})|(\/(?!dev\/)|[A-Za-z][\w.-]*:)[^,\p{Cc}]{1,250})$/u,
+        say('wanted.iso'),
+      ),
+    ),
+    /** All other editable options, in PVE's format; empty: PVE's default. */
+    options: z.record(
+      z.string().refine(isPlainOption),
+      leaf((text) => (/^[^\p{Cc}]{0,2000}$/u.test(text) ? text : undefined), say('rule.wrong')),
+    ),
+  })
+  .partial()
+export type Wanted = z.output<typeof Wanted>
+
+export const WantedGuest = Wanted.extend({ vmid: Vmid })
+export const mostGuests = 50
+/** Several guests by their VMIDs. */
+export const WantedGuests = z.strictObject({
+  guests: z
+    .record(z.string().regex(/^[1-9]\d{2,8}$/), Wanted)
+    .refine((guests) => Object.keys(guests).length > 0, wrong(say('wanted.no-guests')))
+    .refine((guests) => Object.keys(guests).length <= mostGuests, wrong(say('rule.guests', { max: mostGuests }))),
+})
+
+export type Problem = { path: readonly string[]; says: Said }
+
+/** All problems, each with its place. */
+export const problemsOf = ({ issues }: z.ZodError): Problem[] =>
+  issues.flatMap((issue): Problem[] => {
+    const path = issue.path.map(String)
+    if (issue.code === 'unrecognized_keys')
+      return issue.keys.map((key) => ({ path: [...path, key], says: say('wanted.unknown', { key }) }))
+    if (issue.code === 'invalid_key') return [{ path, says: say('wanted.unknown', { key: path.at(-1) ?? '' }) }]
+    const own: unknown = issue.code === 'custom' ? issue.params?.['says'] : null
+    return [{ path, says: isSaid(own) ? own : say('wanted.form') }]
+  })

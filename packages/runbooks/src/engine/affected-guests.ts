@@ -1,0 +1,53 @@
+import type { Said } from '@steward/contracts'
+import type { Leaves, Step } from '../define-runbook.ts'
+import { say } from '../say.ts'
+import { PveAway, ReadRefused, TicketGone, type Ports } from './ports.ts'
+import { isOver, mayHaveChanged, type RunRecord } from './record.ts'
+import { recordOf } from './states.ts'
+
+/** A run that stopped early first reports the guests that it removed or left off, and then why it stopped. */
+export async function noteLeft(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<void> {
+  const { state } = run
+  if (state === 'succeeded' || (!isOver(run) && state !== 'needs-attention')) return
+  const litter = state === 'failed' ? await readLitter(run, steps, ports) : []
+  const volumes = litter.map(({ volid }) => volid)
+  const left =
+    (await readLeft(run, steps, ports)) ??
+    (volumes.length > 0 ? say('engine.left-volumes', { volumes: volumes.join(', '), count: volumes.length }) : null)
+  // A person may have decided meanwhile.
+  if (run.state !== state || JSON.stringify(left) === JSON.stringify(run.left ?? null)) return
+  run.left = left
+  if (litter.length > 0) run.litter = litter
+  await ports.save(run)
+}
+
+async function readLeft(run: RunRecord, steps: readonly Step[], { proof }: Ports): Promise<Said | null> {
+  const names = { gone: new Set<string>(), off: new Set<string>() }
+  for (const { id, leaves } of steps) {
+    const record = recordOf(run, id)
+    const isDone = mayHaveChanged(record) && record.state !== 'undone'
+    if (leaves && isDone && (await leaves.is(proof).catch(asDone))) names[leaves.how].add(leaves.name)
+  }
+  const how: Leaves['how'] = names.gone.size > 0 ? 'gone' : 'off'
+  const count = names[how].size
+  return count === 0 ? null : say(`engine.left-${how}`, { names: [...names[how]].join(', '), count })
+}
+
+/** Nothing was changed only if that was checked: a guest that PVE could not create may have left disks behind. */
+async function readLitter(run: RunRecord, steps: readonly Step[], { proof }: Ports) {
+  const found: { node: string; volid: string }[] = []
+  for (const step of steps) {
+    const { id, act } = step
+    const { state, intent, startedAt } = recordOf(run, id)
+    if (!step.litter || act?.kind !== 'pve' || act.node === null || state !== 'failed' || intent === null) continue
+    const volids = await step.litter(proof, startedAt ?? intent.at).catch((error: unknown) => asDone(error) && [])
+    for (const volid of volids) found.push({ node: act.node, volid })
+  }
+  return found
+}
+
+/** If PVE cannot be read, the guest is assumed to be as the run has left it. */
+function asDone(error: unknown): true {
+  if (error instanceof ReadRefused || error instanceof PveAway || error instanceof TicketGone) return true
+  throw error
+}

@@ -1,0 +1,75 @@
+import type { ChangedSince } from '@steward/contracts'
+import type { Step, Undo } from '../define-runbook.ts'
+import { ReadRefused, type Ports } from './ports.ts'
+import { mayHaveChanged, type RunRecord, type StepRecord } from './record.ts'
+import { recordOf } from './states.ts'
+
+type Back = Extract<Undo, { act: unknown }>
+type Left = { step: Step; record: StepRecord; undo: Back }
+
+/**
+ * Later changes, by others or by a later run: values that differ both from this run's result and from the former state.
+ * The steps are compared in the order of undoing, last one first, so that a setting that the run itself changed twice
+ * does not count. Changes that the person has confirmed are left out.
+ */
+export async function changedSince(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<ChangedSince[]> {
+  const found: ChangedSince[] = []
+  /** The values that will remain after the later steps were undone. */
+  const ahead = new Map<string, string | null>()
+  let isFirst = true
+  for (const left of toTakeBack(run, steps)) {
+    if ((await left.undo.verify(ports.proof, left.record.before)) === null) continue
+    if (left.undo.over) found.push(...(await settingsChanged(left, left.undo.over, { ahead, ports })))
+    // A later step may have changed the same setting; it is compared once that one was undone.
+    else if (isFirst) found.push(...(await otherThanLeft(left, ports)))
+    isFirst = false
+  }
+  const agreed = new Set((run.agreed ?? []).map(nameOf))
+  return found.filter((one) => !agreed.has(nameOf(one)))
+}
+
+/** The same setting with the same value: permission to overwrite one value does not extend to the next. */
+const nameOf = ({ step, what, now, says }: ChangedSince): string => JSON.stringify([step, what, now, says])
+
+/** The result is only known for steps that were verified. */
+const toTakeBack = (run: RunRecord, steps: readonly Step[]): Left[] =>
+  steps.toReversed().flatMap((step) => {
+    const record = recordOf(run, step.id)
+    const { undo } = step
+    const isProved = record.proven && record.back === null && record.state !== 'undone' && mayHaveChanged(record)
+    return isProved && typeof undo === 'object' && 'act' in undo ? [{ step, record, undo }] : []
+  })
+
+type Over = NonNullable<Back['over']>
+
+async function settingsChanged(
+  { step, record }: Pick<Left, 'step' | 'record'>,
+  over: Over,
+  { ahead, ports }: { ahead: Map<string, string | null>; ports: Ports },
+): Promise<ChangedSince[]> {
+  const now = await over.now(ports.proof)
+  const left = record.left ?? ((await step.verify(ports.proof, record.before)) === null ? now : over.wrote)
+  const back = over.back(record.before)
+  const names = new Set([...Object.keys(left), ...Object.keys(now), ...Object.keys(back)])
+  const changed = [...names].flatMap((what): ChangedSince[] => {
+    const values = { left: left[what] ?? null, now: now[what] ?? null, back: back[what] ?? null }
+    const then = ahead.has(what) ? (ahead.get(what) ?? null) : values.now
+    ahead.set(what, values.back)
+    return then === values.left || then === values.back ? [] : [{ step: step.id, what, says: null, ...values }]
+  })
+  if (!over.says || changed.length === 0) return changed
+  // The confirmation is for this state, not for a later one.
+  const state = JSON.stringify(changed.map(({ what, now: is }) => [what, is]))
+  return [{ step: step.id, what: null, says: over.says, left: null, now: state, back: null }]
+}
+
+async function otherThanLeft({ step, record }: Left, { proof }: Ports): Promise<ChangedSince[]> {
+  try {
+    const says = await step.verify(proof, record.before)
+    return says === null ? [] : [{ step: step.id, what: null, says, left: null, now: null, back: null }]
+  } catch (error) {
+    // The object was removed, or is hidden: nothing will be overwritten.
+    if (error instanceof ReadRefused) return []
+    throw error
+  }
+}

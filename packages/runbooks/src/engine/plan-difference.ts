@@ -1,0 +1,45 @@
+import type { Said } from '@steward/contracts'
+import type { Json, Runbook, Step } from '../define-runbook.ts'
+import { say } from '../say.ts'
+import { comparableSteps, identityOf } from './plan.ts'
+
+type Planning = { input: unknown; facts: Json }
+
+/**
+ * How a new plan differs from a confirmed one; null if it does the same. Both are built by the present code, because a
+ * stored hash also depends on the release that computed it.
+ */
+export function planDifference(book: Runbook, confirmed: Planning, now: Planning): Said | null {
+  const before = comparableSteps(book, confirmed.input, confirmed.facts)
+  const after = comparableSteps(book, now.input, now.facts)
+  const added = after.find(({ id }) => !before.some((step) => step.id === id))
+  if (added) return say('planned.step-added', { number: after.indexOf(added) + 1 })
+  for (const [index, step] of before.entries()) {
+    const next = after[index]
+    const number = index + 1
+    if (next?.id !== step.id) return say('planned.step-gone', { number })
+    const deleted = next.deletes?.find((one) => !step.deletes?.includes(one))
+    if (deleted !== undefined) return say('planned.deletes-more', { what: deleted })
+    const edited = editedSince(step, next)
+    if (edited) return edited
+    if (callOf(step) !== callOf(next)) return say('planned.step-differs', { number })
+  }
+  return null
+}
+
+/** A digest covers the whole configuration, but only the settings that the step overwrites matter. */
+function callOf({ act }: Step): string {
+  if (act?.kind !== 'pve') return identityOf([act])
+  const { digest: _, ...parameters } = act.parameters
+  return identityOf([{ ...act, parameters }])
+}
+
+function editedSince(confirmed: Step, now: Step): Said | null {
+  if (confirmed.act?.kind !== 'pve' || !('digest' in confirmed.act.parameters)) return null
+  for (const { what, from } of confirmed.change ?? []) {
+    const present = now.change?.find((one) => one.what === what)
+    if (present && present.from !== from)
+      return say('planned.setting-differs', { what, before: from ?? '–', now: present.from ?? '–' })
+  }
+  return null
+}

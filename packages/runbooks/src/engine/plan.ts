@@ -1,0 +1,228 @@
+import type { PlannedStep, RunHold, RunPlan, RunSubject } from '@steward/contracts'
+import { isRisky, byHand, refsOf, toPlanned, type WayOf } from '../acts.ts'
+import { commandText } from '../channel/commands.ts'
+import type { Json, Need, Runbook, Step } from '../define-runbook.ts'
+import { checkEffects, type Safety } from '../effects/check.ts'
+import { toPlannedEffect, type Effect } from '../effects/effect.ts'
+import { worstImpact } from '../effects/impact.ts'
+import { ownGuestChecks } from '../effects/own-guest.ts'
+import { isSecretValue } from '../form/fields.ts'
+import { offersFor } from '../offers.ts'
+import type { GuestNow, ProblemNow, PveReader } from '../pve-reader.ts'
+import { isSecret } from '../text.ts'
+import { knownTo } from './record.ts'
+
+export type Planned = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
+  facts: Json
+  /** All objects that it reserves, its subject first. */
+  holds: readonly RunHold[]
+  needs: readonly Need[]
+  /** The input with the choices that were made for it. */
+  settled: unknown
+  /** Identifies the plan: two plans with the same text send the same calls. */
+  identity: string
+}
+
+type Options = {
+  readWays?: () => Promise<WayOf>
+  /** Keys of the blocks that the user overrides. */
+  overrides?: readonly string[]
+  /** It is one of several parts of a larger run. */
+  hasSiblings?: boolean
+}
+
+/** Reads, checks and lists the steps. Sends no changes. */
+export async function makePlan(
+  book: Runbook,
+  input: unknown,
+  pve: PveReader,
+  { readWays, overrides = [], hasSiblings = false }: Options = {},
+): Promise<Planned> {
+  const facts = await book.read(input, pve, overrides)
+  // Only now: a reading over SSH may have found that the node shows another host key.
+  const wayOf = (await readWays?.()) ?? byHand
+  const own = planOf(book, input, facts, { wayOf })
+  if (own.blocked) return own
+  const steps = book.steps(input, facts, knownTo({ steps: [] }))
+  const declared = effectsOf(book, { input, facts }, steps)
+  const repairs = (problem: ProblemNow) => offersFor(problem).some(({ runbook }) => runbook === book.id)
+  const safety = await checkEffects(declared, pve, { repairs, overrides })
+  safety.checks.push(
+    ...(await ownGuestChecks({ steps, effects: book.effects?.(input, facts) ?? [], hasSiblings }, pve)),
+  )
+  const isBlocked = safety.checks.some(({ level }) => level === 'block')
+  return withSafety(isBlocked ? planOf(book, input, facts, { wayOf, isBlocked }) : withoutOwnSave(own, pve), safety)
+}
+
+/** Returning to a save point that includes Steward's guest would also roll back Steward's own data. */
+function withoutOwnSave({ saves = [], ...plan }: Planned, pve: PveReader): Planned {
+  const others = saves.filter((vmid) => vmid !== pve.self.vmid)
+  return others.length > 0 ? { ...plan, saves: others } : plan
+}
+
+const effectsOf = (
+  book: Runbook,
+  { input, facts }: { input: unknown; facts: Json },
+  steps: readonly Step[],
+): Effect[] => [...steps.flatMap(({ effects = [] }) => effects), ...(book.effects?.(input, facts) ?? [])]
+
+const listed = (effects: readonly Effect[]): Pick<Planned, 'effects'> =>
+  effects.length === 0 ? {} : { effects: distinct(effects.map(toPlannedEffect)) }
+
+/** A step and its runbook may have the same check, such as quorum. */
+const distinct = <Item>(items: readonly Item[]): Item[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
+]
+
+const withSafety = (plan: Planned, { checks, impacts, effects }: Safety): Planned => ({
+  ...plan,
+  checks: distinct([...plan.checks, ...checks]),
+  impact: worstImpact(plan.impact, ...impacts),
+  ...listed(effects),
+})
+
+type Making = {
+  wayOf?: WayOf
+  /** Parts of the same run whose outputs it may use. */
+  parts?: readonly string[]
+  /** A safety check of its effects blocks it. */
+  isBlocked?: boolean
+}
+
+/** Makes the plan from the facts. A blank of another part has that part's position as a negative number, from -1. */
+export function planOf(
+  book: Runbook,
+  input: unknown,
+  facts: Json,
+  { wayOf = byHand, parts = [], isBlocked = false }: Making = {},
+): Planned {
+  const checks = book.checks(input, facts)
+  const settled = book.settled?.(input, facts) ?? input
+  const blocked = isBlocked || checks.some((check) => check.level === 'block')
+  const steps = blocked ? [] : book.steps(input, facts, knownTo({ steps: [] }))
+  refuseUnknown(steps, parts)
+  const toSteps = (made: readonly Step[]) => toPlannedSteps(made, () => wayOf, parts)
+  const planned = toSteps(steps)
+  const lasting = blocked || !isDated(facts) ? planned : toSteps(comparableSteps(book, input, facts))
+  const impact = book.impact(input, facts)
+  const saves = blocked ? [] : [...(book.saves?.(input, facts) ?? [])]
+  return {
+    runbook: book.id,
+    subject: book.subject(input),
+    title: book.title(input, facts),
+    checks,
+    steps: planned,
+    impact,
+    confirm: book.confirm?.(input, facts) ?? riskyConfirm(steps),
+    declares: book.declares?.(input, facts) ?? null,
+    needsRoot: steps.some((step) => step.act?.kind === 'pve' && step.act.asRoot),
+    blocked,
+    ...(saves.length > 0 && { saves }),
+    ...listed(blocked ? [] : effectsOf(book, { input, facts }, steps)),
+    facts,
+    holds: withSubject(book.subject(input), blocked ? [] : (book.holds?.(input, facts) ?? [])),
+    needs: book.needs(input, facts),
+    settled,
+    identity: identityOf([book.id, settled, lasting.map(({ id, act }) => [id, act]), deletedBy(steps)]),
+  }
+}
+
+const deletedBy = (steps: readonly Step[]): string[] => steps.flatMap(({ deletes = [] }) => deletes)
+
+type Dated = { readonly today: string; readonly [key: string]: Json }
+const isDated = (facts: Json): facts is Dated => typeof facts === 'object' && facts !== null && 'today' in facts
+/** The date is in the notes of new objects. A plan that is confirmed after midnight still counts as the same. */
+const undated = (facts: Dated): Json => ({ ...facts, today: '' })
+
+export const comparableSteps = (book: Runbook, input: unknown, facts: Json): Step[] =>
+  book.steps(input, isDated(facts) ? undated(facts) : facts, knownTo({ steps: [] }))
+
+/** The subject is reserved exclusively, unless the runbook defines something else. */
+const withSubject = (subject: RunSubject, holds: readonly RunHold[]): readonly RunHold[] =>
+  holds.some(({ kind, id, cluster }) => kind === subject.kind && id === subject.id && cluster === undefined)
+    ? holds
+    : [subject, ...holds]
+
+/**
+ * A plan for a subject that could not be read without a permission: it names the purpose and the missing permission,
+ * and has no steps.
+ */
+export function planWithout(
+  book: Runbook,
+  input: unknown,
+  { guest, need }: { guest: GuestNow | null; need: Need },
+): Planned {
+  return {
+    runbook: book.id,
+    subject: book.subject(input),
+    title: book.title(input, { guest }),
+    checks: [],
+    steps: [],
+    impact: { downtime: 'none', data: 'none', says: null },
+    confirm: null,
+    declares: null,
+    needsRoot: false,
+    blocked: true,
+    facts: null,
+    holds: [],
+    needs: [...(book.first?.(input) ?? []), need],
+    settled: input,
+    identity: identityOf([book.id, input, need]),
+  }
+}
+
+/** A secret that is typed again has another id; the plan is the same. */
+export const identityOf = (parts: readonly unknown[]): string =>
+  JSON.stringify(parts, (_, value: unknown) => (isSecretValue(value) ? value.secret : value))
+
+/**
+ * A risky shell command needs a typed confirmation, and a check right before it, whether Steward or a person runs it. A step without that
+ * check is a bug in its runbook, and is refused.
+ */
+function riskyConfirm(steps: readonly Step[]): string | null {
+  const risky = steps.filter((step) => isRisky(step.act))
+  const unproven = risky.find((step) => step.guard === undefined)
+  if (unproven) throw new Error(`the step ${unproven.id} runs a risky command without a proof`)
+  const [act] = risky.map((step) => step.act)
+  return act?.kind === 'shell' ? (commandText(act.command).split('\n')[0] ?? null) : null
+}
+
+/** An act that refers to an output which no earlier step has is a bug in its runbook, and is refused. */
+function refuseUnknown(steps: readonly Step[], parts: readonly string[]): void {
+  const found = new Set<string>()
+  for (const { id, act, outputs = {} } of steps) {
+    const missing = refsOf(act).find(
+      (ref) =>
+        !isSecret(ref) && ref.usual === undefined && !parts.includes(ref.of) && !found.has(`${ref.of} ${ref.output}`),
+    )
+    if (missing) throw new Error(`the step ${id} needs what no step before it finds`)
+    for (const name of Object.keys(outputs)) found.add(`${id} ${name}`)
+  }
+}
+
+export function toPlannedSteps(
+  steps: readonly Step[],
+  wayOf: (step: Step) => WayOf = () => byHand,
+  parts: readonly string[] = [],
+): PlannedStep[] {
+  const numberOf = (id: string) => steps.findIndex((step) => step.id === id) + 1 || -1 - parts.indexOf(id)
+  // If one permanent step remains in the end, those before it remain too.
+  const stays = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
+  return steps.map((step) => ({
+    id: step.id,
+    title: step.title,
+    act: toPlanned(step.act, { wayOf: wayOf(step), numberOf }),
+    change: [...(step.change ?? [])],
+    undo: undoOf(step, stays),
+    ...(step.cutsOff && { wayBack: step.cutsOff.back }),
+    ...(step.asks && { confirmWithinSec: step.asks.withinSec }),
+    ...(step.act === null && (step.waitSec ?? 0) >= 60 && { waitsSec: step.waitSec }),
+  }))
+}
+
+const undoOf = ({ undo }: Step, onlyIfFailed: boolean): PlannedStep['undo'] => {
+  if (undo === 'nothing-to-undo') return null
+  if ('notPossible' in undo) return { possible: false, says: undo.notPossible }
+  if (undo.unlikely) return null
+  return { possible: true, says: undo.says, ...(onlyIfFailed && { onlyIfFailed }) }
+}

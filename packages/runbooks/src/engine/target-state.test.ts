@@ -1,0 +1,142 @@
+import { expect, test } from 'vitest'
+import { guestRestore } from '../guest/backup/restore.ts'
+import { guestDelete } from '../guest/delete.ts'
+import { guest } from '../guest/testing/guest.ts'
+import type { GuestNow } from '../pve-reader.ts'
+import { readerWith, type ReaderParts } from '../reader/testing.ts'
+import { chooseRetry, chooseUndo, knownTo } from './record.ts'
+import { openToy, taskFailed, type Toy } from './testing/toy.ts'
+
+/** One guest, the digest of its configuration, and the last task that changed it. */
+type World = { guest: GuestNow | null; digest: string; by: string }
+const off: GuestNow = { ...guest, name: 'paper', vmid: 205, kind: 'lxc', status: 'stopped', qmp: null, uptime: 0 }
+const archive = 'vault:backup/vzdump-lxc-205-2026_12_01-00_00_00.tar.zst'
+const facts = { guest: off, quorate: true, self: false, stuck: null, newid: 300 }
+const known = knownTo({ steps: [] })
+const replacing = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: true }, facts, known)
+const beside = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: false }, facts, known)
+const removing = guestDelete.steps({ vmid: 205 }, facts, known)
+
+function open(steps: Parameters<typeof openToy>[0], world: World): Toy {
+  const toy = openToy(steps)
+  const reader: ReaderParts = {
+    guest: {
+      find: async () => world.guest,
+      config: async () => ({ digest: world.digest, values: {}, pending: {} }),
+      lastTask: async () => ({ upid: world.by, type: '', id: '205', user: '', startedAt: 1 }),
+    },
+    task: { log: async () => [] },
+    storage: { files: async () => [] },
+    cluster: { quorate: async () => true },
+    now: () => 1000,
+    self: { vmid: null, node: null },
+  }
+  toy.ports.pve = toy.ports.proof = readerWith(reader)
+  return toy
+}
+
+/** The task fails, and leaves the world as in `left`. */
+async function failing(steps: Parameters<typeof openToy>[0], left: Partial<World>) {
+  const world: World = { guest: off, digest: 'as before', by: 'shutdown' }
+  const toy = open(steps, world)
+  toy.ends = [taskFailed]
+  toy.answers = [
+    () => {
+      Object.assign(world, { by: 'own', ...left })
+      return { kind: 'task', upid: 'own' }
+    },
+  ]
+  expect((await toy.go()).state).toBe('needs-attention')
+  return { toy, world }
+}
+
+const kept = { state: 'needs-attention', problem: { key: 'engine.other-guest', params: { name: 'paper' } } }
+
+test('a guest that was restored since is not replaced again by the run that had removed it', async () => {
+  const { toy, world } = await failing(replacing, { guest: null })
+  // Restored from another backup, with the same configuration as before.
+  Object.assign(world, { guest: off, by: 'restored by hand' })
+  chooseRetry(toy.run)
+  expect(await toy.go()).toMatchObject(kept)
+  chooseRetry(toy.run)
+  expect(await toy.go()).toMatchObject(kept)
+  expect(toy.sent).toHaveLength(1)
+})
+
+test('while the guest is missing, the step is tried again', async () => {
+  const { toy, world } = await failing(replacing, { guest: null })
+  toy.answers = [() => (Object.assign(world, { guest: off, by: 'again' }), { kind: 'task', upid: 'again' })]
+  chooseRetry(toy.run)
+  expect((await toy.go()).state).toBe('succeeded')
+})
+
+test('a run of an older release has not saved the state in which it left the guest', async () => {
+  const { toy, world } = await failing(replacing, { guest: null })
+  for (const step of toy.run.steps) delete step.stake
+  world.guest = off
+  chooseRetry(toy.run)
+  expect(await toy.go()).toMatchObject(kept)
+})
+
+test('a failure that is discovered after a restart does not claim a guest that was restored meanwhile', async () => {
+  const { toy, world } = await failing(replacing, { guest: off, by: 'restored by hand' })
+  expect(world.guest).toBe(off)
+  chooseRetry(toy.run)
+  expect(await toy.go()).toMatchObject(kept)
+})
+
+test('a write without an answer is only repeated if everything is as before', async () => {
+  const world: World = { guest: off, digest: 'as before', by: 'shutdown' }
+  const toy = open(replacing, world)
+  toy.answers = [() => ((world.by = 'restored by hand'), { kind: 'doubt', words: 'no answer' })]
+  expect(await toy.go()).toMatchObject(kept)
+  expect(toy.sent).toHaveLength(1)
+})
+
+test('a failed removal is tried again, but not on a guest that was used since', async () => {
+  const { toy, world } = await failing(removing, {})
+  toy.ends = [taskFailed]
+  toy.answers = [() => ((world.by = 'own 2'), { kind: 'task', upid: 'own 2' })]
+  chooseRetry(toy.run)
+  await toy.go()
+  expect(toy.sent).toHaveLength(2)
+  world.by = 'started by hand'
+  chooseRetry(toy.run)
+  expect(await toy.go()).toMatchObject(kept)
+  expect(toy.sent).toHaveLength(2)
+})
+
+test('undoing a clone that was not made does not remove another guest with its VMID', async () => {
+  const world: World = { guest: null, digest: '', by: '' }
+  const toy = open(beside, world)
+  toy.ends = [taskFailed]
+  toy.answers = [
+    () => (Object.assign(world, { guest: { ...off, lock: 'create' }, by: 'own' }), { kind: 'task', upid: 'own' }),
+  ]
+  expect((await toy.go()).state).toBe('needs-attention')
+  Object.assign(world, { guest: { ...off, name: 'other' }, by: 'made by hand' })
+  chooseUndo(toy.run)
+  expect(await toy.go()).toMatchObject({ state: 'needs-attention', steps: [{ state: 'undo-failed' }] })
+  expect(toy.sent).toHaveLength(1)
+})
+
+test('a run that removed a guest, or left it off, reports that first', async () => {
+  const { toy, world } = await failing(replacing, { guest: null })
+  expect(toy.run.left).toMatchObject({ key: 'engine.left-gone', params: { names: 'paper' } })
+  const on = { ...facts, guest: { ...off, status: 'running', uptime: 100 } }
+  const refused = open(guestRestore.steps({ vmid: 205, archive, from: 'alder', over: true }, on, known), world)
+  world.guest = on.guest
+  refused.answers = [
+    () => ((world.guest = off), { kind: 'done' }),
+    () => ({ kind: 'refused', words: 'no such archive' }),
+  ]
+  expect(await refused.go()).toMatchObject({
+    state: 'needs-attention',
+    problem: { key: 'engine.refused-words' },
+    left: { key: 'engine.left-off', params: { names: 'paper' } },
+  })
+  // There is nothing to report once it is running again.
+  world.guest = on.guest
+  chooseUndo(refused.run)
+  expect((await refused.go()).left ?? null).toBeNull()
+})

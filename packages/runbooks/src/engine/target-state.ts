@@ -1,0 +1,37 @@
+import type { Said } from '@steward/contracts'
+import type { Stake, Step } from '../define-runbook.ts'
+import { ReadRefused, type Ports } from './ports.ts'
+import type { StepRecord } from './record.ts'
+
+type Of = { step: Step; record: StepRecord; ports: Pick<Ports, 'proof'> }
+type Now = Awaited<ReturnType<Stake['now']>>
+
+const textOf = (now: Now): string | null => now && `${now.is} ${now.by ?? ''}`.trim()
+
+/** Saved with the intent: a difference after a restart was not made by this run. */
+export async function noteStake({ step, record, ports }: Of): Promise<void> {
+  if (step.stake) record.stake = textOf(await step.stake.now(ports.proof))
+}
+
+/** After a failure the object may be incomplete, and stays so. */
+export async function noteFailed({ step, record, ports }: Of): Promise<void> {
+  if (!step.stake) return
+  delete record.stake
+  const now = await step.stake.now(ports.proof).catch(whenRefused)
+  if (now === undefined) return
+  // The failure may be discovered hours later, after a restart: by then the object may belong to others.
+  const isOthers = now !== null && now.by !== null && record.upid !== null && now.by !== record.upid
+  if (!isOthers) record.stake = textOf(now)
+}
+
+/** Why it is neither repeated nor undone: the object is no longer the one that this run has left. */
+export async function otherStake({ step, record, ports }: Of): Promise<Said | null> {
+  if (!step.stake || record.intent === null) return null
+  const now = textOf(await step.stake.now(ports.proof))
+  return now === null || now === record.stake ? null : step.stake.says
+}
+
+function whenRefused(error: unknown): undefined {
+  if (error instanceof ReadRefused) return undefined
+  throw error
+}

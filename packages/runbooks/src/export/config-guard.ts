@@ -1,0 +1,102 @@
+import type { PlannedStep } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import { identifyingLines } from '../guest/shared/identity.ts'
+import { shellWord } from '../shell-words.ts'
+import { isPve, write, type Exported, type Before, type ExportedStep } from './forms.ts'
+/**
+ * Steward sends PVE's current digest along, so that it does not overwrite newer changes. An export runs later and more
+ * than once, when the digest may differ for any reason. A value such as `cores=2` may be written again; a line that
+ * names a volume or a device, and a lock, may belong to something else by then, and is compared.
+ */
+const compared = /^((scsi|virtio|sata|ide|mp|unused|efidisk|tpmstate|net|usb|hostpci)\d+|rootfs|lock|vmstate)$/
+
+/** The guests whose present configuration an export needs. */
+export const writtenBy = (steps: readonly PlannedStep[]): { kind: 'qemu' | 'lxc'; node: string; vmid: string }[] => {
+  const guests = steps.flatMap((step) => {
+    const [guest, node, kind, vmid] = targetOf(step) ?? lostBy(step) ?? []
+    return guest && node && vmid
+      ? [{ guest, node, kind: kind === 'lxc' ? ('lxc' as const) : ('qemu' as const), vmid }]
+      : []
+  })
+  return [...new Map(guests.map(({ guest, ...one }) => [guest, one])).values()]
+}
+
+export const withoutDigest = (step: PlannedStep, configs: Exported['configs']): ExportedStep => {
+  const { act } = step
+  const lost = lostBy(step)
+  if (lost) return { ...step, before: sameGuest(lost, { configs, isRemoved: isPve(act) && act.method === 'DELETE' }) }
+  const target = targetOf(step)
+  if (!isPve(act) || !target) return { ...step, before: null }
+  const { digest: _, ...parameters } = act.parameters
+  const [guest, , , vmid = ''] = target
+  const config = configs[vmid]
+  return { ...step, act: { ...act, parameters }, before: config ? beforeOf(parameters, { guest, config }) : null }
+}
+
+/** Only a call with a digest depends on the former configuration. */
+function targetOf({ act }: PlannedStep) {
+  if (!isPve(act) || act.parameters['digest'] === undefined) return null
+  return /^\/nodes\/([^/]+)\/(qemu|lxc)\/(\d+)(?=\/)/.exec(write(act.path, () => '?'))
+}
+
+/**
+ * A guest that is removed, or replaced by its backup, is compared completely: another guest may have its VMID by then.
+ */
+function lostBy({ act }: PlannedStep): readonly [guest: string, node: string, kind: string, vmid: string] | null {
+  if (!isPve(act)) return null
+  const path = write(act.path, () => '?')
+  const [, node, kind, own] = /^\/nodes\/([^/]+)\/(qemu|lxc)(?:\/(\d+))?$/.exec(path) ?? []
+  const { vmid: given, force } = act.parameters
+  const vmid =
+    act.method === 'DELETE' ? own : act.method === 'POST' && force === '1' ? write(given ?? '', () => '?') : undefined
+  return node && kind && vmid ? [`/nodes/${node}/${kind}/${vmid}`, node, kind, vmid] : null
+}
+
+type Lost = { configs: Exported['configs']; isRemoved: boolean }
+function sameGuest([guest, , , vmid]: readonly string[], { configs, isRemoved }: Lost): Before | null {
+  const config = configs[vmid ?? '']
+  if (!guest || !config) return null
+  // A disk that was added since is not in the known lines, and would be removed with the guest.
+  const { digest } = config
+  return { guest, lines: { ...identifyingLines(config), ...(isRemoved && digest !== undefined && { digest }) } }
+}
+
+function beforeOf(
+  parameters: Readonly<Record<string, unknown>>,
+  { guest, config }: { guest: string; config: ConfigValues },
+): Before | null {
+  // A resized disk keeps its line, and its new size is the same in every run.
+  const isResized = 'size' in parameters
+  const named = ['delete', 'disk', 'volume'].flatMap((name) => {
+    const value = parameters[name]
+    return typeof value === 'string' && !isResized ? value.split(',') : []
+  })
+  const keys = [...new Set([...Object.keys(parameters), ...named])].filter((key) => compared.test(key))
+  return keys.length === 0 ? null : { guest, lines: Object.fromEntries(keys.map((key) => [key, config[key] ?? null])) }
+}
+
+/** The message of an exported script if the configuration differs. */
+export const notAsBefore = 'is not as it was when this was exported. It may be done already. Nothing is sent.'
+
+/** For a script whose `read_config PATH` prints the configuration as JSON without spaces. */
+export const shellAsBefore = `# Whether a line of a guest's configuration is still as it was, or still missing.
+as_before() {
+  config=$(read_config "$1/config") || exit 1
+  case $config in
+    *"\\"$2\\":\\"\${3-}\\""*) return 0 ;;
+    *"\\"$2\\":"*) ;;
+    *) [ $# = 3 ] || return 0 ;;
+  esac
+  echo "$2 ${notAsBefore}" >&2
+  return 1
+}`
+
+/** The same call, made only if the configuration that it changes is as before. */
+export function onlyAsBefore({ before }: ExportedStep, call: string): string[] {
+  if (!before) return [call]
+  const asked = Object.entries(before.lines).map(([key, line]) => {
+    const words = [before.guest, key, ...(line === null ? [] : [JSON.stringify(line).slice(1, -1)])]
+    return ['as_before', ...words.map(shellWord)].join(' ')
+  })
+  return [`if ${asked.join(' && ')}; then`, `  ${call}`, 'fi']
+}

@@ -1,0 +1,441 @@
+import type { GuestRow, NodeRow, Said, StorageRow } from '@steward/contracts'
+import { catalog } from '@steward/images'
+import {
+  isHostAddress,
+  isPublicKeyLine,
+  plainAddress,
+  readBackupName,
+  type ConfigValues,
+  type SizeUnit,
+} from '@steward/pve-format'
+import * as z from 'zod'
+import { say, type RunKey } from '../say.ts'
+import { holdsPrivateKey } from './private-key.ts'
+
+/** The value of a form field, before its schema has parsed it. */
+export type Typed = string | boolean | readonly string[]
+
+/** The data that a form has while it is filled in. The server applies the same rules to freshly read data. */
+export type About = {
+  typed: Readonly<Record<string, Typed>>
+  guests: readonly GuestRow[]
+  nodes: readonly NodeRow[]
+  storages: readonly StorageRow[]
+  /** The guest that is chosen in the form. */
+  guest: GuestRow | null
+  /** The configuration of that guest, for forms with a field that needs it. */
+  config: ConfigValues | null
+  /** The disk image that is chosen in the form. */
+  inside: Inside | null
+  /** Private addresses to which Steward may connect. */
+  privateHosts?: readonly string[]
+}
+
+/** Details of a disk image before it is imported; null if they are not known. */
+export type Inside = {
+  name: string | null
+  cores: number | null
+  /** MiB */
+  memory: number | null
+  /** PVE's value of `ostype`: l26, win10 … */
+  system: string | null
+  boots: 'bios' | 'uefi' | 'both' | null
+  /** Size of the disk. */
+  bytes: number | null
+}
+
+/** An existing guest whose settings a new one copies. */
+export type SourceGuest = {
+  guest: Pick<GuestRow, 'name' | 'node'>
+  config: ConfigValues
+  guests: readonly Pick<GuestRow, 'name'>[]
+}
+
+export type Choice = { value: string; label: RunKey; help?: RunKey }
+
+/** Where an uploaded file goes; null until that is chosen. */
+export type UploadPlace = {
+  node: string
+  storage: string
+  content: 'iso' | 'vztmpl' | 'import'
+  /** It must be a disk image, whatever the content type. */
+  disk?: boolean
+}
+
+/** The control of a field, with its choices. */
+export type FieldKind =
+  | { kind: 'text'; lines?: number; empty?: Said }
+  | { kind: 'name' | 'keys' | 'secret' | 'switch' | 'tags' | 'pool' | 'vmid' }
+  /** The gateway is suggested from another address, if a node has one in the same network. */
+  | { kind: 'address'; gatewayOf?: (about: About) => { node: string | null; address: string } }
+  /** A network card of the guest that is chosen in the form. */
+  | { kind: 'nic' }
+  /** A disk of the guest that is chosen in the form, or of another one. */
+  | { kind: 'disk'; of?: (about: About) => GuestRow | null }
+  /** The devices of the guest that is chosen in the form, in the order in which it tries to boot from them. */
+  | { kind: 'boot-order' }
+  /** A size may be typed with any unit. `typedIn`: the unit of a plain number, if it is not that of the input. */
+  | { kind: 'number'; min: number; max: number; unit?: string; typedIn?: SizeUnit }
+  | { kind: 'choice'; choices: readonly Choice[] }
+  | { kind: 'guest' | 'guests'; fits?: (row: GuestRow, about: About) => boolean }
+  | { kind: 'node'; fits?: (row: NodeRow, about: About) => boolean }
+  | { kind: 'storage'; fits?: (row: StorageRow, about: About) => boolean }
+  /** A container template from the list that PVE keeps on a node. */
+  | { kind: 'listed-template'; node: (about: About) => string | null }
+  | { kind: 'bridge'; node: (about: About) => string | null }
+  /** Network cards and bonds of a node: the ports of a bridge or a bond, or the interface below a VLAN. */
+  | { kind: 'ports' | 'interface'; node: (about: About) => string | null }
+  /** A USB or PCI device of a node, or a mapping of one. */
+  | { kind: 'device'; node: (about: About) => string | null }
+  /** One of the addresses that a node has. */
+  | { kind: 'own-address'; node: (about: About) => string | null }
+  /** The fingerprint of a node's certificate; the form also needs the fields `address` and `port`. */
+  | { kind: 'certificate' }
+  /** More nodes, one on each line: address, port, and the fingerprint that was compared. */
+  | { kind: 'more-nodes' }
+  | { kind: 'file'; to: (about: About) => UploadPlace | null }
+  /** One of the backups that a node can read. */
+  | { kind: 'backup'; node: (about: About) => string | null }
+  /** A cloud image from the catalogue, or one of the choices in `more`. */
+  | { kind: 'image'; more: readonly Choice[] }
+
+type Asking = {
+  label: RunKey
+  /** While this returns false, the field is left out of the form and the input. */
+  shown?: (about: About) => boolean
+  help?: RunKey
+  /** Label for "nothing chosen". */
+  none?: RunKey
+  /** Initial value, if the schema has no default; `now` is in milliseconds. */
+  first?: (now: number) => Typed
+  /** A suggestion from earlier fields, until the person enters something else; null: none. */
+  suggest?: (about: About) => string | boolean | null
+  /** The page that links to the form has already chosen the value. */
+  given?: boolean
+  /** Rarely changed: the field is in "all settings". */
+  rare?: boolean | ((about: About) => boolean)
+  /** The value from the guest's configuration: shown at first, and only sent if it was changed. */
+  now?: (config: ConfigValues) => Typed
+  /** Left empty, it is sent as null, which removes the setting. */
+  clears?: true
+  /** Its choices or checks need the guest's configuration, which the form then reads first. */
+  byConfig?: true
+  /** A check that needs data of the cluster: why this value is refused. */
+  refused?: (value: string, about: About) => Said | null
+  /** The reason for the present value; shown in place of `help`. */
+  why?: (value: string, about: About) => Said | null
+  /** A note on the value that does not prevent it. */
+  remark?: (value: string, about: About) => Said | null
+}
+
+/**
+ * Describes a value of a runbook's input beyond its type: forms use it to draw the field, and show `rule` if the value
+ * is invalid.
+ */
+export type Field = FieldKind & Asking & { rule: Said }
+
+/** The schemas made by the functions of this file. */
+export const fields = z.registry<Field>()
+
+export type Ask = Partial<Asking>
+
+function ask<Schema extends z.ZodType>(schema: Schema, kind: FieldKind, rule: Said, asking: Ask): Schema {
+  fields.add(schema, { label: `field.${kind.kind}`, ...kind, ...asking, rule })
+  return schema
+}
+
+/** The description of a schema, also if it is optional or has a default. */
+export function fieldOf(schema: z.core.$ZodType): Field | null {
+  const field = fields.get(schema)
+  if (field) return field
+  const isWrapped = schema instanceof z.ZodOptional || schema instanceof z.ZodNullable || schema instanceof z.ZodDefault
+  return isWrapped ? fieldOf(schema.unwrap()) : null
+}
+
+const storageId = /^[A-Za-z][A-Za-z0-9._-]*$/
+const nodeName = /^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/
+export const Vmid = z.number().int().min(100).max(999_999_999)
+
+type Text = { min?: number; max?: number; lines?: number; form?: RegExp; rule?: Said }
+export const text = ({
+  min = 0,
+  max = 2000,
+  lines = 1,
+  form,
+  rule,
+  empty,
+  ...asking
+}: Text & { empty?: Said } & Ask = {}) => {
+  const schema = z.string().min(min).max(max)
+  return ask(
+    form ? schema.regex(form) : schema,
+    { kind: 'text', lines, ...(empty && { empty }) },
+    rule ?? say('rule.text', { max }),
+    asking,
+  )
+}
+
+export const number = ({ min, max, unit, ...asking }: { min: number; max: number; unit?: string } & Ask) =>
+  ask(
+    z.number().int().min(min).max(max),
+    { kind: 'number', min, max, ...(unit !== undefined && { unit }) },
+    say('rule.number', { min, max }),
+    asking,
+  )
+
+/** Size of a disk in GiB. */
+export const size = ({ min = 1, max = 131_072, ...asking }: { min?: number; max?: number } & Ask = {}) =>
+  number({ min, max, unit: 'GiB', label: 'field.size', ...asking })
+
+export const toggle = (asking: Ask = {}) => ask(z.boolean(), { kind: 'switch' }, say('rule.wrong'), asking)
+
+export const choice = <const Value extends string>(
+  choices: readonly { value: Value; label: RunKey; help?: RunKey }[],
+  asking: Ask = {},
+) => ask(z.enum(choices.map(({ value }) => value)), { kind: 'choice', choices }, say('rule.choose'), asking)
+
+type Fits<Row> = { fits?: (row: Row, about: About) => boolean }
+
+export const guest = ({ fits, ...asking }: Fits<GuestRow> & Ask = {}) =>
+  // A copy, because `Vmid` is also used for values without a field.
+  ask(Vmid.clone(), { kind: 'guest', ...(fits && { fits }) }, say('rule.choose'), asking)
+
+export const guests = ({ fits, max = 50, ...asking }: Fits<GuestRow> & { max?: number } & Ask = {}) =>
+  ask(z.array(Vmid).min(1).max(max), { kind: 'guests', ...(fits && { fits }) }, say('rule.guests', { max }), asking)
+
+export const node = ({ fits, ...asking }: Fits<NodeRow> & Ask = {}) =>
+  ask(z.string().regex(nodeName), { kind: 'node', ...(fits && { fits }) }, say('rule.choose'), asking)
+
+export const storage = ({ fits, ...asking }: Fits<StorageRow> & Ask = {}) =>
+  ask(z.string().regex(storageId), { kind: 'storage', ...(fits && { fits }) }, say('rule.choose'), asking)
+
+/** PVE's own form creates stricter names, but a guest may use any bridge of its node. */
+export const bridgeName = /^\w[\w.-]{0,31}$/
+
+export const bridge = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+  ask(z.string().regex(bridgeName), { kind: 'bridge', node: of }, say('rule.choose'), asking)
+
+/** pve-common: src/PVE/JSONSchema.pm, pve_verify_iface; the kernel allows 15 characters. */
+const interfaceName = /^(?=.{2,15}$)[A-Za-z][A-Za-z0-9_]+([:.]\d+)?$/
+
+export const ports = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+  ask(z.array(z.string().regex(interfaceName)).max(32), { kind: 'ports', node: of }, say('rule.choose'), asking)
+
+export const networkInterface = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+  ask(z.string().regex(interfaceName), { kind: 'interface', node: of }, say('rule.choose'), asking)
+
+export const listedTemplate = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+  ask(z.string().regex(/^[\w.+-]{1,200}$/), { kind: 'listed-template', node: of }, say('rule.choose'), asking)
+
+const deviceId =
+  /^(usb:[0-9a-f]{4}:[0-9a-f]{4}|pci:([0-9a-f]{4,}:)?[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]|(usb|pci)-mapping:[A-Za-z][A-Za-z0-9_-]{1,99})$/
+export const device = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+  ask(z.string().regex(deviceId), { kind: 'device', node: of }, say('rule.choose'), asking)
+
+export const ownAddress = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+  ask(z.union([z.ipv4(), z.ipv6()]), { kind: 'own-address', node: of }, say('rule.choose'), asking)
+
+export const certificate = (asking: Ask = {}) =>
+  ask(
+    z
+      .string()
+      .toUpperCase()
+      .regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/),
+    { kind: 'certificate' },
+    say('rule.certificate'),
+    asking,
+  )
+
+export const moreNodes = (asking: Ask = {}) =>
+  ask(
+    z.array(z.string().regex(/^[A-Za-z0-9:][A-Za-z0-9.:-]{0,252} \d{1,5} ([0-9A-F]{2}:){31}[0-9A-F]{2}$/)).max(30),
+    { kind: 'more-nodes' },
+    say('rule.certificate'),
+    asking,
+  )
+
+export const disk = ({ of, ...asking }: { of?: (about: About) => GuestRow | null } & Ask = {}) =>
+  ask(
+    z.string().regex(/^(scsi|virtio|sata|ide|efidisk|tpmstate)\d{1,2}$|^rootfs$|^mp\d{1,3}$/),
+    { kind: 'disk', ...(of && { of }) },
+    say('rule.choose'),
+    asking,
+  )
+
+export const bootOrder = (asking: Ask = {}) =>
+  ask(
+    z
+      .array(z.string().regex(/^(scsi|virtio|sata|ide|net|usb|hostpci)\d{1,2}$/))
+      .min(1)
+      .max(64),
+    { kind: 'boot-order' },
+    say('setting.boot-rule'),
+    asking,
+  )
+
+export const nic = (asking: Ask = {}) =>
+  ask(z.string().regex(/^net\d{1,2}$/), { kind: 'nic' }, say('rule.choose'), asking)
+
+/** A name that PVE accepts for a guest (pve-common: src/PVE/JSONSchema.pm, dns-name). */
+const dnsName =
+  /^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?(\.[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$/
+export const dotInName = (name: string): Said | null =>
+  name.includes('.') ? say('rule.name-dot', { name: name.split('.')[0] ?? '' }) : null
+export const guestName = (asking: Ask = {}) =>
+  ask(z.string().regex(dnsName), { kind: 'name' }, say('rule.name'), {
+    remark: dotInName,
+    ...asking,
+  })
+
+/** A user account inside the guest. */
+export const userName = (asking: Ask = {}) =>
+  text({ max: 32, label: 'field.user', form: /^[a-z_][a-z0-9_-]*$/, rule: say('rule.user'), ...asking })
+
+/** An unused VMID. */
+export const freeVmid = (asking: Ask = {}) =>
+  ask(Vmid.clone(), { kind: 'vmid' }, say('rule.vmid'), {
+    refused(vmid, { guests: all }) {
+      const owner = all.find(({ id }) => id === vmid)
+      return owner ? say('rule.vmid-taken', { vmid, name: owner.name ?? owner.id }) : null
+    },
+    ...asking,
+  })
+
+type Address = { prefix?: boolean } & Pick<Extract<FieldKind, { kind: 'address' }>, 'gatewayOf'>
+/** An IPv4 or IPv6 address; with `prefix` it includes the prefix length. */
+export const address = ({ prefix = false, gatewayOf, ...asking }: Address & Ask = {}) =>
+  ask(
+    prefix
+      ? z.union([z.cidrv4(), z.cidrv6()]).refine(isHostAddress, { params: { says: say('rule.machine-address') } })
+      : z.union([z.ipv4(), z.ipv6()]),
+    { kind: 'address', ...(gatewayOf && { gatewayOf }) },
+    say(prefix ? 'rule.cidr' : 'rule.address'),
+    asking,
+  )
+
+/** One or more addresses in PVE's format: separated by spaces. */
+export const nameservers = (asking: Ask = {}) =>
+  ask(
+    z
+      .string()
+      .transform((text) =>
+        text
+          .split(/[\s,;]+/)
+          .filter(Boolean)
+          .join(' '),
+      )
+      .refine((text) => text !== '' && text.split(' ').every((one) => plainAddress(one) !== null)),
+    { kind: 'text' },
+    say('rule.addresses'),
+    asking,
+  )
+
+export const isPublicKey = (line: string): boolean =>
+  line.length <= 8000 && isPublicKeyLine(line) && !holdsPrivateKey(line)
+/** Reports only the first error of a line. */
+const PublicKey = z
+  .string()
+  .max(8000)
+  .refine((line) => !holdsPrivateKey(line), { params: { says: say('rule.private-key') } })
+  .refine((line) => !/(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+AAAA/.test(line) || isPublicKeyLine(line), {
+    params: { says: say('rule.key-cut') },
+  })
+  .refine(isPublicKeyLine)
+/** Public SSH keys, one on each line. */
+export const sshKeys = ({ min = 0, ...asking }: { min?: number } & Ask = {}) =>
+  ask(z.array(PublicKey).min(min).max(50), { kind: 'keys' }, say('rule.keys'), asking)
+
+/** pve-common: src/PVE/JSONSchema.pm, pve-tag */
+export const tags = (asking: Ask = {}) =>
+  ask(
+    z.array(z.string().regex(/^[A-Za-z0-9_][A-Za-z0-9_+.-]{0,123}$/)).max(50),
+    { kind: 'tags' },
+    say('rule.tags'),
+    asking,
+  )
+
+export const pool = (asking: Ask = {}) =>
+  ask(z.string().regex(/^[A-Za-z0-9._/-]{1,100}$/), { kind: 'pool' }, say('rule.choose'), asking)
+
+export const backup = ({ node: of, ...asking }: { node: (about: About) => string | null } & Ask) =>
+  ask(
+    z
+      .string()
+      .max(400)
+      .refine((volid) => readBackupName(volid) !== null),
+    { kind: 'backup', node: of },
+    say('rule.choose'),
+    asking,
+  )
+
+/** A volume that is uploaded in the form, or that already exists. */
+export const file = ({ to, ...asking }: { to: (about: About) => UploadPlace | null } & Ask) =>
+  ask(
+    // PVE lists files whatever their names, including names with spaces; a comma would break the drive's line.
+    z.string().regex(/^[A-Za-z][\w.-]*:(iso|vztmpl|import)\/[^\p{Cc}/,]+$/u),
+    { kind: 'file', to },
+    say('rule.file'),
+    asking,
+  )
+
+/** An image by its id in the catalogue, or one of `more`. */
+export const image = ({ more, ...asking }: { more: readonly Choice[] } & Ask) => {
+  const known = new Set([...catalog, ...more.map(({ value }) => ({ id: value }))].map(({ id }) => id))
+  return ask(
+    z.string().refine((id) => known.has(id)),
+    { kind: 'image', more },
+    say('rule.choose'),
+    { first: () => catalog[0]?.id ?? '', ...asking },
+  )
+}
+
+/**
+ * Replaces a password, key or token that was typed into the field `name`. The text itself is stored encrypted under
+ * `id` until the run has ended, and only decrypted when it is sent.
+ */
+export type Secret = { readonly secret: string; readonly id: string }
+
+/**
+ * A secret that has just arrived. Its text is not in a property, so that printing or storing this object does not
+ * reveal it.
+ */
+export class TypedSecret implements Secret {
+  readonly secret = ''
+  readonly id = ''
+  readonly #text: string
+  constructor(text: string) {
+    this.#text = text
+  }
+  text(): string {
+    return this.#text
+  }
+}
+
+/** Recognizes a secret anywhere in an input. */
+export const isSecretValue = (value: unknown): value is Secret =>
+  typeof value === 'object' &&
+  value !== null &&
+  'secret' in value &&
+  'id' in value &&
+  typeof value.secret === 'string' &&
+  typeof value.id === 'string'
+
+const Kept = z.strictObject({ secret: z.string().min(1).max(200), id: z.string().regex(/^[\w-]{20,60}$/) })
+
+/**
+ * Accepts the typed text, or the reference that the plan made of it. A runbook passes the value on to an act and never
+ * sees the text.
+ */
+export function secret({ min = 1, max = 4096, ...asking }: { min?: number; max?: number } & Ask = {}) {
+  const typed = z
+    .string()
+    .min(min)
+    .max(max)
+    .transform((given): Secret => new TypedSecret(given))
+  return ask(
+    z.union([typed, Kept]),
+    { kind: 'secret' },
+    min > 1 ? say('rule.secret', { min }) : say('rule.secret-empty'),
+    asking,
+  )
+}

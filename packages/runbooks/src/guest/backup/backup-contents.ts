@@ -1,0 +1,260 @@
+import type { GuestKind, RunCheck, Said } from '@steward/contracts'
+import {
+  isEnabled,
+  isOn,
+  isRawKey,
+  isSameGuest,
+  nameIn,
+  parseDisks,
+  parseNetworks,
+  parseVolume,
+  printProperty,
+  type ConfigValues,
+  type Disk,
+} from '@steward/pve-format'
+import { block, ok, type Need, warn } from '../../define-runbook.ts'
+import type { PveReader, StorageNow } from '../../pve-reader.ts'
+import { nodePartsIn } from '../../repair/node-parts.ts'
+import { say } from '../../say.ts'
+import { addressesIn } from '../config/config.ts'
+import { identityIn, type Identity } from '../shared/identity.ts'
+import { bridgeNeeds, isRootsCopy, mappingNeeds, unlike } from '../shared/vm-privileges.ts'
+
+/** The contents of a backup that matter for a restore. Plain JSON: it is saved with the run. */
+export type Contents = {
+  name: string | null
+  /** Whether it is a backup of the guest that is restored; null if that could not be compared. */
+  isOwn: boolean | null
+  /** It is restored as a template. Not stored by earlier releases. */
+  isTemplate?: boolean
+  /** PVE's parameters that assign each disk to its storage. */
+  places: Readonly<Record<string, string>>
+  storages: readonly string[]
+  /**
+   * Present disks of the guest that the backup lacks: a container's are deleted when it is replaced, a VM's are
+   * detached.
+   */
+  unsaved: readonly string[]
+  /** The former storage no longer exists, so the disks go to the guest's present one. */
+  isMoved: boolean
+  /** Those storages that do not accept such disks on the node. */
+  unfit: readonly string[]
+  privileged: boolean
+  /** Only root may restore a container that uses directories of its node. */
+  hasFolders: boolean
+  /** It has devices of its node or `lxc.*` lines, which PVE refuses or drops for anyone but root@pam. */
+  isForRoot?: boolean
+  /** The MAC addresses and the UUID in the backup. Absent in older records. */
+  identity?: Identity
+  /** Absent in older records. */
+  startsAtBoot?: boolean
+  /** Directories and devices of a node that it uses. Absent in older records. */
+  nodeParts?: readonly string[]
+  /** The settings that refer to things on the node, which a start needs. Absent in older records. */
+  needsToStart?: ConfigValues
+  /** The static addresses that both the backup and the present guest have. Absent in older records. */
+  sharedAddresses?: readonly string[]
+}
+
+type Asked = {
+  kind: GuestKind
+  /** The node on which it is restored. */
+  node: string
+  volid: string
+  /** The present configuration of the guest that is restored; null if it does not exist. */
+  own: ConfigValues | null
+  /** One storage for all disks, chosen by the person. */
+  to?: string | undefined
+}
+
+export async function readContents(pve: PveReader, { kind, node, volid, own, to }: Asked): Promise<Contents> {
+  const held = await pve.storage.backupConfig({ node, volid })
+  const here = await pve.storage.on(node)
+  const config = held ?? own ?? {}
+  const isOwn = held && own ? isSameGuest(held, own) : null
+  // The present disks of a different guest say nothing about these.
+  const storages = to === undefined ? chooseStorages(kind, { config, own: isOwn === false ? null : own, here }) : [to]
+  return {
+    name: held && nameIn(held),
+    isOwn,
+    isTemplate: isEnabled(config, 'template'),
+    unsaved: own ? unsavedIn(kind, own, held) : [],
+    isMoved: to === undefined && storages.some((id) => !storagesOf(config).includes(id)),
+    places: to === undefined ? placesFor(kind, config, storages) : { storage: to },
+    storages,
+    unfit: storages.filter((id) => !takes(here, id, kind)),
+    privileged: kind === 'lxc' && !isEnabled(config, 'unprivileged'),
+    hasFolders: kind === 'lxc' && parseDisks(config).some(isFolder),
+    isForRoot: isRootsCopy(config) || Object.keys(config).some(isRawKey),
+    identity: identityIn(config),
+    startsAtBoot: isOn(config['onboot']),
+    nodeParts: nodePartsIn(config),
+    needsToStart: neededToStart(config),
+    sharedAddresses: addressesIn(config).filter((address) => addressesIn(own ?? {}).includes(address)),
+  }
+}
+
+function neededToStart(config: ConfigValues): ConfigValues {
+  const cds = new Set(parseDisks(config).flatMap(({ key, role }) => (role === 'cdrom' ? [key] : [])))
+  const isNeeded = (key: string) =>
+    cds.has(key) || /^(?:net\d+|hostpci\d+|usb\d+|hookscript|cores|sockets|vcpus|kvm)$/.test(key)
+  return Object.fromEntries(Object.entries(config).filter(([key]) => isNeeded(key)))
+}
+
+/**
+ * vzdump leaves out disks with `backup=0`, and mount points of containers without `backup=1` (pve-container:
+ * src/PVE/VZDump/LXC.pm).
+ */
+export const isUnsaved =
+  (kind: GuestKind) =>
+  ({ role, volume, options }: Disk): boolean => {
+    if (role === 'unused') return true
+    if (role === 'mount') return !volume.startsWith('/') && !isOn(options['backup'])
+    return kind === 'qemu' && role === 'disk' && (!isOn(options['backup'] ?? '1') || volume.startsWith('/'))
+  }
+
+/** With its mount path, if it has one. */
+export const diskName = ({ key, options }: Disk): string =>
+  options['mp'] === undefined ? key : `${key} (${options['mp']})`
+
+/** Compares with what was saved at that time, not with what the next backup would contain. */
+function unsavedIn(kind: GuestKind, own: ConfigValues, held: ConfigValues | null): string[] {
+  const saved = new Set(parseDisks(held ?? own).flatMap((disk) => (isUnsaved(kind)(disk) ? [] : [placeOf(disk)])))
+  // A container keeps its bind mounts, but a VM loses the line of a disk of its node.
+  return parseDisks(own)
+    .filter(
+      (disk) =>
+        (kind === 'qemu' || parseVolume(disk.volume) !== null) && isData(kind, disk) && !saved.has(placeOf(disk)),
+    )
+    .map(placeOf)
+}
+/** A container's volume is identified by its mount path, a VM's by the disk's name. */
+const placeOf = ({ key, options }: Disk): string => options['mp'] ?? key
+const isData = (kind: GuestKind, { role }: Disk): boolean =>
+  role === 'disk' || role === 'mount' || (role === 'unused' && kind === 'lxc')
+
+export const diskContent = (kind: GuestKind) => (kind === 'lxc' ? 'rootdir' : 'images')
+const takes = (here: readonly StorageNow[], id: string, kind: GuestKind): boolean =>
+  here.some(({ storage, active, content }) => storage === id && active && content.includes(diskContent(kind)))
+
+/**
+ * The storages on which PVE creates disks during a restore: CDs are not copied, and unused disks are not in the backup.
+ */
+export const storagesOf = (config: ConfigValues): string[] => [
+  ...new Set(
+    parseDisks(config).flatMap(({ role, storage }) =>
+      role === 'cdrom' || role === 'unused' || storage === null ? [] : [storage],
+    ),
+  ),
+]
+
+type Choosing = { config: ConfigValues; own: ConfigValues | null; here: readonly StorageNow[] }
+/** As in the backup. If one of these storages no longer exists, all disks go to the guest's present one. */
+function chooseStorages(kind: GuestKind, { config, own, here }: Choosing): string[] {
+  const before = storagesOf(config)
+  const now = storagesOf(own ?? {})
+  const isGone = before.some((id) => !takes(here, id, kind))
+  return isGone && now.length === 1 && now.every((id) => takes(here, id, kind)) ? now : before
+}
+
+const isFolder = ({ role, volume }: Disk): boolean =>
+  (role === 'root' || role === 'mount') && parseVolume(volume) === null
+
+/**
+ * PVE restores a VM's disks to their former storages. A container's all go to `local`, unless the call names another
+ * storage or each volume (pve-container: src/PVE/API2/LXC.pm).
+ */
+export function placesFor(
+  kind: GuestKind,
+  config: ConfigValues,
+  storages: readonly string[] = storagesOf(config),
+): Readonly<Record<string, string>> {
+  const before = storagesOf(config)
+  const isAsBefore = before.length === storages.length && before.every((id) => storages.includes(id))
+  const [only, ...others] = storages
+  if (kind === 'qemu') return isAsBefore || only === undefined ? {} : { storage: only }
+  if (only !== undefined && others.length === 0) return { storage: only }
+  const volumes = parseDisks(config).filter(({ role }) => role === 'root' || role === 'mount')
+  return Object.fromEntries(
+    volumes.map(({ key, volume, storage, size, options }) => {
+      const { size: _, ...kept } = options
+      const first = storage === null ? volume : `${storage}:${gib(size ?? 0)}`
+      return [key, printProperty({ first, options: kept })]
+    }),
+  )
+}
+/** PVE rounds down to whole KiB, so all digits are needed. */
+const gib = (bytes: number): string => String(Number((bytes / 1024 ** 3).toFixed(15)))
+
+type Shown = { contents: Contents | undefined; kind: GuestKind; node: string }
+export function storageChecks({ contents, kind, node }: Shown): RunCheck[] {
+  if (!contents) return []
+  // PVE would use `local`, even if it does not accept containers.
+  if (kind === 'lxc' && contents.storages.length === 0) return [block('storage', say('restore.storage-unknown'))]
+  return [
+    ...(contents.isMoved ? [warn('moved', say('restore.moved', { storage: contents.storages.join(', ') }))] : []),
+    ...contents.unfit.map((storage) =>
+      block(`storage-${storage}`, say(`restore.storage-${kind}`, { storage, target: node })),
+    ),
+  ]
+}
+
+/** The backup may be of another guest with the same VMID, also from another cluster that uses the same storage. */
+export function ownChecks(contents: Contents | undefined, name: string, { isOver }: { isOver: boolean }): RunCheck[] {
+  if (!contents) return []
+  const params = { name, other: contents.name ?? '?' }
+  if (contents.isOwn === true) return [ok('own', say('restore.own', params))]
+  if (contents.isOwn === null) return [warn('own', say('restore.own-unknown', params))]
+  const says: Said = say('restore.other', params)
+  return [isOver ? block('own', says) : warn('own', says)]
+}
+
+/** For a copy beside the original. */
+export const folderChecks = (contents: Contents | undefined): RunCheck[] =>
+  contents?.hasFolders ? [warn('folders', say('restore.same-folders'))] : []
+
+/** Other losses if it replaces the guest, besides the changes since the backup. */
+export function replaceChecks(
+  contents: Contents | undefined,
+  { name, kind, snapshots }: { name: string; kind: GuestKind; snapshots: number },
+): RunCheck[] {
+  const disks = (contents?.unsaved ?? []).join(', ')
+  return [
+    ...(disks === ''
+      ? []
+      : [
+          kind === 'lxc'
+            ? block('unsaved', say('restore.deletes', { name, disks }))
+            : warn('unsaved', say('restore.detaches', { disks })),
+        ]),
+    ...(snapshots > 0 ? [warn('snapshots', say('restore.snapshots', { count: snapshots }))] : []),
+  ]
+}
+
+/**
+ * The permissions that PVE requires in addition to those for creating the guest (pve-storage: src/PVE/Storage.pm,
+ * check_volume_access; pve-container: src/PVE/API2/LXC.pm).
+ */
+export function contentNeeds(
+  contents: Contents | undefined,
+  { archive, owner, vmid }: { archive: string; owner: number | null; vmid: number },
+): Need[] {
+  const [storage = ''] = archive.split(':')
+  const reading: Need[] =
+    owner === vmid
+      ? []
+      : [
+          { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+          ...(owner === null ? [] : [{ path: `/vms/${owner}`, privilege: 'VM.Backup' }]),
+        ]
+  const config = contents?.needsToStart ?? {}
+  return [
+    ...reading,
+    ...unlike(bridgeNeeds(parseNetworks(config).map(({ key }) => config[key]))),
+    ...unlike(mappingNeeds(config)),
+    ...(contents?.storages ?? [])
+      .filter((id) => id !== storage || owner === vmid)
+      .map((id) => ({ path: `/storage/${id}`, privilege: 'Datastore.AllocateSpace' })),
+    ...(contents?.privileged && owner !== vmid ? [{ path: '/', privilege: 'Sys.Modify' }] : []),
+  ]
+}

@@ -1,0 +1,259 @@
+import type { RunCheck } from '@steward/contracts'
+import {
+  backupLimit,
+  backupsDeletedBy,
+  isDataDisk,
+  parseDisks,
+  readBackupName,
+  type ConfigValues,
+} from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct, type PveAct } from '../../acts.ts'
+import { block, defineRunbook, type Json, ok, warn } from '../../define-runbook.ts'
+import { takesSpace } from '../../effects/effect.ts'
+import { choice, guest, storage } from '../../form/fields.ts'
+import { bestStorage } from '../../form/suggest.ts'
+import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { optionWords } from '../../shell-words.ts'
+import { path } from '../../text.ts'
+import { partProblemChecks, type PartProblem } from '../config/network-devices.ts'
+import { endAct } from '../power/end-task.ts'
+import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
+import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import { readSnapshotObstacles } from '../snapshot/snapshot-storages.ts'
+import { isUnsaved, storagesOf } from './backup-contents.ts'
+import { readBackupProblems } from './backup-start.ts'
+import { leftOutChecks, leftOutIn } from './excluded-volumes.ts'
+
+const Input = z.object({
+  vmid: guest(),
+  storage: storage({
+    fits: (row, about) => row.node === about.guest?.node && row.content.includes('backup'),
+    byConfig: true,
+    suggest: (about) => bestStorage(about, about.guest?.node ?? '', 'backup', storagesOf(about.config ?? {})),
+    remark: (name, { config }) =>
+      storagesOf(config ?? {}).includes(name) ? say('backup.same-storage', { storage: name }) : null,
+  }),
+  mode: choice(
+    [
+      { value: 'snapshot', label: 'backup.mode-snapshot', help: 'backup.mode-snapshot-why' },
+      { value: 'suspend', label: 'backup.mode-suspend', help: 'backup.mode-suspend-why' },
+      { value: 'stop', label: 'backup.mode-stop', help: 'backup.mode-stop-why' },
+    ],
+    { label: 'backup.mode' },
+  ).default('snapshot'),
+})
+type Facts = GuestFacts & {
+  storage: StorageNow | null
+  running: LiveTask | null
+  refused?: readonly string[]
+  /** Absent in older records. */
+  gone?: PartProblem[]
+  /** Disks that are excluded, and bind mounts. Absent in older records. */
+  leftOut?: readonly string[]
+  bound?: readonly string[]
+  /** PVE uses suspend mode instead of the requested snapshot mode. */
+  suspends?: boolean
+  /** The storage also holds the guest's disks. */
+  isSame?: boolean
+  /**
+   * How many backups the storage keeps of each guest, and how many exist. Absent in older records; `most` 0: no limit.
+   */
+  kept?: { most: number; count: number; deletes: readonly string[]; lastBytes?: number | null }
+}
+
+/** Makes a backup now. PVE makes one at a time on each node; further ones wait inside PVE. */
+export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
+  id: 'guest-backup',
+  rights: [{ privilege: 'VM.Backup' }, { privilege: 'Datastore.AllocateSpace' }],
+  input: Input,
+  form: { title: 'backup.title' },
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid, storage, mode }, pve) {
+    const facts = await readGuest(vmid, pve)
+    const { guest } = facts
+    if (!guest) return { ...facts, storage: null, running: null }
+    const running = (await pve.node.activeTasks(guest.node)).find((task) => task.type === 'vzdump')
+    const storages = await pve.storage.on(guest.node)
+    const found = storages.find((one) => one.storage === storage)
+    const { values } = await pve.guest.config(guest)
+    const own = storagesOf(values)
+    const used = guest.kind === 'lxc' ? own : []
+    const isReady = found?.active === true && found.content.includes('backup')
+    return {
+      ...facts,
+      ...(isReady && { kept: await readKept(guest, storage, pve) }),
+      storage: found ? { ...found, content: [...found.content] } : null,
+      running: running ?? null,
+      isSame: own.includes(storage),
+      ...leftOutIn(guest, values),
+      suspends: mode === 'snapshot' && (await fallsBackToSuspend(guest, values, pve)),
+      gone: await readBackupProblems(guest, mode, pve),
+      // PVE mounts all volumes as for a start, including those that the backup leaves out.
+      refused: used.filter((id) => storages.some((one) => one.storage === id && !one.content.includes('rootdir'))),
+    }
+  },
+  title: ({ vmid }, { guest }) => say('backup.title', titleParams(vmid, guest)),
+  checks: (input, facts) => [
+    exists(facts),
+    quorum(facts),
+    ...unlocked(facts),
+    ...responsive(facts),
+    ...storageChecks(input.storage, facts),
+    ...(facts.refused && facts.refused.length > 0
+      ? [block('disks', say('backup.refused', { storages: facts.refused.join(', ') }))]
+      : []),
+    ...partProblemChecks(facts.gone),
+    ...leftOutChecks(facts),
+    ...(facts.isSame ? [warn('same', say('backup.same-storage', { storage: input.storage }))] : []),
+    ...keptChecks(input.storage, facts),
+    ...modeChecks(input.mode, facts),
+    ...(facts.suspends ? [warn('suspend', say('backup.suspends'))] : []),
+  ],
+  steps: ({ vmid, storage, mode }, facts) => {
+    const { node } = present(facts)
+    const { kept } = facts
+    // By default PVE deletes older backups by the storage's rules, even if there is space for another one.
+    const isFull = kept !== undefined && isAtLimit(kept)
+    const keep = kept === undefined || isFull ? {} : { remove: '0' }
+    return [
+      {
+        id: 'backup',
+        title: say('backup.step'),
+        act: backupAct({ vmid, node }, { storage, mode, compress: 'zstd', ...keep }),
+        ...newBackup({ vmid, node, storage }),
+        deletes: kept?.deletes ?? [],
+        stop: (upid) => endAct(node, upid),
+        failure: ({ words }) => (/max backup limit/.test(words) ? say('backup.limit-reached', { storage }) : null),
+        undo: 'nothing-to-undo',
+      },
+    ]
+  },
+  effects: ({ storage, mode }, facts) => {
+    const guest = present(facts)
+    const stops = mode === 'stop' && guest.status === 'running'
+    return [
+      takesSpace({ node: guest.node, storage }, 'backup', facts.kept?.lastBytes ?? null),
+      ...(stops ? [{ kind: 'stops-guest', node: guest.node, guest, after: 'restarts' } as const] : []),
+    ]
+  },
+  impact: ({ mode }, { guest, kept, suspends }) => ({
+    downtime:
+      guest?.status !== 'running' || (mode === 'snapshot' && !suspends)
+        ? 'none'
+        : mode === 'stop'
+          ? 'restart'
+          : 'maybe',
+    data: kept && kept.deletes.length > 0 ? 'old-backups' : 'none',
+    says: say('backup.costs'),
+  }),
+  needs: ({ vmid, storage }) => [
+    { path: `/vms/${vmid}`, privilege: 'VM.Backup' },
+    { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+  ],
+})
+
+function storageChecks(name: string, { storage, running }: Facts): RunCheck[] {
+  if (!storage) return [block('storage', say('backup.no-storage', { storage: name }))]
+  if (!storage.content.includes('backup')) return [block('storage', say('backup.no-content', { storage: name }))]
+  return [
+    storage.active
+      ? ok('storage', say('backup.storage', { storage: name }))
+      : block('storage', say('backup.inactive', { storage: name })),
+    ...(running ? [warn('running', say('backup.waits', { user: running.user }))] : []),
+  ]
+}
+
+/** vzdump asks only about the volumes that it saves (pve-container: src/PVE/VZDump/LXC.pm, prepare). */
+async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, pve: PveReader): Promise<boolean> {
+  if (guest.kind !== 'lxc' || guest.status !== 'running') return false
+  const saved = parseDisks(values).filter((disk) => isDataDisk(disk) && !isUnsaved('lxc')(disk))
+  const { unable } = await readSnapshotObstacles(guest, saved, pve)
+  return unable.length > 0
+}
+
+async function readKept(
+  { vmid, node, kind }: GuestNow,
+  storage: string,
+  pve: PveReader,
+): Promise<NonNullable<Facts['kept']>> {
+  const [rules, files] = await Promise.all([
+    pve.storage.keepRules({ node, storage }),
+    pve.storage.files({ node, storage, content: 'backup' }),
+  ])
+  const own = files.filter((file) => file.vmid === vmid && (readBackupName(file.volid)?.kind ?? kind) === kind)
+  const [most, count] = [backupLimit(rules), own.filter((file) => !file.protected).length]
+  const newest = own.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]
+  return {
+    most,
+    count,
+    lastBytes: newest?.bytes ?? null,
+    deletes: isAtLimit({ most, count }) ? backupsDeletedBy(rules, own, pve.now()) : [],
+  }
+}
+
+/** At the limit, PVE only makes another backup if it may delete an older one. */
+const isAtLimit = ({ most, count }: { most: number; count: number }): boolean => most > 0 && count >= most
+
+/** The date in the name of the backup, in the node's time zone. */
+const dayOf = (volid: string): string =>
+  new Date((readBackupName(volid)?.madeAt ?? 0) * 1000).toISOString().slice(0, 19).replace('T', ' ')
+
+function keptChecks(storage: string, { kept }: Facts): RunCheck[] {
+  if (!kept || kept.most === 0) return []
+  const { most, count, deletes } = kept
+  if (!isAtLimit(kept)) return [ok('kept', say('backup.room', { storage, count, most }))]
+  return deletes.length === 0
+    ? [ok('kept', say('backup.none-deleted', { storage, most }))]
+    : [
+        warn(
+          'kept',
+          say('backup.deletes', { storage, most, count: deletes.length, days: deletes.map(dayOf).join(', ') }),
+        ),
+      ]
+}
+
+/**
+ * PVE refuses stop mode for a guest that HA keeps running (pve-manager: PVE/VZDump.pm), but not if its requested state
+ * is stopped.
+ */
+function modeChecks(mode: string, { guest }: Facts): RunCheck[] {
+  return mode === 'stop' && guest?.ha.managed && guest.ha.state !== 'stopped'
+    ? [block('mode', say('backup.no-stop-ha'))]
+    : []
+}
+
+export const backupAct = (
+  { vmid, node }: Pick<GuestNow, 'vmid' | 'node'>,
+  options: Readonly<Record<string, string>>,
+): PveAct =>
+  pveAct('POST', path`/nodes/${node}/vzdump`, {
+    node,
+    parameters: { vmid, ...options },
+    shell: ['vzdump', String(vmid), ...optionWords(options)],
+    task: { types: ['vzdump'], id: String(vmid) },
+  })
+
+/**
+ * Proves a new backup: one on this storage that did not exist before. A storage that cannot be listed proves nothing.
+ */
+export function newBackup({ vmid, node, storage }: { vmid: number; node: string; storage: string }) {
+  const list = async (pve: PveReader) =>
+    (await pve.storage.files({ node, storage, content: 'backup' })).filter((file) => file.vmid === vmid)
+  return {
+    // A job may make another backup meanwhile, which would be mistaken for this one.
+    byTask: true as const,
+    capture: async (pve: PveReader): Promise<Json> => (await list(pve)).map(({ volid }) => volid),
+    verify: async (pve: PveReader, before: Json) => {
+      const old: readonly unknown[] = Array.isArray(before) ? before : []
+      return (await list(pve)).some(({ volid }) => !old.includes(volid)) ? null : say('backup.not-there', { storage })
+    },
+  }
+}
+
+export async function newestBackup(pve: PveReader, place: { vmid: number; node: string; storage: string }) {
+  const files = await pve.storage.files({ node: place.node, storage: place.storage, content: 'backup' })
+  const own = files.filter(({ vmid }) => vmid === place.vmid)
+  return own.toSorted((a, b) => (b.takenAt ?? 0) - (a.takenAt ?? 0))[0]?.volid ?? null
+}

@@ -1,0 +1,28 @@
+import type { RunCheck } from '@steward/contracts'
+import { isDataDisk, isOn, parseDisks, type ConfigValues, type Disk } from '@steward/pve-format'
+import { warn } from '../../define-runbook.ts'
+import type { GuestNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { diskName, isUnsaved } from './backup-contents.ts'
+
+/** Disks that a guest's backup lacks: `leftOut` by their own setting, `bound` because they are bind mounts. */
+export type LeftOutDisks = { leftOut?: readonly string[]; bound?: readonly string[] }
+
+/** PVE names these only in its log. */
+export function leftOutChecks({ leftOut = [], bound = [] }: LeftOutDisks): RunCheck[] {
+  return [
+    ...(leftOut.length > 0 ? [warn('left-out', say('backup.left-out', { disks: leftOut.join(', ') }))] : []),
+    ...(bound.length > 0 ? [warn('bind-mounts', say('backup.left-out-bind', { disks: bound.join(', ') }))] : []),
+  ]
+}
+
+export function leftOutIn({ kind }: Pick<GuestNow, 'kind'>, values: ConfigValues): LeftOutDisks {
+  const disks = parseDisks(values).filter(isDataDisk)
+  const isBound = ({ role, storage }: Disk) => role === 'mount' && storage === null
+  // A disk of the node is saved like any other, unless it is excluded.
+  const isLeftOut = (disk: Disk) => (kind === 'qemu' ? !isOn(disk.options['backup'] ?? '1') : isUnsaved(kind)(disk))
+  return {
+    leftOut: disks.filter(isLeftOut).map(diskName),
+    bound: disks.filter(isBound).map(({ key, volume }) => `${key} (${volume})`),
+  }
+}

@@ -1,0 +1,217 @@
+import type { RunCheck } from '@steward/contracts'
+import { readBackupName } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { backup as backupField, freeVmid, guestName, node, storage, toggle, type About } from '../../form/fields.ts'
+import { chosen } from '../../form/suggest.ts'
+import type { GuestNow, NodeNow } from '../../pve-reader.ts'
+import { ageOf } from '../../repair/age.ts'
+import { nodePartChecks, withNodeParts } from '../../repair/node-parts.ts'
+import { say } from '../../say.ts'
+import { powerStep } from '../power/power.ts'
+import { quorum } from '../shared/checks.ts'
+import { contentNeeds, diskContent, ownChecks, readContents, storageChecks, type Contents } from './backup-contents.ts'
+import { restoreStep, startOf, staysOff, twinChecks } from './restore.ts'
+
+const ownerOf = readBackupName
+
+/** The original guest of the backup, if a guest with its VMID exists. */
+const originalIn = (about: About) => {
+  const owner = ownerOf(chosen(about, 'archive'))
+  return owner && about.guests.find((row) => row.vmid === owner.vmid)
+}
+
+const Input = z.object({
+  /** The node that lists it. */
+  from: node({ given: true }),
+  archive: backupField({ label: 'restore.archive', node: (about) => chosen(about, 'from') || null }),
+  target: node({
+    label: 'restore.target',
+    fits: ({ state, ghost }) => state === 'online' && !ghost,
+    suggest: (about) => chosen(about, 'from') || null,
+  }),
+  vmid: freeVmid({
+    help: 'restore.vmid-why',
+    suggest(about) {
+      const owner = ownerOf(chosen(about, 'archive'))
+      return owner && !originalIn(about) ? String(owner.vmid) : null
+    },
+  }).optional(),
+  name: guestName({ help: 'restore.name-why' }).optional(),
+  storage: storage({
+    label: 'migrate.storage',
+    none: 'restore.storage-same',
+    fits: (row, about) =>
+      row.node === chosen(about, 'target') &&
+      row.content.includes(diskContent(ownerOf(chosen(about, 'archive'))?.kind ?? 'qemu')),
+  }).optional(),
+  /** Left out: a new identity if the original exists. */
+  unique: toggle({
+    label: 'restore.unique',
+    help: 'restore.unique-why',
+    suggest: (about) => Boolean(originalIn(about)),
+  }).optional(),
+  start: toggle({ label: 'new.start' }).default(false),
+})
+type Wanted = z.infer<typeof Input>
+
+type Facts = {
+  target: NodeNow | null
+  quorate: boolean | null
+  isInReach: boolean
+  isThere: boolean
+  ageSec: number | null
+  vmid: number
+  isTaken: boolean
+  /** Name of the guest that now has the VMID in the backup. */
+  owner?: string | null
+  ownerNode?: string | null
+  /** Absent in older records. */
+  contents?: Contents
+  takenBy?: string | null
+  unique?: boolean
+  maySetOptions?: boolean
+}
+
+/** Restores a backup as a guest, even if the original no longer exists: with its old VMID if that is free. */
+export const backupRestore = defineRunbook<Wanted, Facts>({
+  id: 'backup-restore',
+  rights: [{ privilege: 'VM.Allocate' }],
+  input: Input,
+  form: { title: 'restore.backup-form' },
+  subject: ({ target: id }) => ({ kind: 'node', id }),
+  holds: ({ target: id }, { vmid }) => [
+    { kind: 'node', id, shared: true },
+    { kind: 'guest', id: String(vmid) },
+  ],
+  async read({ archive, target: name, vmid: wanted, storage: to, unique }, pve) {
+    const [id = ''] = archive.split(':')
+    const [nodes, quorate, storages, vmid] = await Promise.all([
+      pve.cluster.nodes(),
+      pve.cluster.quorate(name),
+      pve.storage.on(name),
+      wanted ?? pve.cluster.freeVmid(),
+    ])
+    const target = nodes.find((one) => one.name === name) ?? null
+    const isInReach = storages.some((one) => one.storage === id && one.active)
+    const files = isInReach ? await pve.storage.files({ node: name, storage: id, content: 'backup' }) : []
+    const backup = files.find((one) => one.volid === archive)
+    const { vmid: number = 0, kind = 'qemu' } = ownerOf(archive) ?? {}
+    const owner = await pve.guest.find(number)
+    const own = owner && (await pve.guest.config(owner)).values
+    const takenBy = await pve.guest.ownerOf(vmid)
+    return {
+      target: target && { ...target },
+      quorate,
+      isInReach,
+      isThere: backup !== undefined,
+      ageSec: backup?.takenAt ? pve.now() - backup.takenAt : null,
+      vmid,
+      isTaken: takenBy !== null,
+      takenBy: takenBy?.name ?? null,
+      unique: unique ?? owner !== null,
+      maySetOptions: pve.may(`/vms/${vmid}`, 'VM.Config.Options'),
+      owner: owner?.name ?? null,
+      ownerNode: owner?.node ?? null,
+      ...(backup && { contents: await readContents(pve, { kind, node: name, volid: archive, own, to }) }),
+    }
+  },
+  title: ({ archive, target }, { vmid }) =>
+    say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
+  checks: ({ archive, target: name, start }, facts) => [
+    ...(facts.target?.online ? [] : [block('target', say('migrate.away', { target: name }))]),
+    quorum(facts),
+    ...backupChecks(name, facts),
+    facts.isTaken
+      ? block(
+          'vmid',
+          facts.takenBy
+            ? say('rule.vmid-taken', { vmid: facts.vmid, name: facts.takenBy })
+            : say('clone.taken', { vmid: facts.vmid }),
+        )
+      : ok('vmid', say('restore.as', { vmid: facts.vmid })),
+    ...contentChecks({ archive, target: name }, facts),
+    ...identityChecks(facts),
+    ...(start && facts.contents?.isTemplate ? [block('start', say('restore.template-start'))] : []),
+  ],
+  steps({ archive, target, storage: to, name, start }, facts) {
+    const { vmid, owner = null, contents, unique } = facts
+    const guest = guestOf(archive, { vmid, node: target, name: name ?? contents?.name ?? String(vmid) })
+    const before = to === undefined ? undefined : { places: { storage: to }, hasFolders: false }
+    return [
+      restoreStep(guest, archive, {
+        contents: contents ?? before,
+        unique: unique ?? false,
+        called: name,
+        staysOff: owner !== null && staysOff(facts),
+      }),
+      ...(start
+        ? [withNodeParts(powerStep('start', guest, startOf(contents)), contents?.nodeParts ?? [], target)]
+        : []),
+    ]
+  },
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  needs: ({ archive, name }, { vmid, contents }) => [
+    { path: `/vms/${vmid}`, privilege: 'VM.Allocate' },
+    ...(name === undefined
+      ? []
+      : [
+          {
+            path: `/vms/${vmid}`,
+            privilege: ownerOf(archive)?.kind === 'lxc' ? 'VM.Config.Network' : 'VM.Config.Options',
+          },
+        ]),
+    ...contentNeeds(contents, { archive, owner: ownerOf(archive)?.vmid ?? null, vmid }),
+  ],
+  next: ({ start }, { vmid, contents }) =>
+    start || contents?.isTemplate
+      ? []
+      : [
+          {
+            runbook: 'guest-power',
+            input: { vmid, action: 'start' },
+            title: say('power.title-start', { name: String(vmid) }),
+          },
+        ],
+})
+
+/** Two guests with the same MAC address disconnect each other. */
+function identityChecks({ unique, owner }: Facts): RunCheck[] {
+  if (unique === undefined) return []
+  if (unique) return [ok('identity', say('restore.new-identity'))]
+  return owner ? [warn('identity', say('restore.old-identity', { name: owner }))] : []
+}
+
+function contentChecks({ archive, target }: Pick<Wanted, 'archive' | 'target'>, facts: Facts): RunCheck[] {
+  const { owner, contents } = facts
+  const kind = ownerOf(archive)?.kind ?? 'qemu'
+  return [
+    ...(owner ? ownChecks(contents, owner, { isOver: false }) : []),
+    ...(owner ? twinChecks(facts) : []),
+    ...storageChecks({ contents, kind, node: target }),
+    ...(facts.ownerNode === target ? [] : nodePartChecks(contents?.nodeParts ?? [], target)),
+  ]
+}
+
+function backupChecks(target: string, { isInReach, isThere, ageSec }: Facts): RunCheck[] {
+  if (!isInReach) return [block('backup', say('restore.not-in-reach', { node: target }))]
+  if (!isThere) return [block('backup', say('restore.gone'))]
+  if (ageSec === null) return []
+  const { unit, count } = ageOf(ageSec)
+  return [ok('backup', say(`restore.age-${unit}`, { count }))]
+}
+
+/** The guest after the restore. */
+const guestOf = (archive: string, made: Pick<GuestNow, 'vmid' | 'node' | 'name'>): GuestNow => ({
+  ...made,
+  kind: ownerOf(archive)?.kind ?? 'qemu',
+  lock: null,
+  template: false,
+  memory: 0,
+  tags: '',
+  ha: { managed: false, state: null },
+  status: 'stopped',
+  qmp: null,
+  qemuAnswers: true,
+  uptime: 0,
+})

@@ -1,0 +1,316 @@
+import type { RunCheck } from '@steward/contracts'
+import { isEnabled, isOn, isSameGuest } from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct } from '../../acts.ts'
+import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { takesSpace, type StartsGuest } from '../../effects/effect.ts'
+import type { FileNow, GuestNow, PveReader } from '../../pve-reader.ts'
+import { ageOf } from '../../repair/age.ts'
+import { nodePartChecks } from '../../repair/node-parts.ts'
+import { savePointOf } from '../../save-point/mark.ts'
+import { say } from '../../say.ts'
+import { optionWords } from '../../shell-words.ts'
+import { path, type Text } from '../../text.ts'
+import { creationLocks } from '../power/clear-lock.ts'
+import { powerStep } from '../power/power.ts'
+import { exists, notATemplate, quorum, unlocked } from '../shared/checks.ts'
+import { beforeRemoval, keptIdentity, type BeforeRemoval } from '../shared/identity.ts'
+import {
+  displayName,
+  nameWithVmid,
+  present,
+  readGuest,
+  titleParams,
+  Vmid,
+  type GuestFacts,
+} from '../shared/read-guest.ts'
+import { guestStake } from '../shared/target-state.ts'
+import {
+  contentNeeds,
+  folderChecks,
+  ownChecks,
+  readContents,
+  replaceChecks,
+  storageChecks,
+  type Contents,
+} from './backup-contents.ts'
+
+const Input = z.object({
+  vmid: Vmid,
+  /** PVE's id of the backup, and a node that has access to its storage. */
+  archive: z.string().regex(/^[A-Za-z][\w.-]*:\S{1,250}$/),
+  from: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
+  /** Replace the present guest; otherwise create a new one next to it. */
+  over: z.boolean(),
+})
+type Wanted = z.infer<typeof Input>
+type Facts = GuestFacts & {
+  backup: FileNow | null
+  ageSec: number
+  newid: number
+  isProtected: boolean
+  /** Whether the guest's own node has access to the backup. */
+  isInReach: boolean
+  /** Absent in older records. */
+  contents?: Contents
+  snapshots?: number
+  /** Labels of the save points among them. */
+  savePoints?: readonly string[]
+  /** A copy next to its original gets its own identity. */
+  unique?: boolean
+  /** The guest to be replaced, as it was when that was decided. */
+  doomed?: BeforeRemoval
+  /** Whether the user may also disable the start at boot of a copy. */
+  maySetOptions?: boolean
+}
+
+/** Restores a backup of an existing guest: next to it, which changes nothing, or in its place. */
+export const guestRestore = defineRunbook<Wanted, Facts>({
+  id: 'guest-restore',
+  rights: [{ privilege: 'Datastore.AllocateSpace' }],
+  input: Input,
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  holds: ({ vmid, over }, { newid }) => [
+    { kind: 'guest', id: String(vmid) },
+    ...(over ? [] : [{ kind: 'guest' as const, id: String(newid) }]),
+  ],
+  async read({ vmid, archive, from, over }, pve) {
+    const facts = await readGuest(vmid, pve)
+    const [storage = ''] = archive.split(':')
+    const node = over && facts.guest ? facts.guest.node : from
+    const isInReach = (await pve.storage.on(node)).some((one) => one.storage === storage && one.active)
+    const files = isInReach ? await pve.storage.files({ node, storage, content: 'backup' }) : []
+    // The link to a plan could name another guest's backup, which would replace this guest.
+    const backup = files.find((one) => one.volid === archive && one.vmid === vmid) ?? null
+    const now = facts.guest && (await pve.guest.config(facts.guest))
+    const config = now?.values ?? {}
+    const asked = facts.guest && backup ? { kind: facts.guest.kind, node, volid: archive, own: config } : null
+    const newid = await pve.cluster.freeVmid()
+    return {
+      ...facts,
+      backup: backup && { ...backup },
+      ageSec: backup?.takenAt ? pve.now() - backup.takenAt : 0,
+      newid,
+      maySetOptions: pve.may(`/vms/${newid}`, 'VM.Config.Options'),
+      isProtected: isEnabled(config, 'protection'),
+      isInReach,
+      unique: !over,
+      ...(asked && { contents: await readContents(pve, asked) }),
+      ...(over && facts.guest && (await readLostSnapshots(facts.guest, pve))),
+      ...(over && now && { doomed: beforeRemoval(now) }),
+    }
+  },
+  title: ({ vmid, over }, { guest, newid }) =>
+    over
+      ? say('restore.title-over', { ...titleParams(vmid, guest), name: nameWithVmid(vmid, guest) })
+      : say('restore.title-beside', { ...titleParams(vmid, guest), newid }),
+  checks: ({ over, from }, facts) => [
+    exists(facts),
+    quorum(facts),
+    ...backupChecks(facts),
+    ...(facts.guest ? contentChecks(facts, facts.guest, { over, from }) : []),
+    ...(over
+      ? overChecks(facts)
+      : [
+          ok('vmid', say('restore.vmid', { vmid: facts.newid })),
+          ok('identity', say('restore.new-identity')),
+          ...twinChecks(facts),
+        ]),
+  ],
+  steps({ archive, from, over }, facts) {
+    const guest = present(facts)
+    if (!over)
+      return [
+        restoreStep({ ...guest, vmid: facts.newid, node: from }, archive, {
+          contents: facts.contents,
+          unique: facts.unique ?? false,
+          staysOff: staysOff(facts),
+        }),
+      ]
+    const runs = guest.status !== 'stopped'
+    return [
+      ...(runs ? [powerStep('shutdown', guest)] : []),
+      overStep(guest, archive, facts),
+      ...(runs ? [powerStep('start', guest, startOf(facts.contents))] : []),
+    ]
+  },
+  impact: ({ over }, { guest }) =>
+    over
+      ? { downtime: guest?.status === 'stopped' ? 'none' : 'restart', data: 'lost', says: say('restore.costs-over') }
+      : { downtime: 'none', data: 'none', says: null },
+  confirm: ({ vmid, over }, { guest }) => (over ? displayName(vmid, guest) : null),
+  needs: ({ vmid, over, archive }, { newid, contents }) => [
+    over ? { path: `/vms/${vmid}`, privilege: 'VM.Backup' } : { path: `/vms/${newid}`, privilege: 'VM.Allocate' },
+    ...contentNeeds(contents, { archive, owner: vmid, vmid: over ? vmid : newid }),
+  ],
+})
+
+/** The backup may name a bridge, an image or a device that is gone. Its disks are new, so they are left out. */
+export const startOf = (contents: Contents | undefined): Pick<StartsGuest, 'config' | 'optional'> =>
+  contents?.needsToStart ? { config: { values: contents.needsToStart }, optional: true } : {}
+
+type Twin = { contents?: Contents; maySetOptions?: boolean }
+const startsToo = ({ contents }: Twin): boolean => contents?.startsAtBoot === true && contents.isOwn !== false
+
+/** A copy that started with its node would use the static addresses of its original. */
+export const staysOff = (facts: Twin): boolean => startsToo(facts) && facts.maySetOptions === true
+
+export function twinChecks(facts: Twin): RunCheck[] {
+  if (facts.contents?.isOwn === false) return []
+  const addresses = facts.contents?.sharedAddresses?.join(', ')
+  const twice = [
+    warn('twice', say('restore.twice-beside')),
+    ...folderChecks(facts.contents),
+    ...(addresses ? [warn('addresses', say('restore.same-addresses', { addresses }))] : []),
+  ]
+  if (!startsToo(facts)) return twice
+  return [...twice, staysOff(facts) ? ok('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too'))]
+}
+
+const contentChecks = (
+  { contents, snapshots = 0 }: Facts,
+  { name, kind, node }: GuestNow,
+  { over, from }: Pick<Wanted, 'over' | 'from'>,
+): RunCheck[] => [
+  ...ownChecks(contents, name, { isOver: over }),
+  ...storageChecks({ contents, kind, node: over ? node : from }),
+  ...(over ? replaceChecks(contents, { name, kind, snapshots }) : []),
+  ...(over || from === node ? [] : nodePartChecks(contents?.nodeParts ?? [], from)),
+]
+
+function backupChecks({ backup, ageSec, isInReach, guest }: Facts): RunCheck[] {
+  if (!isInReach) return [block('backup', say('restore.not-in-reach', { node: guest?.node ?? '' }))]
+  if (!backup) return [block('backup', say('restore.gone'))]
+  const { unit, count } = ageOf(ageSec)
+  return backup.takenAt === null ? [] : [ok('backup', say(`restore.age-${unit}`, { count }))]
+}
+
+async function readLostSnapshots(guest: GuestNow, pve: PveReader): Promise<Pick<Facts, 'snapshots' | 'savePoints'>> {
+  const all = await pve.guest.snapshots(guest)
+  const savePoints = all.flatMap((one) => savePointOf(one)?.label ?? [])
+  return { snapshots: all.length - savePoints.length, savePoints }
+}
+
+const overChecks = (facts: Facts): RunCheck[] => [
+  ...(facts.savePoints ?? []).map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
+  ...unlocked(facts),
+  ...(facts.isProtected ? [block('protection', say('delete.protected'))] : []),
+  ...notATemplate(facts),
+]
+
+/** Overwrites the guest; PVE removes its present disks when it unpacks the backup. */
+const overStep = (
+  guest: GuestNow,
+  archive: string,
+  { contents, doomed }: Pick<Facts, 'contents' | 'doomed'>,
+): Step => ({
+  ...restoreStep(guest, archive, { contents, force: true }),
+  ...(doomed && { deletes: [doomed.digest] }),
+  // After a failure, the guest itself may be left.
+  makes: null,
+  bringsBack: { guest, archive, removedBy: 'restore' },
+  leaves: {
+    how: 'gone',
+    name: guest.name,
+    async is(pve) {
+      const now = await pve.guest.find(guest.vmid)
+      return now === null || creationLocks.has(now.lock ?? '')
+    },
+  },
+  title: say('restore.step-over', { ...titleParams(guest.vmid, guest), name: nameWithVmid(guest.vmid, guest) }),
+  // A failed attempt may have removed it.
+  async guard(pve) {
+    const now = await pve.guest.find(guest.vmid)
+    if (!now) return null
+    if (now.status !== 'stopped') return say('restore.runs')
+    // A failed attempt leaves a guest that is neither the old one nor the new.
+    if (!doomed || creationLocks.has(now.lock ?? '')) return null
+    return isSameGuest(doomed.lines, (await pve.guest.config(now)).values) === false ? say('restore.replaced') : null
+  },
+  undo: { notPossible: say('restore.no-undo') },
+})
+
+type How = {
+  contents:
+    | (Pick<Contents, 'places' | 'hasFolders' | 'isForRoot' | 'identity'> & Partial<Pick<Contents, 'storages'>>)
+    | undefined
+  force?: true
+  /** With new MAC addresses and a new UUID. */
+  unique?: boolean
+  /** Another name than in the backup. */
+  called?: string | undefined
+  /** Not started at boot, whatever the backup says. */
+  staysOff?: boolean
+}
+
+/** Creates a guest from its backup, with the disks on the storages in `contents`. */
+export function restoreStep(
+  { vmid, kind, node: at, name }: GuestNow,
+  archive: Text,
+  { contents = { places: {}, hasFolders: false }, force, unique = false, called, staysOff = false }: How,
+): Step {
+  const { places, hasFolders, isForRoot = false, identity, storages = [] } = contents
+  const guest = { vmid, kind, node: at, name }
+  const nameKey = kind === 'qemu' ? 'name' : 'hostname'
+  const others = {
+    ...(unique && { unique: '1' }),
+    ...(called !== undefined && { [nameKey]: called }),
+    ...(staysOff && { onboot: '0' }),
+  }
+  const place = { ...places, ...others, ...(force && { force }) }
+  const options = [...optionWords({ ...places, ...others }), ...(force ? ['--force', '1'] : [])]
+  return {
+    id: 'restore',
+    makes: { vmid, name },
+    title: say('restore.step', { vmid }),
+    act: pveAct('POST', path`/nodes/${at}/${kind}`, {
+      node: at,
+      parameters:
+        kind === 'qemu' ? { vmid, archive, ...place } : { vmid, ostemplate: archive, restore: true, ...place },
+      shell:
+        kind === 'qemu'
+          ? called === undefined && !staysOff
+            ? ['qmrestore', archive, String(vmid), ...options]
+            : // `qmrestore` cannot change settings of the backup.
+              ['pvesh', 'create', path`/nodes/${at}/qemu`, '--vmid', String(vmid), '--archive', archive, ...options]
+          : ['pct', 'restore', String(vmid), archive, ...options],
+      task: { types: ['qmrestore', 'vzrestore'], id: String(vmid) },
+      asRoot: hasFolders || isForRoot,
+    }),
+    effects: [
+      {
+        kind: 'relies-on-backup',
+        node: at,
+        volid: typeof archive === 'string' ? archive : null,
+        ...(force && { replaces: vmid }),
+      },
+      ...(force ? [{ kind: 'deletes-disks', guest, by: 'restore' } as const] : []),
+      ...storages.map((storage) => takesSpace({ node: at, storage }, 'disk', null)),
+    ],
+    byTask: true,
+    stake: guestStake({ vmid, name }),
+    guard: async (pve) => ((await pve.guest.find(vmid)) === null ? null : say('clone.taken', { vmid })),
+    async verify(pve) {
+      const now = await pve.guest.find(vmid)
+      if (now?.lock !== null) return say('clone.not-there', { vmid })
+      if (called !== undefined && now.name !== called) return say('config.not-so', { keys: nameKey })
+      if (!unique && !staysOff) return null
+      const { values } = await pve.guest.config(now)
+      if (staysOff && isOn(values['onboot'])) return say('config.not-so', { keys: 'onboot' })
+      return unique && identity ? keptIdentity(values, identity) : null
+    },
+    undo: {
+      says: say('clone.undo', { name, vmid }),
+      act: () =>
+        pveAct('DELETE', path`/nodes/${at}/${kind}/${vmid}`, {
+          node: at,
+          parameters: { purge: true },
+          shell: [kind === 'qemu' ? 'qm' : 'pct', 'destroy', String(vmid), '--purge', '1'],
+          task: { types: ['qmdestroy', 'vzdestroy'], id: String(vmid) },
+        }),
+      verify: async (pve) => ((await pve.guest.find(vmid)) === null ? null : say('delete.still-there')),
+      effects: () => [{ kind: 'deletes-disks', guest, by: 'undo' }],
+      untilDone: true,
+    },
+  }
+}

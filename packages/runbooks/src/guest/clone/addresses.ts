@@ -1,0 +1,84 @@
+import type { RunCheck, RunHold } from '@steward/contracts'
+import { isNear, plainAddress } from '@steward/pve-format'
+import { block, ok, warn } from '../../define-runbook.ts'
+import { wrong } from '../../form/form.ts'
+import type { PveReader, UsedAddress } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+
+/** The present users of the addresses that a guest will get. */
+export type AddressFacts = {
+  used: readonly UsedAddress[]
+  /** Addresses at which a host answers that is neither a guest nor a node of this cluster. */
+  strangers: readonly string[]
+  /** Nodes whose addresses are not all known. */
+  unread: readonly string[]
+}
+export const noAddress: AddressFacts = { used: [], strangers: [], unread: [] }
+
+/** Until the run has ended, the new address is in no configuration, so other runs cannot see that it is in use. */
+export const addressHolds = (given: readonly (string | null | undefined)[]): RunHold[] =>
+  given.flatMap((text) => {
+    const id = plainAddress(text)
+    return id === null ? [] : [{ kind: 'address', id }]
+  })
+
+/** A host in the local network answers at once; a longer wait would only delay the plan. */
+const greetsWithinMs = 1500
+
+/** `own`: the guest that the addresses are for, which may already have them. */
+export async function readAddressFacts(
+  wanted: readonly string[],
+  pve: Pick<PveReader, 'cluster' | 'outside'>,
+  own?: number,
+): Promise<AddressFacts> {
+  if (wanted.length === 0) return noAddress
+  const spelled = new Map(wanted.map((address) => [plainAddress(address), address.split('/')[0] ?? '']))
+  const { used: inUse, unread } = await pve.cluster.usedAddresses()
+  const all = inUse.filter(({ address }) => spelled.has(address))
+  const used = all.filter((one) => !('vmid' in one && one.vmid === own))
+  const known = new Set(all.map(({ address }) => address))
+  const others = [...spelled].flatMap(([plain, address]) => (plain === null || known.has(plain) ? [] : [address]))
+  const words = await Promise.all(others.map((address) => pve.outside.greeting(address, greetsWithinMs)))
+  return {
+    // In their original spelling.
+    used: used.map((one) => ({ ...one, address: spelled.get(one.address) ?? one.address })),
+    strangers: others.filter((_, at) => words[at] !== null),
+    unread,
+  }
+}
+
+export function addressChecks({ used, strangers, unread }: AddressFacts): RunCheck[] {
+  const ofGuests = new Set(used.flatMap((one) => ('vmid' in one ? [`${one.address} (${one.vmid})`] : [])))
+  const ofNodes = new Map(used.flatMap((one) => ('vmid' in one ? [] : [[one.address, one] as const])))
+  return [
+    ...(ofGuests.size > 0
+      ? [block('address', say('clone.address-taken', { addresses: [...ofGuests].join(', ') }))]
+      : ofNodes.size === 0
+        ? [ok('address', say('clone.address-free'))]
+        : []),
+    ...[...ofNodes].map(([address, { node, gateway = false }]) =>
+      block(
+        `address-${address}`,
+        node === null
+          ? say('clone.address-entry', { address })
+          : say(gateway ? 'clone.address-gateway' : 'clone.address-node', { address, node }),
+      ),
+    ),
+    ...(unread.length > 0 ? [warn('nodes', say('clone.address-unread', { nodes: unread.join(', ') }))] : []),
+    ...(strangers.length > 0
+      ? [warn('in-use', say('clone.address-answers', { addresses: strangers.join(', ') }))]
+      : []),
+  ]
+}
+
+type Way = { address?: string | null | undefined; gateway?: string | null | undefined }
+
+/** PVE accepts this, but the guest then reaches nothing outside its network. */
+export const isOwnGateway = ({ address, gateway }: Way): boolean =>
+  plainAddress(gateway) !== null && plainAddress(gateway) === plainAddress(address)
+
+/** A gateway of the other address family also counts as outside. */
+export const isOutside = ({ address, gateway }: Way): boolean => isNear(gateway, address) === false
+
+export const ownGateway = wrong(say('clone.gateway-own'), 'gateway')
+export const outsideGateway = wrong(say('clone.gateway-outside'), 'gateway')

@@ -1,0 +1,315 @@
+import type { GuestKind, Said } from '@steward/contracts'
+import { findImage, readNotes } from '@steward/images'
+import {
+  agentIsOn,
+  fixedAddress,
+  isEnabled,
+  keysOf,
+  parseDisk,
+  sizeText,
+  systemDisk,
+  type ConfigValues,
+} from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct, type PveAct } from '../../acts.ts'
+import { defineRunbook, type Need, type Step } from '../../define-runbook.ts'
+import { takesSpace } from '../../effects/effect.ts'
+import { secret, type Secret } from '../../form/fields.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { path, text } from '../../text.ts'
+import { lineDifferences, writeLines } from '../config/config-change.ts'
+import { rightFor } from '../config/config-keys.ts'
+import { notGrownInside, growAct, sizeNow, sizeOf } from '../config/disk.ts'
+import { isDataDisk } from '../config/drive-line.ts'
+import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
+import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { bridgeNeeds, isRootsCopy, mappingNeeds, unlike } from '../shared/vm-privileges.ts'
+
+const Input = z.object({
+  vmid: Vmid,
+  newid: Vmid,
+  name: z.string().max(253),
+  /** Absent: a linked clone, on the storage of its template. */
+  full: z.object({ storage: z.string().nullable(), format: z.literal('qcow2').optional() }).optional(),
+  target: z.string().optional(),
+  pool: z.string().optional(),
+  /** Configuration lines that differ from the source. */
+  lines: z.record(z.string(), z.string()).default({}),
+  password: secret().optional(),
+  /** Size of its boot disk. */
+  gib: z.number().int().optional(),
+  start: z.boolean().default(false),
+  /** Wait until the guest agent reports an address. */
+  wait: z.boolean().default(false),
+})
+export type Clone = z.infer<typeof Input>
+export type CloneFacts = GuestFacts & {
+  disk: string | null
+  /** The source's configuration, which the clone starts with. */
+  config: Readonly<Record<string, string>>
+}
+
+/** One clone of a guest, with its own name, address and size. */
+export const guestClone = defineRunbook<Clone, CloneFacts>({
+  id: 'guest-clone',
+  input: Input,
+  subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
+  holds: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
+  async read({ vmid }, pve) {
+    const facts = await readGuest(vmid, pve)
+    const config = facts.guest ? (await pve.guest.config(facts.guest)).values : {}
+    return { ...facts, config, disk: systemDisk(config) }
+  },
+  title: ({ vmid, newid, name }, { guest }) =>
+    say('clone.title-one', { source: titleParams(vmid, guest).name, name, vmid: newid }),
+  checks: (_, facts) => [exists(facts), quorum(facts), ...unlocked(facts), ...responsive(facts)],
+  steps(wanted, facts) {
+    const source = present(facts)
+    const made = { ...source, vmid: wanted.newid, name: wanted.name, node: wanted.target ?? source.node }
+    const { disk, config } = facts
+    return [
+      copyStep(source, made, { wanted, config }),
+      ...(Object.keys(wanted.lines).length > 0 || wanted.password || isEnabled(config, 'protection')
+        ? [configureStep(made, wanted, config)]
+        : []),
+      ...(wanted.gib !== undefined && disk !== null
+        ? [growStep(made, { disk, gib: wanted.gib, now: sizeOf(config[disk]) })]
+        : []),
+      ...(wanted.start ? [startStep(made, signInLater(wanted, config)), ...addressStep(made, wanted, config)] : []),
+    ]
+  },
+  // The wizard counts the space of all its clones together.
+  effects: ({ full }, facts) =>
+    disksIn(facts.config).map(({ storage }) =>
+      takesSpace({ node: present(facts).node, storage: full?.storage ?? storage }, 'growth', null),
+    ),
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  needs: cloneNeeds,
+  next: ({ newid, name, lines, start }, { config }) =>
+    start && fixedAddress({ ...config, ...lines }) !== null && losesFirstAddress(config) !== null
+      ? [
+          {
+            runbook: 'guest-power',
+            input: { vmid: newid, action: 'reboot' },
+            title: say('power.title-reboot', { name, vmid: newid }),
+          },
+        ]
+      : [],
+})
+
+/**
+ * The image of a template whose clones only use a static address from their second start (canonical/cloud-init#6887).
+ */
+export function losesFirstAddress(config: ConfigValues): string | null {
+  const image = findImage(readNotes(config['description'] ?? '')?.image ?? '')
+  return image?.trouble === 'static-address' ? image.name : null
+}
+
+/**
+ * PVE requires permissions for everything that the source has, even if the clone gets something else (qemu-server:
+ * src/PVE/API2/Qemu.pm, clone_vm).
+ */
+export function sourceNeeds(vmid: number, config: ConfigValues, to?: string): Need[] {
+  const storages = to === undefined ? disksIn(config).map(({ storage }) => storage) : [to]
+  const state = config['vmstatestorage']
+  return unlike([
+    { path: `/vms/${vmid}`, privilege: 'VM.Clone' },
+    ...[...storages, ...(state === undefined ? [] : [state])].map((storage) => ({
+      path: `/storage/${storage}`,
+      privilege: 'Datastore.AllocateSpace',
+    })),
+    ...bridgeNeeds(Object.entries(config).map(([key, line]) => (/^net\d+$/.test(key) ? line : null))),
+    ...mappingNeeds(config),
+  ])
+}
+
+export function cloneNeeds({ vmid, newid, full, lines, password, gib, start, pool }: Clone, facts: CloneFacts): Need[] {
+  const { config, guest } = facts
+  const set = [...Object.keys(lines), ...(password === undefined ? [] : ['ciuser'])]
+  return unlike([
+    ...sourceNeeds(vmid, config, full?.storage ?? undefined),
+    ...(pool === undefined
+      ? [{ path: `/vms/${newid}`, privilege: 'VM.Allocate' }]
+      : [{ path: `/pool/${pool}`, privilege: 'VM.Allocate', orOn: `/vms/${newid}` }]),
+    // In a pool, the pool's permissions apply to the new guest.
+    ...(pool === undefined
+      ? [
+          ...set.flatMap((key) => rightFor(guest?.kind ?? 'qemu', key) ?? []),
+          ...(gib === undefined ? [] : [{ privilege: 'VM.Config.Disk' }]),
+          ...(start ? [{ privilege: 'VM.PowerMgmt' }] : []),
+        ].map((right) => ({ path: `/vms/${newid}`, ...right }))
+      : []),
+  ])
+}
+
+/** Whether the cloud-init settings allow anybody to sign in. */
+export const accessIn = (config: Readonly<Record<string, string>>): boolean =>
+  'sshkeys' in config || 'cipassword' in config || /(^|,)user=/.test(config['cicustom'] ?? '')
+
+const tool = (kind: GuestKind) => (kind === 'qemu' ? 'qm' : 'pct')
+
+function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted: Clone; config: ConfigValues }): Step {
+  const { full, target, pool } = wanted
+  const { node, kind, vmid } = source
+  const options = {
+    [kind === 'qemu' ? 'name' : 'hostname']: made.name,
+    full: full ? '1' : '0',
+    ...(full?.storage && { storage: full.storage }),
+    ...(full?.format && { format: full.format }),
+    ...(target !== undefined && target !== node && { target }),
+    ...(pool !== undefined && { pool }),
+  }
+  return {
+    id: 'copy',
+    makes: made,
+    title: say(full ? 'clone.copy-full' : 'clone.copy-linked'),
+    act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/clone`, {
+      node,
+      parameters: { newid: made.vmid, ...options },
+      shell: [
+        tool(kind),
+        'clone',
+        String(vmid),
+        String(made.vmid),
+        ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]),
+      ],
+      asRoot: kind === 'qemu' && isRootsCopy(config),
+      // Several clones of one source may run at the same time, and all their tasks have the source's VMID.
+      task: { types: ['qmclone', 'vzclone'], id: String(vmid), logs: `with ID ${made.vmid}` },
+    }),
+    guard: async (pve) => ((await pve.guest.find(made.vmid)) === null ? null : say('clone.taken', { vmid: made.vmid })),
+    async verify(pve) {
+      const now = await pve.guest.find(made.vmid)
+      return now?.lock === null && now.name === made.name && now.node === made.node
+        ? null
+        : say('clone.not-there', { vmid: made.vmid })
+    },
+    // PVE waits only one second for the source's lock file, and cloning a large disk may hold it for an hour.
+    again: async ({ words }) =>
+      /can't lock file .* - got timeout/.test(words) ? { says: say('clone.again'), afterSec: 10, times: 360 } : null,
+    undo: {
+      says: say('clone.undo', { name: made.name, vmid: made.vmid }),
+      act: () =>
+        pveAct('DELETE', path`/nodes/${made.node}/${kind}/${made.vmid}`, {
+          node: made.node,
+          parameters: { purge: true },
+          shell: [tool(kind), 'destroy', String(made.vmid), '--purge', '1'],
+          task: { types: ['qmdestroy', 'vzdestroy'], id: String(made.vmid) },
+        }),
+      // If this VMID was taken by another guest first, that guest is not touched.
+      verify: async (pve) => ((await pve.guest.find(made.vmid))?.name === made.name ? say('delete.still-there') : null),
+      effects: () => [{ kind: 'deletes-disks', guest: made, by: 'undo' }],
+      untilDone: true,
+    },
+  }
+}
+
+/** Each setting is read back and compared. */
+function configureStep(made: GuestNow, { lines: own, password }: Clone, before: CloneFacts['config']): Step {
+  // A clone inherits the protection of its source, and could not be removed again.
+  const lines = { ...own, ...(isEnabled(before, 'protection') && { protection: null }) }
+  return {
+    id: 'configure',
+    title: say('clone.configure'),
+    act: withPassword(writeLines(made, lines, null), password),
+    change: Object.entries(lines)
+      .map(([what, line]) => ({ what, from: shownLine(what, before[what] ?? null), to: shownLine(what, line) }))
+      .filter(({ from, to }) => from?.trim() !== to?.trim()),
+    async verify(pve) {
+      const other = await lineDifferences(pve, made, lines)
+      const hasPassword = password === undefined || 'cipassword' in (await pve.guest.config(made)).values
+      const missing = [...other, ...(hasPassword ? [] : ['cipassword'])]
+      return missing.length === 0 ? null : say('config.not-so', { keys: missing.join(', ') })
+    },
+    undo: 'nothing-to-undo',
+  }
+}
+
+const shownLine = (key: string, line: string | null) => (key === 'sshkeys' && line !== null ? keysOf(line) : line)
+
+export function withPassword(act: PveAct, password: Secret | undefined): PveAct {
+  if (!password) return act
+  const cipassword = text`${password}`
+  return {
+    ...act,
+    parameters: { ...act.parameters, cipassword },
+    shell: act.shell && [...act.shell, '--cipassword', cipassword],
+  }
+}
+
+type Growth = { disk: string; gib: number; now: number | null }
+
+const growStep = (made: GuestNow, { disk, gib, now }: Growth): Step => ({
+  id: 'grow',
+  title: say('disk.step'),
+  act: growAct(made, { disk, gib }),
+  change: [{ what: disk, from: now === null ? null : sizeText(now * 1024 ** 3), to: `${gib} GiB` }],
+  already: async (pve) => ((await sizeNow(pve, made, disk)) ?? 0) >= gib,
+  verify: async (pve) => ((await sizeNow(pve, made, disk)) === gib ? null : say('disk.not-grown')),
+  remark: (pve, upid) => notGrownInside(made, pve, upid),
+  undo: 'nothing-to-undo',
+})
+
+const sshLine = (user: string | undefined, address: string): string =>
+  user === undefined ? `ssh ${address}` : `ssh ${user}@${address}`
+
+/** With a static address, there is no need to ask the guest agent. */
+function addressStep(made: GuestNow, { lines, wait }: Clone, config: CloneFacts['config']): Step[] {
+  const values = { ...config, ...lines }
+  if (fixedAddress(values) !== null || !wait || !agentIsOn(values['agent'])) return []
+  const address = async (pve: PveReader) => (await pve.guest.addresses(made))?.[0] ?? null
+  return [
+    {
+      id: 'address',
+      title: say('clone.address'),
+      act: null,
+      verify: async (pve) => ((await address(pve)) === null ? say('clone.no-address') : null),
+      async remark(pve) {
+        const found = await address(pve)
+        return found === null ? null : say('clone.sign-in', { line: sshLine(values['ciuser'], found) })
+      },
+      waitSec: 180,
+      abortReason: async (pve) => ((await pve.guest.find(made.vmid)) === null ? say('migrate.nowhere') : null),
+      optional: true,
+      undo: 'nothing-to-undo',
+    },
+  ]
+}
+
+/** QEMU runs at once, but the system inside needs time before its SSH server answers. */
+function signInLater({ lines }: Clone, config: CloneFacts['config']): Said | null {
+  const values = { ...config, ...lines }
+  const address = fixedAddress(values)
+  if (address === null) return null
+  const line = sshLine(values['ciuser'], address)
+  return say(losesFirstAddress(config) === null ? 'clone.sign-in-soon' : 'clone.sign-in-rebooted', { line })
+}
+
+const startStep = ({ node, kind, vmid }: GuestNow, remark: Said | null): Step => ({
+  id: 'start',
+  title: say('clone.start'),
+  act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/status/start`, {
+    node,
+    shell: [tool(kind), 'start', String(vmid)],
+    task: { types: ['qmstart', 'vzstart'], id: String(vmid) },
+  }),
+  effects: [{ kind: 'starts-guest', node, guest: null }],
+  already: async (pve) => (await pve.guest.find(vmid))?.status === 'running',
+  verify: async (pve) => ((await pve.guest.find(vmid))?.status === 'running' ? null : say('clone.not-running')),
+  remark: async () => remark,
+  // PVE does not remove a running guest, and undoing must not stop it for that.
+  undo: 'nothing-to-undo',
+})
+
+/** Storage and size of each disk that a full clone copies; `grown`: new sizes in the clone. */
+export const disksIn = (
+  values: Readonly<Record<string, string>>,
+  grown: Readonly<Record<string, number>> = {},
+): { storage: string; bytes: number }[] =>
+  Object.entries(values)
+    .filter(([key, line]) => key === 'rootfs' || /^mp\d+$/.test(key) || isDataDisk(key, line))
+    .flatMap(([key, line]) => {
+      const { storage, size } = parseDisk(key, line)
+      return storage === null ? [] : [{ storage, bytes: Math.max(size ?? 0, grown[key] ?? 0) }]
+    })

@@ -1,0 +1,225 @@
+import type { Said } from '@steward/contracts'
+import { readNotes } from '@steward/images'
+import { parseProperty, systemDisk, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import * as field from '../../form/fields.ts'
+import type { About } from '../../form/fields.ts'
+import { wrong } from '../../form/form.ts'
+import { chosen } from '../../form/suggest.ts'
+import { say } from '../../say.ts'
+import { sizeOf } from '../config/disk.ts'
+import { isCloudInitDrive } from '../config/drive-line.ts'
+import { isOutside, outsideGateway, ownGateway } from './addresses.ts'
+import { accessIn } from './clone.ts'
+import { isLongEnough, hasDuplicates, usesGatewayAddress } from './clone-addresses.ts'
+import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
+
+export const cloudInitIn = (config: ConfigValues) => Object.values(config).some(isCloudInitDrive)
+const takesAddress = ({ config }: About) => config !== null && (cloudInitIn(config) || 'rootfs' in config)
+const takesAccess = ({ config }: About) => config !== null && cloudInitIn(config)
+/** No account exists yet: a cloud image only has those that cloud-init creates. */
+export const isUntouchedImage = (template: boolean, config: ConfigValues): boolean =>
+  template && readNotes(config['description'] ?? '') !== null
+/** Either a key or a password will do, also one from the source. */
+const needsAccess = (_: string, about: About) =>
+  takesAccess(about) &&
+  isUntouchedImage(about.guest?.template ?? false, about.config ?? {}) &&
+  !accessIn(about.config ?? {}) &&
+  chosen(about, 'keys') === '' &&
+  chosen(about, 'password') === ''
+    ? say('clone.no-access')
+    : null
+const access = {
+  help: 'clone.keys-why',
+  refused: needsAccess,
+  why: (_: string, { config, guest }: About) =>
+    accessIn(config ?? {})
+      ? null
+      : say(isUntouchedImage(guest?.template ?? false, config ?? {}) ? 'clone.access-needed' : 'clone.access-kept'),
+} as const
+const typedFull = (about: About) => !canLink(about) || about.typed['copy'] === 'full'
+const hasAddress = ({ typed }: About) => typeof typed['ip'] === 'string' && typed['ip'] !== ''
+
+function canLink({ guest, config, storages }: About): boolean {
+  if (!guest?.template || config === null) return false
+  const kinds = new Map(storages.filter(({ node }) => node === guest.node).map((row) => [row.storage, row.kind]))
+  return (
+    !hasOwnDisk(config) && linkedStorages(config).every((storage) => linksOn(guest.kind, kinds.get(storage) ?? null))
+  )
+}
+/** PVE clones to another node only if all storages are shared. */
+function isShared({ guest, config, storages }: About): boolean {
+  const shared = new Set(storages.filter((row) => row.shared).map((row) => row.storage))
+  return guest !== null && config !== null && storagesIn(config).every((storage) => shared.has(storage))
+}
+
+/** Below this size the rule `cloud-init-disk-tiny` reports a problem for each clone. */
+const enoughGib = 4
+
+/** `gib`: the size that the boot disk of each clone is enlarged to. */
+export function tinyDisk(config: ConfigValues, gib: number | undefined): Said | null {
+  const size = gib ?? sizeOf(config[systemDisk(config) ?? '']) ?? 0
+  if (!cloudInitIn(config) || size === 0 || size >= enoughGib) return null
+  return say('clone.disk-tiny', { gib: Math.ceil(size * 10) / 10 })
+}
+
+const namePattern = /^(?=.{1,60}$)[A-Za-z0-9#]([A-Za-z0-9.#-]*[A-Za-z0-9#])?$/
+/** The form for clones, with the checks that do not need the cluster. */
+export const ClonesInput = z
+  .object({
+    vmid: field.guest({ label: 'clone.source' }),
+    name: field.text({
+      label: 'field.name',
+      help: 'clone.name-why',
+      form: namePattern,
+      rule: say('rule.name'),
+      remark(name, about) {
+        if (about.guests.some((row) => row.name === name)) return say('clone.name-taken', { name })
+        // Without cloud-init, the name of a VM does not become its hostname.
+        return takesAddress(about) ? field.dotInName(name) : null
+      },
+    }),
+    count: field.number({ min: 1, max: 50, label: 'clone.count' }).default(1),
+    first: field.freeVmid({ label: 'clone.first', help: 'clone.first-why' }).optional(),
+    copy: field
+      .choice(
+        [
+          { value: 'linked', label: 'clone.linked', help: 'clone.linked-why' },
+          { value: 'full', label: 'clone.full', help: 'clone.full-why' },
+        ],
+        { label: 'clone.mode', shown: canLink },
+      )
+      .optional(),
+    storage: field
+      .storage({
+        label: 'migrate.storage',
+        none: 'migrate.storage-same',
+        shown: typedFull,
+        fits: (row, { guest }) =>
+          row.node === guest?.node && row.content.includes(guest.kind === 'qemu' ? 'images' : 'rootdir'),
+      })
+      .optional(),
+    target: field.node({ label: 'clone.target', none: 'clone.target-same', shown: isShared }).optional(),
+    pool: field.pool({ none: 'clone.pool-none' }).optional(),
+    cores: field
+      .number({
+        min: 1,
+        max: 512,
+        label: 'option.cores',
+        now: (config) => config['cores'] ?? ('rootfs' in config ? '' : '1'),
+      })
+      .optional(),
+    memory: field
+      .number({
+        min: 16,
+        max: 4_194_304,
+        unit: 'MiB',
+        label: 'option.memory',
+        now: ({ memory }) =>
+          parseProperty(memory ?? '').first ?? parseProperty(memory ?? '').options['current'] ?? '512',
+      })
+      .optional(),
+    gib: field
+      .size({
+        label: 'clone.disk',
+        help: 'disk.size-why',
+        now: (config) => String(Math.ceil(sizeOf(config[systemDisk(config) ?? '']) ?? 0)),
+        refused(gib, { config }) {
+          const now = sizeOf(config?.[systemDisk(config) ?? '']) ?? 0
+          return Number(gib) < now ? say('disk.larger', { gib: Math.ceil(now) - 1 }) : null
+        },
+        remark(gib, { config }) {
+          const now = sizeOf(config?.[systemDisk(config) ?? '']) ?? 0
+          // The field shows the size rounded up, and a value that was left as it is does not enlarge the disk.
+          return tinyDisk(config ?? {}, Number(gib) > Math.ceil(now) ? Number(gib) : undefined)
+        },
+      })
+      .optional(),
+    tags: field
+      .tags({ now: ({ tags }) => (tags ?? '').replaceAll(/[;,\s]+/g, ' ') })
+      .nullable()
+      .optional(),
+    user: field
+      .userName({ shown: takesAccess, now: ({ ciuser }) => ciuser ?? '' })
+      .nullable()
+      .optional(),
+    keys: field.sshKeys({ ...access, shown: takesAccess }).optional(),
+    password: field.secret({ min: 5, ...access, shown: takesAccess }).optional(),
+    ip: field.address({ prefix: true, label: 'clone.ip', help: 'clone.ip-why', shown: takesAddress }).optional(),
+    gateway: field
+      .address({
+        label: 'clone.gateway',
+        help: 'clone.gateway-why',
+        gatewayOf: ({ guest, typed }) => ({ node: guest?.node ?? null, address: String(typed['ip'] ?? '') }),
+        shown: (about) => takesAddress(about) && hasAddress(about),
+      })
+      .optional(),
+    ip6: field
+      .address({
+        prefix: true,
+        label: 'clone.ip6',
+        rare: true,
+        help: 'clone.ip6-why',
+        shown: takesAddress,
+        refused: (address) => (address === '' || address.includes(':') ? null : say('clone.ip6-rule')),
+      })
+      .optional(),
+    gateway6: field
+      .address({
+        label: 'clone.gateway6',
+        rare: true,
+        shown: (about) => takesAddress(about) && chosen(about, 'ip6') !== '',
+      })
+      .optional(),
+    auto6: field
+      .toggle({
+        label: 'clone.auto6',
+        rare: true,
+        help: 'clone.auto6-why',
+        shown: (about) => takesAddress(about) && chosen(about, 'ip6') === '',
+      })
+      .optional(),
+    ip1: field
+      .address({
+        prefix: true,
+        label: 'clone.ip1',
+        rare: true,
+        help: 'clone.ip1-why',
+        shown: (about) => takesAddress(about) && 'net1' in (about.config ?? {}),
+      })
+      .optional(),
+    nameserver: field
+      .nameservers({ label: 'clone.nameserver', rare: true, help: 'clone.keys-why', shown: takesAddress })
+      .optional(),
+    domain: field
+      .guestName({
+        label: 'template.domain',
+        rare: true,
+        help: 'clone.keys-why',
+        remark: () => null,
+        shown: takesAddress,
+      })
+      .optional(),
+    start: field.toggle({ label: 'clone.start-after' }).default(true),
+  })
+  .refine(({ ip, gateway }) => !isOutside({ address: ip, gateway }), outsideGateway)
+  .refine(
+    ({ ip6, gateway6 }) => !isOutside({ address: ip6, gateway: gateway6 }),
+    wrong(say('clone.gateway-outside'), 'gateway6'),
+  )
+  .refine(({ ip, gateway, count }) => !usesGatewayAddress({ ip, gateway, count }), ownGateway)
+  .refine(
+    ({ ip6, gateway6, count }) => !usesGatewayAddress({ ip6, gateway6, count }),
+    wrong(say('clone.gateway-own'), 'gateway6'),
+  )
+  .refine(({ ip6 }) => ip6 === undefined || ip6.includes(':'), wrong(say('clone.ip6-rule'), 'ip6'))
+  .refine(
+    ({ ip6, gateway6 }) => gateway6 === undefined || (ip6 !== undefined && gateway6.includes(':')),
+    wrong(say('clone.gateway6-rule'), 'gateway6'),
+  )
+  .refine(({ ip, ip6 }) => ip6 === undefined || !ip?.includes(':'), wrong(say('clone.ip-rule'), 'ip'))
+  .refine(({ ip, count }) => isLongEnough(ip, count), wrong(say('clone.ip-too-few'), 'ip'))
+  .refine(({ ip1, count }) => isLongEnough(ip1, count), wrong(say('clone.ip-too-few'), 'ip1'))
+  .refine((wanted) => !hasDuplicates(wanted), wrong(say('clone.ip-twice'), 'ip1'))
+  .refine(({ ip6, count }) => isLongEnough(ip6, count), wrong(say('clone.ip-too-few'), 'ip6'))
+export type ClonesWanted = z.infer<typeof ClonesInput>

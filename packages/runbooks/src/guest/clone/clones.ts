@@ -1,0 +1,249 @@
+import type { RunCheck } from '@steward/contracts'
+import { addressAfter, agentIsOn, systemDisk, type ConfigValues } from '@steward/pve-format'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import type { Effect } from '../../effects/effect.ts'
+import { say } from '../../say.ts'
+import { needsQcow2 } from '../config/slots.ts'
+import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
+import { present, readGuest } from '../shared/read-guest.ts'
+import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from './addresses.ts'
+import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
+import { allAddresses, waysOf } from './clone-addresses.ts'
+import { cloneName } from './clone-name.ts'
+import { snippetStorages, sourceChecks, spaceForCloudInit, spaceForCopies } from './clone-sources.ts'
+import { ClonesInput, cloudInitIn, isUntouchedImage, tinyDisk, type ClonesWanted as Wanted } from './clones-form.ts'
+import { dhcpInstead, withAddresses, withAutomatic6, withSecondAddress } from './fresh-network.ts'
+import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
+
+type Facts = CloneFacts & {
+  vmids: readonly number[]
+  /** The storages of the source's node. */
+  storages: Readonly<Record<string, { shared: boolean; linkable: boolean; qcow2?: boolean }>>
+  addresses: AddressFacts
+  /** DNS servers of the node, if the clones inherit them. Absent in older records. */
+  dns?: readonly string[] | null
+  /** In PVE's format. Absent in older records. */
+  tags?: string
+}
+
+const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
+
+/** One to fifty clones of a guest, each with its own name, VMID and address. */
+export const guestClones = defineRunbook<Wanted, Facts>({
+  id: 'guest-clones',
+  rights: [{ privilege: 'VM.Clone' }],
+  input: ClonesInput,
+  form: {
+    title: 'clone.form',
+    steps: [
+      { title: 'clone.step-what', fields: ['vmid', 'name', 'count', 'first', 'copy', 'storage', 'target'] },
+      { title: 'clone.step-machine', fields: ['cores', 'memory', 'gib', 'tags', 'pool', 'start'] },
+      { title: 'clone.step-access', fields: ['ip', 'gateway', 'user', 'password', 'keys', ...more] },
+    ],
+  },
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  holds: (wanted, { vmids }) => [
+    { kind: 'guest', id: String(wanted.vmid), shared: true },
+    ...vmids.map((id) => ({ kind: 'guest' as const, id: String(id) })),
+    ...addressHolds(allAddresses(wanted)),
+  ],
+  async read(wanted, pve) {
+    const { vmid, count, first, nameserver } = wanted
+    const facts = await readGuest(vmid, pve)
+    const { guest } = facts
+    if (!guest) return { ...facts, disk: null, config: {}, vmids: [], storages: {}, addresses: noAddress }
+    const { values } = await pve.guest.config(guest)
+    return {
+      ...facts,
+      disk: systemDisk(values),
+      config: values,
+      vmids: [...(await pve.cluster.freeVmids(count, first))],
+      storages: Object.fromEntries(
+        (await pve.storage.on(guest.node)).map(({ storage, shared, kind }) => [
+          storage,
+          { shared, linkable: linksOn(guest.kind, kind), qcow2: guest.kind === 'qemu' && needsQcow2(kind) },
+        ]),
+      ),
+      addresses: await readAddressFacts(allAddresses(wanted), pve),
+      ...(wanted.tags && { tags: await pve.cluster.storedTags(wanted.tags.join(';')) }),
+      dns: nameserver === undefined && values['nameserver'] === undefined ? await pve.node.dns(guest.node) : null,
+    }
+  },
+  title: ({ vmid, count }, { guest }) => say('clone.title', { name: guest?.name ?? String(vmid), vmid, count }),
+  checks: (wanted, facts) => [exists(facts), ...(facts.guest ? checksFor(wanted, facts) : [])],
+  steps: () => [],
+  effects: effectsOf,
+  parts: (wanted, facts) => ({
+    // PVE locks a running guest, and any container, while it is cloned.
+    atOnce: facts.guest?.kind === 'qemu' && facts.guest.status !== 'running' ? atOnceMost : 1,
+    runs: facts.vmids.map((_, at) => ({
+      runbook: 'guest-clone',
+      input: cloneOf(wanted, facts, at),
+      forecast: forecastOf(facts),
+      lanes: [`source/${wanted.vmid}`],
+    })),
+  }),
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  needs: (wanted, facts) => (facts.vmids.length > 0 ? cloneNeeds(cloneOf(wanted, facts, 0), facts) : []),
+})
+
+const atOnceMost = 4
+const forecastOf = ({ guest, quorate, self, stuck, disk, config }: Facts): CloneFacts => ({
+  guest,
+  quorate,
+  self,
+  stuck,
+  disk,
+  config,
+})
+
+const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Facts): boolean =>
+  copy === 'full' ||
+  storage !== undefined ||
+  !guest?.template ||
+  hasOwnDisk(config) ||
+  !linkedStorages(config).every((storage) => storages[storage]?.linkable ?? false)
+
+/**
+ * A clone keeps the format of its source, and a raw file does not support snapshots. PVE ignores the format on storages
+ * without files.
+ */
+function formatFor(storage: string | undefined, { config, storages }: Facts): { format?: 'qcow2' } {
+  const places = storage === undefined ? disksIn(config).map((disk) => disk.storage) : [storage]
+  return places.some((place) => storages[place]?.qcow2) ? { format: 'qcow2' } : {}
+}
+
+function cloneOf(wanted: Wanted, facts: Facts, at: number): Clone {
+  const { vmid, storage, target, pool, password, gib, start } = wanted
+  return {
+    vmid,
+    newid: facts.vmids[at] ?? 0,
+    name: cloneName(wanted, at),
+    ...(isFull(wanted, facts) && { full: { storage: storage ?? null, ...formatFor(storage, facts) } }),
+    ...(target !== undefined && { target }),
+    ...(pool !== undefined && { pool }),
+    lines: linesOf(wanted, facts, at),
+    ...(password && { password }),
+    ...(gib !== undefined && { gib }),
+    start,
+    // With more clones, each would delay the others.
+    wait: wanted.count <= atOnceMost,
+  }
+}
+
+function linesOf(wanted: Wanted, { config, tags = wanted.tags?.join(';') }: Facts, at: number): Record<string, string> {
+  const { cores, memory, user, keys, nameserver, domain } = wanted
+  const lines = {
+    cores: cores?.toString(),
+    memory: memory?.toString(),
+    tags,
+    ciuser: user ?? undefined,
+    // Encoded here because PVE stores the value percent-encoded; the form encodes it once more.
+    sshkeys: keys && keys.length > 0 ? encodeURIComponent(keys.join('\n')) : undefined,
+    nameserver,
+    searchdomain: domain,
+    ...networkLine(wanted, config, at),
+  }
+  return Object.fromEntries(
+    Object.entries(lines).flatMap(([key, line]) => (line === undefined || line === '' ? [] : [[key, line]])),
+  )
+}
+
+function networkLine(wanted: Wanted, config: ConfigValues, at: number): Record<string, string> {
+  const own = (address: string) => addressAfter(address, at) ?? address
+  const ways = waysOf(wanted).map(({ address, gateway }) => ({ address: own(address), gateway }))
+  const first = ways.length === 0 ? dhcpInstead(config) : withAddresses(config, ways)
+  const cards =
+    wanted.auto6 && wanted.ip6 === undefined ? { ...first, ...withAutomatic6({ ...config, ...first }) } : first
+  return wanted.ip1 === undefined ? cards : { ...cards, ...withSecondAddress({ ...config, ...cards }, own(wanted.ip1)) }
+}
+
+function checksFor(wanted: Wanted, facts: Facts): RunCheck[] {
+  const tiny = tinyDisk(facts.config, wanted.gib)
+  return [
+    quorum(facts),
+    ...unlocked(facts),
+    ...responsive(facts),
+    ...copyChecks(wanted, facts),
+    ...(tiny ? [warn('disk-tiny', tiny)] : []),
+    ...accessChecks(wanted, facts),
+    ...networkChecks(wanted, facts),
+  ]
+}
+
+/** Clones that are not started now are checked too, because they are made to be started. */
+function effectsOf(wanted: Wanted, facts: Facts): Effect[] {
+  const { storage: to, count, gib, cores, start } = wanted
+  const { node } = present(facts)
+  const disks = disksIn(facts.config, gib === undefined ? {} : { [facts.disk ?? '']: gib * 1024 ** 3 })
+  const values = { ...facts.config, ...(cores !== undefined && { cores: String(cores) }) }
+  return [
+    ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, facts) }),
+    ...spaceForCloudInit(facts.config, { node, to }),
+    {
+      kind: 'starts-guest',
+      node: wanted.target ?? node,
+      guest: null,
+      config: { values },
+      ...(!start && { optional: true }),
+    },
+  ]
+}
+
+function copyChecks(wanted: Wanted, facts: Facts): RunCheck[] {
+  const { config, storages } = facts
+  const source = present(facts)
+  const { storage, target } = wanted
+  const away = target !== undefined && target !== source.node
+  const local = storagesIn(config).find((id) => !storages[id]?.shared)
+  const full = isFull(wanted, facts)
+  const snippet = snippetStorages(config).find((id) => !storages[id]?.shared)
+  return [
+    ...(away && snippet !== undefined
+      ? [block('snippet', say('clone.snippet-local', { storage: snippet, node: source.node }))]
+      : []),
+    ...(away && local !== undefined
+      ? [block('target', say('clone.local', { storage: local, node: source.node }))]
+      : []),
+    ...(away && storage !== undefined && !storages[storage]?.shared
+      ? [block('target', say('clone.target-local', { storage }))]
+      : []),
+    ...sourceChecks(source, config),
+    ...(full && source.kind === 'lxc' && source.status === 'running'
+      ? [block('runs', say('clone.container-runs'))]
+      : []),
+    ...(full ? [] : [ok('copy', say('clone.is-linked'))]),
+    ...(source.template ? [] : [warn('identity', say('clone.identity', { name: source.name }))]),
+    ...(source.status === 'running' && source.kind === 'qemu'
+      ? [warn('runs', say(agentIsOn(config['agent']) ? 'clone.runs-frozen' : 'clone.runs'))]
+      : []),
+    ...(facts.vmids[0] === undefined || wanted.first === undefined || facts.vmids[0] === wanted.first
+      ? []
+      : [warn('vmids', say('clone.other-vmids', { first: wanted.first, vmids: facts.vmids.join(', ') }))]),
+  ]
+}
+
+/** A guest without any account would be useless. An installed system keeps its accounts. */
+function accessChecks({ keys, password }: Wanted, { config, guest }: Facts): RunCheck[] {
+  if (!cloudInitIn(config) || accessIn(config) || password || (keys && keys.length > 0)) return []
+  return isUntouchedImage(guest?.template ?? false, config)
+    ? [block('access', say('clone.no-access'))]
+    : [warn('access', say('clone.access-kept'))]
+}
+
+function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Facts): RunCheck[] {
+  const ways = waysOf(wanted)
+  const isInside = dns && dns.length > 0 && dns.every((server) => /^(127\.|::1$)/.test(server))
+  const server = isInside
+    ? [warn('dns', say('clone.dns-loopback', { node: guest?.node ?? '', server: dns.join(', ') }))]
+    : []
+  const second = wanted.ip1 === undefined || 'net1' in config ? [] : [block('card', say('clone.no-second-card'))]
+  const judged = [...server, ...second, ...(allAddresses(wanted).length > 0 ? addressChecks(addresses) : [])]
+  if (ways.length === 0) return judged
+  const image = losesFirstAddress(config)
+  return [
+    ...judged,
+    ...(ways.every(({ gateway }) => gateway === undefined) ? [warn('gateway', say('clone.no-gateway'))] : []),
+    ...(image === null ? [] : [warn('first-start', say('clone.address-later', { image }))]),
+  ]
+}

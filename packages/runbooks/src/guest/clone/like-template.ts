@@ -1,0 +1,43 @@
+import { baseOf, bootDifference, parseDisks, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { defineRunbook } from '../../define-runbook.ts'
+import type { PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { configBook, readChange, type ConfigFacts } from '../config/config.ts'
+import { noChange } from '../config/config-change.ts'
+import { titleParams, Vmid } from '../shared/read-guest.ts'
+
+const Input = z.object({ vmid: Vmid })
+
+/**
+ * Copies the hardware settings of its template to a clone that does not boot, one at a time, so that each can be
+ * undone.
+ */
+export const guestLikeTemplate = defineRunbook<z.infer<typeof Input>, ConfigFacts>({
+  ...configBook<z.infer<typeof Input>>(),
+  id: 'guest-like-template',
+  input: Input,
+  async read({ vmid }, pve) {
+    const source = await templateOf(vmid, pve)
+    return readChange(
+      vmid,
+      (config) => {
+        const difference = source && bootDifference(config, source)
+        return { ...noChange, ...(difference && { set: { [difference.option]: difference.wanted } }) }
+      },
+      pve,
+    )
+  },
+  title: ({ vmid }, { guest }) => say('like.title', titleParams(vmid, guest)),
+})
+
+async function templateOf(vmid: number, pve: PveReader): Promise<ConfigValues | null> {
+  const guest = await pve.guest.find(vmid)
+  if (guest?.kind !== 'qemu') return null
+  const { values } = await pve.guest.config(guest)
+  const base = parseDisks(values)
+    .map(({ volume }) => baseOf(volume ?? ''))
+    .find((found) => found !== null)
+  const template = base === undefined || base === null ? null : await pve.guest.find(base)
+  return template && (await pve.guest.config(template)).values
+}

@@ -1,0 +1,163 @@
+import type { GuestKind, Said } from '@steward/contracts'
+import { parseDisk, parseProperty } from '@steward/pve-format'
+import type { Step } from '../../define-runbook.ts'
+import type { PveReader, TaskEndNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { disksOn } from '../../storage/guest-volumes.ts'
+import { call } from '../../template/calls.ts'
+import { output, path, text, type Known, type Text } from '../../text.ts'
+
+/** The VMID from the step `allocate`. */
+export const made = output('allocate', 'vmid')
+
+type Making = {
+  kind?: GuestKind
+  node: string
+  name: string
+  title: Said
+  /** Its disks and their sources. */
+  drives: Readonly<Record<string, Text>>
+  /** Each is compared with the value that PVE has saved. */
+  options: Readonly<Record<string, string>>
+  known: Known
+  failure?: (end: TaskEndNow) => Said | null
+  asRoot?: boolean
+}
+
+/** Creates a guest with the VMID from the step `allocate`. */
+export function createGuest(making: Making): Step {
+  const { kind = 'qemu', node, name, title, drives, options, known, failure, asRoot = false } = making
+  const config = (pve: PveReader) => pve.guest.config({ kind, node, vmid: known(made) })
+  const called = kind === 'qemu' ? 'name' : 'hostname'
+  /** Another user may have taken the VMID at the same moment. */
+  const isOwn = async (pve: PveReader) => {
+    const guest = await pve.guest.find(known(made))
+    if (!guest || guest.node !== node) return false
+    if (guest.lock === 'create') return true
+    return (
+      changedOption({ [called]: name, description: options['description'] ?? '' }, (await config(pve)).values) === null
+    )
+  }
+  return {
+    id: 'create',
+    makes: { vmid: made, name },
+    title,
+    act: call('POST', path`/nodes/${node}/${kind}`, {
+      node,
+      parameters: { vmid: text`${made}`, ...drives, ...options },
+      asRoot,
+      task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${made}` },
+    }),
+    already: isOwn,
+    guard: async (pve) =>
+      (await pve.guest.find(known(made))) ? say('template.vmid-taken', { vmid: known(made) }) : null,
+    async verify(pve) {
+      const guest = await pve.guest.find(known(made))
+      if (!guest || guest.lock !== null) return say('template.not-created')
+      const changed = changedOption(options, (await config(pve)).values)
+      return changed === null ? null : say('template.changed', { option: changed })
+    },
+    ...(failure && { failure }),
+    async litter(pve, since) {
+      const vmid = known(made)
+      if (await pve.guest.find(vmid)) return []
+      const storages = new Set(Object.values(drives).flatMap((line) => storageIn(line) ?? []))
+      const found = await Promise.all([...storages].map((storage) => disksOn(pve, { node, storage }, vmid)))
+      // An earlier guest with this VMID may have left volumes long ago.
+      return found.flat().flatMap(({ volid, takenAt }) => (takenAt !== null && takenAt < since - 60 ? [] : [volid]))
+    },
+    undo: {
+      says: say('template.create-undo', { name }),
+      act: () =>
+        call('DELETE', path`/nodes/${node}/${kind}/${made}`, {
+          node,
+          parameters: { purge: '1' },
+          task: { types: [kind === 'qemu' ? 'qmdestroy' : 'vzdestroy'], id: text`${made}` },
+        }),
+      verify: async (pve) => ((await isOwn(pve)) ? say('template.still-there', { name, vmid: known(made) }) : null),
+      effects: () => [{ kind: 'deletes-disks', guest: { kind, node, name, vmid: known(made) }, by: 'undo' }],
+      untilDone: true,
+    },
+  }
+}
+
+const gib = 1024 ** 3
+
+export const startGuest = ({
+  kind = 'qemu',
+  node,
+  name,
+  known,
+}: Pick<Making, 'kind' | 'node' | 'name' | 'known'>): Step => ({
+  id: 'start',
+  title: say('import.start', { name }),
+  act: call('POST', path`/nodes/${node}/${kind}/${made}/status/start`, {
+    node,
+    task: { types: ['qmstart', 'vzstart'], id: text`${made}` },
+  }),
+  effects: [{ kind: 'starts-guest', node, guest: null }],
+  already: async (pve) => (await pve.guest.find(known(made)))?.status === 'running',
+  verify: async (pve) => ((await pve.guest.find(known(made)))?.status === 'running' ? null : say('clone.not-running')),
+  undo: 'nothing-to-undo',
+})
+
+/** Enlarges a disk of that VM to this size, unless it is already that large. */
+export function growDisk({
+  node,
+  place,
+  gib: wanted,
+  known,
+}: Pick<Making, 'node' | 'known'> & { place: string; gib: number }): Step {
+  const size = async (pve: PveReader) => {
+    const { values } = await pve.guest.config({ kind: 'qemu', node, vmid: known(made) })
+    return parseDisk(place, values[place] ?? '').size ?? 0
+  }
+  return {
+    id: 'grow',
+    title: say('template.grow', { gib: wanted }),
+    act: call('PUT', path`/nodes/${node}/qemu/${made}/resize`, {
+      node,
+      parameters: { disk: place, size: `${wanted}G` },
+      task: { types: ['resize'], id: text`${made}` },
+    }),
+    already: async (pve) => (await size(pve)) >= wanted * gib,
+    verify: async (pve) => ((await size(pve)) >= wanted * gib ? null : say('template.not-grown')),
+    undo: 'nothing-to-undo',
+  }
+}
+
+/** `local-lvm:32,discard=on` */
+const storageIn = (line: Text): string | null =>
+  typeof line === 'string' && !/^none\b|media=cdrom/.test(line) ? (/^([\w.-]+):/.exec(line)?.[1] ?? null) : null
+
+/** Disks get new names, so their lines differ from what was sent. */
+const ofDisks = /^((scsi|virtio|sata|ide|efidisk|tpmstate)\d+|rootfs)$/
+
+/** The first option that PVE has not saved as sent; null if all are correct. */
+function changedOption(sent: Readonly<Record<string, string>>, kept: Readonly<Record<string, string>>): string | null {
+  const differs = Object.entries(sent).find(([key, value]) => {
+    const now = kept[key]
+    // PVE does not save empty texts, and saves `unprivileged` only if it is on (pve-container: src/PVE/API2/LXC.pm).
+    if (now === undefined) return value !== '' && !(key === 'unprivileged' && value === '0')
+    if (ofDisks.test(key)) return false
+    if (/^net\d+$/.test(key)) return !sameNetwork(value, now)
+    // PVE pins the machine version for Windows.
+    if (key === 'machine') return !now.includes(value)
+    return plainText(now) !== plainText(value)
+  })
+  return differs?.[0] ?? null
+}
+
+/** PVE ends notes with a line feed, and may change the case of escapes. */
+export const plainText = (value: string): string => {
+  try {
+    return decodeURIComponent(value).trim()
+  } catch {
+    return value.trim()
+  }
+}
+
+function sameNetwork(sent: string, kept: string): boolean {
+  const [wanted, now] = [parseProperty(sent).options, parseProperty(kept).options]
+  return wanted['bridge'] === now['bridge'] && wanted['tag'] === now['tag']
+}

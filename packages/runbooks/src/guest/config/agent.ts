@@ -1,0 +1,131 @@
+import { agentIsOn, parseAgent, parseDisks, printProperty } from '@steward/pve-format'
+import type { RunCheck } from '@steward/contracts'
+import * as z from 'zod'
+import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { powerStep } from '../power/power.ts'
+import { exists, notATemplate, quorum, unlocked } from '../shared/checks.ts'
+import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { agentCommands } from './agent-commands.ts'
+import { changeStep, factsOfChange, isSame, needsOfChange, noChange, type ChangeFacts } from './config-change.ts'
+
+const Input = z.object({ vmid: Vmid })
+type Facts = GuestFacts &
+  ChangeFacts & {
+    agent: 'answers' | 'silent' | 'not-asked' | null
+    /** The running process has the agent's device, which is only created at a start with the option enabled. */
+    device: boolean
+    ostype: string
+    /** It has a cloud-init drive without custom vendor data. */
+    vendorData: boolean
+  }
+
+export { agentIsOn }
+
+/**
+ * Sets up the guest agent: the option, a full stop and start that creates the device (a restart from inside keeps the
+ * old process), the package, which a person installs inside, and a ping as proof. Steps that are already done are
+ * skipped.
+ */
+export const guestAgent = defineRunbook<z.infer<typeof Input>, Facts>({
+  id: 'guest-agent',
+  rights: [{ privilege: 'VM.Config.Options' }],
+  input: Input,
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  read: ({ vmid }, pve) => readAgent(vmid, pve),
+  title: ({ vmid }, { guest }) => say('agent.title', titleParams(vmid, guest)),
+  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
+  steps: (_, facts) => (facts.guest?.kind === 'lxc' ? [] : stepsFor(facts, present(facts))),
+  impact: (_, { guest, device }) => ({
+    downtime: guest?.status === 'running' && !device ? 'restart' : 'none',
+    data: 'none',
+    says: null,
+  }),
+  needs: ({ vmid }, facts) => [
+    ...(facts.guest ? needsOfChange(facts.guest, facts) : []),
+    ...(facts.device ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }]),
+    // Before PVE 9, the ping required VM.Monitor.
+    { path: `/vms/${vmid}`, privilege: 'VM.GuestAgent.Audit', or: 'VM.Monitor' },
+  ],
+})
+
+async function readAgent(vmid: number, pve: PveReader): Promise<Facts> {
+  const facts = await readGuest(vmid, pve)
+  const { guest } = facts
+  const nothing = { digest: '', before: {}, wanted: {}, impossible: [] }
+  if (guest?.kind !== 'qemu') return { ...facts, ...nothing, agent: null, device: false, ostype: '', vendorData: false }
+  const config = await pve.guest.config(guest)
+  const { values } = config
+  // `values` has the old value of a setting that waits for the next start.
+  const device = guest.status === 'running' && agentIsOn(values['agent'])
+  return {
+    ...facts,
+    ...factsOfChange(guest.kind, config, {
+      ...noChange,
+      set: { agent: switchedOn(config.pending['agent'] ?? values['agent']) },
+    }),
+    agent: await pve.guest.agent(guest),
+    device,
+    ostype: values['ostype'] ?? 'other',
+    vendorData: parseDisks(values).some(({ role }) => role === 'cloudinit') && values['cicustom'] === undefined,
+  }
+}
+
+/** Keeps the other options (type, freezing). */
+function switchedOn(line: string | null | undefined): string {
+  return printProperty({ first: '1', options: parseAgent(line).options })
+}
+
+function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
+  if (guest.kind !== 'qemu') return [block('kind', say('power.not-for-containers'))]
+  const { agent, device } = facts
+  const restarts = guest.status === 'running' && !device
+  return [
+    ...notATemplate(facts),
+    quorum(facts),
+    ...unlocked(facts),
+    agent === 'answers' ? ok('agent', say('agent.answers')) : ok('agent', say('agent.plan')),
+    ...(restarts ? [warn('restart', say('agent.restart'))] : []),
+  ]
+}
+
+function stepsFor(facts: Facts, guest: GuestNow): Step[] {
+  const { device } = facts
+  const unlessItAnswers = (step: Step): Step => ({
+    ...step,
+    already: async (pve) => (await answers(pve, guest)) || ((await step.already?.(pve)) ?? false),
+  })
+  return [
+    isSame(facts)
+      ? {
+          ...changeStep(guest, facts),
+          title: say('agent.step-enabled'),
+          act: null,
+          change: [],
+          undo: 'nothing-to-undo',
+        }
+      : { ...changeStep(guest, facts), title: say('agent.step-enable') },
+    ...(guest.status === 'running' && !device ? [unlessItAnswers(powerStep('shutdown', guest))] : []),
+    ...(device ? [] : [powerStep('start', guest, { config: 'present' })]),
+    insideStep(facts, guest),
+  ]
+}
+
+async function answers(pve: PveReader, { vmid }: GuestNow): Promise<boolean> {
+  const now = await pve.guest.find(vmid)
+  return now !== null && (await pve.guest.agent(now)) === 'answers'
+}
+
+const insideStep = ({ ostype, vendorData }: Facts, guest: GuestNow): Step => ({
+  id: 'inside',
+  title: say('agent.step-inside'),
+  act: {
+    kind: 'person',
+    says: say(vendorData ? 'agent.inside-or-vendor' : 'agent.inside'),
+    commands: agentCommands({ ostype, vendorData, vmid: guest.vmid }),
+  },
+  already: (pve) => answers(pve, guest),
+  verify: async (pve) => ((await answers(pve, guest)) ? null : say('agent.silent')),
+  undo: 'nothing-to-undo',
+})

@@ -1,0 +1,76 @@
+import type { Said } from '@steward/contracts'
+import { bootDevices, printBootOrder, systemDisk } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, type Step } from '../../define-runbook.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { titleParams, Vmid } from '../shared/read-guest.ts'
+import { configBook, configChecks, readChange, type ConfigFacts } from './config.ts'
+import { lineDifferences, linesOf, linesOver, noChange, writeLines } from './config-change.ts'
+import { isDataDisk } from './drive-line.ts'
+
+const Input = z.object({
+  vmid: Vmid,
+  /** The first disk; null: the one that most likely holds the system. */
+  disk: z
+    .string()
+    .regex(/^(scsi|virtio|sata|ide)\d{1,2}$/)
+    .nullable()
+    .default(null),
+})
+type Values = Readonly<Record<string, string>>
+
+/** Puts the system's disk first and removes missing devices; the others keep their order. */
+export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigFacts>({
+  ...configBook<z.infer<typeof Input>>(),
+  id: 'guest-boot-order',
+  rights: [{ privilege: 'VM.Config.Disk' }],
+  input: Input,
+  read: ({ vmid, disk }, pve) =>
+    readChange(
+      vmid,
+      (config, { kind }) => {
+        const boot = kind === 'qemu' ? fixedBootOrder(config, disk) : null
+        return boot === null ? noChange : { ...noChange, set: { boot } }
+      },
+      pve,
+    ),
+  title: ({ vmid }, { guest }) => say('boot.title', titleParams(vmid, guest)),
+  checks: (_, facts) => [
+    ...configChecks(facts),
+    ...(facts.guest && facts.wanted['boot'] === undefined ? [block('disk', say('boot.no-disk'))] : []),
+  ],
+})
+
+/** In PVE's format `order=scsi0;net0`; null if there is no disk to boot from. */
+export function fixedBootOrder(config: Values, wanted: string | null): string | null {
+  const disk = wanted ?? systemDisk(config)
+  if (disk === null || !isDataDisk(disk, config[disk] ?? 'none')) return null
+  return bootFirst(config, disk)
+}
+
+/** The boot order with this device first, which may be new; missing devices are removed. */
+export const bootFirst = (config: Values, device: string): string =>
+  printBootOrder([device, ...bootDevices(config).filter((other) => other !== device && config[other] !== undefined)])
+
+/**
+ * A separate call, because PVE puts a new CD drive last, whatever order the same call sets (qemu-server:
+ * src/PVE/API2/Qemu.pm).
+ */
+export function orderStep(guest: GuestNow, order: string, title: Said): Step {
+  const isAsRequested = async (pve: PveReader) => (await lineDifferences(pve, guest, { boot: order })).length === 0
+  return {
+    id: 'boot',
+    title,
+    act: writeLines(guest, { boot: order }, null),
+    already: isAsRequested,
+    capture: async (pve) => linesOf(await pve.guest.config(guest), ['boot'])['boot'] ?? null,
+    verify: async (pve) => ((await isAsRequested(pve)) ? null : say('config.not-so', { keys: 'boot' })),
+    undo: {
+      says: say('config.undo'),
+      act: (before, digest = null) => writeLines(guest, { boot: typeof before === 'string' ? before : null }, digest),
+      over: linesOver(guest, { boot: order }, (before) => ({ boot: typeof before === 'string' ? before : null })),
+      verify: async (pve) => ((await isAsRequested(pve)) ? say('config.not-so', { keys: 'boot' }) : null),
+    },
+  }
+}

@@ -1,0 +1,214 @@
+import { isOn, keysOf, parseProperty, plainAddress, withOption, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, type Step, warn } from '../../define-runbook.ts'
+import * as field from '../../form/fields.ts'
+import { wrong } from '../../form/form.ts'
+import type { GuestNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import {
+  addressChecks,
+  addressHolds,
+  isOutside,
+  isOwnGateway,
+  readAddressFacts,
+  type AddressFacts,
+} from '../clone/addresses.ts'
+import { accessIn, withPassword } from '../clone/clone.ts'
+import { exists, quorum, unlocked } from '../shared/checks.ts'
+import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import { writeStep } from './cloud-init.ts'
+import { restartOf } from './config.ts'
+import { changeStep, factsOfChange, isSame, needsOfChange, noChange, type ChangeFacts } from './config-change.ts'
+import { isCloudInitDrive } from './drive-line.ts'
+
+const networkIn = ({ ipconfig0 }: ConfigValues) => parseProperty(ipconfig0 ?? '').options
+/** The form has one field for both families: IPv4 comes first, and the rest of the line is kept. */
+const familyIn = (config: ConfigValues) => {
+  const { ip, ip6 } = networkIn(config)
+  return plainAddress(ip) === null && plainAddress(ip6) !== null ? '6' : ''
+}
+const fixedIn = (config: ConfigValues) => {
+  const address = networkIn(config)[`ip${familyIn(config)}`]
+  return plainAddress(address) === null ? '' : (address ?? '')
+}
+const gatewayIn = (config: ConfigValues) => networkIn(config)[`gw${familyIn(config)}`] ?? ''
+
+/** An emptied field removes its setting. */
+const Input = z
+  .object({
+    vmid: field.guest({ fits: ({ kind }) => kind === 'qemu' }),
+    user: field
+      .userName({ now: ({ ciuser }) => ciuser ?? '' })
+      .nullable()
+      .optional(),
+    password: field.secret({ min: 5, help: 'cloudinit.password-why' }).optional(),
+    keys: field
+      .sshKeys({ now: ({ sshkeys }) => keysOf(sshkeys) })
+      .nullable()
+      .optional(),
+    /** The network card that `ip` and `gateway` are for; by default the first. */
+    nic: field.nic({ given: true, shown: ({ typed }) => Boolean(typed['nic']) }).optional(),
+    ip: field
+      .address({ prefix: true, label: 'clone.ip', help: 'cloudinit.ip-why', now: fixedIn })
+      .nullable()
+      .optional(),
+    gateway: field.address({ label: 'clone.gateway', now: gatewayIn }).nullable().optional(),
+    nameserver: field
+      .nameservers({
+        label: 'clone.nameserver',
+        help: 'clone.nameserver-why',
+        now: ({ nameserver }) => nameserver ?? '',
+      })
+      .nullable()
+      .optional(),
+    searchdomain: field
+      .guestName({ label: 'cloudinit.domain', remark: () => null, now: ({ searchdomain }) => searchdomain ?? '' })
+      .nullable()
+      .optional(),
+    upgrade: field
+      .toggle({
+        label: 'cloudinit.upgrade',
+        help: 'cloudinit.upgrade-why',
+        // By default, PVE upgrades packages.
+        now: ({ ciupgrade }) => ciupgrade === undefined || isOn(ciupgrade),
+      })
+      .optional(),
+  })
+  .refine(
+    (input) =>
+      Object.entries(input).some(([name, value]) => !['vmid', 'nic', 'reboot'].includes(name) && value !== undefined),
+    wrong(say('config.none')),
+  )
+type Wanted = z.infer<typeof Input>
+type Facts = GuestFacts &
+  ChangeFacts & {
+    drive: boolean
+    custom: string
+    access: boolean
+    /** Cloud-init had no account before, so the accounts inside may come from elsewhere. Absent in older records. */
+    hadNone?: boolean
+    /** null: its address does not change. */
+    addresses: AddressFacts | null
+    /** The problem with its gateway. */
+    gateway: 'own' | 'outside' | null
+  }
+
+const nothing = {
+  digest: '',
+  before: {},
+  wanted: {},
+  impossible: [],
+  drive: false,
+  custom: '',
+  access: true,
+  addresses: null,
+  gateway: null,
+}
+
+/**
+ * The cloud-init settings of a guest: accounts and network. PVE writes them to a drive that the guest reads at boot.
+ */
+export const guestCloudInitSettings = defineRunbook<Wanted, Facts>({
+  id: 'guest-cloudinit-settings',
+  rights: [{ privilege: 'VM.Config.Cloudinit', or: 'VM.Config.Network' }],
+  input: Input,
+  form: { title: 'cloudinit.form' },
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  holds: ({ ip }) => addressHolds([ip]),
+  async read(wanted, pve) {
+    const facts = await readGuest(wanted.vmid, pve)
+    const { guest } = facts
+    if (!guest) return { ...facts, ...nothing }
+    const config = await pve.guest.config(guest)
+    const lines = linesOf(wanted, config.values)
+    const set = Object.entries(lines).flatMap(([key, line]) => (typeof line === 'string' ? [[key, line] as const] : []))
+    const remove = Object.keys(lines).filter((key) => lines[key] === null)
+    const after = { ...config.values, ...Object.fromEntries(set) }
+    for (const key of remove) delete after[key]
+    return {
+      ...facts,
+      ...factsOfChange(guest.kind, config, { ...noChange, set: Object.fromEntries(set), remove }),
+      drive: Object.values(config.values).some(isCloudInitDrive),
+      custom: config.values['cicustom'] ?? '',
+      access: wanted.password !== undefined || accessIn(after),
+      hadNone: !accessIn(config.values),
+      addresses: wanted.ip ? await readAddressFacts([wanted.ip], pve, guest.vmid) : null,
+      gateway: wanted.ip || wanted.gateway ? wrongGateway(ofCard(wanted, after)) : null,
+    }
+  },
+  title: ({ vmid }, { guest }) => say('cloudinit.title-settings', titleParams(vmid, guest)),
+  checks: (_, facts) => [
+    exists(facts),
+    quorum(facts),
+    ...unlocked(facts),
+    ...(facts.guest && !facts.drive ? [block('drive', say('cloudinit.no-drive'))] : []),
+    ...(facts.custom === '' ? [] : [warn('custom', say('cloudinit.custom', { parts: partsOf(facts.custom) }))]),
+    ...(facts.addresses ? addressChecks(facts.addresses) : []),
+    ...(facts.gateway ? [block('gateway', say(`clone.gateway-${facts.gateway}`))] : []),
+    ...(facts.access ? [] : [(facts.hadNone ? warn : block)('access', say('clone.no-access'))]),
+    warn('instance', say('cloudinit.new-instance')),
+  ],
+  steps({ password }, facts) {
+    const guest = present(facts)
+    return [...(isSame(facts) && !password ? [] : [settingsStep(guest, facts, password)]), writeStep(guest)]
+  },
+  impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
+  needs: ({ vmid }, facts) => [
+    { path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' },
+    ...(facts.guest ? needsOfChange(facts.guest, facts) : []),
+  ],
+  next: ({ vmid }, { guest }) => restartOf(vmid, guest),
+})
+
+/** A part in cicustom replaces the one that PVE would generate. */
+const partsOf = (custom: string) => Object.keys(parseProperty(custom).options).join(', ')
+
+const networkKey = ({ nic = 'net0' }: Wanted) => nic.replace('net', 'ipconfig')
+/** The chosen card's line under the key of the first, which the fields read. */
+const ofCard = (wanted: Wanted, config: ConfigValues): ConfigValues => ({ ipconfig0: config[networkKey(wanted)] ?? '' })
+
+function linesOf(wanted: Wanted, config: ConfigValues): Record<string, string | null | undefined> {
+  const { user, keys, ip, gateway, nameserver, searchdomain, upgrade } = wanted
+  return {
+    ciuser: user,
+    sshkeys: keys && (keys.length === 0 ? null : encodeURIComponent(keys.join('\n'))),
+    [networkKey(wanted)]: networkLine({ ip, gateway }, ofCard(wanted, config)),
+    nameserver,
+    searchdomain,
+    ciupgrade: upgrade === undefined ? undefined : upgrade ? '1' : '0',
+  }
+}
+
+function wrongGateway(config: ConfigValues): Facts['gateway'] {
+  const way = { address: fixedIn(config), gateway: gatewayIn(config) }
+  return isOwnGateway(way) ? 'own' : isOutside(way) ? 'outside' : null
+}
+
+function networkLine({ ip, gateway }: Pick<Wanted, 'ip' | 'gateway'>, config: ConfigValues): string | undefined {
+  if (ip === undefined && gateway === undefined) return undefined
+  const address = ip === undefined ? fixedIn(config) : (ip ?? '')
+  const before = config['ipconfig0'] ?? ''
+  const shown = familyIn(config)
+  // Replaces the address that the field has shown, of either family.
+  const without = withOption(withOption(before, `gw${shown}`, null), `ip${shown}`, null)
+  if (address === '') return withOption(without, 'ip', 'dhcp')
+  const family = address.includes(':') ? '6' : ''
+  const way = gateway === undefined && family === shown ? gatewayIn(config) || null : (gateway ?? null)
+  return withOption(withOption(without, `ip${family}`, address), `gw${family}`, way)
+}
+
+function settingsStep(guest: GuestNow, facts: ChangeFacts, password: Wanted['password']): Step {
+  const step = changeStep(guest, facts)
+  if (!password) return step
+  return {
+    ...step,
+    // It is not possible to read whether the password is the same as before.
+    already: async () => false,
+    act: step.act?.kind === 'pve' ? withPassword(step.act, password) : step.act,
+    change: [...(step.change ?? []), { what: 'cipassword', from: null, to: '••••••' }],
+    async verify(pve, before) {
+      if (!('cipassword' in (await pve.guest.config(guest)).values)) return say('config.not-so', { keys: 'cipassword' })
+      return step.verify(pve, before)
+    },
+  }
+}

@@ -1,0 +1,333 @@
+import type { GuestKind, RunCheck } from '@steward/contracts'
+import {
+  isDiskKey,
+  isNetworkKey,
+  isOff,
+  isOffByDefault,
+  isOn,
+  parseAgent,
+  parseCpuType,
+  parseDisk,
+  parseNetwork,
+  printProperty,
+  withOption,
+} from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct, type PveAct } from '../../acts.ts'
+import { block, type Json, type Need, type Step, warn, type WrittenOver } from '../../define-runbook.ts'
+import { holdsPrivateKey } from '../../form/private-key.ts'
+import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { path, type Text } from '../../text.ts'
+import { plainText } from '../clone/new-guest.ts'
+import { afterCleanUp } from '../shared/lock-file.ts'
+import { bridgeNeeds, unlike } from '../shared/vm-privileges.ts'
+import { isDrive, rightFor, settable } from './config-keys.ts'
+import { isCdrom, isCloudInitDrive, isDriveOption, optionOf } from './drive-line.ts'
+
+const Key = z.string().refine(settable, 'this option is not changed here')
+const Drive = z.string().refine(isDrive, 'this is no disk that is changed here')
+
+/** A change of a configuration, in PVE's own format. */
+export const changeShape = {
+  /** New values. */
+  set: z
+    .record(Key, z.string().max(8000))
+    .refine((lines) => !holdsPrivateKey(plainText(lines['sshkeys'] ?? '')), {
+      params: { says: say('rule.private-key') },
+    })
+    .default({}),
+  remove: z.array(Key).max(40).default([]),
+  /** One option of each disk; the rest of the disk's line is kept. */
+  drives: z
+    .array(
+      z
+        .object({ drive: Drive, option: z.string(), value: z.string().nullable() })
+        .refine(({ option, value }) => isDriveOption(option, value), 'this option of a disk is not changed here'),
+    )
+    .max(40)
+    .default([]),
+  /** CD drives to empty. */
+  eject: z.array(Drive).max(8).default([]),
+}
+export type Change = {
+  set: Record<string, string>
+  remove: readonly string[]
+  drives: readonly { drive: string; option: string; value: string | null }[]
+  eject: readonly string[]
+}
+export const noChange: Change = { set: {}, remove: [], drives: [], eject: [] }
+
+/** Lines to write: key → new value, null for a removal. */
+export type Lines = Record<string, string | null>
+/** Plain JSON: it is saved with the run. */
+export type ChangeFacts = {
+  digest: string
+  /** The present lines; a value that waits for the next start takes precedence. */
+  before: Lines
+  wanted: Lines
+  /** Requested settings that do not exist, or have another type. */
+  impossible: readonly string[]
+}
+
+export function factsOfChange(kind: GuestKind, config: ConfigNow, change: Change): ChangeFacts {
+  const keys = keysOf(change)
+  const before = linesOf(config, keys)
+  const impossible = keys.filter((key) => rightFor(kind, key) === null)
+  const wanted: Lines = { ...change.set, ...Object.fromEntries(change.remove.map((key) => [key, null])) }
+  for (const { drive, option, value } of change.drives) {
+    const line = wanted[drive] ?? before[drive] ?? null
+    if (line === null || isCdrom(line)) impossible.push(drive)
+    else wanted[drive] = withOption(line, option, value)
+  }
+  for (const drive of change.eject) {
+    const line = before[drive] ?? ''
+    if (isCdrom(line) && !isCloudInitDrive(line)) wanted[drive] = 'none,media=cdrom'
+    else impossible.push(drive)
+  }
+  return { digest: config.digest, before, wanted, impossible: [...new Set(impossible)] }
+}
+
+const keysOf = ({ set, remove, drives, eject }: Change): string[] => [
+  ...new Set([...Object.keys(set), ...remove, ...drives.map(({ drive }) => drive), ...eject]),
+]
+
+/** All lines as they will be at the next start. */
+export const nextLines = (config: ConfigNow): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(linesOf(config, [...Object.keys(config.values), ...Object.keys(config.pending)])).filter(
+      (entry): entry is [string, string] => entry[1] !== null,
+    ),
+  )
+
+export const linesOf = ({ values, pending }: ConfigNow, keys: readonly string[]): Lines =>
+  Object.fromEntries(keys.map((key) => [key, key in pending ? (pending[key] ?? null) : (values[key] ?? null)]))
+
+export const impossibleChecks = ({ impossible }: ChangeFacts): RunCheck[] =>
+  impossible.length === 0 ? [] : [block('keys', say('config.not-of-it', { keys: impossible.join(', ') }))]
+
+/** Leaves out lines that would not change. */
+export const onlyNew = <Facts extends ChangeFacts>(facts: Facts): Facts => ({
+  ...facts,
+  wanted: Object.fromEntries(
+    Object.entries(facts.wanted).filter(([key, line]) => !sameValue(key, facts.before[key] ?? null, line)),
+  ),
+})
+
+/** True if nothing would change. */
+export const isSame = (facts: ChangeFacts): boolean => Object.keys(onlyNew(facts).wanted).length === 0
+
+/** Possible costs of changing these lines. */
+export const lineWarnings = ({ wanted }: ChangeFacts): RunCheck[] => [
+  ...(parseCpuType(wanted['cpu']) === 'host' ? [warn('cpu', say('config.cpu-host'))] : []),
+  ...(isOff(wanted['protection'] ?? undefined) || wanted['protection'] === null
+    ? [warn('protection', say('config.unprotected'))]
+    : []),
+]
+
+/** Ejecting concerns a CD drive, which requires another permission. */
+export function needsOfChange(
+  { kind, vmid }: Pick<GuestNow, 'kind' | 'vmid'>,
+  { before, wanted }: ChangeFacts,
+): Need[] {
+  const needs = Object.entries(wanted).flatMap(([key, line]): Need[] => {
+    // For a removal, PVE looks at the present line.
+    const drive = isDiskKey(key) ? (line ?? before[key] ?? '') : ''
+    const cloudInit = isCloudInitDrive(drive) ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' }] : []
+    const right = isCdrom(drive) ? { privilege: 'VM.Config.CDROM' } : rightFor(kind, key)
+    // It affects the node (qemu-server: src/PVE/API2/Qemu.pm); PVE does not require this for containers.
+    const atNode = kind === 'qemu' && key === 'startup' ? [{ path: '/', privilege: 'Sys.Modify' }] : []
+    return right === null ? [] : [{ path: `/vms/${vmid}`, ...right }, ...atNode, ...cloudInit]
+  })
+  const cards = Object.keys(wanted).filter(isNetworkKey)
+  return unlike([...needs, ...bridgeNeeds(cards.flatMap((key) => [before[key], wanted[key]]))])
+}
+
+/** The same step and its undo with the ticket of root@pam. */
+export function withRoot(step: Step): Step {
+  const { act, undo } = step
+  if (act?.kind !== 'pve' || typeof undo !== 'object' || !('act' in undo)) return step
+  return {
+    ...step,
+    act: { ...act, asRoot: true },
+    undo: {
+      ...undo,
+      act: (before, digest) => {
+        const back = undo.act(before, digest)
+        return back?.kind === 'pve' ? { ...back, asRoot: true } : back
+      },
+    },
+  }
+}
+
+/**
+ * Writes the lines with the digest that the plan has shown, so that PVE refuses after a change by others. A setting
+ * that a running guest cannot apply waits for its next start and counts as written.
+ */
+export function changeStep(guest: GuestNow, facts: ChangeFacts, { isFirst = true } = {}): Step {
+  const { before: planned, wanted } = facts
+  // An earlier step has changed the configuration: then the lines themselves must be as planned.
+  const digest = isFirst ? facts.digest : null
+  const keys = Object.keys(wanted)
+  const check = async (pve: PveReader, lines: Lines) => {
+    const other = await lineDifferences(pve, guest, lines)
+    return other.length === 0 ? null : say('config.not-so', { keys: other.join(', ') })
+  }
+  return {
+    id: 'change',
+    title: say('config.step'),
+    act: writeLines(guest, wanted, digest),
+    change: keys.flatMap((key) => shownChange(key, planned[key] ?? null, wanted[key] ?? null)),
+    already: async (pve) => (await check(pve, wanted)) === null,
+    async guard(pve) {
+      const isAsPlanned = isFirst
+        ? (await pve.guest.config(guest)).digest === digest
+        : (await lineDifferences(pve, guest, withoutSizes(planned))).length === 0
+      return isAsPlanned ? null : say('config.changed')
+    },
+    capture: async (pve): Promise<Json> => linesOf(await pve.guest.config(guest), keys),
+    again: afterCleanUp(guest),
+    verify: (pve) => check(pve, wanted),
+    // PVE saves the setting for the next start, which will fail for the same reason.
+    refuted: (words) => notPlugged.test(words),
+    failure: ({ words }) => {
+      const [, key = '', reason = ''] = notPlugged.exec(words) ?? []
+      return key === '' ? null : say('config.not-plugged', { key, words: reason })
+    },
+    async remark(pve) {
+      const { pending } = await pve.guest.config(guest)
+      const waiting = Object.keys(wanted).filter((key) => key in pending)
+      return waiting.length > 0 && guest.status === 'running' ? say('config.waits', { keys: waiting.join(', ') }) : null
+    },
+    undo: {
+      says: say('config.undo'),
+      act: (before, now = null) => writeLines(guest, textsOf(before), now),
+      verify: (pve, before) => check(pve, textsOf(before)),
+      over: linesOver(guest, wanted, textsOf),
+    },
+  }
+}
+
+const notPlugged = /(\w+): hotplug problem - (.*)/s
+
+/** The configuration lines that an undo writes over. */
+export const linesOver = (guest: GuestNow, wrote: Lines, back: WrittenOver['back']): WrittenOver => ({
+  now: async (pve) => linesOf(await pve.guest.config(guest), Object.keys(wrote)),
+  wrote,
+  back,
+  digest: async (pve) => (await pve.guest.config(guest)).digest,
+})
+
+/** For a disk or a network card, only the options that change are shown. */
+function shownChange(key: string, from: string | null, to: string | null) {
+  if (!(isDiskKey(key) || isNetworkKey(key)) || from === null || to === null || isCdrom(to))
+    return [{ what: key, from, to }]
+  if (isDiskKey(key) && parseDisk(key, from).volume !== parseDisk(key, to).volume) return [{ what: key, from, to }]
+  const names = [...from.split(','), ...to.split(',')].flatMap((part) => /^([a-z0-9_]+)=/.exec(part)?.[1] ?? [])
+  return [...new Set(names)].flatMap((name) => {
+    const [was, is] = [optionOf(from, name), optionOf(to, name)]
+    // PVE records the size itself.
+    return was === is || name === 'size' ? [] : [{ what: `${key} ${name}`, from: was, to: is }]
+  })
+}
+
+function textsOf(before: Json): Lines {
+  if (typeof before !== 'object' || before === null) return {}
+  return Object.fromEntries(
+    Object.entries(before).map(([key, value]) => [key, typeof value === 'string' ? value : null]),
+  )
+}
+
+/** Ignores the size of volumes, which PVE records itself. */
+export const withoutSizes = (lines: Lines): Lines =>
+  Object.fromEntries(
+    Object.entries(lines).map(([key, line]) => [
+      key,
+      line !== null && isDrive(key) ? withOption(line, 'size', null) : line,
+    ]),
+  )
+
+/** Lines that differ from the requested values, both now and at the next start. */
+export async function lineDifferences(pve: PveReader, guest: GuestNow, wanted: Lines): Promise<string[]> {
+  const now = linesOf(await pve.guest.config(guest), Object.keys(wanted))
+  return Object.entries(wanted).flatMap(([key, line]) => (sameValue(key, now[key] ?? null, line) ? [] : [key]))
+}
+
+/** PVE sorts tags, may write them in lower case, assigns MAC addresses, and records volume sizes. */
+export function sameValue(key: string, now: string | null, wanted: string | null): boolean {
+  // The file may leave out a setting that is off, but `balloon: 0` or `swap: 0` differ from their defaults.
+  if (now === null) return wanted === null || wanted.trim() === '' || (isOff(wanted) && isOffByDefault(key))
+  if (key === 'tags') return sameLine(tagsIn(now), tagsIn(wanted))
+  if (key === 'description') return now.trim() === (wanted ?? '').trim()
+  if (wanted === null) return false
+  if (key === 'agent') return sameLine(agentLine(now), agentLine(wanted))
+  // PVE names the volume of a new cloud-init drive itself.
+  if (isDrive(key) && isCloudInitDrive(now) && isCloudInitDrive(wanted))
+    return parseDisk(key, now).storage === parseDisk(key, wanted).storage
+  const anySize = isDiskKey(key) && optionOf(wanted, 'size') === null
+  if (anySize) return sameLine(withOption(now, 'size', null), wanted)
+  if (!isNetworkKey(key)) return sameLine(now, wanted)
+  const anyMac = parseNetwork(key, wanted).mac === null
+  return sameLine(cardLine(key, now, anyMac), cardLine(key, wanted, anyMac))
+}
+
+/** `virtio=BC:24:…` equals `model=virtio,macaddr=bc:24:…`, and also `virtio` if no MAC address was requested. */
+function cardLine(key: string, line: string, anyMac: boolean): string {
+  const { model, mac, options } = parseNetwork(key, line)
+  const others = Object.entries(options).filter(
+    ([name]) => ![model, 'model', 'type', 'macaddr', 'hwaddr'].includes(name),
+  )
+  return printProperty({
+    first: model ?? 'veth',
+    options: { ...Object.fromEntries(others), ...(mac !== null && !anyMac && { mac }) },
+  })
+}
+const tagsIn = (line: string | null) => line && line.toLowerCase().replaceAll(/[;\s]+/g, ',')
+
+function agentLine(line: string): string {
+  const { enabled, options } = parseAgent(line)
+  return printProperty({ first: enabled ? '1' : '0', options })
+}
+
+/** PVE may change the order of options and the spelling of switches ("backup=0" for "backup=no"). */
+const sameLine = (now: string | null, wanted: string | null): boolean =>
+  now === wanted || (now !== null && wanted !== null && parts(now) === parts(wanted))
+const parts = (line: string): string =>
+  line
+    .trim()
+    .split(',')
+    .map((part) => part.replace(/(?<==)\w+$/, (value) => (isOn(value) ? '1' : isOff(value) ? '0' : value)))
+    .toSorted()
+    .join(',')
+
+/** VMs are changed by a task, which may also hot-plug devices; containers at once. */
+export function writeLines(
+  { node, kind, vmid }: GuestNow,
+  wanted: Readonly<Record<string, Text | null>>,
+  digest: string | null,
+): PveAct {
+  const set = Object.entries(wanted).flatMap(([key, line]): [string, Text][] => (line === null ? [] : [[key, line]]))
+  const gone = Object.keys(wanted).filter((key) => wanted[key] === null)
+  const parameters = {
+    ...Object.fromEntries(set),
+    ...(gone.length > 0 && { delete: gone.join(',') }),
+    ...(digest !== null && { digest }),
+  }
+  const isVm = kind === 'qemu'
+  const options = [
+    ...set.flatMap(([key, line]) => [`--${key}`, line]),
+    ...(gone.length > 0 ? ['--delete', gone.join(',')] : []),
+  ]
+  const to = path`/nodes/${node}/${kind}/${vmid}/config`
+  // `qm set` reads keys from a file; `pvesh` accepts the same values as the API.
+  const shell =
+    'sshkeys' in wanted
+      ? ['pvesh', isVm ? 'create' : 'set', to, ...options]
+      : [isVm ? 'qm' : 'pct', 'set', String(vmid), ...options]
+  return pveAct(isVm ? 'POST' : 'PUT', to, {
+    node,
+    parameters,
+    shell,
+    task: isVm ? { types: ['qmconfig'], id: String(vmid) } : null,
+  })
+}

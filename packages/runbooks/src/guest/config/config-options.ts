@@ -1,0 +1,126 @@
+import type { GuestKind } from '@steward/contracts'
+import {
+  agentIsOn,
+  isOn,
+  memoryIn,
+  parseAgent,
+  parseStartup,
+  printProperty,
+  settingOf,
+  type ConfigValues,
+} from '@steward/pve-format'
+import type * as z from 'zod'
+import { guestName, number, tags, toggle, type About } from '../../form/fields.ts'
+import type { RunKey } from '../../say.ts'
+import type { Change } from './config-change.ts'
+import { cpuWithoutKvm, usesKvm } from './kvm.ts'
+
+const only =
+  (kind: GuestKind) =>
+  ({ guest }: About): boolean =>
+    guest?.kind === kind
+const isContainer = (config: ConfigValues): boolean => 'rootfs' in config
+
+type StartPart = 'order' | 'up' | 'down'
+
+/** null: PVE's default. */
+const startPart = (part: StartPart, asking: { label: RunKey; help: RunKey; max: number; unit?: string }) =>
+  number({ min: 0, ...asking, now: ({ startup }) => parseStartup(startup)[part] ?? '' })
+    .nullable()
+    .optional()
+
+/**
+ * The most common settings, under plain names; others are changed in PVE's format. Settings that are left out do not
+ * change.
+ */
+export const optionShape = {
+  name: guestName({ now: ({ name, hostname }) => name ?? hostname ?? '' }).optional(),
+  /** null: for a container, all cores of the node. */
+  cores: number({
+    min: 1,
+    max: 512,
+    label: 'option.cores',
+    now: (config) => config['cores'] ?? (isContainer(config) ? '' : '1'),
+  })
+    .nullable()
+    .optional(),
+  sockets: number({
+    min: 1,
+    max: 512,
+    label: 'option.sockets',
+    shown: only('qemu'),
+    now: (config) => settingOf(config, 'sockets'),
+  }).optional(),
+  memory: number({
+    min: 16,
+    max: 4_194_304,
+    unit: 'MiB',
+    label: 'option.memory',
+    now: memoryIn,
+  }).optional(),
+  swap: number({
+    min: 0,
+    max: 4_194_304,
+    unit: 'MiB',
+    label: 'option.swap',
+    shown: only('lxc'),
+    now: (config) => settingOf(config, 'swap'),
+  }).optional(),
+  tags: tags({ now: ({ tags: now }) => (now ?? '').replaceAll(/[;,\s]+/g, ' ') })
+    .nullable()
+    .optional(),
+  onboot: toggle({ label: 'option.onboot', now: ({ onboot }) => isOn(onboot) }).optional(),
+  protection: toggle({ label: 'option.protection', now: ({ protection }) => isOn(protection) }).optional(),
+  agent: toggle({
+    label: 'option.agent',
+    shown: only('qemu'),
+    now: ({ agent }) => agentIsOn(agent),
+  }).optional(),
+  kvm: toggle({ label: 'option.kvm', help: 'kvm.why', shown: only('qemu'), now: usesKvm }).optional(),
+  order: startPart('order', { label: 'option.order', help: 'option.order-why', max: 100_000 }),
+  up: startPart('up', { label: 'option.up', help: 'option.up-why', max: 86_400, unit: 's' }),
+  down: startPart('down', { label: 'option.down', help: 'option.down-why', max: 86_400, unit: 's' }),
+}
+type Options = { [Name in keyof typeof optionShape]?: z.output<(typeof optionShape)[Name]> }
+
+/** The line with changed parts; undefined: no change requested, null: nothing remains. */
+function startAfter(line: string | undefined, parts: Partial<Record<StartPart, number | null | undefined>>) {
+  const asked = Object.entries(parts).filter(([, value]) => value !== undefined)
+  if (asked.length === 0) return undefined
+  const all = { ...parseStartup(line), ...Object.fromEntries(asked) }
+  const options = Object.fromEntries(
+    (['order', 'up', 'down'] as const).flatMap((part) => {
+      const value = all[part] ?? null
+      return value === null ? [] : [[part, String(value)]]
+    }),
+  )
+  return printProperty({ first: null, options }) || null
+}
+
+const flag = (on: boolean): string => (on ? '1' : '0')
+
+/** Converts the settings to PVE's format. */
+export function withOptions(asked: Options & Change, config: ConfigValues, kind: GuestKind): Change {
+  const { name, cores, sockets, memory, swap, tags: marks, onboot, protection, agent, kvm, ...others } = asked
+  const { order, up, down, ...change } = others
+  const lines: Readonly<Record<string, string | null | undefined>> = {
+    [kind === 'lxc' ? 'hostname' : 'name']: name,
+    cores: cores === null ? null : cores?.toString(),
+    sockets: sockets?.toString(),
+    memory: memory?.toString(),
+    swap: swap?.toString(),
+    tags: marks === undefined ? undefined : marks?.join(';') || null,
+    onboot: onboot === undefined ? undefined : flag(onboot),
+    protection: protection === undefined ? undefined : flag(protection),
+    kvm: kvm === undefined ? undefined : flag(kvm),
+    ...(kvm === false && cpuWithoutKvm(config)),
+    startup: startAfter(config['startup'], { order, up, down }),
+    agent:
+      agent === undefined
+        ? undefined
+        : printProperty({ first: flag(agent), options: parseAgent(config['agent']).options }),
+  }
+  const set = Object.entries(lines).flatMap(([key, line]) => (typeof line === 'string' ? [[key, line] as const] : []))
+  const remove = Object.keys(lines).filter((key) => lines[key] === null)
+  return { ...change, set: { ...change.set, ...Object.fromEntries(set) }, remove: [...change.remove, ...remove] }
+}

@@ -1,0 +1,228 @@
+import type { RunCheck, Said } from '@steward/contracts'
+import { memoryIn, parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { defineRunbook, ok, type NextRun, type Runbook, warn } from '../../define-runbook.ts'
+import { guest as guestField } from '../../form/fields.ts'
+import { wrong } from '../../form/form.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { changeOf } from '../../settings/lines.ts'
+import { machineProblems } from '../../settings/machine-checks.ts'
+import { machineLines, machineShape } from '../../settings/machine-options.ts'
+import { addressChecks, addressHolds, readAddressFacts, type AddressFacts } from '../clone/addresses.ts'
+import { hostnameAfter } from '../clone/hostname.ts'
+import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
+import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import {
+  changeShape,
+  changeStep,
+  factsOfChange,
+  impossibleChecks,
+  isSame,
+  lineWarnings,
+  needsOfChange,
+  nextLines,
+  noChange,
+  type Change,
+  type ChangeFacts,
+  type Lines,
+} from './config-change.ts'
+import { takesAtOnce } from './config-keys.ts'
+import { optionShape, withOptions } from './config-options.ts'
+import { balloonChecks, hotplugChecks } from './memory.ts'
+import { partProblemChecks, readCards, type PartProblem } from './network-devices.ts'
+import { activeCpuChecks } from './processors.ts'
+import { takenIn } from './slots.ts'
+
+const Input = z
+  .object({ vmid: guestField(), ...optionShape, ...machineShape, ...changeShape })
+  .refine(
+    (input) =>
+      Object.entries(input).some(
+        ([name, part]) =>
+          name !== 'vmid' &&
+          name !== 'reboot' &&
+          (typeof part !== 'object' || part === null || Object.keys(part).length > 0),
+      ),
+    wrong(say('config.none')),
+  )
+type Wanted = z.infer<typeof Input>
+
+export type ConfigFacts = GuestFacts &
+  ChangeFacts & {
+    memoryFree: number | null
+    /** CPUs of its node. Absent in older records. */
+    cpus?: number | null
+    /** The future host name of a guest that is renamed. */
+    hostname: Said | null
+    /** For a new static address. Absent in older records. */
+    addresses?: AddressFacts | null
+    /** Network cards that the node could not connect after the change. Absent in older records. */
+    cards?: PartProblem[]
+    /** The memory settings of a VM after the change. Not stored by earlier releases. */
+    memoryAfter?: ConfigValues
+    cpusAfter?: ConfigValues
+    /** Reasons why a VM may no longer start or boot. Not stored by earlier releases. */
+    machine?: PartProblem[]
+  }
+
+/** Changes options of a guest after showing the difference. */
+export const guestConfig = defineRunbook<Wanted, ConfigFacts>({
+  ...configBook<Wanted>(),
+  id: 'guest-config',
+  rights: [{ privilege: 'VM.Config' }],
+  input: Input,
+  form: { title: 'config.title' },
+  async read(asked, pve) {
+    let config: ConfigValues = {}
+    const facts = await readChange(
+      asked.vmid,
+      (_, { kind }, __, next) => {
+        config = next
+        return changeFor(asked, next, kind)
+      },
+      pve,
+    )
+    return { ...facts, machine: machineProblems(config, facts.wanted) }
+  },
+  title({ vmid }, { guest, wanted }) {
+    const keys = Object.keys(wanted)
+    if (keys.length === 0 || keys.length > 3) return say('config.title-many', titleParams(vmid, guest))
+    return say('config.title-keys', { ...titleParams(vmid, guest), keys: keys.join(', ') })
+  },
+})
+
+/** Both kinds of fields may change parts of the same line, so the second starts from the result of the first. */
+function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']): Change {
+  const parts = changeOf(machineLines(asked, config))
+  const { set, remove, drives, eject } = withOptions(asked, { ...config, ...parts.set }, kind)
+  return { set: { ...parts.set, ...set }, remove: [...parts.remove, ...remove], drives, eject }
+}
+
+/** The shared parts of all runbooks that consist of one change of a configuration. */
+export function configBook<Input extends { vmid: number }>(): Omit<
+  Runbook<Input, ConfigFacts>,
+  'id' | 'input' | 'read' | 'title'
+> {
+  return {
+    subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+    holds: (_, facts) => addressHolds(newAddresses(facts)),
+    checks: (_, facts) => configChecks(facts),
+    steps: (_, facts) => [changeStep(present(facts), facts)],
+    impact: (_, { guest, wanted }) => ({
+      downtime: 'none',
+      data: 'none',
+      says:
+        guest?.status === 'running' && Object.keys(wanted).some((key) => !takesAtOnce(guest.kind, key))
+          ? say('config.may-wait')
+          : null,
+    }),
+    needs: (_, facts) => (facts.guest ? needsOfChange(facts.guest, facts) : []),
+    next: ({ vmid }, { guest }, told) => (told.has('config.waits') ? restartOf(vmid, guest) : []),
+  }
+}
+
+/** `make` computes the change from the configuration, the keys in use, and the configuration of the next start. */
+export async function readChange(
+  vmid: number,
+  make: (config: ConfigValues, guest: GuestNow, taken: ConfigValues, next: ConfigValues) => Change,
+  pve: PveReader,
+): Promise<ConfigFacts> {
+  const facts = await readGuest(vmid, pve)
+  const { guest } = facts
+  if (!guest) return { ...facts, digest: '', before: {}, wanted: {}, impossible: [], memoryFree: null, hostname: null }
+  const config = await pve.guest.config(guest)
+  const node = (await pve.cluster.nodes()).find((one) => one.name === guest.node)
+  const change = { ...noChange, ...make(config.values, guest, takenIn(config), nextLines(config)) }
+  const { tags } = change.set
+  const set = { ...change.set, ...(tags !== undefined && { tags: await pve.cluster.storedTags(tags) }) }
+  const lines = factsOfChange(guest.kind, config, { ...change, set })
+  const after = guest.kind === 'qemu' ? { ...nextLines(config), ...lines.wanted } : {}
+  const fixed = newAddresses(lines)
+  const name = lines.wanted[guest.kind === 'qemu' ? 'name' : 'hostname'] ?? guest.name
+  return {
+    ...facts,
+    ...lines,
+    memoryFree: node?.memoryFree ?? null,
+    cpus: node?.cpus ?? null,
+    memoryAfter: settingsOf(memoryKeys, after),
+    cpusAfter: settingsOf(cpuKeys, after),
+    hostname: name === guest.name ? null : hostnameAfter(name, guest.kind, config.values),
+    addresses: fixed.length > 0 ? await readAddressFacts(fixed, pve, vmid) : null,
+    cards: isSame(lines) ? [] : await readCards(lines.wanted, guest, pve),
+  }
+}
+
+const newAddresses = ({ wanted, before }: Pick<ChangeFacts, 'wanted' | 'before'>): string[] =>
+  addressesIn(wanted).filter((address) => !addressesIn(before).includes(address))
+
+/** A VM has them in its cloud-init settings, a container in its network cards. */
+export const addressesIn = (lines: Lines): string[] =>
+  Object.entries(lines).flatMap(([key, line]) => {
+    if (!/^(ipconfig|net)\d+$/.test(key)) return []
+    const { ip, ip6 } = parseProperty(line ?? '').options
+    return [ip, ip6].flatMap((address) => (plainAddress(address) === null ? [] : (address ?? [])))
+  })
+
+export const configChecks = (facts: ConfigFacts): RunCheck[] => [
+  exists(facts),
+  quorum(facts),
+  ...unlocked(facts),
+  ...(Object.keys(facts.wanted).some(isHotplugged) ? responsive(facts) : []),
+  ...impossibleChecks(facts),
+  ...(isSame(facts) ? [ok('same', say('config.same'))] : []),
+  ...lineWarnings(facts),
+  ...memoryCheck(facts),
+  ...memorySettingChecks(facts),
+  ...coresCheck(facts),
+  ...cpuSettingChecks(facts),
+  ...partProblemChecks(facts.machine),
+  ...(facts.hostname ? [warn('hostname', facts.hostname)] : []),
+  ...(facts.addresses ? addressChecks(facts.addresses) : []),
+  ...partProblemChecks(facts.cards, facts.guest?.status === 'running'),
+]
+
+/** PVE passes these on to a running VM's QEMU. */
+const isHotplugged = (key: string): boolean =>
+  /^(?:(?:net|ide|sata|scsi|virtio|usb)\d+|balloon|vcpus|tablet)$/.test(key)
+
+const memoryKeys = ['memory', 'balloon', 'hotplug', 'numa', 'hugepages', 'sockets']
+const cpuKeys = ['cores', 'sockets', 'vcpus']
+const settingsOf = (keys: readonly string[], lines: Lines): ConfigValues =>
+  Object.fromEntries(keys.flatMap((key) => (lines[key] ? [[key, lines[key]]] : [])))
+
+const memorySettingChecks = ({ wanted, memoryAfter = {} }: ConfigFacts): RunCheck[] => [
+  ...(wanted['memory'] || wanted['balloon'] ? balloonChecks(memoryAfter) : []),
+  ...(memoryKeys.some((key) => key in wanted) ? hotplugChecks(memoryAfter).map(({ id, says }) => warn(id, says)) : []),
+]
+
+const cpuSettingChecks = ({ wanted, cpusAfter = {} }: ConfigFacts): RunCheck[] =>
+  cpuKeys.some((key) => key in wanted) ? activeCpuChecks(cpusAfter).map(({ id, says }) => warn(id, says)) : []
+
+/** In MiB in the configurations of both kinds, in bytes in the usage of guests and nodes. */
+function memoryCheck({ guest, wanted, memoryFree }: ConfigFacts): RunCheck[] {
+  const memory = Number(memoryIn({ memory: wanted['memory'] ?? '0' })) * 1024 * 1024
+  if (!guest || !(memory > 0) || guest.status !== 'running' || memoryFree === null) return []
+  return memory - guest.memory > memoryFree ? [warn('memory', say('config.memory-tight', { node: guest.node }))] : []
+}
+
+/** PVE accepts the number now, but would refuse the VM's next start. */
+function coresCheck({ guest, before, wanted, cpus }: ConfigFacts): RunCheck[] {
+  if (guest?.kind !== 'qemu' || !cpus) return []
+  const now = { ...before, ...wanted }
+  if (!('cores' in wanted) && !('sockets' in wanted)) return []
+  const cores = Number(now['cores'] ?? 1) * Number(now['sockets'] ?? 1)
+  return cores > cpus ? [warn('cores', say('config.too-many-cores', { node: guest.node, cores, cpus }))] : []
+}
+
+/** PVE's own restart creates a new process, which applies pending changes. */
+export const restartOf = (vmid: number, guest: GuestNow | null): NextRun[] =>
+  guest?.status === 'running'
+    ? [
+        {
+          runbook: 'guest-power',
+          input: { vmid, action: 'reboot' },
+          title: say('power.title-reboot', titleParams(vmid, guest)),
+        },
+      ]
+    : []

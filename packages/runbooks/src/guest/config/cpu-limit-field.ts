@@ -1,0 +1,16 @@
+import { text, type Ask } from '../../form/fields.ts'
+import { say } from '../../say.ts'
+
+/** Number of CPUs, with decimals. null: no limit; left out: unchanged. */
+export const cpuLimitField = (asking: Ask = {}) =>
+  text({
+    label: 'cpu-limit.limit',
+    help: 'cpu-limit.none',
+    // PVE's maximum for a VM is 128. Its "0" means no limit, which is an empty field here.
+    form: /^(?=.*[1-9])(\d{1,2}|1[01]\d|12[0-7])(\.\d{1,2})?$|^128$/,
+    rule: say('cpu-limit.rule'),
+    now: ({ cpulimit }) => (Number(cpulimit ?? 0) === 0 ? '' : (cpulimit ?? '')),
+    ...asking,
+  })
+    .nullable()
+    .optional()

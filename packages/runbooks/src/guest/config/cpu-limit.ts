@@ -1,0 +1,37 @@
+import * as z from 'zod'
+import { defineRunbook } from '../../define-runbook.ts'
+import { guest } from '../../form/fields.ts'
+import { wrong } from '../../form/form.ts'
+import { say } from '../../say.ts'
+import { titleParams } from '../shared/read-guest.ts'
+import { configBook, readChange, type ConfigFacts } from './config.ts'
+import { noChange } from './config-change.ts'
+import { cpuLimitField } from './cpu-limit-field.ts'
+
+const Input = z
+  .object({
+    vmid: guest(),
+    limit: cpuLimitField(),
+  })
+  .refine(({ limit }) => limit !== undefined, wrong(say('config.none')))
+type Wanted = z.infer<typeof Input>
+
+/** Limits a guest's share of its node's CPUs without removing cores. */
+export const guestCpuLimit = defineRunbook<Wanted, ConfigFacts>({
+  ...configBook<Wanted>(),
+  id: 'guest-cpu-limit',
+  rights: [{ privilege: 'VM.Config.CPU' }],
+  input: Input,
+  form: { title: 'cpu-limit.title' },
+  read: ({ vmid, limit }, pve) =>
+    readChange(
+      vmid,
+      () =>
+        typeof limit === 'string' ? { ...noChange, set: { cpulimit: limit } } : { ...noChange, remove: ['cpulimit'] },
+      pve,
+    ),
+  title: ({ vmid }, { guest: found }) => say('cpu-limit.title', titleParams(vmid, found)),
+  // PVE changes the control group of a running guest (vmconfig_hotplug_pending of both kinds), so nothing waits for a
+  // restart.
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+})

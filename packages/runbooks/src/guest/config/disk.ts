@@ -1,0 +1,189 @@
+import type { RunCheck, Said } from '@steward/contracts'
+import { agentIsOn, isHostPath, parseDisk, sizeText, type ConfigValues } from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct, type PveAct } from '../../acts.ts'
+import { block, defineRunbook, ok, type Step } from '../../define-runbook.ts'
+import { takesSpace } from '../../effects/effect.ts'
+import { disk as diskField, guest as guestField, size } from '../../form/fields.ts'
+import type { FileSystemNow, GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { shellWord } from '../../shell-words.ts'
+import { path } from '../../text.ts'
+import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
+import { afterCleanUp } from '../shared/lock-file.ts'
+import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+
+const Input = z.object({
+  vmid: guestField(),
+  disk: diskField(),
+  /** The new total size, so that a repeated request does not grow it twice. */
+  gib: size({
+    label: 'disk.size',
+    help: 'disk.size-why',
+    refused(gib, { typed, config }) {
+      const disk = String(typed['disk'])
+      const found = parseDisk(disk, config?.[disk] ?? '')
+      if (isHostPath(found)) return say('hardware.host-path', { disk, path: found.volume })
+      const now = sizeOf(config?.[disk])
+      return now !== null && Number(gib) <= now ? say('disk.larger', { gib: Math.ceil(now) }) : null
+    },
+  }),
+})
+/** The state of a disk before it grows. */
+export type Growing = {
+  /** Size of its largest file system in bytes; null without a guest agent. */
+  inside: number | null
+  size: number | null
+  storage: string
+  /** The path of a physical disk or a bind mount. */
+  hostPath?: string
+}
+type Facts = GuestFacts & Growing & { digest: string }
+type Growth = { disk: string; gib: number }
+
+/** Enlarges a disk. PVE cannot shrink one. */
+export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Facts>({
+  id: 'guest-disk-grow',
+  rights: [{ privilege: 'VM.Config.Disk' }],
+  input: Input,
+  form: { title: 'disk.form' },
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid, disk }, pve) {
+    const facts = await readGuest(vmid, pve)
+    if (!facts.guest) return { ...facts, inside: null, size: null, storage: '', digest: '' }
+    const { values, digest } = await pve.guest.config(facts.guest)
+    return { ...facts, ...(await readGrowing(facts.guest, disk, values, pve)), digest }
+  },
+  title: ({ vmid, disk, gib }, { guest }) => say('disk.title', { ...titleParams(vmid, guest), disk, gib }),
+  checks: (growth, facts) => [
+    exists(facts),
+    quorum(facts),
+    ...unlocked(facts),
+    ...responsive(facts),
+    ...growthChecks(growth, facts),
+  ],
+  steps: (growth, facts) => growthSteps(present(facts), growth, facts),
+  impact: (_, { guest }) => ({
+    downtime: 'none',
+    data: 'none',
+    says: guest?.kind === 'qemu' ? say('disk.inside') : null,
+  }),
+  needs: ({ vmid }, { storage }) => [
+    { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
+    ...(storage === '' ? [] : [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }]),
+  ],
+})
+
+const gibibyte = 1024 ** 3
+
+export async function readGrowing(
+  guest: GuestNow,
+  disk: string,
+  values: ConfigValues,
+  pve: PveReader,
+): Promise<Growing> {
+  const found = parseDisk(disk, values[disk] ?? '')
+  if (isHostPath(found)) return { inside: null, size: null, storage: '', hostPath: found.volume }
+  const storage = found.storage ?? ''
+  const hasAgent = agentIsOn(values['agent'])
+  const isAsked = guest.kind === 'qemu' && guest.status === 'running' && hasAgent
+  const inside = isAsked ? (largestOn(disk, (await pve.guest.fileSystems(guest)) ?? [])?.bytes ?? 0) : null
+  return { inside, size: sizeOf(values[disk]), storage }
+}
+
+export const growthChecks = ({ disk, gib }: Growth, { size, hostPath }: Growing): RunCheck[] => [
+  hostPath !== undefined
+    ? block('disk', say('hardware.host-path', { disk, path: hostPath }))
+    : size === null
+      ? block('disk', say('disk.missing', { disk }))
+      : size > gib
+        ? block('disk', say('disk.smaller', { gib: size, size: sizeText(size * gibibyte) }))
+        : ok('disk', say('disk.now', { disk, gib: size, size: sizeText(size * gibibyte) })),
+]
+
+/** `digest`: left out if the same run has changed the configuration before. */
+export const growthSteps = (guest: GuestNow, { disk, gib }: Growth, before: Growing & { digest?: string }): Step[] => [
+  {
+    id: 'grow',
+    title: say('disk.step'),
+    act: growAct(guest, { disk, gib, ...(before.digest !== undefined && { digest: before.digest }) }),
+    effects: [
+      takesSpace({ node: guest.node, storage: before.storage }, 'growth', (gib - (before.size ?? gib)) * gibibyte),
+    ],
+    change: [{ what: disk, from: before.size === null ? '?' : sizeText(before.size * gibibyte), to: `${gib} GiB` }],
+    already: async (pve) => (await sizeNow(pve, guest, disk)) === gib,
+    verify: async (pve) => ((await sizeNow(pve, guest, disk)) === gib ? null : say('disk.not-grown')),
+    unchanged: async (pve) => (await sizeNow(pve, guest, disk)) === before.size,
+    again: afterCleanUp(guest),
+    remark: (pve, upid) => notGrownInside(guest, pve, upid),
+    undo: { notPossible: say('disk.undo') },
+  },
+  // Runs of earlier releases have not read the file systems.
+  ...(typeof before.inside === 'number' ? [insideStep(guest, { disk, gib }, before)] : []),
+]
+
+/** PVE enlarges a container's file system itself, and reports success even if that failed. */
+export async function notGrownInside({ kind }: GuestNow, pve: PveReader, upid: string | null): Promise<Said | null> {
+  if (kind !== 'lxc' || upid === null) return null
+  const log = await pve.task.log(upid)
+  return log.some((line) => /Failed to update the container's filesystem/.test(line)) ? say('disk.only-outside') : null
+}
+
+/** The disk grows at once; the guest agent reports the size of its file system. */
+const insideStep = (guest: GuestNow, { disk, gib }: Growth, before: Growing): Step => ({
+  id: 'inside',
+  title: say('disk.look-inside'),
+  act: null,
+  verify: async () => null,
+  async remark(pve) {
+    const all = await pve.guest.fileSystems(guest)
+    if (all === null) return say('disk.agent-silent')
+    const largest = largestOn(disk, all)
+    if (!largest) return say('disk.nothing-inside', { disk })
+    const params = { mount: largest.mount, size: sizeText(largest.bytes) }
+    // Partition tables and journals take a small part of every disk.
+    const isFull = before.size === gib && largest.bytes > gib * gibibyte * 0.9
+    if (isFull || largest.bytes > (before.inside ?? 0)) return say('disk.followed', params)
+    const commands = growCommands(largest)
+    return commands === null ? say('disk.not-followed', params) : say('disk.run-inside', { ...params, commands })
+  },
+  undo: 'nothing-to-undo',
+})
+
+/** Small boot partitions are ignored, because they keep their size. */
+const largestOn = (disk: string, all: readonly FileSystemNow[]): FileSystemNow | undefined =>
+  all.filter((one) => one.disk === disk).toSorted((one, other) => other.bytes - one.bytes)[0]
+
+/** Commands that enlarge the partition and the file system; null if that takes more than two. */
+export function growCommands({ device, type, mount }: FileSystemNow): string | null {
+  const [, disk, number] = /^(\/dev\/(?:[sv]d[a-z]+|nvme\d+n\d+(?=p)))p?(\d+)$/.exec(device ?? '') ?? []
+  if (disk === undefined || number === undefined) return null
+  const grown = {
+    ext4: `resize2fs ${device}`,
+    ext3: `resize2fs ${device}`,
+    xfs: `xfs_growfs ${shellWord(mount)}`,
+    btrfs: `btrfs filesystem resize max ${shellWord(mount)}`,
+  }[type]
+  return grown === undefined ? null : `growpart ${disk} ${number} && ${grown}`
+}
+
+export const growAct = (
+  { node, kind, vmid }: GuestNow,
+  { disk, gib, digest }: { disk: string; gib: number; digest?: string },
+): PveAct =>
+  pveAct('PUT', path`/nodes/${node}/${kind}/${vmid}/resize`, {
+    node,
+    parameters: { disk, size: `${gib}G`, ...(digest !== undefined && { digest }) },
+    shell: [...(kind === 'qemu' ? ['qm', 'disk', 'resize'] : ['pct', 'resize']), String(vmid), disk, `${gib}G`],
+    task: { types: ['resize'], id: String(vmid) },
+  })
+
+export const sizeNow = async (pve: PveReader, guest: GuestNow, disk: string): Promise<number | null> =>
+  sizeOf((await pve.guest.config(guest)).values[disk])
+
+/** The size in GiB from `local-lvm:vm-101-disk-0,size=32G`. */
+export function sizeOf(drive: string | undefined): number | null {
+  const match = /(?:^|,)size=(\d+(?:\.\d+)?)([KMGT]?)(?:,|$)/.exec(drive ?? '')
+  const unit = { K: 1 / 1024 ** 2, M: 1 / 1024, G: 1, T: 1024, '': 1 / 1024 ** 3 }[match?.[2] ?? '']
+  return match && unit !== undefined ? Number(match[1]) * unit : null
+}

@@ -1,0 +1,44 @@
+import type { RunCheck } from '@steward/contracts'
+import * as z from 'zod'
+import { block, defineRunbook } from '../../define-runbook.ts'
+import { say } from '../../say.ts'
+import { titleParams, Vmid } from '../shared/read-guest.ts'
+import { configBook, readChange, type ConfigFacts } from './config.ts'
+import { noChange } from './config-change.ts'
+
+/** PVE's maximum (qemu-server: src/PVE/QemuServer.pm, description). */
+export const Notes = z.string().max(8192)
+
+const Input = z.object({
+  vmid: Vmid,
+  notes: Notes,
+  /** The notes when editing began, so that later changes by others are not overwritten. */
+  before: Notes,
+})
+type Wanted = z.infer<typeof Input>
+
+const book = configBook<Wanted>()
+
+/** Changes the notes of a guest. */
+export const guestNotes = defineRunbook<Wanted, ConfigFacts>({
+  ...book,
+  id: 'guest-notes',
+  rights: [{ privilege: 'VM.Config.Options' }],
+  input: Input,
+  read: ({ vmid, notes }, pve) =>
+    readChange(
+      vmid,
+      () =>
+        notes.trim() === ''
+          ? { ...noChange, remove: ['description'] }
+          : { ...noChange, set: { description: notes.trimEnd() } },
+      pve,
+    ),
+  title: ({ vmid }, { guest }) => say('notes.title', titleParams(vmid, guest)),
+  checks: (input, facts) => [...unchanged(input, facts.before['description'] ?? ''), ...book.checks(input, facts)],
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+})
+
+/** If the text already matches, it was written by this run, or is the same anyway. */
+export const unchanged = ({ before, notes }: Pick<Wanted, 'before' | 'notes'>, now: string): RunCheck[] =>
+  [before, notes].some((one) => one.trim() === now.trim()) ? [] : [block('notes', say('notes.changed'))]

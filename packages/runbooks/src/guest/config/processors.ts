@@ -1,0 +1,33 @@
+import type { RunCheck } from '@steward/contracts'
+import type { ConfigValues } from '@steward/pve-format'
+import { block } from '../../define-runbook.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+
+/** CPUs of a VM and of its node, if the VM has more. */
+export type TooMany = { cores: number; cpus: number }
+
+/** For a configuration that is about to be used; null: it does not have more, or the number is not known. */
+export function tooManyIn({ cores, sockets }: ConfigValues, cpus: number | null): TooMany | null {
+  const count = Number(cores ?? 1) * Number(sockets ?? 1)
+  return cpus && count > cpus ? { cores: count, cpus } : null
+}
+
+/** Also null if the number is not known. */
+export async function readTooMany({ kind, node, vmid }: GuestNow, pve: PveReader): Promise<TooMany | null> {
+  const cpus = (await pve.cluster.nodes()).find(({ name }) => name === node)?.cpus ?? null
+  const cores = kind === 'qemu' ? await pve.guest.vcpus(vmid) : null
+  return cpus !== null && cores !== null && cpus > 0 && cores > cpus ? { cores, cpus } : null
+}
+
+/** PVE does not start such a VM (qemu-server: src/PVE/QemuServer.pm, config_to_command). */
+export const tooManyCheck = (node: string, tooMany: TooMany | null | undefined): RunCheck[] =>
+  tooMany ? [block('cores', say('new.too-many-cores', { node, ...tooMany }))] : []
+
+/** PVE saves such a VM, but QEMU does not start with more active CPUs than the VM has. */
+export function activeCpuChecks({ cores, sockets, vcpus }: ConfigValues): RunCheck[] {
+  const total = Number(cores ?? 1) * Number(sockets ?? 1)
+  return Number(vcpus ?? 0) > total
+    ? [block('vcpus', say('config.vcpus-over-cores', { vcpus: Number(vcpus), total }))]
+    : []
+}

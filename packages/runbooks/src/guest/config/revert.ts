@@ -1,0 +1,166 @@
+import type { RunCheck } from '@steward/contracts'
+import { isDiskKey, isEnabled, isHostPath, parseDisk, type ConfigValues, type Obstacle } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, warn } from '../../define-runbook.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { formerLines } from '../../revert/former.ts'
+import { linesBack } from '../../revert/guest-lines.ts'
+import { furtherNeeds, opensNode, rootKeys } from '../../revert/guest-rights.ts'
+import { say } from '../../say.ts'
+import { unprotected } from '../shared/checks.ts'
+import { displayName, present, titleParams, Vmid } from '../shared/read-guest.ts'
+import { unlike } from '../shared/vm-privileges.ts'
+import { orderStep } from './boot-order.ts'
+import { configBook, readChange, type ConfigFacts } from './config.ts'
+import { changeStep, nextLines, noChange, sameValue, withRoot, type Lines } from './config-change.ts'
+import { becomesUnused } from './drive-line.ts'
+
+const Input = z.object({ vmid: Vmid, ...formerLines(/^[a-z][a-z0-9_.-]{0,60}$/) })
+type Wanted = z.infer<typeof Input>
+/** The optional parts are absent in older records. */
+type Facts = ConfigFacts & {
+  /** Keys that cannot be put back. */
+  left: string[]
+  obstacles?: Record<string, Obstacle>
+  /** The boot order, if it needs a call of its own. */
+  order?: { from: string | null; to: string } | null
+  isProtected?: boolean
+  isPrivileged?: boolean
+}
+
+const book = configBook<Wanted>()
+
+/** Gives a guest former settings again, as far as PVE allows it. */
+export const guestPutBack = defineRunbook<Wanted, Facts>({
+  ...book,
+  id: 'guest-put-back',
+  rights: [{ privilege: 'VM.Config' }],
+  input: Input,
+  async read({ vmid, lines }, pve) {
+    const missing = await missingVolumes(vmid, lines, pve)
+    let now: ConfigValues = {}
+    let back = linesBack({}, now)
+    const facts = await readChange(
+      vmid,
+      (_config, _guest, _taken, next) => {
+        now = next
+        back = linesBack(lines, now, missing)
+        const set = Object.entries(back.lines).flatMap(([key, line]) => (line === null ? [] : [[key, line] as const]))
+        const remove = Object.keys(back.lines).filter((key) => back.lines[key] === null)
+        return { ...noChange, set: Object.fromEntries(set), remove }
+      },
+      pve,
+    )
+    return {
+      ...facts,
+      // The keys were checked against all that PVE's API sets, which is more than the forms change.
+      impossible: [],
+      left: Object.keys(back.left),
+      obstacles: back.left,
+      order: back.order === null ? null : { from: now['boot'] ?? null, to: back.order },
+      isProtected: isEnabled(now, 'protection'),
+      isPrivileged: facts.guest?.kind === 'lxc' && !isEnabled(now, 'unprivileged'),
+    }
+  },
+  title: ({ vmid }, { guest }) => say('put-back.title', titleParams(vmid, guest)),
+  checks: (input, facts) => [
+    ...changedSince(input.replaced, facts),
+    ...(facts.guest ? [...leftChecks(facts.guest, facts), ...lineChecks(facts.guest, facts)] : []),
+    ...book.checks(input, facts).filter(({ id }) => id !== 'same' || hasWork(facts)),
+  ],
+  steps(_, facts) {
+    const guest = present(facts)
+    const { order } = facts
+    const step = changeStep(guest, facts)
+    return [
+      rootKeys(guest, facts).length > 0 ? withRoot(step) : step,
+      ...(order ? [{ ...orderStep(guest, order.to, say('wanted.order')), change: [{ what: 'boot', ...order }] }] : []),
+    ]
+  },
+  needs: (input, facts) =>
+    unlike([
+      ...book.needs(input, facts),
+      ...(facts.guest ? furtherNeeds(facts.guest, facts) : []),
+      ...(facts.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
+    ]),
+  // Putting settings back is the repair for a failed start, which only the next start proves.
+  next: (input, facts, told) =>
+    facts.guest?.status === 'stopped' && !facts.guest.template
+      ? [
+          {
+            runbook: 'guest-power',
+            input: { vmid: input.vmid, action: 'start' },
+            title: say('power.title-start', titleParams(input.vmid, facts.guest)),
+          },
+        ]
+      : (book.next?.(input, facts, told) ?? []),
+  // The lines come from the plan's address, which anybody can write.
+  confirm: ({ vmid }, facts) => (opensNode(facts) ? displayName(vmid, facts.guest) : null),
+})
+
+/** The keys whose former ISO image or disk has been deleted from its storage. */
+async function missingVolumes(vmid: number, lines: Lines, pve: PveReader): Promise<string[]> {
+  const disks = Object.entries(lines).flatMap(([key, line]) => (line && isDiskKey(key) ? [parseDisk(key, line)] : []))
+  const guest = disks.length > 0 && (await pve.guest.find(vmid))
+  if (!guest) return []
+  const now = nextLines(await pve.guest.config(guest))
+  const missing: string[] = []
+  for (const { key, role, storage, volume } of disks) {
+    if (storage === null || role === 'cloudinit' || role === 'unused') continue
+    if (parseDisk(key, now[key] ?? '').volume === volume) continue
+    const found = await pve.storage.findVolume({ node: guest.node, storage, volid: volume })
+    if (found === 'missing' || found === 'no-storage') missing.push(key)
+  }
+  return missing
+}
+
+const hasWork = ({ wanted }: Facts): boolean => Object.keys(wanted).length > 0
+
+function changedSince(replaced: Lines, { guest, before }: Facts): RunCheck[] {
+  const keys = Object.keys(replaced).filter(
+    (key) => guest && key in before && !sameValue(key, before[key] ?? null, replaced[key] ?? null),
+  )
+  return keys.length === 0 ? [] : [warn('since', say('put-back.changed-since', { keys: keys.join(', ') }))]
+}
+
+function leftChecks({ vmid, node }: GuestNow, facts: Facts): RunCheck[] {
+  const { left, obstacles = {} } = facts
+  if (left.length === 0) return hasWork(facts) ? [] : [block('same', say('put-back.same'))]
+  const keys = left.join(', ')
+  return [
+    hasWork(facts) ? warn('left', say('put-back.left', { keys })) : block('left', say('put-back.none', { keys })),
+    ...[...Map.groupBy(Object.entries(obstacles), ([, why]) => why)].map(([why, own]) => {
+      const params = { keys: own.map(([key]) => key).join(', '), ...(why === 'raw' && { vmid, node }) }
+      return warn(`left-${why}`, say(`put-back.why-${why}`, params))
+    }),
+  ]
+}
+
+function lineChecks(guest: GuestNow, facts: Facts): RunCheck[] {
+  const { before, wanted, isProtected = false } = facts
+  const disks = Object.keys(wanted).filter(isDiskKey)
+  const volumeIn = (line: string | null | undefined) => parseDisk('scsi0', line ?? '').volume
+  const detached = disks.filter((key) => {
+    const disk = parseDisk(key, before[key] ?? '')
+    const holdsData = disk.volume !== '' && !isHostPath(disk) && disk.role !== 'cdrom' && disk.role !== 'cloudinit'
+    return holdsData && !disks.some((other) => volumeIn(wanted[other]) === disk.volume)
+  })
+  const replaced = detached.filter((key) => wanted[key] !== null)
+  const volumeAt = (key: string) => volumeIn(before[key])
+  const dropped = detached.filter((key) => !becomesUnused(guest.vmid, key, volumeAt(key)))
+  const root = rootKeys(guest, facts)
+  const about = (id: 'root' | 'detached' | 'older-disk', keys: readonly string[]) =>
+    keys.length === 0 ? [] : [warn(id, say(`put-back.${id}`, { keys: keys.join(', ') }))]
+  return [
+    ...about('root', root),
+    ...about(
+      'detached',
+      detached.filter((key) => !dropped.includes(key)),
+    ),
+    ...(dropped.length > 0
+      ? [warn('dropped', say('put-back.dropped', { volumes: dropped.map(volumeAt).join(', ') }))]
+      : []),
+    ...about('older-disk', replaced),
+    ...unprotected(isProtected && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
+  ]
+}

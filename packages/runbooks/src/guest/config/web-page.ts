@@ -1,0 +1,44 @@
+import { toWebPage, withWebPage } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook } from '../../define-runbook.ts'
+import { say } from '../../say.ts'
+import { titleParams, Vmid } from '../shared/read-guest.ts'
+import { configBook, readChange, type ConfigFacts } from './config.ts'
+import { noChange } from './config-change.ts'
+import { Notes } from './notes.ts'
+
+const Input = z.object({
+  vmid: Vmid,
+  /** null removes the link. */
+  url: z
+    .string()
+    .refine((text) => toWebPage(text) !== null, { params: { says: say('web-page.rule') } })
+    .nullable(),
+})
+type Wanted = z.infer<typeof Input>
+
+const book = configBook<Wanted>()
+
+/** Writes the link to a guest's web page to its notes. The server stores the confirmation when the run has succeeded. */
+export const guestWebPage = defineRunbook<Wanted, ConfigFacts>({
+  ...book,
+  id: 'guest-web-page',
+  rights: [{ privilege: 'VM.Config.Options' }],
+  input: Input,
+  read: ({ vmid, url }, pve) =>
+    readChange(
+      vmid,
+      ({ description = '' }) => {
+        const notes = withWebPage(description, url === null ? null : toWebPage(url))
+        return notes === '' ? { ...noChange, remove: ['description'] } : { ...noChange, set: { description: notes } }
+      },
+      pve,
+    ),
+  title: ({ vmid, url }, { guest }) =>
+    say(url === null ? 'web-page.remove' : 'web-page.title', titleParams(vmid, guest)),
+  checks: (input, facts) => [
+    ...(Notes.safeParse(facts.wanted['description'] ?? '').success ? [] : [block('notes', say('web-page.no-room'))]),
+    ...book.checks(input, facts),
+  ],
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+})

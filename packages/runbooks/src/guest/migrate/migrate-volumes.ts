@@ -1,0 +1,185 @@
+import type { RunCheck } from '@steward/contracts'
+import { block, warn } from '../../define-runbook.ts'
+import { takesSpace, type TakesSpace } from '../../effects/effect.ts'
+import type { GuestNow, LocalDisk, PveReader, StorageNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+
+export type VolumeFacts = {
+  volumes: readonly LocalDisk[]
+  /** Directories and devices of the node that the guest uses. */
+  mounts: readonly string[]
+  /** Storages of the guest's node and of the target that the user may see. */
+  here: readonly StorageNow[]
+  there: readonly StorageNow[]
+  replicatedTo: readonly string[]
+  /** Storages whose snapshots are separate volumes. */
+  chained: readonly string[]
+  /** Volumes of a template that linked clones depend on. */
+  bases: readonly string[]
+}
+
+export const noVolumes: VolumeFacts = {
+  volumes: [],
+  mounts: [],
+  here: [],
+  there: [],
+  replicatedTo: [],
+  chained: [],
+  bases: [],
+}
+
+const storageOf = ({ volid }: Pick<LocalDisk, 'volid'>): string => volid.split(':')[0] ?? ''
+
+/** PVE lists a device or file of the node among a VM's local disks, by its path. CDs have their own check. */
+const isOfNode = ({ volid, cdrom }: LocalDisk): boolean => volid.startsWith('/') && !cdrom
+
+/** PVE reports this for VMs; for containers it is read from the configuration. */
+export async function readVolumes(
+  guest: GuestNow,
+  target: string,
+  { pve, disks }: { pve: PveReader; disks: readonly LocalDisk[] | null },
+): Promise<VolumeFacts> {
+  const [here, there] = await Promise.all([pve.storage.on(guest.node), pve.storage.on(target)])
+  const places = { here: here.map((one) => ({ ...one })), there: there.map((one) => ({ ...one })) }
+  if (disks !== null) {
+    const replicatedTo = guest.status === 'running' ? [...(await pve.guest.replicatedTo(guest))] : []
+    return {
+      ...places,
+      volumes: disks.filter((disk) => !isOfNode(disk)),
+      mounts: disks.filter(isOfNode).map(({ volid }) => volid),
+      replicatedTo,
+      chained: disks.some(({ snapshots }) => snapshots.length > 0) ? await chainedStorages(pve) : [],
+      bases: await basesInUse(guest, disks, pve),
+    }
+  }
+  const now = mountPoints((await pve.guest.config(guest)).values)
+  const shared = new Set(here.filter((one) => one.shared).map((one) => one.storage))
+  const volumes = new Map<string, LocalDisk>(
+    now.filter((one) => !one.volid.startsWith('/')).map((one) => [one.volid, one]),
+  )
+  for (const { name } of await pve.guest.snapshots(guest))
+    for (const { volid } of mountPoints(await pve.guest.snapshotConfig(guest, name))) {
+      const known = volumes.get(volid) ?? volume(volid)
+      volumes.set(volid, { ...known, snapshots: [...known.snapshots, name] })
+    }
+  const local = [...volumes.values()].filter((one) => one.volid.includes(':') && !shared.has(storageOf(one)))
+  return {
+    ...places,
+    replicatedTo: [],
+    chained: [],
+    bases: await basesInUse(guest, local, pve),
+    volumes: local,
+    mounts: now.flatMap((one) => (one.volid.startsWith('/') && !one.shared ? [`${one.key}: ${one.volid}`] : [])),
+  }
+}
+
+/** The space that copies take on the target's storages. The sizes of a container's volumes are not read. */
+export function spaceFor(
+  volumes: readonly LocalDisk[],
+  { target, storage }: { target: string; storage: string | null },
+): TakesSpace[] {
+  const copied = volumes.filter((one) => !one.cdrom && !isOfNode(one))
+  return [...Map.groupBy(copied, (one) => storage ?? storageOf(one))].map(([into, disks]) =>
+    takesSpace({ node: target, storage: into }, 'growth', disks.reduce((sum, { size }) => sum + size, 0) || null),
+  )
+}
+
+const chainedStorages = async (pve: PveReader): Promise<string[]> =>
+  (await pve.storage.settings()).flatMap(({ storage, chained }) => (chained ? [storage] : []))
+
+/**
+ * On ZFS, and if disks are files, the name of a linked clone's volume includes its template's. On LVM-thin the relation
+ * is not visible.
+ */
+async function basesInUse(guest: GuestNow, disks: readonly LocalDisk[], pve: PveReader): Promise<string[]> {
+  if (!guest.template) return []
+  const bases = disks.filter(({ volid }) => /(?:^|[:/])base(?:vol)?-\d+-[^/]*$/.test(volid)).map(({ volid }) => volid)
+  const storages = [...new Set(bases.map((volid) => storageOf({ volid })))]
+  const content = guest.kind === 'qemu' ? 'images' : 'rootdir'
+  const lists = await Promise.all(storages.map((storage) => pve.storage.files({ node: guest.node, storage, content })))
+  const names = lists.flat().map(({ volid }) => volid)
+  return bases.filter((base) => names.some((name) => name.startsWith(`${base}/`)))
+}
+
+const volume = (volid: string): LocalDisk => ({
+  volid,
+  size: 0,
+  cdrom: false,
+  cloudInit: false,
+  memory: false,
+  snapshots: [],
+})
+
+const mountPoints = (config: Readonly<Record<string, string>>) =>
+  Object.entries(config)
+    .filter(([key]) => /^(?:rootfs|mp\d+|unused\d+)$/.test(key))
+    .map(([key, value]) => {
+      const [volid = '', ...options] = value.replace(/^volume=/, '').split(',')
+      return { ...volume(volid), key, shared: options.includes('shared=1') }
+    })
+
+/**
+ * All reasons for which PVE would abort a migration when it checks the disks, reported in advance (qemu-server:
+ * src/PVE/QemuMigrate.pm, pve-container: src/PVE/LXC/Migrate.pm).
+ */
+export function volumeChecks(
+  guest: GuestNow,
+  { target, storage }: { target: string; storage: string | null },
+  facts: VolumeFacts,
+): RunCheck[] {
+  const content = guest.kind === 'qemu' ? 'images' : 'rootdir'
+  const into = (one: LocalDisk) => storage ?? storageOf(one)
+  const places = new Set(facts.volumes.filter((one) => !one.cdrom).map(into))
+  const replicated = facts.replicatedTo.length > 0
+  return [
+    ...facts.mounts.map((mount) => block(`mount-${mount}`, say('migrate.mount', { mount }))),
+    ...[...places].flatMap((name) => placeCheck(name, { target, content }, facts)),
+    ...(replicated && !facts.replicatedTo.includes(target)
+      ? [block('replicated', say('migrate.replicated', { nodes: facts.replicatedTo.join(', ') }))]
+      : []),
+    ...facts.volumes.flatMap((one) =>
+      volumeCheck(guest, one, { facts, replicated: facts.replicatedTo.includes(target) }),
+    ),
+  ]
+}
+
+/** A storage that the user may not see is not reported as missing. */
+function placeCheck(
+  name: string,
+  { target, content }: { target: string; content: string },
+  { here, there }: VolumeFacts,
+): RunCheck[] {
+  const found = there.find((one) => one.storage === name)
+  if (!found) {
+    if (there.length === 0 && here.length === 0)
+      return [warn(`storage-${name}`, say('migrate.storage-unseen', { storage: name }))]
+    return [block(`storage-${name}`, say('migrate.no-storage', { storage: name, target }))]
+  }
+  return found.content.includes(content) ? [] : [block(`storage-${name}`, say('migrate.no-content', { storage: name }))]
+}
+
+function volumeCheck(
+  guest: GuestNow,
+  one: LocalDisk,
+  { facts, replicated }: { facts: VolumeFacts; replicated: boolean },
+): RunCheck[] {
+  const { volid } = one
+  if (one.cloudInit || one.memory) return []
+  if (one.cdrom) return [block(`disc-${volid}`, say('migrate.local-iso', { volid }))]
+  const kind = facts.here.find(({ storage }) => storage === storageOf(one))?.kind ?? null
+  if (/(?:^|[:/])base(?:vol)?-\d+-[^/]*\/\S/.test(volid))
+    return [block(`clone-${volid}`, say('migrate.clone', { volid }))]
+  if (facts.bases.includes(volid)) return [block(`base-${volid}`, say('migrate.base', { volid }))]
+  if (one.snapshots.length === 0) return []
+  const params = { volid, snapshots: one.snapshots.join(', ') }
+  if (guest.kind === 'qemu' && guest.status === 'running')
+    return replicated ? [] : [block(`snapshots-${volid}`, say('migrate.snapshots-running', params))]
+  if (kind === null) return [warn(`snapshots-${volid}`, say('migrate.storage-unseen', { storage: storageOf(one) }))]
+  return takesSnapshots(guest, kind, volid) && !facts.chained.includes(storageOf(one))
+    ? []
+    : [block(`snapshots-${volid}`, say('migrate.snapshots', params))]
+}
+
+/** Only these storages transfer a volume with its snapshots. */
+const takesSnapshots = (guest: GuestNow, kind: string, volid: string): boolean =>
+  kind === 'zfspool' || kind === 'btrfs' || (guest.kind === 'qemu' && volid.endsWith('.qcow2'))

@@ -1,0 +1,240 @@
+import type { RunCheck } from '@steward/contracts'
+import { isAtLeast, ownValue } from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct } from '../../acts.ts'
+import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { guest, node, storage } from '../../form/fields.ts'
+import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { path } from '../../text.ts'
+import { partProblemChecks, readCards, type PartProblem } from '../config/network-devices.ts'
+import { endAct } from '../power/end-task.ts'
+import { readGoneDisks } from '../power/next-start.ts'
+import { stillThere } from '../power/power.ts'
+import { exists, haHealthy, notSelf, quorum, responsive, unlocked } from '../shared/checks.ts'
+import { readHostPaths } from '../shared/host-paths.ts'
+import { afterCleanUp } from '../shared/lock-file.ts'
+import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import { noVolumes, readVolumes, spaceFor, volumeChecks, type VolumeFacts } from './migrate-volumes.ts'
+
+const Input = z.object({
+  vmid: guest(),
+  target: node({ fits: ({ name, ghost }, about) => name !== about.guest?.node && !ghost }),
+  /** Target storage of local disks; null: storages of the same name. */
+  storage: storage({
+    label: 'migrate.storage',
+    help: 'migrate.storage-why',
+    none: 'migrate.storage-same',
+    fits: (row, { typed, guest: moved }) =>
+      row.node === typed['target'] && row.content.includes(moved?.kind === 'lxc' ? 'rootdir' : 'images'),
+  })
+    .nullable()
+    .default(null),
+})
+type Wanted = z.infer<typeof Input>
+type Facts = GuestFacts & {
+  target: NodeNow | null
+  own: NodeNow | null
+  /** PVE's own check; null for a container before PVE 9, which has none. */
+  allowed: MigrationNow | null
+  disks: VolumeFacts
+  /** Missing disks. Absent in older records. */
+  gone?: PartProblem[]
+  /** Network cards that the target cannot connect. Absent in older records. */
+  cards?: PartProblem[]
+  /** Directories and devices that the target lacks, as seen over SSH. Not stored by earlier releases. */
+  paths?: PartProblem[]
+}
+
+/** Moves a guest to another node; HA moves the guests that it manages (docs/pve-behaviour.md §4.6). */
+export const guestMigrate = defineRunbook<Wanted, Facts>({
+  id: 'guest-migrate',
+  rights: [{ privilege: 'VM.Migrate' }],
+  input: Input,
+  form: { title: 'migrate.form' },
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid, target }, pve) {
+    const facts = await readGuest(vmid, pve)
+    const nodes = await pve.cluster.nodes()
+    const named = (name: string | undefined) => nodes.find((node) => node.name === name) ?? null
+    const { guest } = facts
+    const goes = guest !== null && named(target)?.online === true && guest.node !== target && guest.lock === null
+    const allowed = goes ? await pve.guest.migration(guest, target) : null
+    const disks = goes
+      ? await readVolumes(guest, target, { pve, disks: guest.kind === 'qemu' ? (allowed?.localDisks ?? null) : null })
+      : noVolumes
+    const lines = (goes ? await pve.guest.atNextStart(guest) : null) ?? {}
+    return {
+      ...facts,
+      target: named(target),
+      own: named(guest?.node),
+      allowed,
+      disks,
+      gone: goes ? await readGoneDisks(guest, pve) : [],
+      cards: goes ? await readCards(lines, { kind: guest.kind, node: target }, pve) : [],
+      // Without SSH access, the warning about shared directories says what was not checked.
+      paths: (await readHostPaths(target, lines, pve)).filter(({ unchecked }) => !unchecked),
+    }
+  },
+  title: ({ vmid, target }, { guest }) => say('migrate.title', { ...titleParams(vmid, guest), target }),
+  checks: (input, facts) => [exists(facts), ...(facts.guest ? checksFor(input, facts, facts.guest) : [])],
+  steps: (input, facts) => [migrateStep(input, facts, present(facts))],
+  impact: (_, { guest, disks }) => ({
+    downtime: guest?.status !== 'running' ? 'none' : guest.kind === 'lxc' ? 'restart' : 'maybe',
+    data: 'none',
+    says: disks.volumes.length > 0 ? say('migrate.copies') : null,
+  }),
+  needs: ({ vmid, storage }) => [
+    { path: `/vms/${vmid}`, privilege: 'VM.Migrate' },
+    ...(storage === null
+      ? []
+      : [
+          { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
+          { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+        ]),
+  ],
+})
+
+function checksFor(input: Wanted, facts: Facts, guest: GuestNow): RunCheck[] {
+  return [
+    quorum(facts),
+    ...unlocked(facts),
+    ...responsive(facts),
+    ...haHealthy(facts),
+    ...haChecks(input, facts, guest),
+    ...targetChecks(input, facts, guest),
+    ...deviceChecks(facts, guest),
+    ...volumeChecks(guest, input, facts.disks),
+    ...copyCheck(facts, input),
+    // A running guest is started on the target, and a container that cannot start stays off.
+    ...partProblemChecks(facts.gone),
+    ...partProblemChecks([...(facts.cards ?? []), ...(facts.paths ?? [])], guest.status === 'running'),
+    // A container is stopped, which has its own check.
+    ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notSelf(facts)),
+  ]
+}
+
+function targetChecks(input: Wanted, { target, own, allowed, disks }: Facts, guest: GuestNow): RunCheck[] {
+  const name = input.target
+  if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
+  if (!target) return [block('target', say('migrate.no-target', { target: name }))]
+  if (!target.online) return [block('target', say('migrate.away', { target: name }))]
+  const refused = whyNotThere(input, allowed, disks)
+  const room = guest.status === 'running' && target.memoryFree !== null && target.memoryFree < guest.memory
+  return [
+    ...(refused.length === 0 ? [ok('target', say('migrate.target', { target: name }))] : refused),
+    ...(target.maintenance ? [warn('maintenance', say('migrate.maintenance', { target: name }))] : []),
+    ...(room ? [warn('memory', say('migrate.memory', { target: name }))] : []),
+    ...(older(target.version, own?.version) ? [warn('version', say('migrate.older', { target: name }))] : []),
+    ...(guest.kind === 'lxc' && guest.status === 'running' ? [warn('restart', say('migrate.lxc-restart'))] : []),
+  ]
+}
+
+/** An older QEMU may not accept the state of a VM that was started by a newer one. */
+const older = (target: string | null, own: string | null | undefined): boolean =>
+  target && own ? !isAtLeast(target, own) : false
+
+/** PVE's reasons against this target; local disks that move to another storage do not need their own one there. */
+function whyNotThere({ target, storage }: Wanted, allowed: MigrationNow | null, { volumes }: VolumeFacts): RunCheck[] {
+  const why = allowed && ownValue(allowed.refused, target)
+  if (!why) return []
+  const local = new Set(volumes.map(({ volid }) => volid.split(':')[0]))
+  return [
+    ...why.storages
+      .filter((name) => storage === null || !local.has(name))
+      .map((name) => block(`storage-${name}`, say('migrate.no-storage', { storage: name, target }))),
+    ...why.devices.map((device) => block(`device-${device}`, say('migrate.no-mapping', { device, target }))),
+    ...why.ha.map((sid) => block(`ha-${sid}`, say('migrate.ha-blocks', { sid, target }))),
+  ]
+}
+
+/**
+ * HA only accepts the target node (qemu-server: src/PVE/API2/Qemu.pm, pve-container: src/PVE/API2/LXC.pm, migrate_vm).
+ */
+function haChecks({ storage, target }: Wanted, { allowed }: Facts, guest: GuestNow): RunCheck[] {
+  const along = allowed?.together ?? []
+  return [
+    ...(guest.ha.managed && storage !== null ? [block('ha-storage', say('migrate.ha-storage'))] : []),
+    ...(along.length > 0 ? [warn('ha-along', say('migrate.ha-along', { names: along.join(', '), target }))] : []),
+  ]
+}
+
+function deviceChecks({ allowed }: Facts, guest: GuestNow): RunCheck[] {
+  const tied = allowed?.localDevices ?? []
+  const mapped = guest.status === 'running' ? (allowed?.mappedDevices ?? []) : []
+  return [
+    ...tied.map((device) => block(`device-${device}`, say('migrate.local-device', { device }))),
+    ...mapped.map((device) => block(`device-${device}`, say('migrate.mapped-device', { device }))),
+  ]
+}
+
+function copyCheck({ disks }: Facts, { storage }: Wanted): RunCheck[] {
+  const count = disks.volumes.filter((one) => !one.cdrom).length
+  if (count === 0) return []
+  const key = storage === null ? 'migrate.local-disks' : 'migrate.local-disks-to'
+  return [warn('disks', say(key, { count, storage: storage ?? '' }))]
+}
+
+/** The step of one migration, also used by other runs. */
+export function migrateStep(
+  { target, storage }: Pick<Wanted, 'target' | 'storage'>,
+  { allowed, disks }: Pick<Facts, 'allowed'> & Partial<Pick<Facts, 'disks'>>,
+  guest: GuestNow,
+): Step {
+  const { node, kind, vmid } = guest
+  const runs = guest.status === 'running'
+  const local = (allowed?.localDisks.length ?? 0) > 0
+  const parameters = {
+    target,
+    ...(runs && (kind === 'qemu' ? { online: true } : { restart: true })),
+    ...(kind === 'qemu' && local && { 'with-local-disks': true }),
+    ...(storage !== null && { [kind === 'qemu' ? 'targetstorage' : 'target-storage']: storage }),
+  }
+  const options = Object.entries(parameters).flatMap(([key, value]) =>
+    key === 'target' ? [] : [`--${key}`, value === true ? '1' : String(value)],
+  )
+  return {
+    id: 'migrate',
+    title: say('migrate.step', { target }),
+    act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/migrate`, {
+      node,
+      parameters,
+      shell: [kind === 'qemu' ? 'qm' : 'pct', 'migrate', String(vmid), target, ...options],
+      task: { types: ['qmigrate', 'vzmigrate', 'hamigrate'], id: String(vmid) },
+    }),
+    change: [{ what: 'node', from: node, to: target }],
+    effects: [
+      ...(runs && kind === 'lxc' ? [{ kind: 'stops-guest', node, guest, after: 'restarts' } as const] : []),
+      // Replicated disks are there already.
+      ...(disks?.replicatedTo.includes(target)
+        ? []
+        : spaceFor(disks?.volumes ?? allowed?.localDisks ?? [], { target, storage })),
+    ],
+    already: async (pve) => (await pve.guest.find(vmid))?.node === target,
+    guard: (pve) => stillThere(pve, guest),
+    again: afterCleanUp(guest),
+    async verify(pve) {
+      const now = await pve.guest.find(vmid)
+      if (!now) return say('migrate.nowhere')
+      if (now.node !== target) return say('migrate.not-moved', { node: now.node })
+      if (now.lock !== null) return say('migrate.locked', { lock: now.lock })
+      return runs && now.status !== 'running' ? say('migrate.not-running', { target }) : null
+    },
+    // HA's own task has ended by then, and PVE does not report its failed migration to the user.
+    async abortReason(pve) {
+      const isOnline = (await pve.cluster.nodes()).some(({ name, online }) => name === target && online)
+      return isOnline || (await pve.node.life(target)) === 'online'
+        ? null
+        : say('engine.node-offline', { node: target })
+    },
+    async unchanged(pve) {
+      const now = await pve.guest.find(vmid)
+      return now !== null && now.node === node && now.lock === null && now.status === guest.status
+    },
+    // After a join or a reinstallation, some nodes may lack the keys of others.
+    failure: ({ words }) => (words.includes('using public key') ? say('migrate.no-ssh', { node, target }) : null),
+    waitSec: guest.ha.managed ? 600 : 60,
+    stop: (upid) => endAct(node, upid),
+    undo: { notPossible: say('migrate.undo', { node }) },
+  }
+}

@@ -1,0 +1,265 @@
+import type { RunCheck, Said } from '@steward/contracts'
+import * as z from 'zod'
+import { pveAct, type Act } from '../../acts.ts'
+import { block, defineRunbook, ok, type NextRun, type Step, warn } from '../../define-runbook.ts'
+import type { GuestNow, NodeLife, PveReader } from '../../pve-reader.ts'
+import { declaredOff, isGone, offCheck } from '../../repair/off.ts'
+import { say, type RunKey } from '../../say.ts'
+import { path } from '../../text.ts'
+import { exists, lockFileChecks, quorum } from '../shared/checks.ts'
+import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { findNewestSnapshot } from '../snapshot/newest-snapshot.ts'
+
+const Input = z.object({ vmid: Vmid })
+
+/** Locks whose owner may run on another node than the guest's. */
+const acrossNodes: Readonly<Record<string, readonly string[]>> = {
+  migrate: ['qmigrate', 'vzmigrate', 'migrateall', 'bulk-migrate', 'hamigrate'],
+  clone: ['qmclone', 'vzclone'],
+}
+/**
+ * Locks of guests that were being created when the task was aborted: they are incomplete, so removing the lock is not
+ * the solution.
+ */
+export const creationLocks = new Set(['create', 'clone', 'import', 'restore'])
+
+export type LockFacts = GuestFacts & {
+  digest: string
+  /** Nodes that did not report their running tasks. */
+  unasked: readonly string[]
+  /** Those of them that give no sign of running: a user can declare them off. Absent in older records. */
+  off?: readonly { node: string; life: NodeLife }[]
+  /** A running task on another node that may own the lock. */
+  elsewhere: string | null
+  /** A snapshot whose creation or removal never finished. */
+  openSnapshot: string | null
+  newestSnapshot: string | null
+}
+
+/**
+ * Removes a config lock whose owner is proven to have ended. The proof is repeated right before the write, together
+ * with the configuration's digest (docs/pve-behaviour.md §5.1). The API removes a VM's lock with a ticket of root@pam;
+ * a container's can only be removed in a shell of its node.
+ */
+export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockFacts>({
+  id: 'guest-clear-lock',
+  input: Input,
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  read: ({ vmid }, pve) => readLock(vmid, pve),
+  title: ({ vmid }, { guest }) => say('lock.title', titleParams(vmid, guest)),
+  checks: (_, facts) => [
+    exists(facts),
+    ...(facts.guest ? checksFor(facts, facts.guest) : []),
+    ...lockFileChecks(facts),
+  ],
+  steps: (_, facts) => [clearStep(facts, present(facts))],
+  impact: () => ({ downtime: 'none', data: 'none', says: null }),
+  confirm: (_, facts) => declarationOf(facts)?.text ?? null,
+  declares: (_, facts) => declarationOf(facts)?.says ?? null,
+  needs: () => [],
+  next: ({ vmid }, facts) => followUps(vmid, facts),
+})
+
+export async function readLock(vmid: number, pve: PveReader): Promise<LockFacts> {
+  const facts = await readGuest(vmid, pve)
+  const { guest } = facts
+  if (!guest?.lock)
+    return { ...facts, digest: '', unasked: [], elsewhere: null, openSnapshot: null, newestSnapshot: null }
+  const types = acrossNodes[guest.lock] ?? []
+  const others = types.length === 0 ? [] : (await pve.cluster.nodes()).filter((node) => node.name !== guest.node)
+  const away = others.filter((node) => !node.online || !pve.may(`/nodes/${node.name}`, 'Sys.Audit'))
+  const living = await Promise.all(
+    others
+      .filter((node) => !away.includes(node))
+      .map(
+        async ({ name }) => (await pve.node.activeTasks(name)).find((task) => types.includes(task.type))?.upid ?? null,
+      ),
+  )
+  const offline = guest.lock === 'migrate' ? others.filter(({ online }) => !online) : []
+  const lives = await Promise.all(offline.map(async ({ name }) => ({ node: name, life: await pve.node.life(name) })))
+  return {
+    ...facts,
+    off: lives.filter(({ life }) => isGone(life)),
+    digest: (await pve.guest.config(guest)).digest,
+    unasked: away.map((node) => node.name),
+    elsewhere: living.find((upid) => upid !== null) ?? null,
+    ...(await snapshotsBehind(guest, pve)),
+  }
+}
+
+/**
+ * Snapshots that an aborted task may have left; only needed for suggestions, so without permission to read them only
+ * those are missing.
+ */
+async function snapshotsBehind(
+  guest: GuestNow,
+  pve: PveReader,
+): Promise<Pick<LockFacts, 'openSnapshot' | 'newestSnapshot'>> {
+  if (!/^(snapshot|snapshot-delete|rollback)$/.test(guest.lock ?? ''))
+    return { openSnapshot: null, newestSnapshot: null }
+  const all = await pve.guest.snapshots(guest)
+  const newest = findNewestSnapshot(all.filter((one) => one.state === null))
+  return { openSnapshot: all.find((one) => one.state !== null)?.name ?? null, newestSnapshot: newest?.name ?? null }
+}
+
+/**
+ * A node that dies at the end of a migration leaves the lock on the guest that has arrived. If nothing else stands
+ * against it, the user's declaration that the node is off replaces the list of its tasks.
+ */
+function offNodesOf({ guest, stuck, unasked, off = [] }: LockFacts): NonNullable<LockFacts['off']> {
+  const isOff = (name: unknown) => off.some(({ node }) => node === name)
+  const isOpen =
+    stuck?.verdict === 'cannot-tell' || (stuck?.verdict === 'task-unconfirmed' && isOff(stuck.params['node']))
+  const isMovedByHa = ['migrate', 'relocate'].includes(guest?.ha.state ?? '')
+  return isOpen && !isMovedByHa && stuck.missing.every((part) => part === 'away-nodes') && unasked.every(isOff)
+    ? off
+    : []
+}
+
+function declarationOf(facts: LockFacts) {
+  const off = offNodesOf(facts)
+  return off.length === 0
+    ? null
+    : declaredOff(
+        off.map(({ node }) => node),
+        off.length === 1 ? off[0]?.life : undefined,
+      )
+}
+
+function checksFor(facts: LockFacts, guest: GuestNow): RunCheck[] {
+  const { lock } = guest
+  if (lock === null) return [block('lock', say('lock.none'))]
+  const { verdict, params, missing } = facts.stuck ?? { verdict: 'cannot-tell', params: {}, missing: [] }
+  if (lock === 'suspended') return [block('lock', say('lock.hibernated'))]
+  if (lock === 'mounted') return [ok('lock', say('lock.mounted')), quorum(facts)]
+  const off = offNodesOf(facts)
+  if (off.length > 0 && !facts.elsewhere)
+    return [
+      ...off.map(({ node, life }) => ({ ...offCheck(node, life), id: `off-${node}` })),
+      quorum(facts),
+      warn('after', say('lock.after-migrate')),
+    ]
+  return [
+    ...(verdict === 'held-by-task'
+      ? [
+          block(
+            'owner',
+            say('lock.held', { lock, type: String(params['type'] ?? '?'), user: String(params['user'] ?? '?') }),
+          ),
+        ]
+      : verdict === 'left-over-lock' || verdict === 'half-made'
+        ? [ok('owner', say('lock.proven', { lock }))]
+        : missing.length === 0
+          ? [block('owner', say('lock.not-proven', { lock }))]
+          : missing.flatMap((part) => (isUnseen(part) ? block(part, say(`lock.unseen-${part}`, { lock })) : []))),
+    ...(facts.elsewhere ? [block('elsewhere', say('lock.elsewhere', { upid: facts.elsewhere }))] : []),
+    ...(facts.unasked.length > 0 ? [block('unasked', say('lock.unasked', { nodes: facts.unasked.join(', ') }))] : []),
+    quorum(facts),
+    ...(creationLocks.has(lock) ? [block('half-made', say('lock.half-made', { lock }))] : []),
+    ...(warnings[lock] ? [warn('after', say(warnings[lock]))] : []),
+    ...(lock === 'backup'
+      ? [
+          warn(
+            'after',
+            say(
+              guest.kind === 'qemu' && !['stopped', null].includes(guest.qmp)
+                ? 'lock.after-backup-qemu'
+                : 'lock.after-backup',
+            ),
+          ),
+        ]
+      : []),
+  ]
+}
+
+const unseen = ['tasks', 'others-tasks', 'tasks-elsewhere', 'away-nodes', 'config', 'run-state', 'ha'] as const
+const isUnseen = (part: string): part is (typeof unseen)[number] => unseen.some((known) => known === part)
+
+/** Advice for the time after the lock was removed. */
+const warnings: Readonly<Record<string, RunKey>> = {
+  snapshot: 'lock.after-snapshot',
+  'snapshot-delete': 'lock.after-snapshot',
+  rollback: 'lock.after-rollback',
+  migrate: 'lock.after-migrate',
+  suspending: 'lock.after-suspending',
+}
+
+/** Removes the lock; the proof is repeated right before. */
+export function clearStep(facts: LockFacts, guest: GuestNow): Step {
+  const { vmid, lock } = guest
+  return {
+    id: 'clear',
+    title: say(lock === 'mounted' ? 'lock.step-unmount' : 'lock.step-clear'),
+    act: clearAct(facts, guest),
+    change: [{ what: 'lock', from: lock, to: null }],
+    already: async (pve) => !(await pve.guest.find(vmid))?.lock,
+    guard: lock === 'mounted' ? (pve) => sameLock(pve, guest) : (pve) => proveAgain(pve, facts),
+    verify: async (pve) => ((await pve.guest.find(vmid))?.lock ? say('lock.still-there') : null),
+    undo: { notPossible: say('lock.undo') },
+  }
+}
+
+function clearAct({ digest }: LockFacts, { kind, node, vmid, lock }: GuestNow): Act {
+  if (lock === 'mounted') return { kind: 'shell', node, command: { name: 'container-unmount', vmid } }
+  if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-unlock', kind, vmid } }
+  return pveAct('PUT', path`/nodes/${node}/qemu/${vmid}/config`, {
+    node,
+    parameters: { delete: 'lock', skiplock: true, digest },
+    shell: ['qm', 'unlock', String(vmid)],
+    asRoot: true,
+  })
+}
+
+/** Repeats all checks before the write. */
+async function proveAgain(pve: PveReader, planned: LockFacts): Promise<Said | null> {
+  const now = await readLock(present(planned).vmid, pve)
+  if (now.guest?.lock !== planned.guest?.lock || now.guest?.node !== planned.guest?.node) return say('lock.other-now')
+  const against = now.guest
+    ? checksFor(now, now.guest).find((check) => check.level === 'block' && check.id !== 'half-made')
+    : null
+  if (against) return against.says
+  const undeclared = offNodesOf(now).filter(({ node }) => !offNodesOf(planned).some((one) => one.node === node))
+  if (undeclared.length > 0) return say('lock.unasked', { nodes: undeclared.map(({ node }) => node).join(', ') })
+  return now.digest === planned.digest ? null : say('lock.changed')
+}
+
+async function sameLock(pve: PveReader, { vmid, lock, node }: GuestNow): Promise<Said | null> {
+  const now = await pve.guest.find(vmid)
+  return now?.lock === lock && now.node === node ? null : say('lock.other-now')
+}
+
+/** Each kind of lock has its own follow-up; a start comes last. */
+function followUps(vmid: number, { guest, openSnapshot, newestSnapshot }: LockFacts): NextRun[] {
+  if (!guest) return []
+  const name = titleParams(vmid, guest)
+  const rollback = guest.lock === 'rollback' ? newestSnapshot : null
+  // The backup of a guest that was off has a QEMU process of its own, which keeps running if the backup is killed.
+  const left = guest.lock === 'backup' && guest.qmp === 'prelaunch'
+  const starts = guest.status === 'stopped' && guest.lock !== 'mounted' && guest.lock !== 'rollback'
+  return [
+    ...(openSnapshot === null
+      ? []
+      : [
+          {
+            runbook: 'guest-snapshot-delete',
+            input: { vmid, name: openSnapshot, force: true },
+            title: say('snapshot.title-delete', { ...name, snapshot: openSnapshot }),
+          },
+        ]),
+    ...(rollback === null
+      ? []
+      : [
+          {
+            runbook: 'guest-rollback',
+            input: { vmid, name: rollback, start: false },
+            title: say('snapshot.title-rollback', { ...name, snapshot: rollback }),
+          },
+        ]),
+    ...(left
+      ? [{ runbook: 'guest-power', input: { vmid, action: 'stop' }, title: say('power.title-stop', name) }]
+      : []),
+    ...(starts
+      ? [{ runbook: 'guest-power', input: { vmid, action: 'start' }, title: say('power.title-start', name) }]
+      : []),
+  ]
+}

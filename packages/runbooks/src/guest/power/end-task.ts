@@ -1,0 +1,176 @@
+import type { RunCheck, RunImpact, Said } from '@steward/contracts'
+import * as z from 'zod'
+import { pveAct, type PveAct } from '../../acts.ts'
+import { block, defineRunbook, ok, type NextRun, type Step, warn } from '../../define-runbook.ts'
+import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
+import { say, type RunKey } from '../../say.ts'
+import { path } from '../../text.ts'
+import { exists, notSelf } from '../shared/checks.ts'
+import { displayName, present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+
+export const Upid = z
+  .string()
+  .regex(/^UPID:[A-Za-z0-9.-]{1,63}:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:[^:\s/]+:[^:\s]*:[^:\s]+:$/)
+const Input = z.object({ vmid: Vmid, upid: Upid })
+type Wanted = z.infer<typeof Input>
+
+type Facts = GuestFacts & {
+  node: string
+  task: LiveTask | null
+  /** The user has started the task, and may therefore end it without other permissions. */
+  own: boolean
+  /** It is the only backup on its node, and the user may stop it through vzdump. */
+  politely: boolean
+  /** A migration that has copied all data and is about to switch over, or whose log cannot be read. */
+  lastPhase: boolean
+}
+
+/** The type of work, which decides what remains after the task was ended. */
+type Work = 'backup' | 'migration' | 'making' | 'snapshot' | 'disk' | 'shutdown' | 'other'
+const works: readonly (readonly [Work, RegExp])[] = [
+  ['backup', /^vzdump$/],
+  ['migration', /^(qmigrate|vzmigrate|hamigrate|migrateall|bulk-migrate)$/],
+  ['making', /^(qm|vz)(create|restore|clone)$/],
+  ['snapshot', /^(qm|vz)(snapshot|delsnapshot|rollback)$/],
+  ['disk', /^(qmmove|move_volume|resize|qmtemplate|vztemplate)$/],
+  ['shutdown', /^(qm|vz)(shutdown|reboot)$/],
+]
+const workOf = ({ type }: Pick<LiveTask, 'type'>): Work => works.find(([, form]) => form.test(type))?.[0] ?? 'other'
+
+/** Consoles do not lock the guest. */
+const isConsole = (type: string): boolean => /proxy|shell/.test(type)
+/** A job for several guests has an empty id, and a clone has its source's (docs/pve-behaviour.md §4.1). */
+const mayConcern = (task: LiveTask, vmid: number): boolean =>
+  task.id === String(vmid) ||
+  (task.id === '' && /^(vzdump|migrateall|stopall|bulk-)/.test(task.type)) ||
+  /^(qm|vz)clone$/.test(task.type)
+
+/**
+ * Ends a running task that locks a guest, and reports what remains. PVE kills a worker that does not end within five
+ * seconds, and it then cleans up nothing, so a backup is stopped through vzdump's own call if that is allowed
+ * (docs/pve-behaviour.md §4.9; pve-manager: PVE/API2/VZDump.pm).
+ */
+export const guestEndTask = defineRunbook<Wanted, Facts>({
+  id: 'guest-end-task',
+  input: Input,
+  overtakes: ['guest-power', 'guest-backup', 'guest-migrate'],
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  read: readTask,
+  title: ({ vmid, upid }, { guest }) =>
+    say('end.title', { ...titleParams(vmid, guest), type: upid.split(':')[5] ?? '?' }),
+  checks: (input, facts) => [exists(facts), ...(facts.guest ? checksFor(input, facts) : [])],
+  steps: ({ upid }, facts) => [endStep(facts, upid), leftOvers(present(facts))],
+  impact: (_, { task }) => impactOf(task),
+  confirm: ({ vmid }, { guest, task, lastPhase }) =>
+    task && (lastPhase || workOf(task) === 'making') ? displayName(vmid, guest) : null,
+  needs: (_, { node, own }) => (own ? [] : [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }]),
+  next: ({ vmid }, { guest, task }, told) => (told.has('end.left-lock') ? nextAfter(vmid, guest, task) : []),
+})
+
+async function readTask({ vmid, upid }: Wanted, pve: PveReader): Promise<Facts> {
+  const facts = await readGuest(vmid, pve)
+  const node = upid.split(':')[1] ?? ''
+  const living = await pve.node.activeTasks(node)
+  const task = living.find((one) => one.upid === upid) ?? null
+  const alone = living.filter((one) => one.type === 'vzdump').length === 1
+  return {
+    ...facts,
+    node,
+    task,
+    own: task?.user.split('!')[0] === pve.user,
+    politely: task?.type === 'vzdump' && alone && pve.may(`/nodes/${node}`, 'Sys.Modify'),
+    lastPhase: task !== null && workOf(task) === 'migration' && isLastPhase(await pve.task.log(upid)),
+  }
+}
+
+/** After these lines the guest switches over to the target; a log that cannot be read proves nothing. */
+const isLastPhase = (log: readonly string[]): boolean =>
+  log.length === 0 ||
+  log.some((line) =>
+    /no content|unable to open file|average migration speed|migration status: completed|migration finished/.test(line),
+  )
+
+function checksFor({ vmid }: Wanted, facts: Facts): RunCheck[] {
+  const { task, politely, own, lastPhase } = facts
+  if (!task) return [block('task', say('end.gone'))]
+  const { type, user } = task
+  if (isConsole(type) || !mayConcern(task, vmid)) return [block('task', say('end.not-of-it', { type }))]
+  const work = workOf(task)
+  const warning = lastPhase ? 'end.migration-last' : leaves[work]
+  return [
+    ok('task', say('end.lives', { type, user })),
+    ...(warning ? [warn('leaves', say(warning))] : []),
+    ...(task.id === '' ? [warn('many', say('end.job-of-many'))] : []),
+    ...(work === 'backup' ? [ok('way', say(politely ? 'end.politely' : 'end.by-signal'))] : []),
+    ...(own ? [ok('own', say('rescue.own'))] : []),
+    ...notSelf(facts),
+  ]
+}
+
+const leaves: Readonly<Record<Work, RunKey | null>> = {
+  backup: null,
+  migration: 'end.migration',
+  making: 'end.making',
+  snapshot: 'end.snapshot',
+  disk: 'end.disk',
+  shutdown: 'end.shutdown',
+  other: 'end.other',
+}
+
+const impactOf = (task: LiveTask | null): RunImpact => ({
+  downtime: task && workOf(task) === 'migration' ? 'maybe' : 'none',
+  data: 'none',
+  says: say('end.costs'),
+})
+
+function endStep({ node, task, politely }: Facts, upid: string): Step {
+  const isAlive = async (pve: PveReader) => (await pve.node.activeTasks(node)).some((one) => one.upid === upid)
+  return {
+    id: 'end',
+    title: say('end.step', { type: task?.type ?? '?' }),
+    act: politely ? stopBackup(node) : endAct(node, upid),
+    already: async (pve) => !(await isAlive(pve)),
+    verify: async (pve) => ((await isAlive(pve)) ? say('end.still-lives') : null),
+    waitSec: 30,
+    undo: { notPossible: say('end.undo') },
+  }
+}
+
+export const endAct = (node: string, upid: string): PveAct =>
+  pveAct('DELETE', path`/nodes/${node}/tasks/${upid}`, {
+    node,
+    shell: ['pvesh', 'delete', `/nodes/${node}/tasks/${upid}`],
+  })
+
+/** Stops the only backup on the node; vzdump removes the lock itself. */
+const stopBackup = (node: string): PveAct =>
+  pveAct('POST', path`/nodes/${node}/vzdump`, { node, parameters: { stop: true }, shell: ['vzdump', '--stop', '1'] })
+
+/** Read a while later, because an ended task still cleans up. */
+const leftOvers = ({ vmid }: GuestNow): Step => ({
+  id: 'left-overs',
+  title: say('end.step-left'),
+  act: null,
+  undo: 'nothing-to-undo',
+  optional: true,
+  waitSec: 10,
+  verify: (pve) => whatIsLeft(pve, vmid),
+})
+
+async function whatIsLeft(pve: PveReader, vmid: number): Promise<Said | null> {
+  const now = await pve.guest.find(vmid)
+  if (!now) return null
+  if (now.lock !== null) return say('end.left-lock', { lock: now.lock })
+  const open = (await pve.guest.snapshots(now)).find((one) => one.state !== null)
+  return open ? say('end.left-snapshot', { snapshot: open.name }) : null
+}
+
+/** The next run for the lock that remains. PVE usually cleans up itself, and then nothing is left to do. */
+function nextAfter(vmid: number, guest: GuestNow | null, task: LiveTask | null): NextRun[] {
+  const name = titleParams(vmid, guest)
+  const work = task ? workOf(task) : 'other'
+  if (work === 'making') return [{ runbook: 'guest-delete', input: { vmid }, title: say('delete.title', name) }]
+  return work === 'backup' || work === 'migration' || work === 'snapshot' || work === 'disk'
+    ? [{ runbook: 'guest-clear-lock', input: { vmid }, title: say('lock.title', name) }]
+    : []
+}

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { knownTo } from '../../engine/record.ts'
+import { guest } from '../testing/guest.ts'
+import { guestForceStop } from './force-stop.ts'
+
+const facts = {
+  guest,
+  quorate: true,
+  self: false,
+  stuck: null,
+  waiting: null,
+  others: [],
+  own: false,
+  overrule: false,
+  agentOn: false,
+}
+const input = { vmid: 101, after: 'off' }
+const planned = (more: object) => ({
+  blocked: guestForceStop.checks(input, { ...facts, ...more }).some(({ level }) => level === 'block'),
+  steps: guestForceStop.steps(input, { ...facts, ...more }, knownTo({ steps: [] })).map(({ id }) => id),
+  needs: guestForceStop.needs(input, { ...facts, ...more }).map(({ privilege }) => privilege),
+})
+
+test('a QEMU process that no longer responds is ended, even if no shutdown waits for it', () => {
+  expect(planned({ guest: { ...guest, qemuAnswers: false } })).toEqual({
+    blocked: false,
+    steps: ['stop', 'stays-off'],
+    needs: ['VM.PowerMgmt'],
+  })
+  expect(planned({})).toMatchObject({ blocked: true, steps: [] })
+  expect(planned({ guest: { ...guest, status: 'stopped', qemuAnswers: false } })).toMatchObject({ blocked: true })
+})

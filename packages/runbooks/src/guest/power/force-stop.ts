@@ -1,0 +1,218 @@
+import type { RunCheck, Said } from '@steward/contracts'
+import { agentIsOn, isAtLeast } from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct } from '../../acts.ts'
+import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { path } from '../../text.ts'
+import { exists, lockFileChecks } from '../shared/checks.ts'
+import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { endAct } from './end-task.ts'
+import { powerStep, stillThere, stopOf } from './power.ts'
+
+const Input = z.object({ vmid: Vmid, after: z.enum(['off', 'start']) })
+
+/** Tasks that wait for the guest to shut down, and hold its lock file meanwhile. */
+const waitingTypes = new Set(['qmshutdown', 'vzshutdown', 'qmreboot', 'vzreboot'])
+/** A stop can make PVE end these shutdowns, but not restarts (docs/pve-behaviour.md §4.16). */
+const overruled = new Set(['qmshutdown', 'vzshutdown'])
+
+/** A container's uptime depends on the system clock, which may be set back a little. */
+const clockSlackSec = 5
+
+type Facts = GuestFacts & {
+  waiting: LiveTask | null
+  /** Other running tasks of this guest: they hold the lock file too, and a stop would wait for them. */
+  others: readonly LiveTask[]
+  /** `own`: the user has started it, and may therefore end it without other permissions. */
+  own: boolean
+  /** PVE accepts `overrule-shutdown` here. */
+  overrule: boolean
+  agentOn: boolean
+}
+
+/**
+ * Forces a guest off whose shutdown hangs: ends the waiting task and stops the guest, in one call if PVE can (8.2 and
+ * later, not with HA, not for restarts), otherwise in two; proves that it is off; starts it again if requested.
+ */
+export const guestForceStop = defineRunbook<z.infer<typeof Input>, Facts>({
+  // The former name of "Force stop", which saved changes and addresses contain, as do its texts (`rescue.…`).
+  id: 'guest-rescue',
+  rights: [{ privilege: 'VM.PowerMgmt' }],
+  input: Input,
+  overtakes: ['guest-power', 'guest-agent'],
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  read: readForceStop,
+  title: ({ vmid }, { guest }) => say('rescue.title', titleParams(vmid, guest)),
+  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
+  steps: ({ after }, facts) => {
+    const guest = present(facts)
+    const { waiting } = facts
+    if (!waiting && !isFrozen(guest)) return []
+    return [
+      ...(waiting ? [lookAgain(guest, waiting)] : []),
+      ...(waiting && facts.overrule
+        ? [overrule(guest, waiting)]
+        : [...(waiting ? [endTask(guest, waiting)] : []), forceOff(guest)]),
+      staysOff(guest, after),
+      // It hangs already, and must be stopped even if it cannot start again.
+      ...(after === 'start' ? [powerStep('start', guest, { config: 'present', optional: true })] : []),
+      ...(after === 'start' && facts.agentOn ? [agentAnswers(guest)] : []),
+    ]
+  },
+  impact: ({ after }) => ({
+    downtime: after === 'start' ? 'restart' : 'off',
+    data: 'unsaved-work',
+    says: say('rescue.costs'),
+  }),
+  needs: ({ vmid }, { guest, own, waiting }) => [
+    { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },
+    ...(own || !guest || !waiting ? [] : [{ path: `/nodes/${guest.node}`, privilege: 'Sys.Modify' }]),
+  ],
+  next: ({ vmid, after }, { guest, agentOn }) => [
+    ...(after === 'off'
+      ? [
+          {
+            runbook: 'guest-power',
+            input: { vmid, action: 'start' },
+            title: say('power.title-start', titleParams(vmid, guest)),
+          },
+        ]
+      : []),
+    ...(guest?.kind === 'qemu' && !agentOn
+      ? [{ runbook: 'guest-agent', input: { vmid }, title: say('rescue.next-agent', titleParams(vmid, guest)) }]
+      : []),
+  ],
+})
+
+async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): Promise<Facts> {
+  const facts = await readGuest(vmid, pve)
+  const { guest } = facts
+  if (!guest) return { ...facts, waiting: null, others: [], own: false, overrule: false, agentOn: false }
+  const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(vmid))
+  const waiting = tasks.find((task) => waitingTypes.has(task.type)) ?? null
+  return {
+    ...facts,
+    waiting,
+    others: tasks.filter((task) => !waitingTypes.has(task.type) && !/proxy|shell/.test(task.type)),
+    // A task that was started with an API token also belongs to the token's user (docs/pve-behaviour.md §4.4).
+    own: waiting?.user.split('!')[0] === pve.user,
+    overrule:
+      waiting !== null &&
+      overruled.has(waiting.type) &&
+      !guest.ha.managed &&
+      isAtLeast((await pve.node.version(guest.node)) ?? '', '8.2'),
+    agentOn: guest.kind === 'qemu' && agentIsOn((await pve.guest.config(guest)).values['agent']),
+  }
+}
+
+function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
+  const { waiting, others, own, overrule: oneCall } = facts
+  if (!waiting && !isFrozen(guest)) return [{ ...block('task', say('rescue.no-task')), instead: stopOf(guest.vmid) }]
+  return [
+    ...(waiting ? [ok('task', say('rescue.waits', { type: waiting.type, user: waiting.user }))] : []),
+    ...others.map((task) => block(`task-${task.type}`, say('rescue.other-task', { type: task.type, user: task.user }))),
+    ...(guest.lock ? [block('lock', say('check.lock', { lock: guest.lock }))] : []),
+    ...lockFileChecks(facts),
+    guest.qemuAnswers ? ok('answers', say('rescue.qemu-answers')) : warn('answers', say('rescue.qemu-frozen')),
+    ...(waiting
+      ? [ok('way', say(oneCall ? 'rescue.one-call' : guest.ha.managed ? 'rescue.by-ha' : 'rescue.two-calls'))]
+      : []),
+    ...(own ? [ok('own', say('rescue.own'))] : []),
+  ]
+}
+
+/** Its process exists but does not respond: it can only be killed, whether a shutdown waits for it or not. */
+const isFrozen = ({ status, qemuAnswers }: GuestNow): boolean => status === 'running' && !qemuAnswers
+
+const lookAgain = (guest: GuestNow, waiting: LiveTask): Step => ({
+  id: 'look-again',
+  title: say('rescue.step-look'),
+  act: null,
+  undo: 'nothing-to-undo',
+  waitSec: 0,
+  verify: (pve) => changedSince(pve, guest, waiting),
+})
+
+/** Accepts only the task that the plan has shown: a later one may be a new attempt by another user. */
+async function changedSince(pve: PveReader, guest: GuestNow, waiting: LiveTask): Promise<Said | null> {
+  const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(guest.vmid))
+  const stranger = tasks.find((task) => task.upid !== waiting.upid && !/proxy|shell/.test(task.type))
+  if (stranger) return say('rescue.other-task', { type: stranger.type, user: stranger.user })
+  return startedAnew(pve, guest)
+}
+
+/** The run may have waited for hours: a guest that was started again meanwhile must not be forced off. */
+async function startedAnew(pve: PveReader, guest: GuestNow): Promise<Said | null> {
+  const now = await pve.guest.find(guest.vmid)
+  if (now?.node !== guest.node) return stillThere(pve, guest)
+  return now.status === 'running' && now.uptime + clockSlackSec < guest.uptime ? say('rescue.started-anew') : null
+}
+
+const forceOff = (guest: GuestNow): Step => ({
+  ...powerStep('stop', guest),
+  guard: (pve) => startedAnew(pve, guest),
+})
+
+function overrule(guest: GuestNow, waiting: LiveTask): Step {
+  const { node, kind, vmid } = guest
+  const stop = powerStep('stop', guest)
+  return {
+    ...stop,
+    id: 'overrule',
+    title: say('rescue.step-overrule', titleParams(vmid, guest)),
+    // Checked again right before, because the run may have been paused since the last check.
+    guard: (pve) => changedSince(pve, guest, waiting),
+    act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/status/stop`, {
+      node,
+      parameters: { 'overrule-shutdown': true },
+      shell: [kind === 'qemu' ? 'qm' : 'pct', 'stop', String(vmid), '--overrule-shutdown', '1'],
+      task: { types: ['qmstop', 'vzstop'], id: String(vmid) },
+    }),
+  }
+}
+
+const endTask = ({ node }: GuestNow, waiting: LiveTask): Step => ({
+  id: 'end-task',
+  title: say('rescue.step-end-task'),
+  act: endAct(node, waiting.upid),
+  already: async (pve) => !(await isAlive(pve, node, waiting)),
+  verify: async (pve) => ((await isAlive(pve, node, waiting)) ? say('rescue.still-waits') : null),
+  undo: { notPossible: say('rescue.undo') },
+})
+
+const isAlive = async (pve: PveReader, node: string, { upid }: LiveTask): Promise<boolean> =>
+  (await pve.node.activeTasks(node)).some((task) => task.upid === upid)
+
+/** Checked twice: HA, or an active restart, may start it again at once. If it is to be started anyway, that is fine. */
+function staysOff(guest: GuestNow, after: 'off' | 'start'): Step {
+  const { vmid, uptime } = guest
+  let seenOff = 0
+  return {
+    id: 'stays-off',
+    title: say('rescue.step-off', titleParams(vmid, guest)),
+    act: null,
+    undo: 'nothing-to-undo',
+    async verify(pve) {
+      const now = await pve.guest.find(vmid)
+      if (after === 'start' && now?.status === 'running' && now.uptime < uptime) return null
+      if (now?.status !== 'stopped') return say(after === 'start' ? 'rescue.not-off' : 'rescue.started-again')
+      seenOff += 1
+      return seenOff >= 2 ? null : say('rescue.not-off')
+    },
+  }
+}
+
+const agentAnswers = ({ vmid }: GuestNow): Step => ({
+  id: 'agent',
+  title: say('rescue.step-agent'),
+  act: null,
+  undo: 'nothing-to-undo',
+  waitSec: 180,
+  optional: true,
+  async verify(pve) {
+    const now = await pve.guest.find(vmid)
+    return now && (await pve.guest.agent(now)) === 'answers' ? null : say('rescue.agent-silent')
+  },
+})

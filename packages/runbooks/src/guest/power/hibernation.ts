@@ -1,0 +1,79 @@
+import type { RunCheck } from '@steward/contracts'
+import * as z from 'zod'
+import { pveAct } from '../../acts.ts'
+import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { path } from '../../text.ts'
+import { exists, quorum } from '../shared/checks.ts'
+import { afterCleanUp } from '../shared/lock-file.ts'
+import { displayName, present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+
+const Input = z.object({ vmid: Vmid })
+type Facts = GuestFacts & { digest: string; volume: string | null }
+
+/**
+ * Discards the saved memory of a hibernated guest: this is the only lock that the API lets users other than root
+ * remove.
+ */
+export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Facts>({
+  id: 'guest-discard-hibernation',
+  rights: [{ privilege: 'VM.PowerMgmt' }],
+  input: Input,
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid }, pve) {
+    const facts = await readGuest(vmid, pve)
+    if (facts.guest?.lock !== 'suspended') return { ...facts, digest: '', volume: null }
+    const { digest, values } = await pve.guest.config(facts.guest)
+    return { ...facts, digest, volume: values['vmstate'] ?? null }
+  },
+  title: ({ vmid }, { guest }) => say('hibernation.title', titleParams(vmid, guest)),
+  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
+  steps: (_, facts) => [discardStep(facts, present(facts))],
+  impact: () => ({ downtime: 'none', data: 'lost', says: say('hibernation.costs') }),
+  confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
+  needs: ({ vmid }) => [
+    { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
+    { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },
+  ],
+  next: ({ vmid }, { guest }) => [
+    {
+      runbook: 'guest-power',
+      input: { vmid, action: 'start' },
+      title: say('power.title-start', titleParams(vmid, guest)),
+    },
+  ],
+})
+
+function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
+  if (guest.lock !== 'suspended' || guest.kind !== 'qemu') return [block('lock', say('hibernation.none'))]
+  return [
+    quorum(facts),
+    facts.volume === null
+      ? block('state', say('hibernation.no-state'))
+      : ok('state', say('hibernation.state', { volume: facts.volume })),
+    warn('resume', say('hibernation.resume')),
+  ]
+}
+
+function discardStep({ digest, volume }: Facts, { node, vmid, kind }: GuestNow): Step {
+  const isHibernated = async (pve: PveReader) => (await pve.guest.find(vmid))?.lock === 'suspended'
+  return {
+    id: 'discard',
+    title: say('hibernation.step'),
+    act: pveAct('PUT', path`/nodes/${node}/${kind}/${vmid}/config`, {
+      node,
+      parameters: { delete: 'vmstate', digest },
+      shell: ['qm', 'set', String(vmid), '--delete', 'vmstate'],
+    }),
+    change: [
+      { what: 'vmstate', from: volume, to: null },
+      { what: 'lock', from: 'suspended', to: null },
+    ],
+    // If it was started meanwhile, its memory was restored, and there is nothing to discard.
+    already: async (pve) => !(await isHibernated(pve)),
+    again: afterCleanUp({ node, vmid }),
+    verify: async (pve) => ((await isHibernated(pve)) ? say('lock.still-there') : null),
+    undo: { notPossible: say('hibernation.undo') },
+  }
+}

@@ -1,0 +1,417 @@
+import { shutdownPatienceSec, type RunCheck, type RunImpact, type Said } from '@steward/contracts'
+import * as z from 'zod'
+import { pveAct, type ActValue, type PveAct } from '../../acts.ts'
+import { block, defineRunbook, ok, type Json, type Step, warn } from '../../define-runbook.ts'
+import { takesSpace, type Effect, type StartsGuest } from '../../effects/effect.ts'
+import type { GuestNow, LiveTask, PveReader, TaskEndNow } from '../../pve-reader.ts'
+import { say, type RunKey } from '../../say.ts'
+import { path } from '../../text.ts'
+import { configLockChecks, exists, lockFileChecks, notATemplate, quorum } from '../shared/checks.ts'
+import { heldByCleanUp } from '../shared/lock-file.ts'
+import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { readStatePlace, type StatePlace } from '../snapshot/vmstate.ts'
+
+export const powerActions = ['start', 'shutdown', 'stop', 'reboot', 'reset', 'pause', 'hibernate', 'resume'] as const
+export type PowerAction = (typeof powerActions)[number]
+
+const Input = z.object({ vmid: Vmid, action: z.enum(powerActions) })
+type Facts = GuestFacts & {
+  agent: 'answers' | 'silent' | 'not-asked' | null
+  /** A running task that holds the guest's lock file: any other request would fail after ten seconds. */
+  atWork: LiveTask | null
+  /** How long that task has been running. Absent in older records. */
+  atWorkSec?: number
+  /** Only for hibernating. */
+  state?: StatePlace
+}
+
+type Way = {
+  call: string
+  parameters?: Readonly<Record<string, ActValue>>
+  /**
+   * Task types for VMs, containers and guests of HA (qemu-server: src/PVE/API2/Qemu.pm; pve-container:
+   * src/PVE/API2/LXC/Status.pm).
+   */
+  tasks: readonly string[]
+  shell: (vmid: number, tool: string) => readonly string[]
+  reached(guest: GuestNow, before: Before, now: number): boolean
+  undo: Step['undo']
+  impact: RunImpact
+}
+type Before = { uptime: number; at: number }
+
+const off = (guest: GuestNow) => guest.status === 'stopped'
+/** It is running and not paused: PVE also reports "running" if QEMU was paused or waits for its disk. */
+const runs = (guest: GuestNow) =>
+  guest.status === 'running' &&
+  (guest.qmp === null || guest.qmp === 'running') &&
+  guest.lock !== 'suspending' &&
+  guest.lock !== 'suspended'
+const restarted = (guest: GuestNow, { at }: Before, now: number) =>
+  guest.status === 'running' && guest.uptime <= now - at + 2
+/** Uptimes are rounded, and read a moment after the clock. */
+const hasStartedSince = (guest: GuestNow, before: Before, now: number) =>
+  before.at > 0 && guest.status === 'running' && now - guest.uptime > before.at + 2
+const cannotGoBack = (key: RunKey): Step['undo'] => ({ notPossible: say(key) })
+const quiet: RunImpact = { downtime: 'none', data: 'none', says: null }
+
+const ways: Readonly<Record<PowerAction, Way>> = {
+  start: {
+    call: 'start',
+    tasks: ['qmstart', 'vzstart', 'hastart'],
+    shell: (vmid, tool) => [tool, 'start', String(vmid)],
+    reached: runs,
+    undo: cannotGoBack('power.undo-start'),
+    impact: quiet,
+  },
+  shutdown: {
+    call: 'shutdown',
+    tasks: ['qmshutdown', 'vzshutdown', 'hastop'],
+    shell: (vmid, tool) => [tool, 'shutdown', String(vmid)],
+    reached: off,
+    undo: cannotGoBack('power.undo-shutdown'),
+    impact: { downtime: 'off', data: 'none', says: null },
+  },
+  stop: {
+    call: 'stop',
+    tasks: ['qmstop', 'vzstop', 'hastop'],
+    shell: (vmid, tool) => [tool, 'stop', String(vmid)],
+    reached: off,
+    undo: cannotGoBack('power.undo-off'),
+    impact: { downtime: 'off', data: 'unsaved-work', says: say('power.stop-costs') },
+  },
+  reboot: {
+    call: 'reboot',
+    tasks: ['qmreboot', 'vzreboot'],
+    shell: (vmid, tool) => [tool, 'reboot', String(vmid)],
+    reached: restarted,
+    undo: cannotGoBack('power.undo-reboot'),
+    impact: { downtime: 'restart', data: 'none', says: null },
+  },
+  reset: {
+    call: 'reset',
+    tasks: ['qmreset'],
+    shell: (vmid, tool) => [tool, 'reset', String(vmid)],
+    // The process stays the same, so only the task's end shows a reset.
+    reached: runs,
+    undo: cannotGoBack('power.undo-reboot'),
+    impact: { downtime: 'restart', data: 'unsaved-work', says: say('power.stop-costs') },
+  },
+  pause: {
+    call: 'suspend',
+    tasks: ['qmpause'],
+    shell: (vmid, tool) => [tool, 'suspend', String(vmid)],
+    reached: (guest) => guest.qmp === 'paused',
+    undo: 'nothing-to-undo',
+    impact: { downtime: 'paused', data: 'none', says: null },
+  },
+  hibernate: {
+    call: 'suspend',
+    parameters: { todisk: true },
+    tasks: ['qmsuspend'],
+    shell: (vmid, tool) => [tool, 'suspend', String(vmid), '--todisk', '1'],
+    reached: (guest) => off(guest) && guest.lock === 'suspended',
+    undo: cannotGoBack('power.undo-hibernate'),
+    impact: { downtime: 'off', data: 'none', says: null },
+  },
+  resume: {
+    call: 'resume',
+    tasks: ['qmresume'],
+    shell: (vmid, tool) => [tool, 'resume', String(vmid)],
+    reached: runs,
+    undo: 'nothing-to-undo',
+    impact: quiet,
+  },
+}
+
+/** Start, shut down, stop, restart, reset, pause, hibernate and resume: one step, proved by the guest's real state. */
+export const guestPower = defineRunbook<z.infer<typeof Input>, Facts>({
+  id: 'guest-power',
+  rights: [{ privilege: 'VM.PowerMgmt' }],
+  input: Input,
+  subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
+  async read({ vmid, action }, pve) {
+    const facts = await readGuest(vmid, pve)
+    const asks = action === 'shutdown' || action === 'reboot'
+    const { guest } = facts
+    if (!guest) return { ...facts, agent: null, atWork: null }
+    const atWork = await taskOn(guest, pve)
+    return {
+      ...facts,
+      agent: asks ? await pve.guest.agent(guest) : null,
+      atWork,
+      // The node's clock may be ahead.
+      ...(atWork && { atWorkSec: Math.max(0, pve.now() - atWork.startedAt) }),
+      ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readStatePlace(guest, pve) }),
+    }
+  },
+  title: ({ vmid, action }, { guest }) => say(`power.title-${action}`, titleParams(vmid, guest)),
+  checks: ({ action }, facts) => [exists(facts), ...(facts.guest ? checksFor(action, facts, facts.guest) : [])],
+  steps({ action }, facts) {
+    const guest = present(facts)
+    const step = powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})
+    // Steward cannot see itself paused.
+    return [facts.self && action === 'pause' ? { ...step, byTask: true, verify: async () => null } : step]
+  },
+  effects: (_, { guest, state }) =>
+    guest && state ? [takesSpace({ node: guest.node, storage: state.storage }, 'memory', guest.memory)] : [],
+  impact: ({ action }, { guest }) =>
+    isOffAlready(action, guest)
+      ? quiet
+      : guest?.ha.managed && action === 'shutdown'
+        ? { downtime: 'off', data: 'unsaved-work', says: say('power.ha-shutdown-forces') }
+        : ways[action].impact,
+  next: ({ vmid, action }, { guest }) =>
+    action === 'shutdown' || action === 'stop'
+      ? [
+          {
+            runbook: 'guest-power',
+            input: { vmid, action: 'start' },
+            title: say('power.title-start', titleParams(vmid, guest)),
+          },
+        ]
+      : [],
+  otherwise: ({ vmid, action }, { guest }) =>
+    action === 'shutdown' || action === 'reboot'
+      ? [
+          {
+            runbook: 'guest-power',
+            input: { vmid, action: 'stop' },
+            title: say('power.title-stop', titleParams(vmid, guest)),
+          },
+        ]
+      : [],
+  needs: ({ vmid, action }, { state }) => [
+    { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },
+    ...(action === 'hibernate' ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' }] : []),
+    ...(state ? [{ path: `/storage/${state.storage}`, privilege: 'Datastore.AllocateSpace' }] : []),
+  ],
+})
+
+/** Locks that PVE ignores for this action: a hibernated guest can be started, and a mounted container can be killed. */
+function lockedAllowed(action: PowerAction, { status, kind, lock }: GuestNow): readonly string[] {
+  if (action === 'start' || action === 'resume') return ['suspended']
+  // A guest that is off needs no stop, and none is sent.
+  if (status === 'stopped') return [lock ?? '']
+  return kind === 'lxc' && action === 'stop' ? ['mounted'] : []
+}
+
+function checksFor(action: PowerAction, facts: Facts, guest: GuestNow): RunCheck[] {
+  const starts = action === 'start' || action === 'resume'
+  return [
+    ...(starts || action === 'hibernate' ? [quorum(facts)] : []),
+    ...notATemplate(facts),
+    ...configLockChecks(facts, lockedAllowed(action, guest)),
+    ...(isOffAlready(action, guest) || (starts && runs(guest)) ? [] : lockFileChecks(facts)),
+    // PVE would shut it down first and then find that it cannot start it.
+    ...(action === 'reboot' && guest.kind === 'lxc' && guest.lock !== null
+      ? [block('restart', say('power.locked-container'))]
+      : []),
+    ...stateFits(action, facts, guest),
+  ]
+}
+
+/** Actions that QEMU itself carries out, over QMP. */
+const byQemu: readonly PowerAction[] = ['shutdown', 'reboot', 'reset', 'pause', 'hibernate', 'resume']
+const beforeRun = new Set(['paused', 'prelaunch', 'suspended'])
+
+/** Consoles hold no lock, and a backup has a lock in the configuration instead. */
+const holdsNothing = /proxy|shell|^vzdump$/
+
+const taskOn = async (guest: GuestNow, pve: PveReader): Promise<LiveTask | null> =>
+  (await pve.guest.tasks(guest)).find((task) => !holdsNothing.test(task.type)) ?? null
+
+/** A shutdown that hangs can be forced; other tasks have to end first. HA queues its own requests. */
+function busyChecks(action: PowerAction, { atWork, atWorkSec = Infinity }: Facts, { ha, vmid }: GuestNow): RunCheck[] {
+  if (!atWork || (ha.managed && ['start', 'shutdown', 'stop'].includes(action))) return []
+  const { type, user } = atWork
+  const request = /^(?:qm|vz)(shutdown|reboot)$/.exec(type)?.[1]
+  // Stop and Reset are meant to force it.
+  if (request !== undefined && atWorkSec < shutdownPatienceSec && action !== 'stop' && action !== 'reset')
+    return [
+      block('task', say(request === 'reboot' ? 'power.reboot-began' : 'power.shutdown-began', { seconds: atWorkSec })),
+    ]
+  return [
+    request !== undefined
+      ? {
+          ...block('task', say('power.shutdown-waits')),
+          instead: { runbook: 'guest-rescue', input: { vmid, after: action === 'reboot' ? 'start' : 'off' } },
+        }
+      : block('task', say('power.task-holds', { type, user })),
+  ]
+}
+
+/** A restart by PVE also creates a new process. */
+const willStart = (action: PowerAction, { status }: GuestNow): boolean =>
+  (action === 'start' && status === 'stopped') || action === 'reboot'
+
+/** Then nothing is sent. */
+const isOffAlready = (action: PowerAction, guest: GuestNow | null) =>
+  (action === 'stop' || action === 'shutdown') && guest?.status === 'stopped'
+
+function stateFits(action: PowerAction, facts: Facts, guest: GuestNow): RunCheck[] {
+  const { kind, status, ha } = guest
+  if (kind === 'lxc' && ['reset', 'pause', 'hibernate', 'resume'].includes(action))
+    return [block('kind', say('power.not-for-containers'))]
+  if (ha.managed && action === 'hibernate') return [block('ha', say('power.ha-no-hibernate'))]
+  const sleeps = action === 'resume' && guest.lock === 'suspended'
+  if (status !== 'running' && !sleeps && ['reboot', 'reset', 'pause', 'hibernate', 'resume'].includes(action))
+    return [block('state', say('power.is-off'))]
+  if (facts.state && facts.state.devices.length > 0)
+    return [block('devices', say('power.passthrough', { devices: facts.state.devices.join(', ') }))]
+  if (isOffAlready(action, guest)) return [ok('state', say('power.off-already'))]
+  if ((action === 'start' || action === 'resume') && runs(guest)) return [ok('state', say('power.on-already'))]
+  const busy = busyChecks(action, facts, guest)
+  if (busy.length > 0) return busy
+  if (status === 'running' && !guest.qemuAnswers) return frozen(action, guest)
+  const odd = status === 'running' && !runs(guest) ? oddState(action, facts, guest) : []
+  if (odd.length > 0) return odd
+  return action === 'shutdown' || action === 'reboot' ? [listens(kind, facts.agent)] : []
+}
+
+/** The action that other messages call “Use Stop”. */
+export const stopOf = (vmid: number) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } })
+
+/** If the process does not respond, PVE waits 60 s for it and 10 s after SIGTERM before it kills the process. */
+const frozen = (action: PowerAction, { vmid }: GuestNow): RunCheck[] =>
+  action === 'stop'
+    ? [warn('answers', say('rescue.qemu-frozen'))]
+    : byQemu.includes(action)
+      ? [{ ...block('answers', say('power.frozen')), instead: stopOf(vmid) }]
+      : []
+
+/** PVE reports "running" although it is paused, or was paused by QEMU because of a write error. */
+function oddState(action: PowerAction, { stuck }: Facts, { qmp, ha, vmid }: GuestNow): RunCheck[] {
+  const state = qmp ?? ''
+  if (state === 'inmigrate' && (action === 'start' || action === 'resume'))
+    return [{ ...block('state', say('power.incoming')), instead: stopOf(vmid) }]
+  if (action === 'start')
+    return [block('state', say(state === 'prelaunch' ? 'power.left-process' : 'power.stands-still', { state }))]
+  if (action === 'resume' && state === 'prelaunch') return [warn('state', say('power.never-ran'))]
+  if (action === 'resume' && stuck?.verdict === 'storage-full')
+    return [warn('storage', say('power.storage-full', { storage: String(stuck.params['storage'] ?? '') }))]
+  if (state === 'io-error' && (action === 'reset' || action === 'pause' || action === 'hibernate'))
+    return [block('state', say('power.io-error-first'))]
+  if (action === 'reset' && beforeRun.has(state)) return [block('state', say('power.reset-paused'))]
+  if (action !== 'shutdown' && action !== 'reboot') return []
+  if (beforeRun.has(state)) return [block('state', say('power.is-paused'))]
+  // A shutdown by HA ends with a stop, even if the guest does not react.
+  return ha.managed && action === 'shutdown' ? [] : [block('state', say('power.hears-nothing', { state }))]
+}
+
+/** Whether the guest can react to the request. */
+const listens = (kind: GuestNow['kind'], agent: Facts['agent']): RunCheck =>
+  kind === 'lxc'
+    ? ok('listens', say('power.container-listens'))
+    : agent === 'answers' || agent === 'not-asked'
+      ? ok('listens', say(agent === 'answers' ? 'power.agent-listens' : 'power.agent-asked'))
+      : warn('listens', say(agent === 'silent' ? 'power.agent-silent' : 'power.acpi-only'))
+
+type StartOptions = Pick<StartsGuest, 'config' | 'optional'>
+
+function effectsOf(action: PowerAction, guest: GuestNow, start: StartOptions): Effect[] {
+  const after = action === 'reset' ? 'restarts' : action === 'pause' ? 'paused' : null
+  const stops: Effect = { kind: 'stops-guest', node: guest.node, guest, ...(after && { after }) }
+  const starts = { kind: 'starts-guest', node: guest.node, guest, ...start } as const
+  return action === 'start' || action === 'resume' ? [starts] : action === 'reboot' ? [stops, starts] : [stops]
+}
+
+/** The step of one power action, also used by other runs. */
+export function powerStep(action: PowerAction, guest: GuestNow, start: StartOptions = {}): Step {
+  const way = ways[action]
+  const { vmid, node, kind } = guest
+  // If the storage is still full, QEMU pauses again within a second: one check is not enough.
+  const readers = action === 'resume' && guest.qmp === 'io-error' ? 2 : 1
+  let good = 0
+  // If the start after a reboot fails, the process still exists for a moment.
+  const staysSec = action === 'reboot' ? 3 : 0
+  let since = Infinity
+  return {
+    id: action,
+    title: say(`power.title-${action}`, titleParams(vmid, guest)),
+    act: powerAct(way, guest),
+    effects: effectsOf(action, guest, start),
+    already: async (pve) => {
+      if (action === 'reboot' || action === 'reset') return false
+      const now = await pve.guest.find(vmid)
+      return now !== null && way.reached(now, { uptime: 0, at: 0 }, pve.now())
+    },
+    guard: (pve) => stillThere(pve, guest),
+    capture: async (pve) => ({ uptime: (await pve.guest.find(vmid))?.uptime ?? 0, at: pve.now() }),
+    ...(action === 'reset' && { once: say('power.once-reset') }),
+    ...(action === 'reboot' && { once: say('power.once-reboot') }),
+    again: (end, pve, before) => sentTooEarly({ end, pve, before, node, vmid }),
+    // A failed hibernation leaves a lock, and a container is already off when its restart fails.
+    atomic: action !== 'hibernate' && !(action === 'reboot' && kind === 'lxc'),
+    async unchanged(pve) {
+      const now = await pve.guest.find(vmid)
+      return now !== null && now.status === guest.status && now.lock === guest.lock && now.uptime >= guest.uptime
+    },
+    failure({ words }) {
+      const gone = /volume '([^']+:iso\/[^']+)' does not exist/.exec(words)?.[1]
+      if (gone !== undefined) return say('power.no-media', { volid: gone, node })
+      const volid = /volume '([^']+)' does not exist/.exec(words)?.[1]
+      if (volid !== undefined) return say('power.no-volume', { volid, node })
+      const storage = /storage '([^']+)' does not exist/.exec(words)?.[1]
+      if (storage !== undefined) return say('power.no-storage', { storage })
+      if (/startup for container '\d+' failed/.test(words))
+        return say('power.container-failed', { name: guest.name, node })
+      return ignored.test(words) ? say('power.ignored', { name: guest.name }) : null
+    },
+    verify: async (pve, before) => {
+      const now = await pve.guest.find(vmid)
+      if (!now) return say('power.gone')
+      // Steward cannot see its own guest off, but a new uptime shows that it was.
+      if (way.impact.downtime === 'off' && pve.self.vmid === vmid && hasStartedSince(now, toBefore(before), pve.now()))
+        return null
+      good = way.reached(now, toBefore(before), pve.now()) ? good + 1 : 0
+      since = good === 0 ? Infinity : Math.min(since, pve.now())
+      return good >= readers && pve.now() - since >= staysSec
+        ? null
+        : say(kind === 'qemu' && now.qmp ? 'power.is-still' : 'power.is-still-plain', { state: now.qmp ?? now.status })
+    },
+    // HA accepts the request at once and acts 10 to 40 s later (docs/pve-behaviour.md §4.6).
+    waitSec: guest.ha.managed ? 180 : action === 'reboot' ? 60 : 20,
+    undo: way.undo,
+    ...((action === 'shutdown' || action === 'stop') && {
+      leaves: { how: 'off', name: guest.name, is: async (pve) => (await pve.guest.find(vmid))?.status === 'stopped' },
+    }),
+  }
+}
+
+function powerAct(way: Way, { vmid, node, kind }: GuestNow): PveAct {
+  return pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/status/${way.call}`, {
+    node,
+    parameters: way.parameters ?? {},
+    shell: way.shell(vmid, kind === 'qemu' ? 'qm' : 'pct'),
+    task: { types: way.tasks, id: String(vmid) },
+  })
+}
+
+/** It may have been moved or removed since the plan was made. */
+export async function stillThere(pve: PveReader, planned: GuestNow): Promise<Said | null> {
+  const now = await pve.guest.find(planned.vmid)
+  if (!now) return say('power.gone')
+  return now.node === planned.node ? null : say('power.moved', { node: now.node })
+}
+
+const toBefore = (before: Json): Before => {
+  if (before === null || typeof before !== 'object' || !('uptime' in before)) return { uptime: 0, at: 0 }
+  return { uptime: Number(before['uptime']), at: Number(before['at']) }
+}
+
+/** PVE's messages after the whole timeout for a shutdown. */
+const ignored = /powerdown failed - got timeout|container did not stop/
+
+type Failed = { end: TaskEndNow; pve: PveReader; before: Json; node: string; vmid: number }
+
+/**
+ * A request within seconds of a start is lost, and PVE waits for its whole timeout; a second request works
+ * (docs/pve-behaviour.md §4.17). The same applies after PVE's own clean-up.
+ */
+async function sentTooEarly({ end, pve, before, node, vmid }: Failed): ReturnType<typeof heldByCleanUp> {
+  const { uptime } = toBefore(before)
+  if (/powerdown failed - got timeout/.test(end.words) && uptime > 0 && uptime < 20)
+    return { says: say('power.again-too-early'), afterSec: 0 }
+  return heldByCleanUp(end, pve, { node, vmid })
+}

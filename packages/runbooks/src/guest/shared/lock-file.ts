@@ -1,0 +1,26 @@
+import type { Said } from '@steward/contracts'
+import type { Step } from '../../define-runbook.ts'
+import type { PveReader, TaskEndNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+
+type Place = { node: string; vmid: number }
+
+/**
+ * After a stop or a rollback, PVE's own clean-up may hold the guest's lock file for up to 30 s although no task is
+ * running (docs/pve-behaviour.md §5.2). Only in that case is it right to repeat the request.
+ */
+export async function heldByCleanUp(
+  { words }: Pick<TaskEndNow, 'words'>,
+  pve: PveReader,
+  { node, vmid }: Place,
+): Promise<{ says: Said; afterSec: number } | null> {
+  if (!/can't lock file .* - got timeout/.test(words)) return null
+  const holders = (await pve.node.activeTasks(node)).filter((task) => task.id === String(vmid))
+  return holders.length === 0 ? { says: say('power.again-clean-up'), afterSec: 20 } : null
+}
+
+/** For steps whose request fails before it has changed anything while the lock file is held. */
+export const afterCleanUp =
+  (place: Place): NonNullable<Step['again']> =>
+  (end, pve) =>
+    heldByCleanUp(end, pve, place)

@@ -1,0 +1,24 @@
+import type { GuestKind, Said } from '@steward/contracts'
+import { isEnabled } from '@steward/pve-format'
+import type { Step } from '../../define-runbook.ts'
+import type { PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { call } from '../../template/calls.ts'
+import type { Text } from '../../text.ts'
+
+/** `vmid` and `configPath` may only be known when the step runs. */
+type Subject = { kind: GuestKind; node: string; vmid: () => number; configPath: Text }
+
+/** Turns off the flag with which PVE refuses to remove a guest. */
+export function unprotectStep({ kind, node, vmid, configPath }: Subject, title: Said): Step {
+  const isFree = async (pve: PveReader) =>
+    !isEnabled((await pve.guest.config({ kind, node, vmid: vmid() })).values, 'protection')
+  return {
+    id: 'unprotect',
+    title,
+    act: call('PUT', configPath, { node, parameters: { delete: 'protection' } }),
+    already: isFree,
+    verify: async (pve) => ((await isFree(pve)) ? null : say('template.changed', { option: 'protection' })),
+    undo: 'nothing-to-undo',
+  }
+}

@@ -1,0 +1,200 @@
+import type { RunCheck } from '@steward/contracts'
+import * as z from 'zod'
+import { pveAct } from '../../acts.ts'
+import { block, defineRunbook, warn, type Step } from '../../define-runbook.ts'
+import type { Effect } from '../../effects/effect.ts'
+import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+import { path } from '../../text.ts'
+import { powerStep } from '../power/power.ts'
+import { exists, quorum, unlocked } from '../shared/checks.ts'
+import { afterCleanUp } from '../shared/lock-file.ts'
+import { displayName, nameWithVmid, present, Vmid } from '../shared/read-guest.ts'
+import { guestStake } from '../shared/target-state.ts'
+import {
+  guestSubject,
+  noTemplate,
+  readSnapshots,
+  snapshotExists,
+  SnapshotName,
+  snapshotsPath,
+  tasksOf,
+  toolOf,
+  type SnapshotFacts,
+} from './snapshot.ts'
+
+const Input = z.object({ vmid: Vmid, name: SnapshotName, start: z.boolean().default(false) })
+type Input = z.infer<typeof Input>
+
+export type RollbackFacts = SnapshotFacts & {
+  /** HA decides whether it runs. Absent in older records, whose steps do not go through HA. */
+  byHa?: boolean
+  /** Absent in older records. */
+  replication?: { jobs: readonly Pick<ReplicationNow, 'id' | 'target'>[]; mayStart: boolean }
+}
+
+export async function readToRollBack(vmid: number, pve: PveReader): Promise<RollbackFacts> {
+  const facts = await readSnapshots(vmid, pve)
+  const { guest, quorate } = facts
+  if (!guest) return facts
+  // Without quorum, PVE waits ten seconds for a lock before it refuses to list the jobs.
+  const jobs = quorate === true ? await pve.guest.replication(guest) : []
+  return {
+    ...facts,
+    byHa: guest.ha.managed && guest.ha.state !== 'ignored',
+    replication: {
+      jobs: jobs.map(({ id, target }) => ({ id, target })),
+      mayStart: pve.may(`/vms/${vmid}`, 'VM.Replicate'),
+    },
+  }
+}
+
+export const checksToRollBack = ({ name }: { name: string }, facts: RollbackFacts): RunCheck[] => [
+  exists(facts),
+  quorum(facts),
+  ...unlocked(facts),
+  ...noTemplate(facts),
+  snapshotExists(facts, name),
+  ...(facts.snapshots.some((one) => one.name === name && one.state !== null)
+    ? [block('unfinished', say('savepoint.unfinished'))]
+    : []),
+  ...(facts.byHa && holdsMemory(facts.snapshots, name) ? [warn('ha-memory', say('snapshot.ha-memory'))] : []),
+  ...replicationChecks(facts),
+]
+
+function replicationChecks({ replication }: RollbackFacts): RunCheck[] {
+  if (!replication || replication.mayStart || replication.jobs.length === 0) return []
+  const targets = replication.jobs.map(({ target }) => target).join(', ')
+  return [warn('replication', say('snapshot.replicates-later', { targets }))]
+}
+
+/** All later changes are lost, so the plan shows the last backup and needs a typed confirmation. */
+export const guestRollback = defineRunbook<Input, RollbackFacts>({
+  id: 'guest-rollback',
+  rights: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
+  input: Input,
+  subject: guestSubject,
+  read: ({ vmid }, pve) => readToRollBack(vmid, pve),
+  title: ({ vmid, name }, { guest }) =>
+    say('snapshot.title-rollback', { name: nameWithVmid(vmid, guest), vmid, snapshot: name }),
+  checks: checksToRollBack,
+  steps: rollbackSteps,
+  impact: (input, facts) => ({
+    downtime: facts.guest?.status !== 'running' ? 'none' : runsAfter(input, facts) ? 'restart' : 'off',
+    data: 'lost',
+    says: say('snapshot.rollback-costs'),
+  }),
+  confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
+  needs: (input, facts) => [
+    { path: `/vms/${input.vmid}`, privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' },
+    // `start` is checked inside the method (qemu-server: src/PVE/API2/Qemu.pm, rollback).
+    ...(input.start || (facts.byHa && (runsAfter(input, facts) || (facts.guest && isWantedByHa(facts.guest))))
+      ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.PowerMgmt' }]
+      : []),
+  ],
+})
+
+/** With its memory, the guest continues from that moment; without, it is off afterwards. */
+const holdsMemory = (snapshots: readonly SnapshotNow[], name: string): boolean =>
+  snapshots.some((one) => one.name === name && one.memory)
+const runsAfter = ({ name, start }: Input, { snapshots }: RollbackFacts): boolean =>
+  start || holdsMemory(snapshots, name)
+const isWantedByHa = ({ status, ha }: GuestNow): boolean => status === 'running' || ha.state === 'started'
+
+/**
+ * PVE stops the guest for a rollback without informing HA, which then tries to start it against the lock until the
+ * resource is in its error state (pve-ha-manager: src/PVE/HA/LRM.pm).
+ */
+export function rollbackSteps(input: Input, facts: RollbackFacts): Step[] {
+  const guest = present(facts)
+  const { name } = input
+  const { byHa = false, replication } = facts
+  const starts = { config: { snapshot: name }, optional: true } as const
+  const startsItself: Effect[] =
+    !byHa && runsAfter(input, facts) ? [{ kind: 'starts-guest', node: guest.node, guest, ...starts }] : []
+  return [
+    ...(byHa && isWantedByHa(guest) ? [stopByHa(guest)] : []),
+    rollbackStep(guest, { name, start: input.start && !byHa }, startsItself),
+    ...(byHa && runsAfter(input, facts) ? [withHaState(powerStep('start', guest, starts), guest, 'started')] : []),
+    ...(replication?.mayStart ? replication.jobs.map((job) => replicateStep(guest, job)) : []),
+  ]
+}
+
+function stopByHa(guest: GuestNow): Step {
+  const start = powerStep('start', guest)
+  return {
+    ...withHaState(powerStep('stop', guest), guest, 'stopped'),
+    undo: {
+      says: start.title,
+      act: () => start.act,
+      effects: () => start.effects ?? [],
+      verify: (pve, before) => start.verify(pve, before),
+    },
+  }
+}
+
+/** The guest's state alone does not show that HA has taken the request. */
+function withHaState(step: Step, { vmid }: GuestNow, wanted: 'started' | 'stopped'): Step {
+  const stateOf = async (pve: PveReader) => (await pve.guest.find(vmid))?.ha.state ?? '?'
+  return {
+    ...step,
+    already: async (pve) => (await step.already?.(pve)) === true && (await stateOf(pve)) === wanted,
+    async verify(pve, before) {
+      const problem = await step.verify(pve, before)
+      const state = await stateOf(pve)
+      return problem ?? (state === wanted ? null : say('snapshot.ha-not-yet', { state }))
+    },
+  }
+}
+
+function rollbackStep(guest: GuestNow, { name, start }: Omit<Input, 'vmid'>, more: readonly Effect[]): Step {
+  return {
+    id: 'rollback',
+    title: say('snapshot.step-rollback'),
+    act: pveAct('POST', `${snapshotsPath(guest)}${path`/${name}`}/rollback`, {
+      node: guest.node,
+      parameters: start ? { start: true } : {},
+      shell: [toolOf(guest), 'rollback', String(guest.vmid), name, ...(start ? ['--start', '1'] : [])],
+      task: tasksOf(guest, 'qmrollback', 'vzrollback'),
+    }),
+    effects: [{ kind: 'rolls-back-snapshot', guest, name }, ...more],
+    once: say('snapshot.once-rollback'),
+    stake: guestStake(guest),
+    again: afterCleanUp(guest),
+    failure: ({ words }) => (/is not most recent snapshot/.test(words) ? say('snapshot.newer-on-storage') : null),
+    async verify(pve) {
+      const now = await pve.guest.find(guest.vmid)
+      if (!now || now.lock === 'rollback') return say('snapshot.rollback-unfinished')
+      if ((await pve.guest.config(now)).values['parent'] !== name) return say('snapshot.rollback-unfinished')
+      return start && now.status !== 'running' ? say('clone.not-running') : null
+    },
+    // PVE starts it in a separate task.
+    ...(start && { waitSec: 60 }),
+    undo: { notPossible: say('snapshot.undo-rollback') },
+  }
+}
+
+/**
+ * A rollback deletes the newer snapshots of the replication. Until it has run again, PVE refuses to delete the snapshot
+ * that was rolled back to (pve-guest-common: src/PVE/AbstractConfig.pm).
+ */
+function replicateStep(guest: GuestNow, { id, target }: Pick<ReplicationNow, 'id' | 'target'>): Step {
+  const syncedAt = async (pve: PveReader) =>
+    (await pve.guest.replication(guest)).find((job) => job.id === id)?.syncedAt ?? 0
+  return {
+    id: `replicate-${id}`,
+    title: say('snapshot.step-replicate', { target }),
+    act: pveAct('POST', path`/nodes/${guest.node}/replication/${id}/schedule_now`, {
+      node: guest.node,
+      shell: ['pvesr', 'schedule-now', id],
+    }),
+    already: async () => false,
+    capture: syncedAt,
+    verify: async (pve, before) =>
+      (await syncedAt(pve)) > Number(before) ? null : say('snapshot.not-replicated', { target }),
+    // PVE starts due jobs once a minute.
+    waitSec: 600,
+    optional: true,
+    undo: 'nothing-to-undo',
+  }
+}

@@ -1,0 +1,50 @@
+import type { GuestKind, Said } from '@steward/contracts'
+import { parseDisks, type Disk } from '@steward/pve-format'
+import type { About } from '../../form/fields.ts'
+import type { GuestNow, PveReader } from '../../pve-reader.ts'
+import { say } from '../../say.ts'
+
+/** Keys of the disks that prevent a snapshot. `ofNode`: bind mounts and host disks, which no move can help. */
+export type SnapshotObstacles = { unable: readonly string[]; ofNode: readonly string[] }
+
+const ofFiles = new Set(['dir', 'nfs', 'cifs', 'cephfs'])
+const without = new Set(['lvm', 'iscsi', 'iscsidirect'])
+const notCopied: ReadonlySet<string> = new Set(['cdrom', 'cloudinit', 'unused'])
+
+const hasNone = (volid: string, kind: string | null) =>
+  (ofFiles.has(kind ?? '') || without.has(kind ?? '')) && !volid.endsWith('.qcow2')
+
+function obstaclesIn(all: readonly Disk[], kindOf: (storage: string) => string | null): SnapshotObstacles {
+  const disks = all.filter(({ role }) => !notCopied.has(role))
+  return {
+    unable: disks.flatMap(({ key, volume, storage }) =>
+      storage !== null && hasNone(volume, kindOf(storage)) ? [key] : [],
+    ),
+    ofNode: disks.flatMap(({ key, volume }) => (volume.startsWith('/') ? [key] : [])),
+  }
+}
+
+export async function readSnapshotObstacles(
+  { node }: GuestNow,
+  disks: readonly Disk[],
+  pve: PveReader,
+): Promise<SnapshotObstacles> {
+  const storages = await pve.storage.on(node)
+  return obstaclesIn(disks, (id) => storages.find(({ storage }) => storage === id)?.kind ?? pve.storage.kind(node, id))
+}
+
+/** null if no disk explains it. */
+export function sayObstacles(kind: GuestKind, { unable, ofNode }: SnapshotObstacles): Said | null {
+  if (ofNode.length > 0)
+    return say(kind === 'lxc' ? 'snapshot.not-able-bind' : 'snapshot.not-able-host', { disks: ofNode.join(', ') })
+  return unable.length > 0 ? say('snapshot.not-able-disks', { disks: unable.join(', ') }) : null
+}
+
+/** The same check with the data of a form, to report it when the form opens. */
+export function whyNoSnapshot({ guest, config, storages }: About): Said | null {
+  const kinds = new Map(storages.filter(({ node }) => node === guest?.node).map((row) => [row.storage, row.kind]))
+  return sayObstacles(
+    guest?.kind ?? 'qemu',
+    obstaclesIn(parseDisks(config ?? {}), (id) => kinds.get(id) ?? null),
+  )
+}

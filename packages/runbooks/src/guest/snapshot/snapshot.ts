@@ -1,0 +1,253 @@
+import type { RunCheck } from '@steward/contracts'
+import { isSnapshotName, parseDisks, suggestSnapshotName } from '@steward/pve-format'
+import * as z from 'zod'
+import { pveAct } from '../../acts.ts'
+import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { guest as guestField, text, toggle } from '../../form/fields.ts'
+import { wrong } from '../../form/form.ts'
+import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
+import { momentOf, say } from '../../say.ts'
+import { path } from '../../text.ts'
+import { partProblemChecks, type PartProblem } from '../config/network-devices.ts'
+import { readGoneDisks } from '../power/next-start.ts'
+import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
+import { afterCleanUp } from '../shared/lock-file.ts'
+import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { readSnapshotObstacles, sayObstacles, whyNoSnapshot } from './snapshot-storages.ts'
+import { unsavedIn } from './vmstate.ts'
+
+/** PVE's names for the present state and for pending changes (PVE/AbstractConfig.pm). */
+const reserved: ReadonlySet<string> = new Set(['current', 'pending'])
+
+/** qemu-server: src/PVE/API2/Qemu.pm, snapshot; pve-container: src/PVE/API2/LXC/Snapshot.pm */
+const isReservedFor = ({ kind }: GuestNow, name: string): boolean =>
+  kind === 'qemu' ? name.toLowerCase() === 'pending' : name === 'vzdump'
+
+export const SnapshotName = text({
+  max: 40,
+  rule: say('snapshot.name-rule'),
+  label: 'snapshot.name',
+  first: (now) => suggestSnapshotName(new Date(now)),
+  byConfig: true,
+  remark: (_, about) => whyNoSnapshot(about),
+})
+  .refine((name) => !reserved.has(name), wrong(say('snapshot.name-reserved')))
+  .refine(isSnapshotName)
+
+export type SnapshotFacts = GuestFacts & {
+  snapshots: readonly SnapshotNow[]
+  /** Absent in older records, and if no snapshot is taken. */
+  able?: boolean
+  /** Missing disks. Absent in older records. */
+  gone?: PartProblem[]
+  /** Disks of which PVE cannot take a snapshot. */
+  unable?: readonly string[]
+  ofNode?: readonly string[]
+  /** Parts that prevent saving the memory. Absent in older records. */
+  unsaved?: readonly string[]
+  /** Only for a snapshot that has to be taken soon after. */
+  readAt?: number
+}
+type Facts = SnapshotFacts
+
+export async function readSnapshots(vmid: number, pve: PveReader): Promise<Facts> {
+  const facts = await readGuest(vmid, pve)
+  const snapshots = facts.guest ? await pve.guest.snapshots(facts.guest) : []
+  return { ...facts, snapshots: snapshots.map((one) => ({ ...one })) }
+}
+
+export const guestSubject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
+/** Complete: neither its creation nor its removal is active or was aborted. */
+const isWhole = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
+  (await pve.guest.snapshots(guest)).some((one) => one.name === name && one.state === null)
+const isThere = async (pve: PveReader, guest: GuestNow, name: string): Promise<boolean> =>
+  (await pve.guest.snapshots(guest)).some((one) => one.name === name)
+export const snapshotsPath = ({ node, kind, vmid }: GuestNow) => path`/nodes/${node}/${kind}/${vmid}/snapshot`
+export const toolOf = ({ kind }: GuestNow) => (kind === 'qemu' ? 'qm' : 'pct')
+export const tasksOf = (guest: GuestNow, qemu: string, lxc: string) => ({ types: [qemu, lxc], id: String(guest.vmid) })
+
+const Take = z.object({
+  vmid: guestField(),
+  name: SnapshotName,
+  description: text({ label: 'snapshot.description' }).default(''),
+  memory: toggle({
+    label: 'snapshot.memory',
+    shown: ({ guest }) => guest?.kind === 'qemu' && guest.state === 'running',
+  }).default(false),
+  /** For a snapshot that belongs to a moment: after so many seconds it is not taken at all. */
+  within: z.number().int().min(1).max(3600).optional(),
+})
+type Take = z.infer<typeof Take>
+
+export async function readToTake({ vmid, memory, within }: Take, pve: PveReader): Promise<Facts> {
+  const facts = await readSnapshots(vmid, pve)
+  const { guest } = facts
+  if (!guest) return facts
+  const gone = await readGoneDisks(guest, pve)
+  // PVE cannot answer this for a disk on a storage that is gone.
+  if (gone.length > 0) return { ...facts, gone }
+  const able = await pve.guest.canSnapshot(guest)
+  return {
+    ...facts,
+    able,
+    gone,
+    ...(!able && (await readSnapshotObstacles(guest, parseDisks((await pve.guest.config(guest)).values), pve))),
+    ...(memory && guest.kind === 'qemu' && { unsaved: unsavedIn((await pve.guest.config(guest)).values) }),
+    ...(within !== undefined && { readAt: pve.now() }),
+  }
+}
+
+export const checksToTake = ({ name, memory }: Pick<Take, 'name' | 'memory'>, facts: Facts): RunCheck[] => [
+  exists(facts),
+  quorum(facts),
+  ...unlocked(facts),
+  ...responsive(facts),
+  ...noTemplate(facts),
+  ...(facts.able === false ? [notAble(facts)] : []),
+  ...partProblemChecks(facts.gone),
+  ...(facts.snapshots.some((one) => one.name === name)
+    ? [block('name', say('snapshot.name-taken', { snapshot: name }))]
+    : []),
+  ...(facts.guest && isReservedFor(facts.guest, name) ? [block('reserved', say('snapshot.name-reserved'))] : []),
+  ...(memory ? memoryChecks(facts) : []),
+]
+
+export const guestSnapshot = defineRunbook<Take, Facts>({
+  id: 'guest-snapshot',
+  rights: [{ privilege: 'VM.Snapshot' }],
+  input: Take,
+  form: { title: 'snapshot.form' },
+  subject: guestSubject,
+  read: readToTake,
+  title: ({ vmid, name }, { guest }) => say('snapshot.title-take', { ...titleParams(vmid, guest), snapshot: name }),
+  checks: checksToTake,
+  steps: (wanted, facts) => [takeStep(present(facts), wanted, facts)],
+  impact: ({ memory }) => ({
+    downtime: memory ? 'maybe' : 'none',
+    data: 'none',
+    says: memory ? say('snapshot.memory-costs') : null,
+  }),
+  needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
+})
+
+const notAble = ({ guest, unable = [], ofNode = [] }: Facts): RunCheck =>
+  block('able', sayObstacles(guest?.kind ?? 'qemu', { unable, ofNode }) ?? say('snapshot.not-able'))
+
+function memoryChecks({ guest, unsaved = [] }: Facts): RunCheck[] {
+  if (guest?.kind === 'lxc') return [block('memory', say('snapshot.no-memory-lxc'))]
+  if (guest?.status !== 'running') return [warn('memory', say('snapshot.memory-off'))]
+  return unsaved.length > 0 ? [block('memory', say('snapshot.memory-devices', { devices: unsaved.join(', ') }))] : []
+}
+
+function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Take, { readAt }: Facts): Step {
+  const withMemory = memory && guest.status === 'running' && guest.kind === 'qemu'
+  return {
+    id: 'take',
+    title: say('snapshot.step-take'),
+    act: pveAct('POST', snapshotsPath(guest), {
+      node: guest.node,
+      parameters: {
+        snapname: name,
+        ...(description !== '' && { description }),
+        ...(withMemory && { vmstate: true }),
+      },
+      shell: [
+        toolOf(guest),
+        'snapshot',
+        String(guest.vmid),
+        name,
+        ...(description === '' ? [] : ['--description', description]),
+        ...(withMemory ? ['--vmstate', '1'] : []),
+      ],
+      task: tasksOf(guest, 'qmsnapshot', 'vzsnapshot'),
+    }),
+    effects: [{ kind: 'takes-snapshot', guest }],
+    already: (pve) => isWhole(pve, guest, name),
+    ...(readAt !== undefined && {
+      guard: async (pve: PveReader) => (pve.now() > readAt + within ? say('snapshot.too-late') : null),
+    }),
+    again: afterCleanUp(guest),
+    verify: async (pve) => ((await isWhole(pve, guest, name)) ? null : say('snapshot.not-there')),
+    undo: {
+      says: say('snapshot.undo-take'),
+      act: () => deleteAct(guest, name, false),
+      effects: () => [{ kind: 'deletes-snapshot', guest }],
+      verify: async (pve) => ((await isThere(pve, guest, name)) ? say('snapshot.still-there') : null),
+      // Another snapshot may have been taken under this name since.
+      over: {
+        now: async (pve) => ({ [name]: takenAt(await pve.guest.snapshots(guest), name) }),
+        wrote: {},
+        back: () => ({}),
+      },
+    },
+  }
+}
+
+function takenAt(snapshots: readonly SnapshotNow[], name: string): string | null {
+  const found = snapshots.find((one) => one.name === name)
+  return found ? momentOf(found.takenAt) : null
+}
+
+const deleteAct = (guest: GuestNow, name: string, force: boolean) =>
+  pveAct('DELETE', `${snapshotsPath(guest)}${path`/${name}`}`, {
+    node: guest.node,
+    parameters: force ? { force: true } : {},
+    shell: [toolOf(guest), 'delsnapshot', String(guest.vmid), name, ...(force ? ['--force', '1'] : [])],
+    task: tasksOf(guest, 'qmdelsnapshot', 'vzdelsnapshot'),
+  })
+
+const Delete = z.object({ vmid: Vmid, name: SnapshotName, force: z.boolean().default(false) })
+
+export const checksToDelete = ({ name, force }: { name: string; force: boolean }, facts: Facts): RunCheck[] => [
+  exists(facts),
+  quorum(facts),
+  ...unlocked(facts),
+  ...responsive(facts),
+  snapshotExists(facts, name),
+  ...(force ? [warn('force', say('snapshot.force'))] : []),
+]
+
+export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Facts>({
+  id: 'guest-snapshot-delete',
+  rights: [{ privilege: 'VM.Snapshot' }],
+  input: Delete,
+  subject: guestSubject,
+  read: ({ vmid }, pve) => readSnapshots(vmid, pve),
+  title: ({ vmid, name }, { guest }) => say('snapshot.title-delete', { ...titleParams(vmid, guest), snapshot: name }),
+  checks: checksToDelete,
+  steps: ({ name, force }, facts) => {
+    const guest = present(facts)
+    return [
+      {
+        id: 'delete',
+        title: say('snapshot.step-delete'),
+        act: deleteAct(guest, name, force),
+        effects: [{ kind: 'deletes-snapshot', guest }],
+        failure: ({ words }) =>
+          /needed by replication job/.test(words) ? say('snapshot.needed-by-replication') : null,
+        already: async (pve) => !(await isThere(pve, guest, name)),
+        stake: {
+          says: say('snapshot.other', { snapshot: name }),
+          async now(pve) {
+            const is = takenAt(await pve.guest.snapshots(guest), name)
+            return is === null ? null : { is, by: null }
+          },
+        },
+        again: afterCleanUp(guest),
+        verify: async (pve) => ((await isThere(pve, guest, name)) ? say('snapshot.still-there') : null),
+        unchanged: (pve) => isWhole(pve, guest, name),
+        undo: { notPossible: say('snapshot.undo-delete') },
+      },
+    ]
+  },
+  impact: () => ({ downtime: 'none', data: 'none', says: say('snapshot.delete-costs') }),
+  needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
+})
+
+export const snapshotExists = ({ snapshots }: Facts, name: string): RunCheck =>
+  snapshots.some((one) => one.name === name)
+    ? ok('snapshot', say('snapshot.there', { snapshot: name }))
+    : block('snapshot', say('snapshot.missing', { snapshot: name }))
+
+export const noTemplate = ({ guest }: Facts): RunCheck[] =>
+  guest?.template ? [block('template', say('snapshot.template'))] : []

@@ -1,0 +1,101 @@
+import { rolesIn, type KeptSettings } from '@steward/pve-format'
+import * as z from 'zod'
+import type { PveAct } from '../acts.ts'
+import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
+import { quorum } from '../guest/shared/checks.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+import { call } from '../template/calls.ts'
+import { changedSince, formerLines, leftChecks } from './former.ts'
+
+const Input = z.object({
+  path: z.string().regex(/^\/[\w./-]{0,200}$/),
+  // PVE splits lists of users at these characters.
+  ...formerLines(/^[^\s,;\p{Cc}]{1,200}$/u),
+})
+type Wanted = z.infer<typeof Input>
+type Facts = {
+  now: KeptSettings
+  quorate: boolean | null
+  user: string
+  /** Users, groups and roles that would get an entry, but no longer exist. */
+  gone: readonly string[]
+}
+/** One role of one holder. `from`, `to`: whether it is inherited; null: the holder does not have it. */
+type Entry = { holder: string; role: string; from: boolean | null; to: boolean | null }
+
+/** Gives users, groups and tokens their former roles on one path. */
+export const accessPutBack = defineRunbook<Wanted, Facts>({
+  id: 'access-put-back',
+  rights: [{ privilege: 'Permissions.Modify' }],
+  input: Input,
+  subject: ({ path }) => ({ kind: 'cluster', id: `acl ${path}` }),
+  async read(input, pve) {
+    const now = (await pve.cluster.kept('acl', input.path)) ?? {}
+    const known = await pve.cluster.accessNames()
+    const named = entriesOf(input, now).flatMap(({ holder, role, to }) =>
+      to === null ? [] : [holder.replace(/!.*/, ''), role],
+    )
+    const gone = [...new Set(named)].filter((name) => !known.includes(name))
+    return { now, quorate: await pve.cluster.quorate(), user: pve.user, gone }
+  },
+  title: ({ path }) => say('put-back.title-acl', { id: path }),
+  checks(input, facts) {
+    const entries = entriesOf(input, facts.now)
+    // A first entry on a path replaces the roles from groups and from above (pve-access-control: src/PVE/AccessControl.pm).
+    const takesAway = ({ holder, role, to }: Entry) =>
+      (to === null) !== (role === 'NoAccess') || (to !== null && !(holder in facts.now))
+    const isOwn = (entry: Entry) => (entry.holder === facts.user || /^@|!/.test(entry.holder)) && takesAway(entry)
+    const losing = [...new Set(entries.filter(isOwn).map(({ holder }) => holder))]
+    return [
+      quorum(facts),
+      ...changedSince(input, facts.now),
+      ...leftChecks([], entries.length > 0),
+      ...facts.gone.map((id) => block(`gone-${id}`, say('put-back.gone', { id }))),
+      ...(losing.length > 0 ? [warn('own', say('put-back.acl-own', { names: losing.join(', ') }))] : []),
+    ]
+  },
+  steps: (input, { now }) => entriesOf(input, now).map((entry) => step(input.path, entry)),
+  impact: () => ({ downtime: 'none', data: 'none', says: say('put-back.acl-costs') }),
+  // A link can open this plan, so a single press must not grant anything.
+  confirm: ({ path }) => path,
+  needs: ({ path }) => [{ path, privilege: 'Permissions.Modify' }],
+})
+
+/** Roles are granted before others are withdrawn, so that the person keeps the permission for the next step. */
+function entriesOf({ lines }: Wanted, now: KeptSettings): Entry[] {
+  const all = Object.entries(lines).flatMap(([holder, line]) => {
+    const [present, former] = [rolesIn(now[holder] ?? null), rolesIn(line)]
+    return [...new Set([...former.keys(), ...present.keys()])].map((role) => ({
+      holder,
+      role,
+      from: present.get(role) ?? null,
+      to: former.get(role) ?? null,
+    }))
+  })
+  return all.filter(({ from, to }) => from !== to).toSorted((a, b) => Number(a.to === null) - Number(b.to === null))
+}
+
+function write(path: string, { holder, role }: Entry, inherited: boolean | null): PveAct {
+  const who = holder.startsWith('@')
+    ? { groups: holder.slice(1) }
+    : { [holder.includes('!') ? 'tokens' : 'users']: holder }
+  const how = inherited === null ? { delete: '1' } : { propagate: inherited ? '1' : '0' }
+  return call('PUT', '/access/acl', { node: null, parameters: { path, roles: role, ...who, ...how } })
+}
+
+function step(path: string, entry: Entry): Step {
+  const { holder, role, from, to } = entry
+  const has = async (pve: PveReader) =>
+    rolesIn((await pve.cluster.kept('acl', path))?.[holder] ?? null).get(role) ?? null
+  const isAs = (wanted: boolean | null) => async (pve: PveReader) =>
+    (await has(pve)) === wanted ? null : say('put-back.not-saved', { id: path })
+  return {
+    id: `${holder} ${role}`,
+    title: say(to === null ? 'put-back.step-withdraw' : 'put-back.step-grant', { holder, role }),
+    act: write(path, entry, to),
+    already: async (pve) => (await has(pve)) === to,
+    verify: isAs(to),
+    undo: { says: say('put-back.undo', { id: path }), act: () => write(path, entry, from), verify: isAs(from) },
+  }
+}

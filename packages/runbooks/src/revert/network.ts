@@ -1,0 +1,167 @@
+import type { RunCheck } from '@steward/contracts'
+import { interfaceSettings, readInterface, type Interface, type KeptSettings } from '@steward/pve-format'
+import * as z from 'zod'
+import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
+import { node as nodeField } from '../form/fields.ts'
+import { isEditable, removeChecks, removeStep } from '../network/change.ts'
+import {
+  applyNext,
+  connectionCheck,
+  findInterface,
+  networkNeeds,
+  onlineCheck,
+  readNetwork,
+  saveStep,
+  settingsChecks,
+  type NetworkFacts,
+} from '../network/facts.ts'
+import { say } from '../say.ts'
+import { changedSince, formerLines, leftChecks, withLines, type Lines } from './former.ts'
+
+/** Keys are an interface with a setting, such as `vmbr0.cidr`. */
+const Input = z.object({ node: nodeField(), ...formerLines(/^\w[\w.:-]{0,30}\.[\w-]{1,40}$/) })
+type Wanted = z.infer<typeof Input>
+/** null: the interface does not exist. */
+type Change = { name: string; from: Interface | null; to: Interface | null }
+
+/** Gives a node's interfaces their former settings. Like all network changes, they stay pending until they are applied. */
+export const networkPutBack = defineRunbook<Wanted, NetworkFacts>({
+  id: 'network-put-back',
+  rights: [{ privilege: 'Sys.Modify' }],
+  input: Input,
+  subject: ({ node }) => ({ kind: 'node', id: node }),
+  read: ({ node }, pve) => readNetwork(node, pve),
+  title: ({ node }) => say('put-back.title-network', { node }),
+  checks: (input, facts) => [onlineCheck(input.node, facts), ...(facts.online ? checksOf(input, facts) : [])],
+  steps: (input, facts) => changesOf(input.lines, facts).map((change) => step(input.node, change, facts)),
+  impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
+  needs: ({ node }) => networkNeeds(node),
+  first: ({ node }) => networkNeeds(node),
+  next: ({ node }) => applyNext(node),
+})
+
+/** The settings of all interfaces, with the keys of this runbook's input. */
+export const linesOfNetwork = (interfaces: readonly Interface[]): KeptSettings =>
+  Object.fromEntries(
+    interfaces.flatMap(({ name, type, settings, automatic, automatic6 }) => {
+      const methods = {
+        method: automatic ? 'dhcp' : settings['cidr'] ? 'static' : 'manual',
+        method6: automatic6 ? 'auto' : settings['cidr6'] ? 'static' : 'manual',
+      }
+      return Object.entries({ type, ...settings, ...methods }).map(([key, value]) => [`${name}.${key}`, value])
+    }),
+  )
+
+/** The name may have a dot itself: `eno1.100.cidr`. */
+const nameIn = (key: string) => key.slice(0, key.lastIndexOf('.'))
+const settingIn = (key: string) => key.slice(key.lastIndexOf('.') + 1)
+export const interfacesIn = (lines: Lines): string[] => [...new Set(Object.keys(lines).map(nameIn))]
+
+export const isMethod = (key: string): boolean => /\.method6?$/.test(key)
+const isSent = (key: string) => settingIn(key) === 'type' || interfaceSettings.includes(settingIn(key))
+/** PVE derives these from the others, or gives them to each new bridge and bond. */
+const derived = /^(address6?|netmask6?|bridge_stp|bridge_fd|bond_miimon)$/
+
+/** Whether the interface will get its address in the former way. PVE derives that way from the address. */
+function hasMethod(key: string, line: string | null, change: Change): boolean {
+  const six = key.endsWith('6')
+  const staysAutomatic = isSame(change) && change.from?.[six ? 'automatic6' : 'automatic']
+  if (staysAutomatic) return line === 'dhcp' || line === 'auto'
+  return line === null || line === (change.to?.settings[six ? 'cidr6' : 'cidr'] ? 'static' : 'manual')
+}
+
+function changeOf(name: string, lines: Lines, facts: NetworkFacts): Change | null {
+  const from = findInterface(name, facts)
+  const own = Object.entries(lines).flatMap(([key, line]) => (nameIn(key) === name ? [[settingIn(key), line]] : []))
+  const { type, ...settings } = withLines(
+    { ...from?.settings, ...(from && { type: from.type }) },
+    Object.fromEntries(own),
+  )
+  const to = type === undefined ? null : readInterface({ ...settings, iface: name, type })
+  // Network cards come and go with the hardware, and PVE's API cannot change the type of an interface.
+  const types = [...new Set([from?.type, to?.type])]
+  const isPossible =
+    from && to ? types.length === 1 && isEditable(to.type) : /^(bridge|bond|vlan)$/.test(types.join(''))
+  return isPossible ? { name, from, to } : null
+}
+
+const isSame = ({ from, to }: Change) => JSON.stringify(from?.settings) === JSON.stringify(to?.settings)
+const layers = ['eth', 'bond', 'vlan', 'bridge']
+const losesSomething = ({ from, to }: Change) =>
+  from !== null &&
+  (from.ports.some((port) => !to?.ports.includes(port)) ||
+    ['cidr', 'gateway', 'cidr6', 'gateway6'].some((key) => key in from.settings && !to?.settings[key]))
+
+/** PVE refuses a port or a gateway that another interface still has, and a port that does not exist yet. */
+function turnOf(change: Change): number {
+  const layer = layers.indexOf((change.to ?? change.from)?.type ?? '')
+  return change.to === null ? -20 - layer : losesSomething(change) && !gainsNewPort(change) ? -10 - layer : layer
+}
+const gainsNewPort = ({ from, to }: Change) => to?.ports.some((port) => !from?.ports.includes(port)) ?? false
+
+const changesOf = (lines: Lines, facts: NetworkFacts): Change[] =>
+  interfacesIn(lines)
+    .flatMap((name) => changeOf(name, lines, facts) ?? [])
+    .filter((change) => !isSame(change))
+    .toSorted((a, b) => turnOf(a) - turnOf(b))
+
+function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCheck[] {
+  const changes = changesOf(lines, facts)
+  const now = linesOfNetwork(facts.interfaces)
+  const left = Object.entries(lines).flatMap(([key, line]) => {
+    const change = changeOf(nameIn(key), lines, facts)
+    if (change?.to === null || derived.test(settingIn(key))) return []
+    if (isMethod(key)) return change === null || hasMethod(key, line, change) ? [] : [key]
+    return isSent(key) && (change !== null || (now[key] ?? null) === line) ? [] : [key]
+  })
+  const sent = Object.fromEntries(Object.entries(replaced).filter(([key]) => isSent(key)))
+  const names = changes.map(({ name }) => name)
+  return [
+    ...changedSince({ lines, replaced: sent }, now),
+    ...leftChecks(left, changes.length > 0),
+    ...(left.some(isMethod) ? [warn('method', say('put-back.method'))] : []),
+    ...inTurn(node, changes, facts),
+    ...changes.flatMap((change) => automaticChecks(change, lines)),
+    ...connectionCheck(node, names, facts),
+  ]
+}
+
+/** PVE saves each interface without a fixed address as "manual" (pve-manager: PVE/API2/Network.pm). */
+function automaticChecks({ name, from, to }: Change, lines: Lines): RunCheck[] {
+  if (to === null) return []
+  const dhcp = from?.automatic ? 'network.dhcp' : lines[`${name}.method`] === 'dhcp' && 'put-back.had-dhcp'
+  return [
+    ...(dhcp && to.settings['cidr'] === undefined ? [block(`dhcp-${name}`, say(dhcp, { name }))] : []),
+    ...(from?.automatic6 && to.settings['cidr6'] === undefined
+      ? [warn(`auto6-${name}`, say('network.automatic6', { name }))]
+      : []),
+  ]
+}
+
+/** Each change is judged by the interfaces that those before it have left, as PVE does. */
+function inTurn(node: string, changes: readonly Change[], facts: NetworkFacts): RunCheck[] {
+  let { interfaces } = facts
+  const checks = changes.flatMap(({ name, to }) => {
+    const then = { ...facts, interfaces }
+    interfaces = [...interfaces.filter((one) => one.name !== name), ...(to ? [to] : [])]
+    const own = to
+      ? settingsChecks({ name, type: to.type, to: to.settings }, then)
+      : // A bridge may name a port that is gone until its own turn comes.
+        removeChecks(
+          { node, name },
+          { ...then, interfaces: then.interfaces.filter((one) => one.name === name || !isChanged(one)) },
+        )
+    return own.map((check) => (check.id === 'pending' ? check : { ...check, id: `${check.id}-${name}` }))
+  })
+  function isChanged(one: Interface) {
+    return changes.some(({ name }) => name === one.name)
+  }
+  return [...new Map(checks.map((check) => [check.id, check])).values()]
+}
+
+const step = (node: string, { name, from, to }: Change, facts: NetworkFacts): Step => ({
+  ...(to
+    ? saveStep({ node, name, type: to.type, from: from?.settings ?? null, to: to.settings })
+    : removeStep({ node, name }, facts)),
+  id: name,
+})
