@@ -2,14 +2,14 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { namesIn } from '../apps/bff/src/earlier/names.ts'
-import { play, type Step } from '../apps/bff/src/earlier/play.ts'
-import { type Shape, shapeOf } from '../apps/bff/src/earlier/shape.ts'
+import { namesIn } from '../apps/bff/src/testing/compatibility/names.ts'
+import { play, type Step } from '../apps/bff/src/testing/compatibility/play.ts'
+import { type Shape, shapeOf } from '../apps/bff/src/testing/compatibility/shape.ts'
 import { dataSteps, programSteps } from './record-steps.ts'
 import { createSend, givenBy, startProgram } from './release-session.ts'
 
 /**
- * Records a release for the tests that hold later ones against it (apps/bff/src/earlier): what a program was answered, and
+ * Records a release for the tests that hold later ones against it (apps/bff/src/testing/compatibility): what a program was answered, and
  * a data folder that was left in the middle of a run.
  *
  *   git worktree add --detach ../release COMMIT && (cd ../release && npx -y pnpm@12 install --frozen-lockfile)
@@ -63,7 +63,7 @@ const files = Object.fromEntries(
     .map((file) => [file, readFileSync(join(dataDir, file)).toString('base64')]),
 )
 const record = { recordedAt: given.now, cookies: Object.fromEntries(cookies), names: namesIn(folder), answers, files }
-const target = join(import.meta.dirname, '../apps/bff/src/earlier/releases', `${name}.json.gz`)
+const target = join(import.meta.dirname, '../apps/bff/src/testing/compatibility/releases', `${name}.json.gz`)
 writeFileSync(target, gzipSync(JSON.stringify(record), { level: 9 }))
 rmSync(dataDir, { recursive: true, force: true })
 console.log(`${target}: ${statSync(target).size} bytes`)

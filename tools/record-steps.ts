@@ -1,4 +1,4 @@
-import type { Step } from '../apps/bff/src/earlier/play.ts'
+import type { Step } from '../apps/bff/src/testing/compatibility/play.ts'
 
 const at = '/api/clusters/{cluster}'
 const get = (path: string, more: Partial<Step> = {}): Step => ({ call: `GET ${path}`, ...more })

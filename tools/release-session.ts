@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
-import type { Send } from '../apps/bff/src/earlier/play.ts'
+import type { Send } from '../apps/bff/src/testing/compatibility/play.ts'
 import { endWithUs } from './end-with-us.ts'
 import type { Ready } from './start-simulator.ts'
 

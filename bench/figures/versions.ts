@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { versionKinds } from '@steward/contracts'
 import { openDatabase } from '../../apps/bff/src/store/database.ts'
-import { versionStore } from '../../apps/bff/src/store/versions.ts'
+import { versionStore } from '../../apps/bff/src/store/tables/versions.ts'
 import { changesBetween } from '../../apps/bff/src/versions/settings.ts'
 import { atMost, median, type Benchmark } from '../figure.ts'
 

@@ -16,8 +16,8 @@ import { nothingObserved, observe } from '../../apps/bff/src/diagnosis/observe.t
 import { newPartsMemory, partsOf } from '../../apps/bff/src/diagnosis/parts.ts'
 import { whole, type FactPart, type FactStore } from '../../apps/bff/src/readers/fact-store.ts'
 import { factNames, facts, type FactName } from '../../apps/bff/src/readers/facts.ts'
-import { ownViews } from '../../apps/bff/src/readers/own-views.ts'
 import { nothingGathered } from '../../apps/bff/src/readers/gathered.ts'
+import { ownViews } from '../../apps/bff/src/readers/sources/own-views.ts'
 import type { Recording } from '@steward/pve-recordings'
 import { allReads, dataOf, newest, placeOf, recordingOf, refusalOf, secondsOf } from './recordings.ts'
 

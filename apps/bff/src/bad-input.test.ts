@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, params, pressKey, type RunWorld } from './runs/testing.ts'
+import { cluster, openWorld, params, pressKey, type RunWorld } from './runs/testing/world.ts'
 import { guestsOf } from './testing/steward.ts'
 
 let world: RunWorld

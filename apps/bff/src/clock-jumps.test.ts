@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { afterEach, expect, test } from 'vitest'
 import { createClockWatch } from './clock-watch.ts'
-import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from './runs/testing/world.ts'
 import { callAsRoot, eventually, guestsOf, passTime, testClock } from './testing/steward.ts'
 
 const hour = 3600

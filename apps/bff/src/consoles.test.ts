@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
-import { openWorld, type RunWorld } from './runs/testing.ts'
+import { openWorld, type RunWorld } from './runs/testing/world.ts'
 import type { Browser } from './testing/steward.ts'
 
 let world: RunWorld

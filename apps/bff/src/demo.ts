@@ -1,14 +1,14 @@
 import { setTimeout } from 'node:timers/promises'
 import type { DemoInfo, DemoTrouble } from '@steward/contracts'
 import { z } from 'zod'
+import { readOwnAccess } from './access/access-keeper.ts'
 import { AppError } from './app-error.ts'
 import { seconds, type Clock } from './clock.ts'
 import type { Registry } from './clusters/registry.ts'
 import { writeDemoChanges } from './demo-past.ts'
-import type { Database } from './store/database.ts'
-import type { StoredConnection } from './store/connections.ts'
-import { readOwnAccess } from './access/access-keeper.ts'
 import type { Sessions } from './sessions/sessions.ts'
+import type { Database } from './store/database.ts'
+import type { StoredConnection } from './store/tables/connections.ts'
 
 const World = z.object({
   scenario: z.string(),

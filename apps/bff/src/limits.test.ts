@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openSimulator } from '../../../tools/open-simulator.ts'
-import { connectionStore } from './store/connections.ts'
 import { openDatabase } from './store/database.ts'
 import { openSeal } from './store/seal.ts'
+import { connectionStore } from './store/tables/connections.ts'
 import { environmentOf, eventually, guestsOf, startSteward } from './testing/steward.ts'
 
 test('beyond 50 clusters, none is added, and the connected ones work with a warning', async () => {

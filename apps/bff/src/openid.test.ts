@@ -1,7 +1,7 @@
 import { openIdReturnPath } from '@steward/contracts'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { OpenIdProvider } from '../../../packages/pve-simulator/src/access/openid-provider.ts'
-import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from './runs/testing/world.ts'
 import { eventually, startSteward, type Browser } from './testing/steward.ts'
 
 let world: RunWorld

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { UsedAddress } from './store/own-address.ts'
-import { testClock } from './testing/steward.ts'
 import { createOwnAddresses } from './own-address.ts'
+import type { UsedAddress } from './store/tables/own-address.ts'
+import { testClock } from './testing/steward.ts'
 
 const day = 86_400
 

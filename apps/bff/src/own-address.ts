@@ -1,6 +1,6 @@
 import { seconds, type Clock } from './clock.ts'
 import { isLoopback } from './config.ts'
-import type { OwnAddressStore } from './store/own-address.ts'
+import type { OwnAddressStore } from './store/tables/own-address.ts'
 
 /** The address at which other devices find Steward: links in messages and on pages begin with it. */
 export type OwnAddresses = {

@@ -10,9 +10,9 @@ import { sql, type Kysely } from 'kysely'
 import { expect, test } from 'vitest'
 import { readConfig } from './config.ts'
 import { openDatabase } from './store/database.ts'
-import { auditLog } from './store/audit.ts'
-import { migrations } from './store/migrations.ts'
+import { migrations } from './store/migrations/migrations.ts'
 import { openSeal } from './store/seal.ts'
+import { auditLog } from './store/tables/audit.ts'
 import { listen } from './testing/listen.ts'
 
 const folder = () => mkdtempSync(join(tmpdir(), 'steward-process-'))

@@ -1,7 +1,7 @@
 import { routes } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from './runs/testing/world.ts'
 import { callAsRoot, eventually, guestsOf, type Browser } from './testing/steward.ts'
 
 const vmid = 204

@@ -1,6 +1,6 @@
 import type { TemplateRow } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from './runs/testing/world.ts'
 import { callAsRoot, eventually } from './testing/steward.ts'
 
 let world: RunWorld

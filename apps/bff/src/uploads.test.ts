@@ -3,9 +3,9 @@ import { request } from 'node:http'
 import { Readable } from 'node:stream'
 import type { Upload } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
-import type { Browser } from './testing/steward.ts'
+import { cluster, openWorld, params, type RunWorld } from './runs/testing/world.ts'
 import { expectEventually } from './testing/expect-eventually.ts'
+import type { Browser } from './testing/steward.ts'
 
 let world: RunWorld
 let port: number

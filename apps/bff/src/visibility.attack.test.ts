@@ -3,7 +3,7 @@ import { createApi, createTransport, signIn, type PveApi, type PveTransport } fr
 import { rules } from '@steward/diagnostics'
 import { runbooks } from '@steward/runbooks'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { cluster, openWorld, params, type RunWorld } from './runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from './runs/testing/world.ts'
 import { eventually, guestsOf, type Browser } from './testing/steward.ts'
 
 let world: RunWorld

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { BoardStore, StoredDevice } from '../store/boards.ts'
 import { newKey, sealWith } from '../store/seal.ts'
+import type { BoardStore, StoredDevice } from '../store/tables/boards.ts'
 import { testClock } from '../testing/steward.ts'
 import { createDevices } from './devices.ts'
 

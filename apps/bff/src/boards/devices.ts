@@ -3,9 +3,9 @@ import PQueue from 'p-queue'
 import { AppError, TooManyAttempts } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { OwnInput } from '@steward/diagnostics'
-import type { BoardStore, StoredDevice } from '../store/boards.ts'
 import { isWriteFailure } from '../store/deferred-writes.ts'
 import type { Seal } from '../store/seal.ts'
+import type { BoardStore, StoredDevice } from '../store/tables/boards.ts'
 import { generationOf, newDeviceKey } from './device-keys.ts'
 
 /** Without characters that look alike from three metres away. */

@@ -3,8 +3,8 @@ import type { BoardEmbed } from '@steward/contracts'
 import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Actor } from '../connections/service.ts'
-import type { BoardStore, StoredEmbed } from '../store/boards.ts'
-import type { SettingsNotes } from '../store/settings-notes.ts'
+import type { BoardStore, StoredEmbed } from '../store/tables/boards.ts'
+import type { SettingsNotes } from '../store/tables/settings-notes.ts'
 
 /** Boards inside other pages, each at an address with its own key. */
 export type Embeds = {

@@ -2,7 +2,7 @@ import type { PressReply, TileAction } from '@steward/contracts'
 import { newStep } from '@steward/runbooks'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openDatabase } from '../store/database.ts'
-import { runStore } from '../store/runs.ts'
+import { runStore } from '../store/tables/runs.ts'
 import { eventually, type Browser } from '../testing/steward.ts'
 import { board, openBoardWorld, leaksIn, pin, shownOn, tile, type BoardWorld } from './testing.ts'
 

@@ -1,6 +1,6 @@
 import type { BoardReply, BoardTile, BoardView, GuestRow } from '@steward/contracts'
 import type { CallArgs } from '@steward/contracts/schemas'
-import { openWorld, type RunWorld } from '../runs/testing.ts'
+import { openWorld, type RunWorld } from '../runs/testing/world.ts'
 import type { Browser } from '../testing/steward.ts'
 
 export const board = 'board00000000000'

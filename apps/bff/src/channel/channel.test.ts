@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { ChannelNode } from '@steward/contracts'
-import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from '../runs/testing/world.ts'
 import { eventually } from '../testing/steward.ts'
 import { installScript, installScriptPath } from './install.ts'
 

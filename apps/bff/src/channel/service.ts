@@ -5,13 +5,13 @@ import { seconds, type Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import { hostOf } from '../connections/addresses.ts'
 import type { Actor } from '../connections/service.ts'
-import type { AuditLog } from '../store/audit.ts'
-import type { ChannelKey, ChannelStore, StoredChannel } from '../store/channels.ts'
+import type { AuditLog } from '../store/tables/audit.ts'
+import type { ChannelKey, ChannelStore, StoredChannel } from '../store/tables/channels.ts'
 import { dispatcherDigest, refusedStatus } from './dispatcher.ts'
 import { channelCommands } from './install.ts'
 import { judge, type ShellSent } from './judge.ts'
-import { SshFailure } from './ssh-failure.ts'
 import type { SshAddress, SshEnd, SshTarget } from './ssh.ts'
+import { SshFailure } from './ssh-failure.ts'
 
 /** The one-line installation is added by the route, which knows the address in the browser. */
 export type Channel = Omit<ChannelReply, 'installLine'>

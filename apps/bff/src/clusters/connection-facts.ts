@@ -1,7 +1,7 @@
 import type { CertificateChange, ClusterFacts, Connection, ConnectionState, Realm } from '@steward/contracts'
 import type { PveTransport } from '@steward/pve-client'
-import type { Budget } from '../readers/budget.ts'
-import type { StoredConnection } from '../store/connections.ts'
+import type { Budget } from '../readers/scheduler/budget.ts'
+import type { StoredConnection } from '../store/tables/connections.ts'
 
 type Sources = {
   transport: PveTransport

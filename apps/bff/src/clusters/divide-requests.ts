@@ -6,7 +6,7 @@ import {
   type TransportRequest,
 } from '@steward/pve-client'
 import PQueue from 'p-queue'
-import type { HangGuard, Seen } from '../readers/hang-guard.ts'
+import type { HangGuard, Seen } from '../readers/scheduler/hang-guard.ts'
 
 /** The purpose under which Steward's own requests are counted. */
 export const ownPurpose = 'reading'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { identityText } from '../store/guest-identities.ts'
+import { identityText } from '../store/tables/guest-identities.ts'
 import { isAnotherGuest } from './guest-identities.ts'
 
 const container = (name: string, mac: string | null) => ({

@@ -4,8 +4,8 @@ import type { Picture } from '@steward/snapshot'
 import { seconds, type Clock } from '../clock.ts'
 import type { Log } from '../log.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { isThere } from '../readers/own-views.ts'
-import { identityText, type GuestIdentity, type GuestIdentityStore } from '../store/guest-identities.ts'
+import { isThere } from '../readers/sources/own-views.ts'
+import { identityText, type GuestIdentity, type GuestIdentityStore } from '../store/tables/guest-identities.ts'
 
 /** Data from before `since` (Unix seconds), and runs up to `lastRun`, belong to former guests with the same VMID. */
 export type GuestOrigin = { since: number; lastRun: number }

@@ -1,5 +1,5 @@
 import { accessFilterOf, type AccessFilter, type Rights } from '../access/visibility.ts'
-import type { StoredUserAccess } from '../store/clusters.ts'
+import type { StoredUserAccess } from '../store/tables/clusters.ts'
 
 /** One person's rights in a cluster, as PVE reported them at `readAtMs`. */
 export type UserAccess = {

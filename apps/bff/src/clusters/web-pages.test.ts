@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openDatabase } from '../store/database.ts'
-import { webPageStore } from '../store/web-pages.ts'
+import { webPageStore } from '../store/tables/web-pages.ts'
 import { createWebPages } from './web-pages.ts'
 
 test('a confirmation is stored for one guest of one cluster, and not for the next guest with its VMID', async () => {

@@ -1,4 +1,4 @@
-import type { WebPageStore } from '../store/web-pages.ts'
+import type { WebPageStore } from '../store/tables/web-pages.ts'
 
 /**
  * Anyone who may edit a guest's notes in PVE can change the link there. It only counts while it equals the one that was

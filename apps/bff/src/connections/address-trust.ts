@@ -3,7 +3,7 @@ import type { TrustProof } from '@steward/contracts'
 import { probeCertificate, PveError, signIn, type PveApi, type TicketAuth } from '@steward/pve-client'
 import { AppError } from '../app-error.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import type { StoredEndpoint } from '../store/connections.ts'
+import type { StoredEndpoint } from '../store/tables/connections.ts'
 import { isAllowedAddress } from './allowed-addresses.ts'
 
 /**

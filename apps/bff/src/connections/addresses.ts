@@ -1,7 +1,7 @@
 import { createApi, createTransport, parseAddress, PveError } from '@steward/pve-client'
 import { AppError } from '../app-error.ts'
 import type { Registry } from '../clusters/registry.ts'
-import type { StoredEndpoint } from '../store/connections.ts'
+import type { StoredEndpoint } from '../store/tables/connections.ts'
 import { isAllowedAddress } from './allowed-addresses.ts'
 
 export function addressOf(text: string) {

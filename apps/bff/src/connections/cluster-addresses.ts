@@ -3,7 +3,7 @@ import { AppError } from '../app-error.ts'
 import { seconds } from '../clock.ts'
 import { loadOf, refuseFurtherCluster } from '../clusters/capacity.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import type { StoredConnection, StoredEndpoint } from '../store/connections.ts'
+import type { StoredConnection, StoredEndpoint } from '../store/tables/connections.ts'
 import { trustAddress, trustCertificate, type Trusted } from './address-trust.ts'
 import {
   addressOf,

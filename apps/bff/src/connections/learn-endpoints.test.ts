@@ -1,6 +1,6 @@
 import type { PveApi } from '@steward/pve-client'
 import { expect, test } from 'vitest'
-import type { StoredConnection, StoredEndpoint } from '../store/connections.ts'
+import type { StoredConnection, StoredEndpoint } from '../store/tables/connections.ts'
 import { learnEndpoints } from './learn-endpoints.ts'
 
 const endpoint = (node: string, host: string): StoredEndpoint => ({

@@ -1,5 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
-import type { StoredConnection, StoredEndpoint } from '../store/connections.ts'
+import type { StoredConnection, StoredEndpoint } from '../store/tables/connections.ts'
 
 /** A removed node is watched for this long, in case it starts again with its old configuration. */
 const removedKeptSec = 90 * 24 * 3600

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { StoredEndpoint } from '../store/connections.ts'
+import type { StoredEndpoint } from '../store/tables/connections.ts'
 import { renewedCertificates } from './renewed-certificates.ts'
 
 const pinned: StoredEndpoint = { node: 'pve', host: 'pve.example.org', port: 8006, fingerprint: 'AA', from: 'person' }

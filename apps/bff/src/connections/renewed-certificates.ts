@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
 import type { ProbedCertificate } from '@steward/pve-client'
-import type { StoredEndpoint } from '../store/connections.ts'
+import type { StoredEndpoint } from '../store/tables/connections.ts'
 
 type Probe = (endpoint: StoredEndpoint) => Promise<Pick<ProbedCertificate, 'fingerprint' | 'trustedBySystem'>>
 

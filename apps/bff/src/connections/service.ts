@@ -4,7 +4,7 @@ import type { Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { Registry } from '../clusters/registry.ts'
 import type { Holder } from '../sessions/sessions.ts'
-import type { AuditEntry, AuditLog } from '../store/audit.ts'
+import type { AuditEntry, AuditLog } from '../store/tables/audit.ts'
 
 /**
  * The person who asks for a change, for the audit log. `rootTicket`: set if they are signed in to this cluster as

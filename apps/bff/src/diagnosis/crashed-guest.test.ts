@@ -1,6 +1,6 @@
 import type { CollectionReply, FindingRow } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from '../runs/testing/world.ts'
 import { callAsRoot, eventually, factsOf } from '../testing/steward.ts'
 
 /** Whether a guest that starts with its node is reported as stopped, or has only gone for a while. */

@@ -2,7 +2,7 @@ import type { FindingRow } from '@steward/contracts'
 import { rules } from '@steward/diagnostics'
 import { whole } from '../readers/fact-store.ts'
 import { factNames, facts, type Base } from '../readers/facts.ts'
-import type { OutOfTurn } from '../readers/round-schedule.ts'
+import type { OutOfTurn } from '../readers/scheduler/round-schedule.ts'
 
 const withinMs = 60_000
 /** Caps the extra requests, however many problems are open. */

@@ -18,12 +18,12 @@ import {
 } from '@steward/diagnostics'
 import { PveError, type PveApi } from '@steward/pve-client'
 import { commandText } from '@steward/runbooks'
+import { may, type AccessFilter, type Rights } from '../access/visibility.ts'
 import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { isThere } from '../readers/own-views.ts'
-import { may, type AccessFilter, type Rights } from '../access/visibility.ts'
 import { currentOf } from '../readers/current.ts'
+import { isThere } from '../readers/sources/own-views.ts'
 import type { Diagnosis } from './diagnosis.ts'
 
 /** The part of a cluster view that is needed here. */

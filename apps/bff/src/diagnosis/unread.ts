@@ -1,13 +1,13 @@
 import type { NodeRow } from '@steward/contracts'
 import { disksOf, type Missing } from '@steward/diagnostics'
 import type { Picture } from '@steward/snapshot'
-import { backupServers } from '../readers/broken-backups.ts'
-import { silentMachines } from '../readers/fact-rounds.ts'
 import type { FactPart } from '../readers/fact-store.ts'
 import { facts, type FactName, type FactPer } from '../readers/facts.ts'
-import { outdatedConfigs } from '../readers/config-round.ts'
 import type { Gathered } from '../readers/gathered.ts'
-import { backupStorages } from '../readers/newest-backups.ts'
+import { backupServers } from '../readers/rounds/broken-backups.ts'
+import { outdatedConfigs } from '../readers/rounds/config-round.ts'
+import { silentMachines } from '../readers/rounds/fact-rounds.ts'
+import { backupStorages } from '../readers/rounds/newest-backups.ts'
 
 export const notRead: Missing = { reason: 'not-read-yet', message: 'not read yet' }
 

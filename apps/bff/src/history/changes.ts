@@ -1,10 +1,10 @@
 import type { Changes, PastChange, PastProblem } from '@steward/contracts'
 import { seconds } from '../clock.ts'
-import type { KeptSubject, StateChange } from '../store/history.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
+import type { KeptSubject, StateChange } from '../store/tables/history.ts'
 import { runOf } from './blocks.ts'
 import { keyOf, storageId } from './follow.ts'
 import type { PastDeps } from './past.ts'
-import { isOfPresent } from '../clusters/guest-identities.ts'
 
 const most = 200
 const mostStorages = 5

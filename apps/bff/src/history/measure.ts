@@ -2,7 +2,7 @@ import type { Agent, NodeDisk, Read } from '@steward/diagnostics'
 import { capacityOf } from '@steward/pve-format'
 import type { Temperature } from '@steward/runbooks'
 import type { Picture } from '@steward/snapshot'
-import type { Measured } from '../store/history.ts'
+import type { Measured } from '../store/tables/history.ts'
 import { keyOf, storageId } from './follow.ts'
 
 type Moment = { at: number; step: number }

@@ -2,12 +2,12 @@ import type { HistoryKind, Past, PastSeries } from '@steward/contracts'
 import { fullIn } from '@steward/diagnostics'
 import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
 import type { ClusterView } from '../clusters/views.ts'
-import type { HistoryStore, KeptSeries } from '../store/history.ts'
+import type { HistoryStore, KeptSeries } from '../store/tables/history.ts'
 import { availabilityOf, gapSec, type Watch } from './availability.ts'
 import { runOf } from './blocks.ts'
 import { storageId } from './follow.ts'
-import { isOfPresent } from '../clusters/guest-identities.ts'
 
 /** The part of a cluster that a person may see. */
 export type PastSight = {

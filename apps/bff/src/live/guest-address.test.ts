@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { openWorldOf, params, type RunWorld } from '../runs/testing.ts'
+import { openWorldOf, params, type RunWorld } from '../runs/testing/world.ts'
 import { eventually, guestsOf } from '../testing/steward.ts'
 
 let world: RunWorld

@@ -2,10 +2,10 @@ import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contrac
 import type { PveApi } from '@steward/pve-client'
 import type { FiledDisk, ReplicaNow } from '@steward/runbooks'
 import type { ClusterView } from '../clusters/views.ts'
-import type { StoredConnection } from '../store/connections.ts'
-import { type Backups, readBackups } from './backups.ts'
 import { disksOfConfig, ranReads, readFiledGuests, readLife, readReplicas } from '../runs/reader/away.ts'
 import type { Renumbered } from '../runs/renumbered.ts'
+import type { StoredConnection } from '../store/tables/connections.ts'
+import { type Backups, readBackups } from './backups.ts'
 
 type Asked = {
   clusterView: ClusterView

@@ -3,7 +3,7 @@ import type { PveApi } from '@steward/pve-client'
 import { savePointOf, type SavePoint } from '@steward/runbooks'
 import type { Person } from '../runs/person.ts'
 import { storedSavePoints } from '../runs/stored-save-points.ts'
-import type { RunStore } from '../store/runs.ts'
+import type { RunStore } from '../store/tables/runs.ts'
 
 /** This many guests are read at a time: a node has only three workers for all its users. */
 const atOnce = 4

@@ -5,7 +5,7 @@ import { createApi, createTransport } from '@steward/pve-client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { systemClock } from '../clock.ts'
-import { openWorld, type RunWorld } from '../runs/testing.ts'
+import { openWorld, type RunWorld } from '../runs/testing/world.ts'
 import { eventually } from '../testing/steward.ts'
 import { createTotals } from './totals.ts'
 

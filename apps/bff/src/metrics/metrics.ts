@@ -1,4 +1,4 @@
-import { furtherMetrics } from './further.ts'
+import { furtherMetrics } from './exporter-metrics.ts'
 import { quorate, type Measured } from './measured.ts'
 import { metricsOfResources } from './resources.ts'
 import { piecesOf, type Metric } from './text.ts'

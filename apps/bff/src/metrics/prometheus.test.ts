@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { findPrometheus } from '../../../../tools/find-prometheus.ts'
-import { cluster, openWorld, type RunWorld } from '../runs/testing.ts'
+import { cluster, openWorld, type RunWorld } from '../runs/testing/world.ts'
 import { pollInRealTime } from '../testing/steward.ts'
 
 const prometheus = findPrometheus()

@@ -1,6 +1,6 @@
 import type { LogLine } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openWorld, type RunWorld } from '../runs/testing.ts'
+import { openWorld, type RunWorld } from '../runs/testing/world.ts'
 import { eventually } from '../testing/time.ts'
 
 let world: RunWorld

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, type RunWorld } from '../runs/testing.ts'
+import { cluster, openWorld, type RunWorld } from '../runs/testing/world.ts'
 import { listen } from '../testing/listen.ts'
 import { callAsRoot, eventually, idle } from '../testing/steward.ts'
 import { forwardIn, passIn, saveTarget } from './testing.ts'

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http'
 import type { ProblemGroup } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from '../runs/testing/world.ts'
 import { listen } from '../testing/listen.ts'
 import { eventually } from '../testing/steward.ts'
 import { saveTarget } from './testing.ts'

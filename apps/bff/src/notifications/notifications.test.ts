@@ -2,11 +2,11 @@ import { createServer, type Server } from 'node:http'
 import type { NotificationTarget } from '@steward/contracts'
 import { SMTPServer } from 'smtp-server'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { openWorld, type RunWorld } from '../runs/testing.ts'
+import { openWorld, type RunWorld } from '../runs/testing/world.ts'
 import { listen } from '../testing/listen.ts'
+import { passTime } from '../testing/steward.ts'
 import type { TypedTarget } from './targets.ts'
 import { choices, saveTarget } from './testing.ts'
-import { passTime } from '../testing/steward.ts'
 
 let world: RunWorld
 let server: Server

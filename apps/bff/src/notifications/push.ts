@@ -1,5 +1,5 @@
 import type { WebMessage } from '../outside/outside.ts'
-import type { PushKeyStore, VapidKeys } from '../store/push-keys.ts'
+import type { PushKeyStore, VapidKeys } from '../store/tables/push-keys.ts'
 import type { Message } from './compose.ts'
 import { bytesOf, fitted } from './lengths.ts'
 import type { Typed } from './requests.ts'

@@ -5,7 +5,7 @@ import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { OwnInput } from '@steward/diagnostics'
 import { safeText } from '../diagnosis/safe-text.ts'
-import type { PveMessageStore } from '../store/pve-messages.ts'
+import type { PveMessageStore } from '../store/tables/pve-messages.ts'
 
 /** Receives PVE's own notifications and turns them into problems. */
 export type PveMessages = {

@@ -1,7 +1,7 @@
 import type { AddressInfo } from 'node:net'
 import { pveNotificationsPath } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from '../runs/testing/world.ts'
 import { callAsRoot, eventually, passTime } from '../testing/steward.ts'
 
 let world: RunWorld

@@ -1,5 +1,5 @@
 import type { OwnAddresses } from '../own-address.ts'
-import type { StoredTarget } from '../store/notifications.ts'
+import type { StoredTarget } from '../store/tables/notifications.ts'
 import type { Address } from './deliver.ts'
 import type { KnownProblem } from './due.ts'
 

@@ -1,5 +1,5 @@
 import { seconds, type Clock } from '../clock.ts'
-import type { NotificationStore, StoredTarget } from '../store/notifications.ts'
+import type { NotificationStore, StoredTarget } from '../store/tables/notifications.ts'
 import type { Message } from './compose.ts'
 import { NotDelivered } from './deliver.ts'
 import { againIn, newReporting, type LinkOf, type Recipient } from './recipient.ts'

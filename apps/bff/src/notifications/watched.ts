@@ -1,11 +1,11 @@
 import type { TargetChoices } from '@steward/contracts'
 import type { Cluster } from '../clusters/cluster.ts'
 import { storageId } from '../history/follow.ts'
-import type { HistoryStore } from '../store/history.ts'
+import type { HistoryStore } from '../store/tables/history.ts'
 import { blindRow } from './blind.ts'
+import type { Watched } from './concerns.ts'
 import type { Sight } from './pve-messages.ts'
 import { publicationsOf, type Publication } from './sensors.ts'
-import type { Watched } from './concerns.ts'
 
 /** The problems of a cluster that may be reported; null while the cluster is read only for signed-in people. */
 export function watchedOf(cluster: Cluster, now: number): Watched | null {

@@ -3,10 +3,10 @@ import { OutsideError } from '@steward/runbooks'
 import { z } from 'zod'
 import { ageMs, seconds, type Clock } from '../clock.ts'
 import type { OwnInput } from '@steward/diagnostics'
-import { safeText } from '../diagnosis/safe-text.ts'
-import type { ReleaseStore } from '../store/releases.ts'
-import type { SettingsNotes } from '../store/settings-notes.ts'
 import type { Actor } from '../connections/service.ts'
+import { safeText } from '../diagnosis/safe-text.ts'
+import type { ReleaseStore } from '../store/tables/releases.ts'
+import type { SettingsNotes } from '../store/tables/settings-notes.ts'
 import { createOutside, isForbiddenHome } from './outside.ts'
 
 export type Releases = {

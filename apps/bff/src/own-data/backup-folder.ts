@@ -2,10 +2,10 @@ import { mkdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { nightlyCopiesKept } from '@steward/contracts'
 import { z } from 'zod'
-import { fingerprintOf } from '../store/backup-file.ts'
+import { fingerprintOf } from '../store/backup/backup-file.ts'
+import { writeBackup, type BackupOptions } from '../store/backup/write-backup.ts'
 import { errorCode, inFolder } from '../store/file-errors.ts'
 import { replaceContent, type Place } from '../store/files.ts'
-import { writeBackup, type BackupOptions } from '../store/write-backup.ts'
 
 const Copy = z.object({
   name: z.string().regex(/^steward-[\d-]+\.backup$/),

@@ -7,7 +7,7 @@ import { openBoardWorld } from '../boards/testing.ts'
 import { forwardIn, saveTarget } from '../notifications/testing.ts'
 import { connectionOf, openDatabase } from '../store/database.ts'
 import { databasePath } from '../store/files.ts'
-import { testFolder } from '../store/testing.ts'
+import { testFolder } from '../store/testing/data.ts'
 import { listen } from '../testing/listen.ts'
 import { eventually } from '../testing/steward.ts'
 

@@ -1,9 +1,9 @@
 import os from 'node:os'
 import SQLite from 'better-sqlite3'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { cluster, openWorld, params } from '../runs/testing.ts'
+import { cluster, openWorld, params } from '../runs/testing/world.ts'
+import { seenTasksKey } from '../store/backup/rollback-record.ts'
 import { databasePath } from '../store/files.ts'
-import { seenTasksKey } from '../store/rollback-record.ts'
 import { callAsRoot, eventually } from '../testing/steward.ts'
 
 test('after PVE has rolled back its guest, Steward says so until an administrator dismisses it', async () => {

@@ -12,11 +12,11 @@ import { createRefusalNotes } from '../plugins/refusals.ts'
 import { installStaticWeb } from '../plugins/static-web.ts'
 import { createServer } from '../server.ts'
 import { newCode, sameCode } from '../sessions/codes.ts'
-import { auditLog } from '../store/audit.ts'
 import { findKeyProblem, startWithNewKey } from '../store/data-key.ts'
 import { connectionOf } from '../store/database.ts'
 import { describeKeyProblem } from '../store/seal.ts'
-import { settingsNotes } from '../store/settings-notes.ts'
+import { auditLog } from '../store/tables/audit.ts'
+import { settingsNotes } from '../store/tables/settings-notes.ts'
 import { version } from '../version.ts'
 
 export type KeyRecovery = {

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { withWorkFolder } from '../store/work-folder.ts'
+import { withWorkFolder } from '../store/backup/work-folder.ts'
 import { eventually, startSteward } from '../testing/steward.ts'
 
 test('a running server removes the copy of a killed backup, but not that of a running one', async () => {

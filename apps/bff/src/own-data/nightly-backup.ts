@@ -10,7 +10,7 @@ import { connectionOf, type Database } from '../store/database.ts'
 import { writeOrDefer } from '../store/deferred-writes.ts'
 import { fileProblemOf } from '../store/file-errors.ts'
 import type { Seal } from '../store/seal.ts'
-import { jsonSetting, saveText } from '../store/settings.ts'
+import { jsonSetting, saveText } from '../store/tables/settings.ts'
 import { addCopy, listCopies } from './backup-folder.ts'
 import { isBackupDue, nextDueMs } from './backup-schedule.ts'
 

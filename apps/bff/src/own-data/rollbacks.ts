@@ -1,10 +1,10 @@
 import type { DataRollback, TaskRow } from '@steward/contracts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Log } from '../log.ts'
+import { lastStoredAt, rollbackKey, seenTasksKey, skipRunIds } from '../store/backup/rollback-record.ts'
 import { connectionOf, type Database } from '../store/database.ts'
-import { lastStoredAt, rollbackKey, seenTasksKey, skipRunIds } from '../store/rollback-record.ts'
-import type { SettingsNotes } from '../store/settings-notes.ts'
-import { jsonSetting } from '../store/settings.ts'
+import { jsonSetting } from '../store/tables/settings.ts'
+import type { SettingsNotes } from '../store/tables/settings-notes.ts'
 
 /** The recent tasks of one cluster. */
 export type ClusterTasks = {

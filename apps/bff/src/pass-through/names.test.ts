@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openWorldOf, type RunWorld } from '../runs/testing.ts'
+import { openWorldOf, type RunWorld } from '../runs/testing/world.ts'
 
 let world: RunWorld
 beforeAll(async () => {

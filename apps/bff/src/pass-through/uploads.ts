@@ -6,11 +6,11 @@ import { isUploadName, uploadName, type UploadContent } from '@steward/pve-forma
 import { say } from '@steward/runbooks'
 import { AppError, messageOf } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
-import { freeYoung } from './free-young.ts'
 import { holds, type Person } from '../runs/person.ts'
 import { readUsage } from '../runs/reader/storages-now.ts'
 import { inEnglish } from '../runs/words.ts'
-import type { AuditLog } from '../store/audit.ts'
+import type { AuditLog } from '../store/tables/audit.ts'
+import { freeYoung } from './free-young.ts'
 
 export type UploadWish = {
   node: string

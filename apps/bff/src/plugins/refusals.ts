@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { TooManyAttempts, type AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Log } from '../log.ts'
-import type { AuditLog } from '../store/audit.ts'
+import type { AuditLog } from '../store/tables/audit.ts'
 
 /** Errors that guessing or a foreign page causes. */
 const watched = new Set<ErrorCode>([

@@ -1,8 +1,8 @@
 import type { PveApi, PveTransport } from '@steward/pve-client'
 import type { Picture } from '@steward/snapshot'
 import { describe, expect, test } from 'vitest'
-import { createBudget } from './budget.ts'
 import { createClusterPoller } from './cluster-poller.ts'
+import { createBudget } from './scheduler/budget.ts'
 
 /** PVE's answers about a guest, a second node, and the quorum. */
 type Said = {

@@ -2,10 +2,10 @@ import type { GuestConfig, Read } from '@steward/diagnostics'
 import type { PveApi } from '@steward/pve-client'
 import type { Picture } from '@steward/snapshot'
 import { seconds, type Clock } from '../clock.ts'
-import type { Budget } from './budget.ts'
-import { isThere } from './own-views.ts'
-import { changesConfig, configIn, isBeingMade } from './config-round.ts'
 import type { Gathered } from './gathered.ts'
+import { changesConfig, configIn, isBeingMade } from './rounds/config-round.ts'
+import type { Budget } from './scheduler/budget.ts'
+import { isThere } from './sources/own-views.ts'
 
 /** By VMID, for the guests that exist. */
 export type GuestConfigs = ReadonlyMap<string, Read<GuestConfig>>

@@ -1,7 +1,7 @@
 import type { PartName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { Readings } from '@steward/snapshot'
-import type { Intervals } from './pace.ts'
+import type { Intervals } from './scheduler/pace.ts'
 
 export type ReadContext = {
   api: PveApi

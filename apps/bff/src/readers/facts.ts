@@ -1,6 +1,6 @@
 import type { CallName, CallReply } from '@steward/pve-client'
 import type { ByKey, OwnInput, Read, RuleInput } from '@steward/diagnostics'
-import type { Intervals } from './pace.ts'
+import type { Intervals } from './scheduler/pace.ts'
 
 /** Rule input that is read for the rules alone. The rest comes from the picture or from Steward itself. */
 export type FactName = Exclude<

@@ -2,12 +2,12 @@ import type { PveTransport } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
 import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/snapshot'
 import { seconds, type Clock } from '../clock.ts'
-import { isBeingMade } from './config-round.ts'
 import type { Gathered } from './gathered.ts'
 import { localNode } from './main-answer.ts'
-import { ownViews } from './own-views.ts'
-import type { PartStates } from './part-states.ts'
-import { isLost } from './view-rounds.ts'
+import { isBeingMade } from './rounds/config-round.ts'
+import { isLost } from './rounds/view-rounds.ts'
+import type { PartStates } from './scheduler/section-states.ts'
+import { ownViews } from './sources/own-views.ts'
 
 /** The two sides of a split answer these parts differently. */
 const sidedParts = ['resources', 'status', 'ha'] as const

@@ -2,9 +2,9 @@ import type { PartFacts } from '@steward/contracts'
 import type { PveApi, PveTransport } from '@steward/pve-client'
 import type { NodeAnswer, Readings } from '@steward/snapshot'
 import type { Gathered } from './gathered.ts'
-import { reacher, answeredNodes } from './own-views.ts'
-import type { RoundContext } from './round.ts'
-import type { brokenServiceOf } from './view-rounds.ts'
+import type { brokenServiceOf } from './rounds/view-rounds.ts'
+import type { RoundContext } from './scheduler/round.ts'
+import { reacher, answeredNodes } from './sources/own-views.ts'
 
 export const emptyReadings = (gathered: Gathered): Readings => ({
   now: 0,

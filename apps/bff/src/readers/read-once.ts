@@ -10,10 +10,10 @@ import { noteMissing } from './fact-store.ts'
 import type { FactName } from './facts.ts'
 import { nothingGathered, type Gathered } from './gathered.ts'
 import { emptyReadings, mainAnswer, notingVia, reachable } from './main-answer.ts'
-import { ownViews } from './own-views.ts'
-import type { Round, RoundContext, Target } from './round.ts'
-import { rounds } from './rounds.ts'
-import { versionRounds } from './version-rounds.ts'
+import { rounds } from './rounds/rounds.ts'
+import { versionRounds } from './rounds/version-rounds.ts'
+import type { Round, RoundContext, Target } from './scheduler/round.ts'
+import { ownViews } from './sources/own-views.ts'
 
 export type ReadOnceDeps = {
   api: PveApi

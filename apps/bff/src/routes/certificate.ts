@@ -5,7 +5,7 @@ import { AppError } from '../app-error.ts'
 import { mobileConfig } from '../certificate/mobile-config.ts'
 import type { ServerCertificate } from '../certificate/service.ts'
 import { trustCommand } from '../certificate/trust-command.ts'
-import type { SettingsNotes } from '../store/settings-notes.ts'
+import type { SettingsNotes } from '../store/tables/settings-notes.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 

@@ -2,10 +2,10 @@ import type { AuditLine } from '@steward/contracts'
 import { AppError } from '../app-error.ts'
 import type { ConnectionService } from '../connections/service.ts'
 import type { OpenSession } from '../sessions/open-session.ts'
-import { type AuditLog, runOf } from '../store/audit.ts'
-import type { RunStore } from '../store/runs.ts'
-import type { Handlers } from './implement.ts'
+import { type AuditLog, runOf } from '../store/tables/audit.ts'
+import type { RunStore } from '../store/tables/runs.ts'
 import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
 
 type Names =
   | 'listAudit'

@@ -2,7 +2,7 @@ import type { FastifyRequest } from 'fastify'
 import { findRunbook, formOf, withoutSecrets } from '@steward/runbooks'
 import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
-import type { DraftOwner, DraftStore } from '../store/drafts.ts'
+import type { DraftOwner, DraftStore } from '../store/tables/drafts.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 

@@ -6,9 +6,9 @@ import { seconds, type Clock } from '../clock.ts'
 import type { ClusterView } from '../clusters/views.ts'
 import { readStuck } from '../diagnosis/stuck.ts'
 import { mayUseChannel } from '../runs/person.ts'
-import type { AuditLog } from '../store/audit.ts'
-import type { Handlers } from './implement.ts'
+import type { AuditLog } from '../store/tables/audit.ts'
 import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
 import type { FastifyRequest } from 'fastify'
 
 type Names =

@@ -2,7 +2,7 @@ import type { FastifyRequest } from 'fastify'
 import type { Clock } from '../clock.ts'
 import { listChanges } from '../history/changes.ts'
 import { readPast } from '../history/past.ts'
-import type { HistoryStore } from '../store/history.ts'
+import type { HistoryStore } from '../store/tables/history.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 

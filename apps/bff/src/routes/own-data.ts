@@ -1,6 +1,6 @@
 import { AppError } from '../app-error.ts'
 import type { OwnDataArea } from '../own-data/area.ts'
-import type { SettingsNotes } from '../store/settings-notes.ts'
+import type { SettingsNotes } from '../store/tables/settings-notes.ts'
 import type { RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 

@@ -3,7 +3,7 @@ import type { RunRecord } from '@steward/runbooks'
 import * as z from 'zod'
 import { may } from '../access/visibility.ts'
 import type { Cluster } from '../clusters/cluster.ts'
-import { configRound } from '../readers/config-round.ts'
+import { configRound } from '../readers/rounds/config-round.ts'
 
 const Input = z.object({ vmid: z.number(), url: z.string().nullable() })
 

@@ -1,10 +1,10 @@
 import type { PveAuth } from '@steward/pve-client'
 import type { Need } from '@steward/runbooks'
+import { may } from '../access/visibility.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterView } from '../clusters/views.ts'
-import { may } from '../access/visibility.ts'
-import { holdsOf, type StoredRun } from '../store/runs.ts'
-import { inItsZone } from './vnet-needs.ts'
+import { holdsOf, type StoredRun } from '../store/tables/runs.ts'
+import { inItsZone } from './plan/vnet-needs.ts'
 
 /** A person who views a cluster. */
 export type Viewer = { user: string; cluster: Cluster; clusterView: ClusterView }

@@ -3,8 +3,8 @@ import { z } from 'zod'
 import { seconds, type Clock } from '../clock.ts'
 import type { OwnInput } from '@steward/diagnostics'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import type { ClusterStore } from '../store/clusters.ts'
-import type { RunStore } from '../store/runs.ts'
+import type { ClusterStore } from '../store/tables/clusters.ts'
+import type { RunStore } from '../store/tables/runs.ts'
 
 /** Rule input: guests that a change has removed in order to restore them, and that do not exist again yet. */
 export type RemovedGuests = {

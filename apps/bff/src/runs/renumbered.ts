@@ -1,7 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import type { RunRecord } from '@steward/runbooks'
 import * as z from 'zod'
-import type { RunStore } from '../store/runs.ts'
+import type { RunStore } from '../store/tables/runs.ts'
 
 /** A guest that got another VMID when its node joined. Tasks and backups from before `at` (Unix seconds) have the old one. */
 export type Renumbered = {

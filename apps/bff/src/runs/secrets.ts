@@ -1,8 +1,8 @@
 import { isSecretValue, TypedSecret, type Json, type Secret } from '@steward/runbooks'
 import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
-import type { RunStore } from '../store/runs.ts'
-import type { SecretOwner, SecretStore } from '../store/secrets.ts'
+import type { RunStore } from '../store/tables/runs.ts'
+import type { SecretOwner, SecretStore } from '../store/tables/secrets.ts'
 
 /** Secrets for a run that was never started are kept as long as a run may wait for its first write. */
 const unusedSec = 12 * 3600

@@ -23,10 +23,10 @@ import {
   type StepRecord,
   type WayOf,
 } from '@steward/runbooks'
-import type { RunStore, StoredRun } from '../store/runs.ts'
-import { partOf } from './many.ts'
-import { hasSecrets } from './secrets.ts'
+import type { RunStore, StoredRun } from '../store/tables/runs.ts'
+import { partOf } from './batch/batch.ts'
 import { holds, type Viewer } from './person.ts'
+import { hasSecrets } from './secrets.ts'
 import { whereaboutsOf } from './whereabouts.ts'
 
 /** A run as shown in a list. */

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openSimulator } from '../../../../tools/open-simulator.ts'
-import { connectionStore } from '../store/connections.ts'
 import { openDatabase } from '../store/database.ts'
 import { openSeal } from '../store/seal.ts'
+import { connectionStore } from '../store/tables/connections.ts'
 import { startSteward } from '../testing/steward.ts'
 
 test('new tokens are limited for each cluster, so that many clusters can be scraped after a start', async () => {

@@ -2,8 +2,8 @@ import { createHash, randomBytes } from 'node:crypto'
 import type { TicketAuth } from '@steward/pve-client'
 import { AppError } from '../app-error.ts'
 import type { Clock } from '../clock.ts'
-import type { KeptSignInStore } from '../store/kept-sign-ins.ts'
-import type { SessionStore } from '../store/sessions.ts'
+import type { KeptSignInStore } from '../store/tables/kept-sign-ins.ts'
+import type { SessionStore } from '../store/tables/sessions.ts'
 
 const minute = 60_000
 export const sessionLimits = {

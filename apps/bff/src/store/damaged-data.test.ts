@@ -3,14 +3,14 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { putBack } from './backup/restore.ts'
+import { removeLeftovers, withWorkFolder } from './backup/work-folder.ts'
+import { writeBackup } from './backup/write-backup.ts'
 import { openDatabase } from './database.ts'
 import { databasePath, keyPath, type Place } from './files.ts'
 import { holdData } from './hold-data.ts'
-import { putBack } from './put-back.ts'
 import { keyText, newKey } from './seal.ts'
-import { createData, firstPageOf, testFolder, tokenAfterStart } from './testing.ts'
-import { removeLeftovers, withWorkFolder } from './work-folder.ts'
-import { writeBackup } from './write-backup.ts'
+import { createData, firstPageOf, testFolder, tokenAfterStart } from './testing/data.ts'
 
 const password = 'correct horse'
 const passwords = async () => ['another spelling', password]

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openSimulator } from '../../../../tools/open-simulator.ts'
 import type { Simulator } from '../../../../tools/start-simulator.ts'
-import { connectionStore } from '../store/connections.ts'
 import { openDatabase } from '../store/database.ts'
 import { openSeal } from '../store/seal.ts'
+import { connectionStore } from '../store/tables/connections.ts'
 import { type Browser, environmentOf, eventually, startSteward, type TestSteward } from '../testing/steward.ts'
 
 const params = { cluster: 'cluster' }

@@ -5,7 +5,7 @@ import { hiddenLine, isRawKey, withoutSecretLines } from '@steward/pve-format'
 import SQLite from 'better-sqlite3'
 import { Kysely, SqliteDialect } from 'kysely'
 import type { Tables } from '../store/schema.ts'
-import { versionStore } from '../store/versions.ts'
+import { versionStore } from '../store/tables/versions.ts'
 
 /**
  * Writes all versions of all settings as files: `101.conf` as it is, `101/until 2026-12-24 21.13.05.conf` as it was

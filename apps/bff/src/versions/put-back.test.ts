@@ -3,7 +3,7 @@ import type { ObjectVersion, VersionKind } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
 import SQLite from 'better-sqlite3'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorldOf, params, type RunWorld } from '../runs/testing.ts'
+import { cluster, openWorldOf, params, type RunWorld } from '../runs/testing/world.ts'
 import { callAsRoot, eventually } from '../testing/steward.ts'
 
 const tun = '/dev/net/tun dev/net/tun none bind,create=file'

@@ -11,13 +11,13 @@ import type { PveApi } from '@steward/pve-client'
 import { AppError } from '../app-error.ts'
 import { seconds, type Clock } from '../clock.ts'
 import type { Cluster } from '../clusters/cluster.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
 import type { ClusterView } from '../clusters/views.ts'
-import type { VersionStore } from '../store/versions.ts'
+import type { VersionStore } from '../store/tables/versions.ts'
 import type { Objects, VersionKeeper } from './keeper.ts'
 import { relatedTo } from './related.ts'
 import { withoutSpellings } from './settings.ts'
 import { afterOwnCall, whoInLog } from './who.ts'
-import { isOfPresent } from '../clusters/guest-identities.ts'
 
 type Deps = { clock: Clock; store: VersionStore; keeper: Pick<VersionKeeper, 'refresh'> }
 export type Asker = {

@@ -2,8 +2,8 @@ import type { SettingChange, SettingsVersion, TaskRow, VersionKind } from '@stew
 import type { CallReply } from '@steward/pve-client'
 import { inOneSpelling, isDiskKey, isNetworkKey } from '@steward/pve-format'
 import type { Act, Intent, PveAct, RunRecord } from '@steward/runbooks'
-import { changesConfig } from '../readers/config-round.ts'
-import type { Authors } from '../store/versions.ts'
+import { changesConfig } from '../readers/rounds/config-round.ts'
+import type { Authors } from '../store/tables/versions.ts'
 
 type By = SettingsVersion['by']
 type Target = { kind: VersionKind; subject: string }

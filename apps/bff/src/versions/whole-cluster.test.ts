@@ -2,7 +2,7 @@ import type { ObjectVersion, VersionKind } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
 import { hiddenLine } from '@steward/pve-format'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { cluster, openWorld, params, type RunWorld } from '../runs/testing.ts'
+import { cluster, openWorld, params, type RunWorld } from '../runs/testing/world.ts'
 import { callAsRoot, eventually, guestsOf } from '../testing/steward.ts'
 
 let world: RunWorld

@@ -1,12 +1,12 @@
 import type { ClusterReader, PveReader, VotesNow } from '@steward/runbooks'
 import { readBackupJobs, readMembership, readNotifications, readQdevice, readSharedVersion } from './cluster-reads.ts'
+import { readHaGroups, readHaRulesOf } from './guest/mentions.ts'
+import { readUsedAddresses } from './guest/used-addresses.ts'
+import type { VmidReads } from './guest/vmids.ts'
 import { readAccessNames, readKept } from './kept-settings.ts'
-import { readHaGroups, readHaRulesOf } from './mentions.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
 import { readOwnSettings } from './own-settings.ts'
 import { readShutdownPolicy } from './shutdown-policy.ts'
-import { readUsedAddresses } from './used-addresses.ts'
-import type { VmidReads } from './vmids.ts'
 
 type Quorum = ReturnType<ReaderView['facts']>['quorum']
 type Parts = { entry: PveReader['entry']; vmids: VmidReads } & Pick<ClusterReader, 'savedWith' | 'changesOf'>

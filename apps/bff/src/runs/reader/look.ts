@@ -5,7 +5,7 @@ import type { Cluster } from '../../clusters/cluster.ts'
 import type { Diagnosis } from '../../diagnosis/diagnosis.ts'
 import type { StuckView } from '../../diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../readers/cluster-poller.ts'
-import type { SharedGuests } from './shared-guests.ts'
+import type { SharedGuests } from './guest/shared-guests.ts'
 import type { ShellReads } from './shell-reads.ts'
 
 /** The part of a cluster view that a run reads. */

@@ -4,7 +4,7 @@ import type { EffectTarget, ProblemNow, ProblemsNow } from '@steward/runbooks'
 import { createRedactor } from '../../live/redact.ts'
 import { whole } from '../../readers/fact-store.ts'
 import { factNames, facts } from '../../readers/facts.ts'
-import type { OutOfTurn } from '../../readers/round-schedule.ts'
+import type { OutOfTurn } from '../../readers/scheduler/round-schedule.ts'
 import type { ReaderView } from './look.ts'
 
 type RuleEffects = Exclude<AnyRule['effects'], 'none' | undefined>

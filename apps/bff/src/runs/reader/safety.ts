@@ -4,7 +4,7 @@ import type { ClusterReader, HaNow, SafetyReader, StorageTraits } from '@steward
 import { whole } from '../../readers/fact-store.ts'
 import { cephReads } from './ceph.ts'
 import { readQdevice } from './cluster-reads.ts'
-import { readConfig } from './guest-config.ts'
+import { readConfig } from './guest/guest-config.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
 import { readProblems } from './problems.ts'
 import { readUsage } from './storages-now.ts'

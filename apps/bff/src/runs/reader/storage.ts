@@ -2,10 +2,10 @@ import { parseProperty, readAppliance, readKeep, withoutStorage } from '@steward
 import type { StorageReader } from '@steward/runbooks'
 import type { backupReads } from './backups.ts'
 import { readStorageSettings } from './cluster-reads.ts'
+import type { StartReads } from './guest/start-reads.ts'
+import { configsNow } from './guest/used-addresses.ts'
 import { whenUnread, type Look, type ReaderView } from './look.ts'
-import type { StartReads } from './start-reads.ts'
 import { readStoragesNow } from './storages-now.ts'
-import { configsNow } from './used-addresses.ts'
 
 type Parts = { backups: ReturnType<typeof backupReads>; starts: StartReads }
 

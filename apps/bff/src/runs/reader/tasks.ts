@@ -1,6 +1,6 @@
 import type { CallReply, PveApi } from '@steward/pve-client'
 import type { LiveTask, TaskReader } from '@steward/runbooks'
-import { taskEnd } from '../wait-task.ts'
+import { taskEnd } from '../execute/wait-task.ts'
 import type { Look } from './look.ts'
 
 export const taskReader = ({ api, asked }: Look, hide: (text: string) => string): TaskReader => ({

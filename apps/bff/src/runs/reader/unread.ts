@@ -1,4 +1,4 @@
-import { lookQuickly } from '../quick-look.ts'
+import { lookQuickly } from '../plan/quick-look.ts'
 import type { Look } from './look.ts'
 
 type Picture = ReturnType<Look['picture']>

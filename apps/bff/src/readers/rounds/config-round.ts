@@ -1,0 +1,135 @@
+import type { CallReply } from '@steward/pve-client'
+import { agentEnabled, type GuestConfig } from '@steward/diagnostics'
+import {
+  fixedAddresses,
+  isEnabled,
+  isRawKey,
+  likelyWebPage,
+  nameIn,
+  rawSettings,
+  usualWebPage,
+  webPageIn,
+  type ConfigValues,
+} from '@steward/pve-format'
+import type { GuestConfigFacts, Picture } from '@steward/snapshot'
+import { noteMissing, noteRead, TooEarly } from '../fact-store.ts'
+import { facts, intervalsOf } from '../facts.ts'
+import type { Gathered } from '../gathered.ts'
+import { noRightRetryMs } from '../scheduler/backoff.ts'
+import type { Round, RoundContext, Target } from '../scheduler/round.ts'
+import { isOwnMachine } from '../sources/own-machine.ts'
+import { isThere } from '../sources/own-views.ts'
+
+/** PVE has no call that lists configurations, so they are read one by one. */
+export const configRound: Round = {
+  id: 'guestConfigs',
+  part: 'guestConfigs',
+  // A change that PVE has a task for is read at once.
+  everySec: intervalsOf(facts.guestConfigs),
+  // PVE has no task for a change of a container, so that it is only noticed here.
+  everySecOfFew: { watched: facts.guestConfigs.everySec, idle: facts.guestConfigs.everySec },
+  refusedRetryMs: noRightRetryMs * 10,
+  targets: ({ picture, gathered }) => configTargets(picture, gathered),
+  read: readConfig,
+}
+
+/**
+ * `/pending` returns both the current configuration and the changes that wait for the next start. "off on purpose"
+ * needs the first, the rules need both.
+ */
+async function readConfig({ id, due = '' }: Target, { api, signal, picture, gathered, nowSec }: RoundContext) {
+  const guest = picture.guests.get(id)
+  if (!guest) return
+  const part = gathered.facts.guestConfigs
+  const at = { node: guest.node, vmid: guest.vmid }
+  const read = async (): Promise<GuestConfig> => {
+    const found = configIn((await api.call(guest.kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })).data)
+    if (guest.kind === 'qemu') return found
+    // `/pending` leaves out a container's raw lines, so they need a second request whenever its file has changed.
+    const raw =
+      unchangedRawLines(part.read.get(id)?.value.values, found.values) ??
+      rawSettings((await api.call('lxcConfig', at, { signal })).data.lxc ?? [])
+    return { ...found, values: { ...found.values, ...raw } }
+  }
+  const config = await read().catch((error: unknown) => {
+    noteMissing(part, id, error)
+    throw error
+  })
+  const { values } = config
+  if (isBeingMade(values['lock'])) throw new TooEarly(`${id} is still being made`)
+  noteRead(part, id, {
+    value: config,
+    readAt: nowSec(),
+    call: `GET /nodes/${guest.node}/${guest.kind}/${id}/pending`,
+  })
+  gathered.configReadAs.set(id, due)
+  gathered.guestConfigs.set(id, {
+    startsAtBoot: isEnabled(values, 'onboot'),
+    addresses: fixedAddresses(values).map((text) => ({ text, toldAt: null })),
+    webPage: webPageHints(values),
+    runsSteward: isOwnMachine(values),
+    readAt: nowSec(),
+  })
+  if (agentEnabled(config)) gathered.agentEnabled.add(id)
+  else gathered.agentEnabled.delete(id)
+}
+
+function webPageHints(values: ConfigValues): GuestConfigFacts['webPage'] {
+  const [notes, name] = [values['description'] ?? '', nameIn(values) ?? '']
+  const hints = { written: webPageIn(notes), likely: likelyWebPage(notes, name), usual: usualWebPage(name) }
+  return (hints.written ?? hints.likely ?? hints.usual) === null ? undefined : hints
+}
+
+const unchangedRawLines = (last: ConfigValues | undefined, { digest }: ConfigValues): ConfigValues | null =>
+  last && digest !== undefined && last['digest'] === digest
+    ? Object.fromEntries(Object.entries(last).filter(([key]) => isRawKey(key)))
+    : null
+
+/**
+ * The configuration and its pending changes in the reply of `/pending`. PVE's order is random, and objects with the same
+ * keys only share their structure if these come in the same order, which saves megabytes with thousands of guests.
+ */
+export const configIn = (rows: CallReply<'qemuPending'>): GuestConfig => ({
+  values: Object.fromEntries(
+    rows
+      .flatMap((row): [string, string][] => (row.value === undefined ? [] : [[row.key, row.value]]))
+      .toSorted(([a], [b]) => (a < b ? -1 : 1)),
+  ),
+  pending: rows.filter((row) => row.pending !== undefined || row.delete !== undefined),
+})
+
+/** Stopped guests first: only their lists show a value from the configuration. */
+function configTargets(picture: Picture, { outdatedAt, changedAt }: Gathered): Target[] {
+  for (const { type, subject, endedAt, state } of picture.tasks.values())
+    // A start often fails because of a change that had no task.
+    if (endedAt !== null && (changesConfig.test(type) || (state === 'failed' && /^(qm|vz)start$/.test(type))))
+      changedAt.set(subject, Math.max(endedAt, changedAt.get(subject) ?? 0))
+  const readable = [...picture.guests.values()].filter(
+    (guest) => !guest.template && !isBeingMade(guest.lock) && isThere(picture.nodes.get(guest.node)),
+  )
+  return [
+    ...readable.filter((guest) => guest.state === 'stopped'),
+    ...readable.filter((guest) => guest.state !== 'stopped'),
+  ].map(({ id }) => {
+    const times = [changedAt.get(id), outdatedAt.get(id)].filter((at) => at !== undefined)
+    return times.length === 0 ? { id } : { id, due: times.join(' ') }
+  })
+}
+
+/** Under these locks a configuration is incomplete: disks, password and keys are added at the end. */
+export const isBeingMade = (lock: string | null | undefined) =>
+  lock === 'clone' || lock === 'create' || lock === 'restore'
+
+/** Guests whose last configuration no longer counts: they are being made, or were changed since it was read. */
+export function outdatedConfigs(picture: Picture, gathered: Gathered): Set<string> {
+  const dues = new Map(configTargets(picture, gathered).map(({ id, due = '' }) => [id, due]))
+  const isOld = (id: string) => {
+    const [now, then] = [dues.get(id), gathered.configReadAs.get(id)]
+    return now !== undefined && then !== undefined && now !== then
+  }
+  return new Set(
+    [...picture.guests.values()].filter(({ id, lock }) => isBeingMade(lock) || isOld(id)).map(({ id }) => id),
+  )
+}
+/** After one of these tasks a configuration is read at once. */
+export const changesConfig = /^(qmconfig|resize|move_volume|qmmove|qmtemplate|(qm|vz)(create|restore|rollback))$/

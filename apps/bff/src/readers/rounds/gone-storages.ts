@@ -1,0 +1,36 @@
+import { disksOf } from '@steward/diagnostics'
+import { PveError } from '@steward/pve-client'
+import { whole } from '../fact-store.ts'
+import type { RoundContext, Target } from '../scheduler/round.ts'
+
+/** Storages that guests refer to but PVE does not list: removed, or hidden from the account that reads. */
+function unlisted({ gathered, picture }: RoundContext): string[] {
+  const settings = gathered.facts.storageConfig.read.get(whole)
+  if (!settings) return []
+  const known = new Set([
+    ...settings.value.map(({ storage }) => storage),
+    ...[...picture.storages.values()].map(({ storage }) => storage),
+  ])
+  const named = [...gathered.facts.guestConfigs.read.values()].flatMap(({ value }) =>
+    disksOf(value).flatMap(({ storage }) => (storage === null || known.has(storage) ? [] : [storage])),
+  )
+  return [...new Set(named)].toSorted()
+}
+
+/** Due as soon as a guest refers to another missing storage. */
+export const whenUnlisted = (context: RoundContext): Target[] => [{ id: whole, due: unlisted(context).join() }]
+
+/** The error shows which: PVE checks the right before it looks for the storage. */
+export async function readGoneStorages(_: string, context: RoundContext): Promise<string[]> {
+  const node = [...context.picture.nodes.values()].find(({ state }) => state === 'online')?.name ?? ''
+  const asked = unlisted(context).map(async (storage) => {
+    const refusal = await context.api
+      .call('storageContent', { node, storage, content: 'none' }, { signal: context.signal })
+      .then(
+        () => null,
+        (error: unknown) => error,
+      )
+    return refusal instanceof PveError && /does not exist/.test(refusal.reason) ? [storage] : []
+  })
+  return (await Promise.all(asked)).flat()
+}

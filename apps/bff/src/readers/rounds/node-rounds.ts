@@ -1,0 +1,109 @@
+import { PveError } from '@steward/pve-client'
+import { afterFailures, lastTroubles } from '@steward/snapshot'
+import { noteMissing, noteRead } from '../fact-store.ts'
+import { facts, intervalsOf } from '../facts.ts'
+import { noRightRetryMs } from '../scheduler/backoff.ts'
+import { targetsOf, type Round, type RoundContext, type Target } from '../scheduler/round.ts'
+import { arcOf, lastArc } from '../sources/arc.ts'
+import { isThere } from '../sources/own-views.ts'
+
+const nodesThere = (context: RoundContext) =>
+  [...context.picture.nodes.values()].filter(isThere).map(({ name }) => name)
+
+/** Both the picture and the rules need them. */
+export const detailsRound: Round = {
+  id: 'nodeDetails',
+  part: 'nodeDetails',
+  everySec: { ...intervalsOf(facts.nodeStatus), watched: 30, watchedCalm: 45 },
+  refusedRetryMs: noRightRetryMs * 5,
+  targets: (context) => targetsOf(nodesThere(context)),
+  read: readDetails,
+}
+
+/** PVE's list for the cluster has only 25 tasks of each node, so a busy hour pushes out the failures of the night. */
+export const failuresRound: Round = {
+  id: 'failures',
+  part: 'nodeDetails',
+  everySec: { watched: 300, idle: 900 },
+  refusedRetryMs: noRightRetryMs * 5,
+  targets(context) {
+    const troubles = lastTroubles(context.picture.tasks.values())
+    return nodesThere(context).map((node) => ({ id: node, due: String(troubles.get(node) ?? 0) }))
+  },
+  read: readFailures,
+}
+
+export const historyRound: Round = {
+  id: 'history',
+  part: 'history',
+  everySec: { watched: 300, idle: 600, calm: 1800 },
+  refusedRetryMs: noRightRetryMs * 5,
+  targets: (context) => targetsOf(nodesThere(context)),
+  async read({ id: node }, { api, signal, gathered, nowSec }) {
+    const rows = (await api.call('nodeRrd', { node, timeframe: 'day', cf: 'AVERAGE' }, { signal })).data
+    gathered.arc.set(node, { bytes: lastArc(rows), readAt: nowSec() })
+    gathered.history.set(node, toHistory(rows))
+  },
+}
+
+/** Older load figures are worthless, and a figure without an age would be taken for the current one. */
+const detailsLifeSec = 60
+
+async function readDetails({ id: node }: Target, context: RoundContext) {
+  const { api, signal, nowSec, gathered } = context
+  try {
+    const { data } = await api.call('nodeStatus', { node }, { signal })
+    const value = { ...data, arc: await arcOf(node, data, context) }
+    gathered.nodeDetails.set(node, value)
+    gathered.detailsReadAt.set(node, nowSec())
+    noteRead(gathered.facts.nodeStatus, node, { value, readAt: nowSec(), call: `GET /nodes/${node}/status` })
+  } catch (error) {
+    noteMissing(gathered.facts.nodeStatus, node, error)
+    const age = nowSec() - (gathered.detailsReadAt.get(node) ?? 0)
+    if (age >= detailsLifeSec || (error instanceof PveError && error.kind === 'forbidden'))
+      gathered.nodeDetails.delete(node)
+    throw error
+  }
+}
+
+const daySec = 24 * 3600
+const tasksAtMost = 500
+
+async function readFailures({ id: node }: Target, { api, signal, nowSec, gathered }: RoundContext) {
+  const limit = tasksAtMost
+  // PVE filters by the start, but a task that took all night counts when it failed.
+  const since = nowSec() - 2 * daySec
+  const reply = await api.call('nodeTasks', { node, errors: true, since, limit }, { signal })
+  const failed = reply.data.filter(({ endtime = 0 }) => endtime > nowSec() - daySec)
+  // Most nodes have no failures and need only this one call.
+  const first = Math.min(...failed.map(({ starttime }) => starttime))
+  const later = failed.length === 0 ? [] : (await api.call('nodeTasks', { node, since: first, limit }, { signal })).data
+  gathered.failures.set(node, [...failed, ...afterFailures(failed, later)])
+}
+
+/** PVE leaves a key out where it has no reading: that is a gap, never a zero. Thinned to about 144 points. */
+function toHistory(
+  rows: readonly {
+    time: number
+    cpu?: number | undefined
+    memused?: number | undefined
+    memtotal?: number | undefined
+    arcsize?: number | undefined
+  }[],
+) {
+  const every = Math.max(1, Math.round(rows.length / 144))
+  const picked = rows.filter((_, index) => index % every === 0)
+  const first = picked[0]?.time ?? 0
+  const step = picked.length > 1 ? ((picked.at(-1)?.time ?? first) - first) / (picked.length - 1) : 600
+  const round = (value: number | undefined) => (value === undefined ? null : Math.round(value * 1000) / 1000)
+  return {
+    from: first,
+    step: Math.round(step),
+    cpu: picked.map((row) => round(row.cpu)),
+    memory: picked.map((row) =>
+      row.memused === undefined || !row.memtotal
+        ? null
+        : round(Math.max(0, row.memused - (row.arcsize ?? 0)) / row.memtotal),
+    ),
+  }
+}

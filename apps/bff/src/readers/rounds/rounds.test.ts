@@ -1,0 +1,199 @@
+import { PveError } from '@steward/pve-client'
+import { assemble, emptyPicture } from '@steward/snapshot'
+import { expect, test, vi } from 'vitest'
+import { TooEarly } from '../fact-store.ts'
+import { nothingGathered } from '../gathered.ts'
+import { roundContext } from '../testing/round-context.ts'
+import { rounds } from './rounds.ts'
+
+const refusal = (kind: 'timeout' | 'forbidden') =>
+  new PveError({ kind, reason: kind, call: 'nodeStatus', path: '/nodes/alder/status', retryable: false })
+
+/** One node whose status call succeeds or fails as the test says, at a time that the test sets. */
+function setUp() {
+  const world = { now: 1000, error: null as Error | null }
+  const gathered = nothingGathered()
+  const call = async () => {
+    if (world.error) throw world.error
+    return { data: { loadavg: ['1.5'] } }
+  }
+  const context = roundContext(call, { nowSec: () => world.now, gathered })
+  const details = rounds.find(({ part }) => part === 'nodeDetails')
+  const read = () => details?.read({ id: 'alder' }, context).catch(() => undefined)
+  return { world, gathered, read, context }
+}
+
+test('details are dropped when a node has not reported them for a minute', async () => {
+  const { world, gathered, read } = setUp()
+  await read()
+  world.error = refusal('timeout')
+  world.now += 30
+  await read()
+  expect(gathered.nodeDetails.has('alder')).toBe(true)
+  world.now += 30
+  await read()
+  expect(gathered.nodeDetails.has('alder')).toBe(false)
+  world.error = null
+  await read()
+  expect(gathered.nodeDetails.has('alder')).toBe(true)
+})
+
+test('details are dropped at once when the right to see them is gone', async () => {
+  const { world, gathered, read } = setUp()
+  await read()
+  world.error = refusal('forbidden')
+  await read()
+  expect(gathered.nodeDetails.has('alder')).toBe(false)
+})
+
+test('a node without failures gets one call, a node with failures also one for later tasks', async () => {
+  const asked: unknown[] = []
+  const row = { upid: 'UPID:1', type: 'qmstart', id: '101', starttime: 900, endtime: 901, status: 'no disk' }
+  const rows = [row, { ...row, upid: 'UPID:2', starttime: 950, endtime: 951, status: 'OK' }]
+  const answer = async (_name: string, args: { errors?: boolean }) => {
+    asked.push(args)
+    return { data: args.errors ? rows.filter(({ status }) => status !== 'OK') : rows }
+  }
+  const context = roundContext(answer)
+  const { gathered } = context
+  const failures = rounds.find(({ id }) => id === 'failures')
+  await failures?.read({ id: 'alder', due: '0' }, context)
+  expect(gathered.failures.get('alder')?.map(({ upid }) => upid)).toEqual(['UPID:1', 'UPID:2'])
+  expect(asked).toHaveLength(2)
+  rows.shift()
+  await failures?.read({ id: 'alder', due: '901' }, context)
+  expect(gathered.failures.get('alder')).toEqual([])
+  expect(asked).toHaveLength(3)
+})
+
+test('a configuration is read at once after a change', () => {
+  const { context } = setUp()
+  const sweep = rounds.find(({ id }) => id === 'guestConfigs')
+  const resources = [
+    { id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online' },
+    { id: 'qemu/101', type: 'qemu' as const, node: 'alder', vmid: 101, status: 'running', uptime: 60 },
+  ]
+  const task = (type: string, endtime: number) => ({
+    upid: `UPID:alder:00000001:00000001:6A000000:${type}:101:root@pam:`,
+    node: 'alder',
+    type,
+    id: '101',
+    user: 'root@pam',
+    starttime: endtime - 1,
+    endtime,
+    status: 'OK',
+  })
+  const targets = (tasks: ReturnType<typeof task>[], lock?: string) => {
+    const readings = {
+      now: 1000,
+      resources: resources.map((row) => ({ ...row, ...(lock !== undefined && { lock }) })),
+      tasks,
+      status: null,
+      ha: null,
+      configNodes: null,
+      qdevice: null,
+      answers: [],
+    }
+    const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
+    const picture = assemble({ ...readings, nodeDetails, guestConfigs, reportedAddresses }, emptyPicture)
+    return sweep?.targets({ ...context, picture })
+  }
+  expect(targets([])).toEqual([{ id: '101' }])
+  expect(targets([task('qmstart', 900)])).toEqual([{ id: '101' }])
+  expect(targets([task('qmconfig', 900), task('qmconfig', 950)])).toEqual([{ id: '101', due: '950' }])
+  // A clone's configuration is nearly empty until it is complete.
+  expect(targets([], 'clone')).toEqual([])
+  // It stays due after its task has left PVE's list.
+  expect(targets([], 'backup')).toEqual([{ id: '101', due: '950' }])
+})
+
+test('the configuration of a guest that is being made is not kept, and is read again within seconds', async () => {
+  const sweep = rounds.find(({ id }) => id === 'guestConfigs')
+  const rows = [{ key: 'lock', value: 'clone' }]
+  const guest = { id: 'qemu/101', type: 'qemu' as const, node: 'alder', vmid: 101, status: 'stopped' }
+  const context = roundContext(async () => ({ data: rows }), { picture: pictureOf('online', guest) })
+  const { gathered } = context
+  await expect(sweep?.read({ id: '101' }, context)).rejects.toBeInstanceOf(TooEarly)
+  expect(gathered.facts.guestConfigs.read.size + gathered.facts.guestConfigs.missing.size).toBe(0)
+  rows.pop()
+  await sweep?.read({ id: '101' }, context)
+  expect(gathered.facts.guestConfigs.read.has('101')).toBe(true)
+})
+
+test('a node that accepts connections without answering is on, even if the cluster has lost it', async () => {
+  const { context, gathered } = setUp()
+  const lostViews = rounds.find(({ id }) => id === 'lostViews')
+  const knocks = rounds.find(({ id }) => id === 'knocks')
+  gathered.answers.set('alder', { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null })
+  const reaches = async (_: string, reach: string) => reach === 'connects'
+  const asked = { ...context, answeredBefore: new Set(['alder']), reaches }
+  await knocks?.read({ id: 'alder' }, asked)
+  expect(gathered.answers.get('alder')?.notAsked).toBe('failed')
+  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, picture: pictureOf('offline') }).catch(() => {})
+  expect(gathered.answers.get('alder')?.notAsked).not.toBe('offline')
+})
+
+test('a node that refused connections just before the cluster lost it is off, without another wait', async () => {
+  const { context, gathered, world } = setUp()
+  const lostViews = rounds.find(({ id }) => id === 'lostViews')
+  const knocks = rounds.find(({ id }) => id === 'knocks')
+  const there = { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null }
+  gathered.answers.set('alder', there)
+  const asked = { ...context, answeredBefore: new Set(['alder']), reaches: async () => false }
+  await knocks?.read({ id: 'alder' }, asked)
+  world.now += 5
+  const picture = pictureOf('offline')
+  const neverEnds = () => new Promise<boolean>(() => {})
+  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, picture, reaches: neverEnds })
+  expect(gathered.answers.get('alder')).toMatchObject({ notAsked: 'offline', askedAt: 1005 })
+  // This holds only once: later the node is tried again.
+  await lostViews?.read({ id: 'alder', due: '1005' }, { ...asked, picture, reaches: async () => true })
+  expect(gathered.answers.get('alder')?.notAsked).not.toBe('offline')
+})
+
+test('a node whose view is unknown is asked at once, beside the others', () => {
+  const { context, gathered } = setUp()
+  const asked = { ...context, picture: pictureOf('online'), endpoints: new Set(['alder']) }
+  const askedBy = () =>
+    rounds
+      .filter((round) => round.part === 'views' && round.id !== 'knocks' && round.targets(asked).length > 0)
+      .map(({ id }) => id)
+  expect(askedBy()).toEqual(['lostViews'])
+  gathered.answers.set('alder', { node: 'alder', status: [], ha: null, readAt: 990, askedAt: 990, notAsked: null })
+  expect(askedBy()).toEqual(['views'])
+})
+
+function pictureOf(status: string, ...guests: NonNullable<Parameters<typeof assemble>[0]['resources']>) {
+  const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
+  const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status }, ...guests]
+  const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
+  return assemble({ now: 1000, resources, ...nothing, nodeDetails, guestConfigs, reportedAddresses }, emptyPicture)
+}
+
+test('a stopped service stays the reason while the node takes seconds to say so again', async () => {
+  const { context, gathered } = setUp()
+  const answer = {
+    node: 'alder',
+    status: null,
+    ha: null,
+    readAt: null,
+    askedAt: 990,
+    notAsked: 'no-file-system',
+  } as const
+  gathered.answers.set('alder', answer)
+  const asked = {
+    ...context,
+    answeredBefore: new Set(['alder']),
+    reaches: async (_: string, reach: string) => reach === 'connects',
+  }
+  await rounds.find(({ id }) => id === 'knocks')?.read({ id: 'alder' }, asked)
+  expect(gathered.answers.get('alder')).toBe(answer)
+  vi.useFakeTimers()
+  const api = { ...context.api, call: () => new Promise<never>(() => {}) }
+  void rounds
+    .find(({ id }) => id === 'lostViews')
+    ?.read({ id: 'alder' }, { ...asked, api, picture: pictureOf('offline') })
+  await vi.advanceTimersByTimeAsync(10_000)
+  vi.useRealTimers()
+  expect(gathered.answers.get('alder')).toBe(answer)
+})

@@ -1,0 +1,31 @@
+import type { Round } from '../scheduler/round.ts'
+import { storageRoom } from '../sources/storage-room.ts'
+import { addressRound } from './address-round.ts'
+import { backupRunsRound } from './backup-runs.ts'
+import { configRound } from './config-round.ts'
+import { factRounds } from './fact-rounds.ts'
+import { detailsRound, failuresRound, historyRound } from './node-rounds.ts'
+import { versionRounds } from './version-rounds.ts'
+import { connectionRound, lostViewRound, ownViewRound } from './view-rounds.ts'
+
+const isAboutBackups = ({ id }: Round): boolean => id === 'brokenBackups' || id === 'newestBackups'
+
+/** The most important first: the picture, then rule input, as far as the budget allows. */
+export const rounds: readonly Round[] = [
+  ownViewRound,
+  detailsRound,
+  connectionRound,
+  lostViewRound,
+  failuresRound,
+  historyRound,
+  configRound,
+  ...versionRounds,
+  ...factRounds.filter(({ last }) => !last),
+  // One call per storage or node, which must not wait for the addresses of all guests.
+  ...factRounds.filter(isAboutBackups),
+  backupRunsRound,
+  // Users look for these in the list of guests, so they come before the facts that no one waits for.
+  addressRound,
+  ...factRounds.filter((round) => round.last && !isAboutBackups(round)),
+  storageRoom,
+]

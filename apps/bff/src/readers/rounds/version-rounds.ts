@@ -1,0 +1,29 @@
+import { PveError } from '@steward/pve-client'
+import { noteRead, whole, type FactPart } from '../fact-store.ts'
+import type { VersionedLists } from '../gathered.ts'
+import { noRightRetryMs } from '../scheduler/backoff.ts'
+import { targetsOf, type Round } from '../scheduler/round.ts'
+
+const hour = 3600
+
+const listRound = (name: keyof VersionedLists): Round => ({
+  id: name,
+  part: 'diagnosis',
+  everySec: { watched: hour, idle: hour },
+  refusedRetryMs: noRightRetryMs * 15,
+  targets: () => targetsOf([whole]),
+  async read(_, { api, signal, gathered, nowSec }) {
+    const part: FactPart = gathered.versioned[name]
+    const reply = await api.call(name, {}, { signal }).catch((error: unknown) => {
+      // PVE 8 has no HA rules.
+      if (error instanceof PveError && error.kind === 'not-in-this-version') return null
+      throw error
+    })
+    if (reply) noteRead(part, whole, { value: reply.data, readAt: nowSec(), call: name })
+  },
+})
+
+/** Lists that are read for their versions: rarely, when a person looks at these, and around a change. */
+export const versionRounds: readonly Round[] = (
+  ['acl', 'roles', 'groups', 'haRules', 'clusterConfigNodes'] as const
+).map(listRound)

@@ -1,0 +1,140 @@
+import { assemble, emptyPicture } from '@steward/snapshot'
+import { expect, test } from 'vitest'
+import { nothingGathered } from '../gathered.ts'
+import { roundContext } from '../testing/round-context.ts'
+import { createBudget } from './budget.ts'
+import { createRoundSchedule } from './round-schedule.ts'
+
+test('a node that has long been silent is still checked every ten seconds, so that its return is soon noticed', async () => {
+  const world = { now: 1_000_000_000, asked: 0 }
+  const gathered = nothingGathered()
+  const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online' }]
+  const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
+  gathered.answers.set('alder', { node: 'alder', status: null, ha: null, readAt: null, notAsked: 'silent' })
+  async function call(): Promise<never> {
+    world.asked += 1
+    throw new Error('no answer')
+  }
+  const context = roundContext(call, {
+    nowSec: () => world.now / 1000,
+    picture: assemble({ now: 1, resources, ...nothing, ...gathered, answers: [] }, emptyPicture),
+    readAt: 1,
+    gathered,
+    endpoints: new Set(['alder']),
+    answeredBefore: new Set(['alder']),
+  })
+  const schedule = createRoundSchedule({
+    clock: { now: () => world.now, monotonic: () => world.now, sleep: async () => {} },
+    budget: createBudget(600),
+    watched: () => true,
+    isConnected: () => true,
+    hasLists: () => true,
+    context: () => context,
+    picture: () => context.picture,
+    onRead() {},
+    onMostFailed() {},
+  })
+  async function pass(seconds: number) {
+    world.asked = 0
+    for (let second = 0; second < seconds; second += 1) {
+      world.now += 1000
+      for (const step of schedule.urgent) await step()
+    }
+    return world.asked
+  }
+  await pass(300)
+  expect(await pass(60)).toBe(6)
+})
+
+test('the first check reads everything that users wait for at once, without using the budget', async () => {
+  const asked: string[] = []
+  const resources = [
+    { id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online', uptime: 9000, maxcpu: 4, maxmem: 8 },
+    ...[101, 102].map((vmid) => ({
+      id: `lxc/${vmid}`,
+      type: 'lxc' as const,
+      node: 'alder',
+      vmid,
+      status: 'running',
+      uptime: 60,
+    })),
+  ]
+  const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
+  const budget = createBudget(10)
+  const context = roundContext(
+    async (name: string) => {
+      asked.push(name)
+      budget.note(1_000_000_000, true)
+      return { data: [] }
+    },
+    { picture: assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyPicture) },
+  )
+  const schedule = createRoundSchedule({
+    clock: {
+      now: () => 1_000_000_000,
+      monotonic: () => 1_000_000_000,
+      sleep: () => new Promise((done) => setTimeout(done, 50)),
+    },
+    budget,
+    watched: () => false,
+    isConnected: () => true,
+    hasLists: () => true,
+    context: () => context,
+    picture: () => context.picture,
+    onRead() {},
+    onMostFailed() {},
+  })
+  // Slow calls wait for the quick ones.
+  await schedule.slow()
+  expect(asked).toEqual([])
+  await schedule.quick()
+  expect(asked).toEqual(expect.arrayContaining(['nodeStatus', 'nodeSubscription', 'lxcPending', 'storageConfig']))
+  expect(asked).not.toContain('lxcSnapshots')
+  expect(asked).not.toContain('nodeDisks')
+  await schedule.slow()
+  expect(asked).toContain('nodeDisks')
+  expect(schedule.isHurried()).toBe(false)
+  expect(asked.length).toBeGreaterThan(budget.perMinute)
+  // From now on one at a time, as far as the budget allows.
+  const before = asked.length
+  for (let step = 0; step < 20; step += 1) await schedule.quick()
+  expect(asked.slice(before)).toEqual(['lxcSnapshots', 'lxcSnapshots'])
+})
+
+test('when thousands of guests cannot be read, that is reported without listing all of them after each failure', async () => {
+  const guests = Array.from({ length: 2000 }, (_, index) => 100 + index)
+  const resources = [
+    { id: 'node/alder', type: 'node' as const, node: 'alder', status: 'online', uptime: 9000 },
+    ...guests.map((vmid) => ({ id: `lxc/${vmid}`, type: 'lxc' as const, node: 'alder', vmid, status: 'stopped' })),
+  ]
+  const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
+  const picture = assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyPicture)
+  const counts = { failed: 0, listed: 0, reported: 0 }
+  const values = picture.guests.values.bind(picture.guests)
+  picture.guests.values = () => {
+    counts.listed += 1
+    return values()
+  }
+  const context = roundContext(
+    async () => {
+      counts.failed += 1
+      throw new Error('no answer')
+    },
+    { picture },
+  )
+  await createRoundSchedule({
+    clock: { now: () => 1e9, monotonic: () => 1e9, sleep: () => new Promise(() => {}) },
+    budget: createBudget(10),
+    watched: () => false,
+    isConnected: () => true,
+    hasLists: () => true,
+    context: () => context,
+    picture: () => picture,
+    onRead() {},
+    onMostFailed: (part) => void (counts.reported += part === 'guestConfigs' ? 1 : 0),
+  }).quick()
+  expect(counts.failed).toBeGreaterThanOrEqual(guests.length)
+  expect(counts.reported).toBeGreaterThan(0)
+  expect(counts.listed).toBeGreaterThan(0)
+  expect(counts.listed).toBeLessThan(guests.length / 4)
+})

@@ -1,0 +1,81 @@
+import { passedDevicesOf, type Agent, type FileSystem, type GuestConfig } from '@steward/diagnostics'
+import { PveError } from '@steward/pve-client'
+import type { RoundContext } from '../scheduler/round.ts'
+
+type Place = { node: string; vmid: number }
+
+/** Whether a guest's agent answers; if it does, also the facts that only the agent knows. */
+export async function readAgent(id: string, context: RoundContext): Promise<Agent> {
+  const { api, signal, picture, gathered, nowSec } = context
+  const guest = picture.guests.get(id)
+  if (!guest) return { answers: false, message: 'the guest is gone', since: nowSec() }
+  const before = gathered.facts.agents.read.get(id)?.value
+  const since = (answers: boolean) => (before?.answers === answers ? before.since : nowSec())
+  const place = { node: guest.node, vmid: guest.vmid }
+  try {
+    await api.call('agentPing', place, { signal })
+  } catch (error) {
+    if (error instanceof PveError && error.kind === 'failed')
+      return { answers: false, message: error.reason, since: since(false) }
+    throw error
+  }
+  const config = gathered.facts.guestConfigs.read.get(id)?.value ?? null
+  return {
+    answers: true,
+    message: null,
+    since: since(true),
+    kernel: await readKernel(place, config, context),
+    fileSystems: await readFileSystems(place, context),
+  }
+}
+
+/** Only a rule about passed-through devices needs it, and old agents cannot report it. */
+async function readKernel(place: Place, config: GuestConfig | null, { api, signal }: RoundContext) {
+  if (config === null || passedDevicesOf(config).length === 0) return null
+  const result = await unlessRefused(api.call('agentOsinfo', place, { signal }))
+  return result && 'kernel-release' in result && typeof result['kernel-release'] === 'string'
+    ? result['kernel-release']
+    : null
+}
+
+async function readFileSystems(place: Place, { api, signal }: RoundContext): Promise<FileSystem[] | null> {
+  const result = await unlessRefused(api.call('agentFsinfo', place, { signal }))
+  return Array.isArray(result) ? fillable(result) : null
+}
+
+/** The agent has answered the ping, so a refused call only means that it does not support or allow the call. */
+async function unlessRefused<Result>(asked: Promise<{ data: { result: Result } }>): Promise<Result | null> {
+  try {
+    return (await asked).data.result
+  } catch (error) {
+    if (error instanceof PveError) return null
+    throw error
+  }
+}
+
+/** Read-only images are always full. */
+const readOnly = new Set(['squashfs', 'erofs', 'cramfs', 'iso9660', 'udf', 'CDFS', 'UDF'])
+const most = 20
+
+type Reported = {
+  name: string
+  mountpoint?: string | undefined
+  type?: string | undefined
+  'total-bytes'?: number | undefined
+  'used-bytes'?: number | undefined
+}
+
+/**
+ * File systems that can fill up: each device once, by its shortest path. Windows names its small system partitions in
+ * words.
+ */
+export function fillable(reported: readonly Reported[]): FileSystem[] {
+  const byDevice = new Map<string, FileSystem>()
+  for (const { name, mountpoint = '', type = '', 'total-bytes': max = 0, 'used-bytes': used = 0 } of reported) {
+    const held = byDevice.get(name)
+    if (!/^(\/|[A-Z]:)/.test(mountpoint) || readOnly.has(type) || max <= 0) continue
+    if (!held || mountpoint.length < held.mount.length)
+      byDevice.set(name, { mount: mountpoint.slice(0, 120), used, max })
+  }
+  return [...byDevice.values()].toSorted((a, b) => (a.mount < b.mount ? -1 : 1)).slice(0, most)
+}

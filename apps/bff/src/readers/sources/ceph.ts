@@ -1,0 +1,49 @@
+import type { CephStatus } from '@steward/diagnostics'
+import { PveError, type CallReply } from '@steward/pve-client'
+import { whole } from '../fact-store.ts'
+import type { RoundContext, Target } from '../scheduler/round.ts'
+import { nodesThere } from './pvestatd.ts'
+
+/** PVE reports an error if Ceph was never installed or never set up. Neither is a problem. */
+const isAbsent = (error: unknown) =>
+  error instanceof PveError && /binary not installed|configuration not initialized/.test(error.reason)
+
+const absentForSec = 600
+
+/** Where there was no Ceph a moment ago, it is looked for less often. */
+export function whereCephMayBe({ gathered, nowSec }: Pick<RoundContext, 'gathered' | 'nowSec'>): Target[] {
+  const known = gathered.facts.ceph.read.get(whole)
+  return known?.value === null && nowSec() - known.readAt < absentForSec ? [] : [{ id: whole }]
+}
+
+export async function readCeph(_: string, context: RoundContext): Promise<CephStatus | null> {
+  const status = await askUntilFound(context)
+  if (!status) return null
+  const { health, osdmap } = status
+  return {
+    health: health.status,
+    checks: Object.entries(health.checks ?? {}).flatMap(([name, { severity, summary, muted }]) =>
+      muted ? [] : [{ name, severity, message: summary?.message ?? '' }],
+    ),
+    osds: osdmap?.num_osds ?? null,
+    osdsUp: osdmap?.num_up_osds ?? null,
+  }
+}
+
+/** The cluster's call runs on the node that answers, which may be one without Ceph (pve-manager: PVE/Ceph/Tools.pm). */
+async function askUntilFound(context: RoundContext): Promise<CallReply<'cephStatus'> | null> {
+  const { api, signal, picture } = context
+  const isUsed = [...picture.storages.values()].some(({ kind }) => kind === 'rbd' || kind === 'cephfs')
+  const calls = [
+    () => api.call('clusterCephStatus', {}, { signal }),
+    ...(isUsed ? nodesThere(context) : []).map((node) => () => api.call('cephStatus', { node }, { signal })),
+  ]
+  for (const call of calls) {
+    try {
+      return (await call()).data
+    } catch (error) {
+      if (!isAbsent(error)) throw error
+    }
+  }
+  return null
+}

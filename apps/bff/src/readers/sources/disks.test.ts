@@ -1,0 +1,52 @@
+import { nodeRow } from '@steward/contracts/testing'
+import { emptyPicture } from '@steward/snapshot'
+import { expect, test } from 'vitest'
+import { noteRead } from '../fact-store.ts'
+import { roundContext } from '../testing/round-context.ts'
+import { celsiusOf, countsUp, nodesForSmart } from './disks.ts'
+
+test("reads the temperature from smartctl's output for ATA, NVMe and SAS", () => {
+  expect(celsiusOf({ attributes: [{ id: '194', raw: '34 (Min/Max 19/52)' }] })).toBe(34)
+  expect(celsiusOf({ attributes: [{ id: '190', raw: '31' }] })).toBe(31)
+  expect(celsiusOf({ text: 'Critical Warning: 0x00\nTemperature:                        41 Celsius\n' })).toBe(41)
+  expect(celsiusOf({ text: 'Current Drive Temperature:     30 C\nDrive Trip Temperature:        60 C\n' })).toBe(30)
+})
+
+test('a disk without a sensor has no temperature', () => {
+  expect(celsiusOf({})).toBeNull()
+  expect(celsiusOf({ attributes: [{ id: '194', raw: '0' }] })).toBeNull()
+  expect(celsiusOf({ text: 'Temperature:  - Celsius' })).toBeNull()
+})
+
+test('a wearout that PVE took from attribute 230 is not believed', () => {
+  expect(countsUp({ wearout: 1 }, { attributes: [{ id: '230', value: 1 }] })).toBe(true)
+  expect(
+    countsUp(
+      { wearout: 1 },
+      {
+        attributes: [
+          { id: '233', value: 1 },
+          { id: '230', value: 100 },
+        ],
+      },
+    ),
+  ).toBe(false)
+})
+
+function askedAfter(hours: number, off: readonly string[] = []): string[] {
+  const nodes = new Map(['hdd', 'ssd'].map((name) => [name, nodeRow(name)]))
+  const context = roundContext(async () => ({}), {
+    picture: { ...emptyPicture, nodes },
+    nowSec: () => hours * 3600,
+    isRuleOff: (rule) => off.includes(rule),
+  })
+  for (const type of nodes.keys())
+    noteRead(context.gathered.facts.nodeDisks, type, { value: [{ devpath: '/dev/sda', type }], readAt: 0, call: '' })
+  return nodesForSmart(context).map(({ id }) => id)
+}
+
+test('hard disks are woken once a day, and no disk is asked while both rules are off', () => {
+  expect(askedAfter(6)).toEqual(['ssd'])
+  expect(askedAfter(24, ['disk-worn'])).toEqual(['hdd', 'ssd'])
+  expect(askedAfter(24, ['disk-worn', 'disk-health-failed'])).toEqual([])
+})

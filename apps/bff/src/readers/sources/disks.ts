@@ -1,0 +1,65 @@
+import { PveError } from '@steward/pve-client'
+import { maySleep, type NodeDisk } from '@steward/pve-format'
+import { targetsOf, type RoundContext, type Target } from '../scheduler/round.ts'
+import { nodesThere } from './pvestatd.ts'
+
+type Smart = {
+  text?: string | undefined
+  attributes?: readonly { id?: string | undefined; raw?: string | undefined; value?: number | undefined }[] | undefined
+}
+
+const daySec = 86_400
+
+/**
+ * PVE can only ask all disks of a node at once, which wakes those that sleep. So a node with hard disks is asked once a
+ * day, and no node is asked while both rules about SMART values are off.
+ */
+export function nodesForSmart(context: RoundContext): Target[] {
+  const { gathered, nowSec, isRuleOff } = context
+  if (isRuleOff?.('disk-health-failed') && isRuleOff('disk-worn')) return []
+  return targetsOf(
+    nodesThere(context).filter((node) => {
+      const last = gathered.facts.nodeDisks.read.get(node)
+      return !last?.value.some(maySleep) || nowSec() - last.readAt >= daySec
+    }),
+  )
+}
+
+/**
+ * A node's disks with their temperatures. The list has already woken the disks, so asking for the temperature wakes no
+ * more.
+ */
+export async function readDisks(node: string, { api, signal }: RoundContext) {
+  const disks = (await api.call('nodeDisks', { node }, { signal })).data
+  const measured: (NodeDisk & { celsius: number | null })[] = []
+  for (const disk of disks) {
+    // Disks behind a controller or in a VM have no SMART values, which PVE reports as an error.
+    const smart = hasSmart(disk)
+      ? await api.call('nodeDiskSmart', { node, disk: disk.devpath }, { signal }).catch((error: unknown) => {
+          if (error instanceof PveError) return null
+          throw error
+        })
+      : null
+    const wearout = smart && countsUp(disk, smart.data) ? 'N/A' : disk.wearout
+    measured.push({ ...disk, wearout, celsius: smart && celsiusOf(smart.data) })
+  }
+  return measured
+}
+
+/**
+ * PVE takes `Media_Wearout_Indicator` for the remaining life. As attribute 230 it counts up from 0 on some SSDs and down
+ * on others, so a low value may be a new disk.
+ */
+export const countsUp = ({ wearout }: Pick<NodeDisk, 'wearout'>, { attributes = [] }: Smart): boolean =>
+  attributes.some(({ id, value }) => id?.trim() === '230' && value === Number(wearout))
+
+const hasSmart = ({ health }: NodeDisk) => health !== undefined && health !== 'UNKNOWN'
+
+/** ATA disks have attributes 194 or 190, "34 (Min/Max 19/52)"; NVMe and SAS disks a line of text. */
+export function celsiusOf({ attributes = [], text = '' }: Smart): number | null {
+  const raw = ['194', '190'].flatMap((wanted) => attributes.find(({ id }) => id?.trim() === wanted)?.raw ?? [])[0]
+  const found =
+    raw === undefined ? /^(?:Current Drive )?Temperature:\s+(\d+) C/m.exec(text)?.[1] : /^\d+/.exec(raw)?.[0]
+  const celsius = Number(found ?? 0)
+  return celsius > 0 && celsius < 150 ? celsius : null
+}

@@ -1,0 +1,88 @@
+import type { LastBackup } from '@steward/contracts'
+import type { Picture } from '@steward/snapshot'
+import type { BackupRun, Gathered } from '../gathered.ts'
+import { backupStorages } from '../rounds/newest-backups.ts'
+
+/** Everything that is known about the backups of one VMID. */
+export type BackupEvidence = {
+  /** The time of its newest archive. */
+  archivedAt: number | null
+  /** When all backup storages had been listed; null if one has not been. */
+  listedAt: number | null
+  runs: readonly (Pick<BackupRun, 'startedAt' | 'at'> & { isOk: boolean })[]
+  /** The result from before Steward was restarted. */
+  stored: LastBackup | null
+  /** Earlier backups belong to a former guest with this VMID. */
+  since: number
+}
+
+/** Archives are the better evidence, but only a signed-in user sees them, and only tasks show failures. */
+export function lastBackupOf({ archivedAt, listedAt, runs, stored, since }: BackupEvidence): LastBackup | null {
+  const own = runs.filter(({ startedAt }) => startedAt >= since).toSorted((a, b) => b.at - a.at)
+  const archived = archivedAt !== null && archivedAt >= since ? archivedAt : 0
+  const good = own.find(({ isOk }) => isOk)
+  // The archive of a task that ended before the listing has been removed since, or is damaged.
+  const isUnlisted = good !== undefined && archived < good.startedAt && good.at >= (listedAt ?? 0)
+  const remembered = listedAt === null && (stored?.at ?? 0) >= since ? (stored?.at ?? 0) : 0
+  const at = Math.max(archived, isUnlisted ? good.at : 0, remembered)
+  const [latest] = own
+  const failed = latest
+    ? !latest.isOk && at < latest.startedAt
+    : remembered > 0 && at === remembered && !!stored?.failed
+  return at === 0 && !failed && listedAt === null ? null : { at: at === 0 ? null : at, failed }
+}
+
+type Deps = {
+  gathered: Gathered
+  picture: () => Picture
+  restored: Picture | undefined
+  since: (vmid: string) => number
+}
+
+/** The last backup of each guest. A result stays the same object until new tasks or archives have been read. */
+export function createLastBackups({ gathered, picture, restored, since }: Deps): (vmid: string) => LastBackup | null {
+  const { backupRuns, facts } = gathered
+  const stored = new Map([...(restored?.guests.values() ?? [])].map(({ id, lastBackup }) => [id, lastBackup]))
+  const results = new Map<string, { since: number; backup: LastBackup | null }>()
+  let index = { version: -1, ...indexOf(gathered) }
+  let listing: { storages: unknown; at: number | null } = { storages: null, at: null }
+
+  function update() {
+    const version = backupRuns.version + facts.newestBackups.version
+    const { storages } = picture()
+    if (version === index.version && storages === listing.storages) return
+    const times = [...backupStorages({ storages }).keys()].map((id) => facts.newestBackups.read.get(id)?.readAt ?? 0)
+    // An account that sees no backup storage may only lack the permission.
+    const at = times.length === 0 || times.includes(0) ? null : Math.min(...times)
+    if (version !== index.version || at !== listing.at) results.clear()
+    if (version !== index.version) index = { version, ...indexOf(gathered) }
+    listing = { storages, at }
+  }
+
+  return (vmid) => {
+    update()
+    const from = since(vmid)
+    const known = results.get(vmid)
+    if (known?.since === from) return known.backup
+    const backup = lastBackupOf({
+      archivedAt: index.archives.get(vmid) ?? null,
+      listedAt: listing.at,
+      runs: index.runs.get(vmid) ?? [],
+      stored: stored.get(vmid) ?? null,
+      since: from,
+    })
+    results.set(vmid, { since: from, backup })
+    return backup
+  }
+}
+
+function indexOf({ backupRuns, facts }: Gathered) {
+  const archives = new Map<string, number>()
+  for (const { value } of facts.newestBackups.read.values())
+    for (const { vmid, takenAt } of value)
+      archives.set(String(vmid), Math.max(takenAt, archives.get(String(vmid)) ?? 0))
+  const all = [...backupRuns.read.values()].flatMap(({ value }) =>
+    value.flatMap(({ startedAt, at, results }) => [...results].map(([vmid, isOk]) => ({ vmid, startedAt, at, isOk }))),
+  )
+  return { archives, runs: Map.groupBy(all, ({ vmid }) => vmid) }
+}

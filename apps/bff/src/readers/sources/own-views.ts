@@ -1,0 +1,77 @@
+import { connect, isIP } from 'node:net'
+import type { NodeRow } from '@steward/contracts'
+import { guardedLookup, probeCertificate, type PveTransport } from '@steward/pve-client'
+import type { NodeAnswer, Picture } from '@steward/snapshot'
+import { isAllowedAddress } from '../../connections/allowed-addresses.ts'
+
+/**
+ * The view of the node that was asked, and each other member's own view or why there is none. In a split, or while a
+ * node is cut off, the nodes contradict each other and all views are needed.
+ */
+export function ownViews(
+  main: NodeAnswer,
+  others: {
+    picture: Picture
+    answers: ReadonlyMap<string, NodeAnswer>
+    /** Nodes that can be asked directly. */
+    known: ReadonlySet<string>
+  },
+): NodeAnswer[] {
+  const { picture, answers, known } = others
+  const members = [...picture.nodes.values()].filter((node) => node.name !== main.node && !node.ghost)
+  return [
+    main,
+    ...members.map(
+      ({ name }) =>
+        answers.get(name) ?? {
+          node: name,
+          status: null,
+          ha: null,
+          readAt: null,
+          notAsked: known.has(name) ? ('not-yet' as const) : ('no-address' as const),
+        },
+    ),
+  ]
+}
+
+/** Nodes that can be read from, including one that the cluster has lost but that answers Steward. */
+export const isThere = (node: NodeRow | null | undefined): boolean =>
+  node?.state === 'online' || node?.state === 'cut-off'
+
+/** A node that is on accepts at once, and people should not wait longer than this to learn that it is off. */
+const connectMs = 3_000
+
+/**
+ * `connects`: its host accepts a connection, so it is on. `greets`: its API also starts TLS, so it is neither frozen
+ * nor stuck.
+ */
+export type Reach = 'connects' | 'greets'
+
+export const reacher = (transport: PveTransport) => async (node: string, reach: Reach) => {
+  const endpoint = [...transport.endpoints(), ...transport.aside()].find(({ name }) => name === node)
+  return endpoint !== undefined && (reach === 'greets' ? greets(endpoint) : connects(endpoint))
+}
+type Place = { host: string; port: number }
+
+const greets = ({ host, port }: Place) =>
+  probeCertificate({ host, port, isAllowedAddress, timeoutMs: connectMs }).then(
+    () => true,
+    () => false,
+  )
+
+const connects = ({ host, port }: Place) =>
+  new Promise<boolean>((resolve) => {
+    if (isIP(host) && !isAllowedAddress(host)) return resolve(false)
+    const socket = connect({ host, port, lookup: guardedLookup(isAllowedAddress) })
+    const end = (is: boolean) => {
+      clearTimeout(timer)
+      socket.destroy()
+      resolve(is)
+    }
+    const timer = setTimeout(() => end(false), connectMs)
+    socket.once('connect', () => end(true))
+    socket.once('error', () => end(false))
+  })
+
+export const answeredNodes = (transport: PveTransport): Set<string> =>
+  new Set(transport.health().flatMap(({ name, lastAnswerAt }) => (lastAnswerAt === null ? [] : [name])))

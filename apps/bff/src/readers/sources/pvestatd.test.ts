@@ -1,0 +1,78 @@
+import { PveError } from '@steward/pve-client'
+import { assemble, emptyPicture, type Picture } from '@steward/snapshot'
+import { expect, test } from 'vitest'
+import { whole } from '../fact-store.ts'
+import { nothingGathered } from '../gathered.ts'
+import type { RoundContext } from '../scheduler/round.ts'
+import { roundContext } from '../testing/round-context.ts'
+import { readPvestatd, whenSilent } from './pvestatd.ts'
+
+type Reading = { at: number; uptimes: { alder: number; birch: number } }
+
+/**
+ * Two nodes with a storage of their own and two shared ones, after two readings of their figures. `took`: how long each
+ * storage takes to answer (milliseconds).
+ */
+function contextAfter(first: Reading, last: Reading, took: Record<string, number> = {}): RoundContext {
+  const gathered = nothingGathered()
+  const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null }
+  const resources = (uptimes: Record<string, number>) => [
+    ...Object.entries(uptimes).map(([node, uptime]) => ({
+      id: `node/${node}`,
+      type: 'node' as const,
+      node,
+      status: 'online',
+      uptime,
+    })),
+    ...['nas', 'tank', 'local'].map((storage) => ({
+      id: `storage/alder/${storage}`,
+      type: 'storage' as const,
+      node: 'alder',
+      storage,
+      status: 'available',
+      shared: storage === 'local' ? 0 : 1,
+    })),
+  ]
+  const read = ({ at, uptimes }: Reading, before: Picture) =>
+    assemble({ now: at, resources: resources(uptimes), ...nothing, ...gathered, answers: [] }, before)
+  const picture = read(last, read(first, emptyPicture))
+  async function call(name: string, args: { storage?: string }, { answerMs = 8000 }) {
+    const ms = took[args.storage ?? ''] ?? 10
+    if (ms > answerMs)
+      throw new PveError({ kind: 'timeout', reason: 'no answer', call: name, path: '/x', retryable: true })
+    return { data: name === 'nodeServiceState' ? { state: 'running' } : [], ms }
+  }
+  return roundContext(call, { nowSec: () => last.at + 4, picture, readAt: last.at, gathered })
+}
+
+/** Alder has been silent for 15 seconds. */
+const lookAt = (took: Record<string, number>) =>
+  readPvestatd(
+    whole,
+    contextAfter(
+      { at: 10_000, uptimes: { alder: 5000, birch: 5000 } },
+      { at: 10_015, uptimes: { alder: 5000, birch: 5015 } },
+      took,
+    ),
+  )
+
+test('a node that writes every ten seconds is not called silent between two readings', () => {
+  const healthy = contextAfter(
+    { at: 10_000, uptimes: { alder: 5000, birch: 4995 } },
+    { at: 10_009, uptimes: { alder: 5000, birch: 5005 } },
+  )
+  expect(whenSilent(healthy)).toEqual([{ id: whole }])
+})
+
+const never = Infinity
+
+test('names the storage that pvestatd waits for', async () => {
+  expect(await lookAt({ tank: never })).toEqual([{ node: 'alder', runs: true, waitsFor: ['tank'] }])
+  expect(await lookAt({ local: 1000, tank: never })).toEqual([{ node: 'alder', runs: true, waitsFor: ['tank'] }])
+  expect(await lookAt({})).toEqual([])
+})
+
+test('blames no shared storage on a node whose own storages are late too', async () => {
+  expect(await lookAt({ local: 3000, nas: 3000, tank: 3000 })).toEqual([])
+  expect(await lookAt({ local: 900, nas: 3000, tank: 3000 })).toEqual([])
+})

@@ -1,0 +1,129 @@
+import { isDown, type Pvestatd } from '@steward/diagnostics'
+import { PveError } from '@steward/pve-client'
+import { whole } from '../fact-store.ts'
+import { CallPaused } from '../scheduler/hang-guard.ts'
+import type { RoundContext, Target } from '../scheduler/round.ts'
+import { isThere } from './own-views.ts'
+
+export const nodesThere = (context: RoundContext) =>
+  [...context.picture.nodes.values()]
+    .filter((node) => isThere(node) && node.unknown !== 'no-right')
+    .map((node) => node.name)
+
+/**
+ * When pvestatd last wrote, taken from the uptime in its figures: exact to the second however rarely they are read. 0
+ * while the node is unknown.
+ */
+export function wroteAt(node: string, { picture }: RoundContext): number {
+  const motion = picture.memory.nodes.get(node)
+  return motion ? motion.startedAt + motion.uptime : 0
+}
+
+/**
+ * For how long a node had not written when its figures were read. Measured at that moment: by now, each healthy node may
+ * have written again.
+ */
+export const silentFor = (node: string, context: RoundContext): number => context.readAt - wroteAt(node, context)
+
+/** Longer than the time between two figures and two readings together. */
+const certainAfterSec = 25
+
+/**
+ * After five minutes without figures PVE calls a node unknown. The node is still on, and may still wait for the same
+ * storage.
+ */
+const nodesThatMayWait = (context: RoundContext) => [
+  ...nodesThere(context),
+  ...[...context.picture.nodes.values()]
+    .filter(({ state, unknown }) => state === 'unknown' && unknown === 'statistics-stalled')
+    .map(({ name }) => name),
+]
+
+/** pvestatd writes every 10 s. If all nodes are silent, something else may be wrong, so it takes longer to be certain. */
+function silentNodes(context: RoundContext): string[] {
+  const newest = Math.max(...[...context.picture.memory.nodes.keys()].map((node) => wroteAt(node, context)))
+  // A node that is only late may write at any moment, so it comes after one that has fallen silent.
+  const certainly = (node: string) => Math.min(context.nowSec() - wroteAt(node, context), certainAfterSec)
+  const isLate = (node: string) => newest > wroteAt(node, context) && silentFor(node, context) >= 12
+  return nodesThatMayWait(context)
+    .filter((node) => wroteAt(node, context) > 0)
+    .filter((node) => certainly(node) >= certainAfterSec || isLate(node))
+    .toSorted((a, b) => certainly(b) - certainly(a) || (a < b ? -1 : 1))
+}
+
+const knownOf = ({ gathered }: RoundContext) => gathered.facts.pvestatd.read.get(whole)?.value ?? []
+
+export function whenSilent(context: RoundContext): Target[] {
+  const isSilent = silentNodes(context).length > 0 || knownOf(context).length > 0
+  return isSilent ? [{ id: whole, due: 'silent' }] : [{ id: whole }]
+}
+
+/** Whether the API works at all: without the cluster file system every call takes seconds. */
+const answers = (node: string, { api, signal }: RoundContext) =>
+  api.call('clusterStatus', {}, { signal, via: node, answerMs: 3000 }).then(
+    () => true,
+    () => false,
+  )
+
+/** Checks one node each time, however many are silent. Earlier results for the others stay while they are silent. */
+export async function readPvestatd(_: string, context: RoundContext): Promise<readonly Pvestatd[]> {
+  const silent = silentNodes(context)
+  const known = knownOf(context).filter(({ node }) => silent.includes(node))
+  const next = silent.find((node) => !known.some((one) => one.node === node))
+  const found = next === undefined ? null : await whySilent(next, context)
+  return found ? [...known, found] : known
+}
+
+/**
+ * Whether the service has stopped, otherwise which storage it waits for: storages are asked one by one, up to the first
+ * that hangs.
+ */
+async function whySilent(node: string, context: RoundContext): Promise<Pvestatd | null> {
+  const { api, signal } = context
+  const [{ data }, hanging] = await Promise.all([
+    api.call('nodeServiceState', { node, service: 'pvestatd' }, { signal }),
+    hangingStorage(node, context).catch(storageOfEarlierCall),
+  ])
+  if (isDown(data)) return { node, runs: false, waitsFor: [] }
+  return hanging === null ? null : { node, runs: true, waitsFor: [hanging] }
+}
+
+/** No storage of a node is asked while an earlier call hangs there, but that call already names the one. */
+function storageOfEarlierCall(error: unknown): string | null {
+  if (error instanceof CallPaused) return error.storage ?? null
+  throw error
+}
+
+const storageMs = 2000
+
+/**
+ * A busy node is late with everything. One of its own storages must answer in time before a shared one is blamed, and
+ * the shared ones get as much more time as that one took.
+ */
+async function hangingStorage(node: string, context: RoundContext): Promise<string | null> {
+  const rows = [...context.picture.storages.values()].filter((row) => row.node === node)
+  const own = rows.find((row) => !row.shared && row.state === 'available')
+  const ownMs = own ? await tookMs({ node, storage: own.storage, answerMs: storageMs }, context) : 0
+  if (typeof ownMs !== 'number') return null
+  for (const { storage } of rows.filter((row) => row.shared)) {
+    const ending = await tookMs({ node, storage, answerMs: storageMs + ownMs * 4 }, context)
+    if (ending === 'silent') return (await answers(node, context)) ? storage : null
+    if (ending === 'refused') return null
+  }
+  return null
+}
+
+type Ask = { node: string; storage: string; answerMs: number }
+
+/**
+ * The status call would ask every storage of the node. Listing the content of a type that does not exist opens only
+ * this one (docs/pve-behaviour.md §8.2).
+ */
+const tookMs = ({ answerMs, ...place }: Ask, { api, signal }: RoundContext) =>
+  api.call('storageContent', { ...place, content: 'none' }, { signal, answerMs }).then(
+    ({ ms }) => ms,
+    (error: unknown) => {
+      if (error instanceof CallPaused) throw error
+      return error instanceof PveError && error.kind === 'timeout' ? 'silent' : 'refused'
+    },
+  )

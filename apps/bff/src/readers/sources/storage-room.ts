@@ -1,0 +1,37 @@
+import { noRightRetryMs } from '../scheduler/backoff.ts'
+import type { Round, RoundContext } from '../scheduler/round.ts'
+import { nodesThere, wroteAt } from './pvestatd.ts'
+
+/**
+ * For this call PVE asks all storages of the node, and one that hangs would block a worker. pvestatd also asks them
+ * before it sleeps: if it wrote a moment ago, all have just answered.
+ */
+const answeredWithinSec = 5
+const wroteJustNow = (context: RoundContext) => (node: string) =>
+  context.nowSec() - wroteAt(node, context) <= answeredWithinSec
+
+const storagesOn = (node: string, { picture }: RoundContext): string =>
+  [...picture.storages.values()]
+    .flatMap((row) => (row.node === node && row.state === 'available' ? [row.storage] : []))
+    .toSorted()
+    .join()
+
+/** Space that can never be used. Neither the cluster's list nor the history has it, and it hardly ever changes. */
+export const storageRoom: Round = {
+  id: 'storageRoom',
+  part: 'nodeDetails',
+  everySec: { watched: 600, idle: 1800 },
+  slow: true,
+  refusedRetryMs: noRightRetryMs * 5,
+  // A new storage is asked for at once: until then its size would include the reserved space, unlike the others'.
+  targets: (context) =>
+    nodesThere(context)
+      .filter(wroteJustNow(context))
+      .map((node) => ({ id: node, due: storagesOn(node, context) })),
+  async read({ id: node }, { api, signal, gathered }) {
+    const { data } = await api.call('nodeStorage', { node, enabled: true }, { signal })
+    for (const { storage, active, total, used, avail } of data)
+      if (active && total !== undefined && used !== undefined && avail !== undefined)
+        gathered.reserved.set(`${node}/${storage}`, Math.max(0, total - used - avail))
+  },
+}

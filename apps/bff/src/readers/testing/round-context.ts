@@ -1,0 +1,27 @@
+import type { PveApi } from '@steward/pve-client'
+import { emptyPicture } from '@steward/snapshot'
+import { nothingGathered } from '../gathered.ts'
+import type { RoundContext } from '../scheduler/round.ts'
+
+type Reply = { data?: unknown; ms?: number }
+
+/** A context without any readings. `call` answers the requests to PVE; a test needs to answer only those of its round. */
+export const roundContext = <Args>(
+  call: (name: string, args: Args, options: { answerMs?: number }) => Promise<Reply>,
+  more: Partial<RoundContext> = {},
+): RoundContext => ({
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  api: { call } as unknown as PveApi,
+  backupViewerOf: () => null,
+  signal: new AbortController().signal,
+  nowSec: () => 10_000,
+  picture: emptyPicture,
+  readAt: 10_000,
+  gathered: nothingGathered(),
+  endpoints: new Set(),
+  answeredBefore: new Set(),
+  reaches: async () => true,
+  removed: [],
+  mainEndpoint: null,
+  ...more,
+})

@@ -1,0 +1,46 @@
+import type { RunPlan } from '@steward/contracts'
+import { findRunbook, manyId, say } from '@steward/runbooks'
+import { expect, test } from 'vitest'
+import { planMany } from './batch.ts'
+
+const planOf = (vmid: number, against: Partial<RunPlan>): RunPlan => ({
+  runbook: 'guest-power',
+  input: { vmid, action: 'start' },
+  subject: { kind: 'guest', id: String(vmid) },
+  title: say('many.title', { count: 1 }),
+  checks: [],
+  steps: [],
+  impact: { downtime: 'none', data: 'none', says: null },
+  confirm: null,
+  declares: null,
+  needsRoot: false,
+  missing: [],
+  blocked: false,
+  busyWith: null,
+  hash: String(vmid),
+  ...against,
+})
+
+test('a plan for many guests distinguishes guests that other runs use from those that a check refuses', () => {
+  const book = findRunbook(manyId)
+  if (!book) throw new Error('no runbook of many')
+  const judged = (...against: Partial<RunPlan>[]) => {
+    const parts = against.map((one, at) => {
+      const plan = planOf(100 + at, one)
+      return { plan, part: { runbook: plan.runbook, input: plan.input, lanes: [] } }
+    })
+    const input = { runs: [], perNode: 4 }
+    const whole = { book, own: planOf(0, {}), input, facts: null, atOnce: 4 }
+    return planMany(whole, parts).plan.checks.find(({ id }) => id === 'many')
+  }
+  expect(judged({ busyWith: 7 }, { busyWith: 7 })).toMatchObject({ level: 'block', says: { key: 'many.busy' } })
+  expect(judged({ busyWith: 7 }, { blocked: true })).toMatchObject({ level: 'block', says: { key: 'many.none-can' } })
+  expect(judged({ busyWith: 7 }, {})).toMatchObject({ level: 'ok' })
+})
+
+test('backups of one node are made one by one, as PVE always does', () => {
+  const fanOut = (...books: string[]) =>
+    findRunbook(manyId)?.parts?.({ runs: books.map((runbook) => ({ runbook, input: {} })), perNode: 4 }, null).atOnce
+  expect(fanOut('guest-backup', 'guest-backup')).toBe(1)
+  expect(fanOut('guest-backup', 'guest-power')).toBe(4)
+})

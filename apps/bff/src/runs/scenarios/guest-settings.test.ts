@@ -1,0 +1,66 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { RunPlan } from '@steward/contracts'
+import { cluster, openWorld, type RunWorld } from '../testing/world.ts'
+
+const folder = { vmid: 107, folder: '/srv/my media', path: '/media', owners: 'user', userInside: 33 }
+const written = ({ steps }: RunPlan) => steps.flatMap(({ change }) => change.map(({ what, to }) => `${what}: ${to}`))
+const blocks = ({ checks }: RunPlan) => checks.flatMap(({ id, level }) => (level === 'block' ? [id] : []))
+
+describe('on PVE 9.2', () => {
+  let world: RunWorld
+  beforeAll(async () => {
+    world = await openWorld('home-lab', 50, ['--quiet'])
+  })
+  afterAll(() => world.end())
+
+  test('a folder of the node gets an idmap, and no command changes its owners', async () => {
+    const plan = await world.plan('guest-folder', folder)
+    expect(written(plan)).toEqual(['mp0: /srv/my media,mp=/media,idmap=u:33:1000:1;g:33:1000:1'])
+    expect(plan.checks.filter(({ command }) => command !== undefined)).toEqual([])
+  })
+
+  test('folders, devices and all features but nesting need root@pam', async () => {
+    const lena = world.steward.browser()
+    await lena.signIn(cluster, 'lena@pve')
+    const needsRoot = async (runbook: string, input: object) =>
+      (await world.plan(runbook, { vmid: 107, ...input }, lena)).needsRoot
+    expect(await needsRoot('guest-folder', folder)).toBe(true)
+    expect(await needsRoot('guest-container-device', { path: '/dev/net/tun' })).toBe(true)
+    expect(await needsRoot('guest-features', { fuse: true })).toBe(true)
+    expect(await needsRoot('guest-features', { nesting: false })).toBe(false)
+  })
+
+  test('a path cannot add options to its line, or leave its folder', async () => {
+    for (const path of ['/srv,idmap=passthrough', '/srv/../etc', 'srv', '/'])
+      await expect(world.plan('guest-folder', { ...folder, folder: path })).rejects.toThrow(/bad-input/)
+  })
+
+  test('a folder never replaces a mount point that has a volume', async () => {
+    await world.run('guest-disk-add', { vmid: 102, storage: 'local-lvm', gib: 1, path: '/data' })
+    expect(blocks(await world.plan('guest-folder', { ...folder, vmid: 102, key: 'mp0' }))).toEqual(['key'])
+  })
+
+  test('a change with a reboot leaves nothing pending, and is refused as a whole for a stopped guest', async () => {
+    const run = await world.run('guest-config', { vmid: 105, memory: 8192, reboot: true })
+    expect(run.steps.map(({ id, state }) => `${id} ${state}`)).toEqual(['change done', 'reboot done'])
+    expect(run.told).toBeNull()
+    expect(blocks(await world.plan('guest-config', { vmid: 111, memory: 4096, reboot: true }))).toEqual(['state'])
+  })
+
+  test('a stopped guest stays stopped when it is added to HA', async () => {
+    expect(written(await world.plan('guest-ha', { vmid: 111, managed: true }))).toEqual(['vm:111: stopped'])
+  })
+})
+
+test('before PVE 9.2, the plan of a folder names the UID on the node and shows the command', async ({
+  onTestFinished,
+}) => {
+  const world = await openWorld('home-lab', 50, ['--quiet', '--pve', '8.4'])
+  onTestFinished(() => world.end())
+  const plan = await world.plan('guest-folder', folder)
+  expect(written(plan)).toEqual(['mp0: /srv/my media,mp=/media'])
+  expect(plan.checks.find(({ id }) => id === 'owners')).toMatchObject({
+    says: { params: { uid: '100033' } },
+    command: "chown -R 100033:100033 '/srv/my media'",
+  })
+})

@@ -1,0 +1,76 @@
+import { afterEach, describe, expect, test } from 'vitest'
+import { openWorldOf, type RunWorld } from '../../testing/world.ts'
+import { checkOf, concerns, gib, nas, thin } from './testing.ts'
+
+let world: RunWorld
+afterEach(() => world.end())
+const open = async (description: object, pve = '9.2') => void (world = await openWorldOf(description, { pve }))
+
+describe('a backup that failed verification', () => {
+  const archive = 'pbs:backup/vm/101/2026-12-25T02:00:00Z'
+  const backup = (name: string, age: number, state: string) => ({
+    name,
+    age,
+    content: 'backup',
+    format: 'pbs-vm',
+    size: gib,
+    vmid: 101,
+    verification: { state, upid: 'UPID:pbs:00000001:00000001:00000001:6B2D0000:verify:store:root@pam:' },
+  })
+  const withBackups = (...more: object[]) =>
+    open({
+      nodes: [{ name: 'pve' }],
+      storages: [
+        thin,
+        {
+          id: 'pbs',
+          type: 'pbs',
+          content: 'backup',
+          total: 900 * gib,
+          volumes: [backup(archive.slice(4), 3600, 'failed'), ...more],
+        },
+      ],
+      guests: [{ vmid: 101, name: 'files', node: 'pve', run: 'stopped' }],
+    })
+
+  test('never replaces a guest, and does not count as its backup', async () => {
+    await withBackups()
+    const input = { vmid: 101, archive, from: 'pve' }
+    const over = await world.plan('guest-restore', { ...input, over: true })
+    expect(over).toMatchObject({ blocked: true, steps: [] })
+    expect(checkOf(over, 'safety.damaged-replaces')).toMatchObject({
+      level: 'block',
+      instead: { input: { over: false } },
+    })
+    const beside = await world.plan('guest-restore', { ...input, over: false })
+    expect([beside.blocked, checkOf(beside, 'safety.damaged')?.level]).toEqual([false, 'warning'])
+    expect(concerns(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning check.backup-damaged'])
+  })
+
+  test('is passed over for an older good one, whose age is a warning', async () => {
+    await withBackups(backup('backup/vm/101/2025-10-25T02:00:00Z', 427 * 86_400, 'ok'))
+    expect(concerns(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning check.backup-old'])
+  })
+})
+
+test('a removal names disks that no backup has, and keeps a file that another guest uses', async () => {
+  const file = { scsi1: 'nas:102/data.qcow2,size=1G' }
+  await open({
+    nodes: [{ name: 'pve' }],
+    storages: [thin, nas],
+    guests: [
+      {
+        vmid: 101,
+        name: 'db',
+        node: 'pve',
+        run: 'stopped',
+        config: { scsi1: 'local-lvm:vm-101-disk-1,backup=0,size=9G' },
+      },
+      { vmid: 102, name: 'owner', node: 'pve', run: 'stopped', config: file },
+      { vmid: 103, name: 'user', node: 'pve', config: file },
+    ],
+  })
+  await world.run('guest-backup', { vmid: 101, storage: 'nas' })
+  expect(concerns(await world.plan('guest-delete', { vmid: 101 }))).toEqual(['warning backup.left-out'])
+  expect(concerns(await world.plan('guest-delete', { vmid: 102 }))).toContain('block delete.disk-used')
+})

@@ -1,0 +1,77 @@
+import type { RunPlan } from '@steward/contracts'
+import type { Draw } from '../promises/draw.ts'
+import { offered, wishFor, worldOf } from '../promises/offers.ts'
+import { params } from '../world.ts'
+import { obstaclesOf, type Lab, type Wish } from './lab.ts'
+import { planJoin, removeNode } from './recover.ts'
+
+/** A change to guests; those that involve two nodes are drawn more often. */
+export async function drawGuestChange(lab: Lab, draw: Draw): Promise<RunPlan> {
+  const [truth, guests, nodes, storages] = await Promise.all([
+    lab.truth(),
+    lab.root.call('listGuests', { params }),
+    lab.root.call('listNodes', { params }),
+    lab.root.call('listStorages', { params }),
+  ])
+  const world = worldOf({ guests: byId(guests.rows), nodes: byId(nodes.rows), storages: byId(storages.rows) }, truth)
+  return firstPossible(lab, () => {
+    const runbook = draw.one(['guest-migrate', 'node-empty', draw.one(offered), draw.one(offered)])
+    return runbook === 'node-empty'
+      ? { runbook, input: { node: draw.one(truth.nodes).name } }
+      : wishFor(runbook, draw, world)
+  })
+}
+
+/** PVE lists them in any order, but a seed has to draw the same change each time. */
+const byId = <Row extends { id: string }>(rows: readonly Row[]): Row[] =>
+  rows.toSorted((a, b) => (a.id < b.id ? -1 : 1))
+
+type NodeChange = (node: string, lab: Lab, draw: Draw) => Wish | Promise<Wish>
+
+const nodeChanges: readonly NodeChange[] = [
+  (node) => ({ runbook: 'node-power', input: { node, command: 'reboot' } }),
+  (node) => ({ runbook: 'node-maintenance', input: { node, on: true } }),
+  (node, _, draw) => ({ runbook: 'node-update', input: { node, guests: draw.one(['migrate', 'shutdown']) } }),
+  (_node, _lab, draw) => ({ runbook: 'cluster-update', input: { guests: draw.one(['migrate', 'shutdown']) } }),
+  async (node, lab) => {
+    await lab.simulator.event('network-stage', { node, iface: 'vmbr9', set: { type: 'bridge', autostart: 1 } })
+    return { runbook: 'network-apply', input: { node } }
+  },
+  async (node, lab) => {
+    const { nodes } = await lab.truth()
+    const members = nodes.map(({ name, ip }) => ({ name, votes: name === node ? 2 : 1, links: { 0: ip } }))
+    return { runbook: 'corosync-edit', input: { members } }
+  },
+]
+
+/** A reboot, an update, a change of the network or of corosync.conf, or a join, after what it needs has been prepared. */
+export async function drawNodeChange(lab: Lab, draw: Draw): Promise<RunPlan> {
+  const { nodes } = await lab.truth()
+  // If the only other member dies, no cluster is left to repair.
+  if (nodes.length > 2 && draw.chance(0.25)) return prepareJoin(lab, draw.one(nodes).name)
+  return firstPossible(lab, () => draw.one(nodeChanges)(draw.one(nodes).name, lab, draw))
+}
+
+async function prepareJoin(lab: Lab, node: string): Promise<RunPlan> {
+  await lab.simulator.event('node-reinstall', { node })
+  await removeNode(lab, node)
+  const { runbook, input } = await planJoin(lab, node)
+  let obstacles = ''
+  const plan = await lab.within(90, async () => {
+    const made = await lab.plan(runbook, input)
+    obstacles = obstaclesOf(made)
+    return !made.blocked && made
+  })
+  if (!plan) throw new Error(`${node} cannot join: ${obstacles}`)
+  // The input in a plan has no passwords.
+  return { ...plan, input: Object(input) }
+}
+
+async function firstPossible(lab: Lab, next: () => Wish | null | Promise<Wish | null>): Promise<RunPlan> {
+  for (let tries = 0; tries < 200; tries += 1) {
+    const wish = await next()
+    const plan = wish && (await lab.plan(wish.runbook, wish.input).catch(() => null))
+    if (plan && !plan.blocked && plan.steps.every(({ act }) => act.kind !== 'person')) return plan
+  }
+  throw new Error('no change is possible in this world')
+}

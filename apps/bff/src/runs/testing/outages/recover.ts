@@ -1,0 +1,130 @@
+import type { NodeLoss, RunReply } from '@steward/contracts'
+import { offersFor } from '@steward/runbooks'
+import { cluster, params } from '../world.ts'
+import { hasStopped, obstaclesOf, type Lab, type Wish } from './lab.ts'
+
+async function succeed(lab: Lab, wish: Wish): Promise<RunReply> {
+  const run = await lab.carryOut(wish)
+  const words = run.steps.flatMap((step) => step.words ?? []).join(' ')
+  if (run.state !== 'succeeded')
+    throw new Error(`${wish.runbook} is ${run.state}: ${run.problem?.key ?? run.pausedFor} ${words}`)
+  return run
+}
+
+const readLoss = (lab: Lab, node: string): Promise<NodeLoss | null> =>
+  lab.root.call('readNodeLoss', { params: { cluster, node } }).catch(() => null)
+
+/** Follows the page of a node that is gone for good: quorum, its guests, its membership, and what it leaves behind. */
+export async function removeNode(lab: Lab, node: string): Promise<void> {
+  await lab.until(`${node} to be offline`, async () => (await lab.stateOf(node)) === 'offline')
+  const first = await lab.until(`the page of ${node}`, async () => {
+    const loss = await readLoss(lab, node)
+    return loss?.alive.length && loss.quorate !== null && ['silent', 'reinstalled'].includes(loss.life) ? loss : null
+  })
+  const expected = { runbook: 'cluster-expected', input: { node: first.alive[0] } }
+  // A node that was rebooting may have brought quorum back meanwhile.
+  const isNeedless = async () =>
+    obstaclesOf(await lab.plan(expected.runbook, expected.input)).includes('expected.quorate')
+  if (!first.quorate && !(await isNeedless())) await succeed(lab, expected)
+  const { nodes } = await lab.truth()
+  const waitsForMode = first.alive.every((name) => nodes.some((one) => one.name === name && one.maintenance))
+  if (waitsForMode) await succeed(lab, { runbook: 'node-maintenance', input: { node: first.alive[0], on: false } })
+  const { guests } = await lab.until('HA to recover its guests', async () => {
+    const loss = await readLoss(lab, node)
+    for (const { vmid } of loss?.guests.filter(({ ha }) => ha === 'error') ?? []) {
+      const wish = { runbook: 'ha-clear-error', input: { vmid, wanted: 'stopped' } }
+      // The page shows the error for some seconds after it was cleared.
+      if (!(await lab.plan(wish.runbook, wish.input)).blocked) await succeed(lab, wish)
+    }
+    return loss?.guests.every(({ ha }) => ha === null) && loss
+  })
+  for (const { vmid, targets, template } of guests) {
+    const target = targets[0]?.node
+    if (target !== undefined && !template)
+      await succeed(lab, { runbook: 'guest-start-elsewhere', input: { vmid, target, start: false } })
+  }
+  const { next } = await succeed(lab, { runbook: 'node-remove', input: { node } })
+  for (const discard of next.filter(({ runbook }) => runbook === 'guest-discard')) {
+    // A template whose disk other guests need is moved instead.
+    const isNeeded = obstaclesOf(await lab.plan(discard.runbook, discard.input)).includes('delete.needed')
+    const move = next.find(({ input }) => Object(input).vmid === Object(discard.input).vmid)
+    if (!isNeeded || !move) await succeed(lab, discard)
+    else await moveTemplate(lab, move)
+  }
+}
+
+/** The plan warns if its disks are not known. One of them may then turn out to be gone with the node. */
+async function moveTemplate(lab: Lab, move: Wish): Promise<void> {
+  const { state, problem, checks } = await lab.carryOut(move)
+  const isForetold =
+    problem?.key === 'elsewhere.disk-missing' && checks.some(({ says }) => says.key === 'elsewhere.disks-unknown')
+  if (state !== 'succeeded' && !isForetold) throw new Error(`the template's move is ${state}: ${problem?.key}`)
+}
+
+export async function rejoin(lab: Lab, node: string): Promise<void> {
+  await succeed(lab, await planJoin(lab, node))
+}
+
+/** A reinstalled node has its new certificate once it has booted. */
+export function planJoin(lab: Lab, node: string): Promise<Wish> {
+  return lab.until(`${node} to answer`, async () => {
+    const wish = await lab.joinOf(node)
+    const plan = await lab.plan(wish.runbook, wish.input).catch(() => null)
+    const first = plan?.checks.find(({ id }) => id === 'qdevice')?.instead
+    if (first) await succeed(lab, { runbook: first.runbook, input: Object(first.input) })
+    return plan?.checks.every(({ says }) => says.key !== 'join.away') && wish
+  })
+}
+
+/** A run waits 20 minutes for a node that it has rebooted. */
+const longestWaitSec = 1500
+
+/** Decides about a run that asks: once more if its node is back, otherwise it is given up. */
+export async function settle(lab: Lab, id: number, { mayRetry }: { mayRetry: boolean }): Promise<void> {
+  const decide = (run: number, what: 'retry' | 'give-up' | 'cancel') =>
+    lab.root.call('decideRun', { params: { cluster, run: String(run) }, body: { what } })
+  async function stopped(run: number): Promise<RunReply> {
+    let second = 0
+    await lab.within(longestWaitSec, async () => {
+      // Simulated seconds pass faster than Steward lets one browser ask.
+      second += 1
+      if (second % 4 !== 1) return false
+      const now = await lab.read(run)
+      // It asks for a command by hand because its node was away.
+      for (const one of [now, ...now.runs].filter(({ pausedFor }) => pausedFor === 'person'))
+        if ((await lab.read(one.id)).may.cancel) await decide(one.id, 'cancel')
+      // A rolling update asks through the part that holds up the others.
+      // A part cannot be taken up while its siblings are running.
+      if (now.runs.every(({ state }) => state !== 'running'))
+        for (const part of now.runs.filter(({ state }) => state === 'needs-attention')) await answer(part.id)
+      return hasStopped(now)
+    })
+    const now = await lab.read(run)
+    if (hasStopped(now)) return now
+    const children = now.runs.map(({ runbook, state, pausedFor }) => `${runbook} is ${pausedFor ?? state}`)
+    const log = [...now.log.slice(-4).map(({ text }) => text), ...children]
+    throw new Error(`${now.runbook} neither ends nor asks (${now.pausedFor ?? now.state}): ${log.join(' · ')}`)
+  }
+  async function answer(run: number): Promise<void> {
+    if (mayRetry && (await lab.read(run)).may.retry) await decide(run, 'retry')
+    if ((await stopped(run)).may.giveUp) await decide(run, 'give-up')
+  }
+  const { runs } = await stopped(id)
+  for (const run of [...runs.map((part) => part.id), id]) await answer(run)
+}
+
+const repairs = new Set(['guest-end-task', 'guest-clear-lock', 'guest-delete', 'guest-migrate'])
+
+/** The offers of the run and of the open problems for a guest that is locked, or that is off although it should run. */
+export async function offeredFor(lab: Lab, id: number | null, vmid: number): Promise<Wish[]> {
+  const { rows } = await lab.root.call('listFindings', { params })
+  const open = rows.filter(({ state }) => state === 'open')
+  const all = [
+    ...(id === null ? [] : (await lab.read(id)).next),
+    ...open.flatMap(({ fix, subject, rule, params: given }) => offersFor({ guide: fix, subject, rule, params: given })),
+  ]
+  return all.filter(({ runbook, input }) => {
+    const { vmid: about, action } = Object(input)
+    return about === vmid && (repairs.has(runbook) || action === 'start')
+  })
+}

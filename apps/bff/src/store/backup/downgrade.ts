@@ -1,0 +1,89 @@
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { chmod, copyFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import SQLite from 'better-sqlite3'
+import { appliedMigrations } from '../database.ts'
+import { fileProblemOf } from '../file-errors.ts'
+import { databasePath, type Place } from '../files.ts'
+import { findDamage } from '../integrity.ts'
+import { migrations } from '../migrations/migrations.ts'
+import { lastBuild } from './build-copies.ts'
+import { replaceDatabase, withDataLocked } from './replace-data.ts'
+import type { Restored } from './restore.ts'
+import { markRestored } from './rollback-record.ts'
+
+export type WentBack = Restored & {
+  /** When the copy was made, as a Unix time. */
+  from: number
+  /** All actions since then, the oldest first; null if the later data is damaged. */
+  lost: Action[] | null
+}
+type Action = { at: number; user: string; action: string; detail: string }
+
+/**
+ * Puts back the newest copy from before an update that this release understands, and lists the actions since then. Null:
+ * there is none. `build`: the installed one.
+ */
+export function goBack(place: Place, build: string | null = null): Promise<WentBack | 'unused' | null> {
+  return withDataLocked(place, async (prepared) => {
+    const file = databasePath(place)
+    const copies = readdirSync(place.dataDir)
+      .filter((name) => /^steward\.db\.before-(?!restore)/.test(name) && !/-(wal|shm|journal)$/.test(name))
+      .map((name) => join(place.dataDir, name))
+      .toSorted((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)
+    const copy = copies.find(isUnderstood)
+    if (build !== null && isUnusedBy(build, file, copy)) return 'unused'
+    if (copy === undefined) return null
+    const from = Math.floor(statSync(copy).mtimeMs / 1000)
+    const lost = existsSync(file) ? doneSince(file, copy) : []
+    await copyFile(copy, prepared)
+    await chmod(prepared, 0o600)
+    const rollback = reading(prepared, (sqlite) => {
+      sqlite.pragma('journal_mode = DELETE')
+      return markRestored(sqlite, 'downgrade', Math.floor(Date.now() / 1000))
+    })
+    return { from, lost, rollback, beside: await replaceDatabase(place, prepared) }
+  })
+}
+
+/**
+ * A release that fails before it opens the data makes no copy. The newest copy is then from an earlier update, and
+ * restoring it would discard everything since that one.
+ */
+function isUnusedBy(build: string, file: string, copy: string | undefined): boolean {
+  if (!existsSync(file) || !isUnderstood(file)) return false
+  if (reading(file, lastBuild) === build) return false
+  // The release before may be installed again already.
+  return copy === undefined || reading(copy, lastBuild) !== build
+}
+
+function isUnderstood(copy: string): boolean {
+  try {
+    const applied = reading(copy, (sqlite) => (findDamage(sqlite) === null ? appliedMigrations(sqlite) : []))
+    return applied.length > 0 && applied.every((name) => name in migrations)
+  } catch (error) {
+    // A damaged copy must not hide an older one that is whole, but a full disk must not pass for damage.
+    if (fileProblemOf(error, dirname(copy)) === 'disk-full') throw error
+    return false
+  }
+}
+
+/** The audit log names every change of a cluster and of the settings. */
+function doneSince(now: string, copy: string): WentBack['lost'] {
+  const last = reading(copy, (sqlite) => Number(sqlite.prepare('select max(seq) from audit').pluck().get() ?? 0))
+  const query = 'select at, user, action, detail from audit where seq > ? order by seq'
+  try {
+    return reading(now, (sqlite) => sqlite.prepare<[number], Action>(query).all(last))
+  } catch {
+    return null
+  }
+}
+
+function reading<T>(file: string, read: (sqlite: SQLite.Database) => T): T {
+  const sqlite = new SQLite(file, { fileMustExist: true })
+  try {
+    return read(sqlite)
+  } finally {
+    sqlite.close()
+  }
+}

@@ -1,0 +1,45 @@
+import { randomBytes } from 'node:crypto'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { OwnBackup } from '@steward/contracts'
+import { connectionOf, type Database } from '../database.ts'
+import { fileProblemOf } from '../file-errors.ts'
+import { removeQuietly, type Place } from '../files.ts'
+import { writeBackup } from './write-backup.ts'
+
+/** Backups that wait to be downloaded. */
+export type OwnBackups = {
+  make(password: string): Promise<OwnBackup>
+  /** The path of the backup; the caller removes it after sending. */
+  find(id: string): string | null
+}
+
+export function createOwnBackups(place: Place, database: Database): OwnBackups {
+  const made = new Map<string, string>()
+  async function makeIn(folder: string, password: string): Promise<OwnBackup> {
+    const id = randomBytes(12).toString('hex')
+    const file = join(folder, `steward-backup-${id}`)
+    const { bytes } = await writeBackup(place, { file, password, live: connectionOf(database) })
+    made.set(id, file)
+    return { id, bytes }
+  }
+  return {
+    async make(password) {
+      const earlier = [...made.values()]
+      made.clear()
+      for (const file of earlier) await removeQuietly(file)
+      try {
+        return await makeIn(place.dataDir, password)
+      } catch (error) {
+        if (fileProblemOf(error, place.dataDir) !== 'disk-full') throw error
+        // The file is encrypted, so it may wait on another disk.
+        return makeIn(tmpdir(), password).catch(() => Promise.reject(error))
+      }
+    },
+    find(id) {
+      const file = made.get(id) ?? null
+      made.delete(id)
+      return file
+    },
+  }
+}

@@ -1,0 +1,111 @@
+import { rm } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import type { DataRollback } from '@steward/contracts'
+import SQLite from 'better-sqlite3'
+import { appliedMigrations } from '../database.ts'
+import { DataError, inFolder } from '../file-errors.ts'
+import {
+  giveToOwner,
+  keyPath,
+  moveFile,
+  removeQuietly,
+  setAside,
+  syncFolder,
+  writePrivate,
+  type Place,
+} from '../files.ts'
+import { findDamage, hasTable } from '../integrity.ts'
+import { migrations } from '../migrations/migrations.ts'
+import { keyText, readKey, sealWith } from '../seal.ts'
+import { opensSecrets, reseal } from '../sealed-values.ts'
+import { decodeBackup } from './backup-file.ts'
+import { replaceDatabase, withDataLocked } from './replace-data.ts'
+import { markRestored } from './rollback-record.ts'
+
+export type Restored = {
+  rollback: DataRollback
+  /** Where the previous database is kept; null if there was none. */
+  beside: string | null
+}
+type Wanted = {
+  file: string
+  /** Called once the data is known not to be in use. The first password that fits is used. */
+  passwords: () => Promise<readonly string[]>
+}
+
+/** The backup's key waits here until the database has been replaced. */
+const stagedKeyPath = (place: Place) => `${keyPath(place)}.restoring`
+
+/**
+ * Replaces the data with a backup. Everything is prepared and checked first; the rename of the database then decides
+ * whether the restore has happened.
+ */
+export function putBack(place: Place, { file, passwords }: Wanted): Promise<Restored> {
+  return withDataLocked(place, async (prepared) => {
+    const key = await decodeBackup(file, await passwords(), (database) => writePrivate(prepared, database))
+    const present = readKey(keyPath(place))
+    const isSame = typeof present !== 'string' && present.equals(key)
+    // A separate key file is the administrator's and often a read-only secret, so the data is adapted to it.
+    const keptKey = place.keyFile !== null && typeof present !== 'string' && !isSame ? present : null
+    const rollback = prepare(prepared, { file, key, keptKey })
+    if (isSame || keptKey) return { rollback, beside: await replaceDatabase(place, prepared) }
+    const keyFolder = dirname(keyPath(place))
+    let beside: string | null
+    try {
+      await inFolder(keyFolder, () => stageKey(place, key))
+      beside = await replaceDatabase(place, prepared)
+    } catch (error) {
+      await removeQuietly(stagedKeyPath(place))
+      throw error
+    }
+    await inFolder(keyFolder, () => useStagedKey(place))
+    return { rollback, beside }
+  })
+}
+
+function prepare(prepared: string, { file, key, keptKey }: { file: string; key: Buffer; keptKey: Buffer | null }) {
+  const sqlite = new SQLite(prepared)
+  try {
+    // Earlier releases did not check the database before they backed it up.
+    const damage = findDamage(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
+    if (damage !== null)
+      throw new DataError('damaged', `The database in ${file} is damaged (${damage}). Restore an earlier backup.`)
+    // A newer release may have sealed values that this one does not know.
+    if (keptKey && appliedMigrations(sqlite).some((name) => !(name in migrations)))
+      throw new DataError('other', `${file} was written by a newer Steward. Install that version, then restore it.`)
+    sqlite.pragma('journal_mode = DELETE')
+    sqlite.pragma('secure_delete = ON')
+    return sqlite.transaction(() => {
+      if (keptKey) reseal(sqlite, sealWith(key), sealWith(keptKey))
+      return markRestored(sqlite, 'restore', Math.floor(Date.now() / 1000))
+    })()
+  } finally {
+    sqlite.close()
+  }
+}
+
+async function stageKey(place: Place, key: Buffer) {
+  const staged = stagedKeyPath(place)
+  await rm(staged, { force: true })
+  await writePrivate(staged, keyText(key))
+  await giveToOwner(staged, place.dataDir)
+  // If a file without a usable key cannot be moved, as a mounted one, this shows before the database is replaced.
+  if (typeof readKey(keyPath(place)) === 'string') await setAside(keyPath(place), '.before-restore')
+  await syncFolder(dirname(staged))
+}
+
+async function useStagedKey(place: Place) {
+  const file = keyPath(place)
+  await setAside(file, '.before-restore')
+  await moveFile(stagedKeyPath(place), file)
+}
+
+/** Completes a restore that was killed after it had replaced the database, or removes the key of one that had not. */
+export async function finishRestore(place: Place, sqlite: SQLite.Database): Promise<void> {
+  const staged = readKey(stagedKeyPath(place))
+  if (staged === 'missing') return
+  const opens = (key: Buffer | string) => typeof key !== 'string' && opensSecrets(sqlite, sealWith(key))
+  if (opens(staged) && !opens(readKey(keyPath(place))))
+    await inFolder(dirname(keyPath(place)), () => useStagedKey(place))
+  else await removeQuietly(stagedKeyPath(place))
+}

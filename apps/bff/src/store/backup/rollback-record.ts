@@ -1,0 +1,42 @@
+import type { DataRollback } from '@steward/contracts'
+import type SQLite from 'better-sqlite3'
+import { hasTable } from '../integrity.ts'
+
+/** The setting that holds the last `DataRollback`. */
+export const rollbackKey = 'data-rollback'
+/** The settings, one per cluster, with the start time of the newest task that this data has seen. */
+export const seenTasksKey = (cluster: string): string => `seen-tasks/${cluster}`
+
+/** The time of the newest record in the data; null if there is none. */
+export function lastStoredAt(sqlite: SQLite.Database): number | null {
+  const query =
+    'select max(at) from (select at from pictures union all select * from (select at from audit order by seq desc limit 1))'
+  return sqlite.prepare<[], number | null>(query).pluck().get() ?? null
+}
+
+/** The lost data has used the next numbers, and links in its notifications must not lead to other runs. */
+export function skipRunIds(sqlite: SQLite.Database): void {
+  if (!hasTable(sqlite, 'runs')) return
+  const { changes } = sqlite.prepare("update sqlite_sequence set seq = seq + 1000 where name = 'runs'").run()
+  if (changes === 0) sqlite.exec("insert into sqlite_sequence (name, seq) values ('runs', 1000)")
+}
+
+/**
+ * Marks data that is about to be restored, and unpairs its devices, whose keys have changed since. They are removed
+ * here because the release that starts next may be an older one, which would report their keys as copied.
+ */
+export function markRestored(sqlite: SQLite.Database, cause: 'restore' | 'downgrade', at: number): DataRollback {
+  const devices: string[] = []
+  if (hasTable(sqlite, 'board_devices')) {
+    const names = sqlite.prepare<[], string>('select name from board_devices where board is not null order by name')
+    devices.push(...names.pluck().all())
+    sqlite.exec('delete from board_devices')
+  }
+  skipRunIds(sqlite)
+  const rollback: DataRollback = { cause, at, to: lastStoredAt(sqlite), devices }
+  sqlite.prepare('delete from settings where key like ?').run(seenTasksKey('%'))
+  sqlite
+    .prepare('insert or replace into settings (key, value) values (?, ?)')
+    .run(rollbackKey, JSON.stringify(rollback))
+  return rollback
+}

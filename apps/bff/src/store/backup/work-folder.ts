@@ -1,0 +1,59 @@
+import { mkdtemp, readdir, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { databasePath, giveToOwner, removeQuietly, withTemporary } from '../files.ts'
+import { tryLock } from '../hold-data.ts'
+
+const prefix = 'tmp-steward-'
+
+/**
+ * Runs `work` with a private folder for unencrypted copies. It is in the data folder, which holds the same data anyway,
+ * and is locked, so that another process can tell whether it is still in use.
+ */
+export async function withWorkFolder<T>(dataDir: string, work: (folder: string) => Promise<T>): Promise<T> {
+  const folder = await mkdtemp(join(dataDir, prefix))
+  return withTemporary(folder, async () => {
+    const lock = join(folder, 'lock')
+    const unlock = tryLock(lock)
+    try {
+      for (const path of [folder, lock]) await giveToOwner(path, dataDir)
+      return await work(folder)
+    } finally {
+      unlock?.()
+    }
+  })
+}
+
+/** Removes the work folders of commands that were killed. */
+export async function removeAbandonedFolders(dataDir: string): Promise<void> {
+  for (const name of await readdir(dataDir)) {
+    const folder = join(dataDir, name)
+    if (name.startsWith(prefix) && isAbandoned(folder)) await removeQuietly(folder)
+  }
+}
+
+function isAbandoned(folder: string): boolean {
+  try {
+    const unlock = tryLock(join(folder, 'lock'))
+    unlock?.()
+    return unlock !== null
+  } catch {
+    // A lock that cannot even be opened is held by no process of this user.
+    return true
+  }
+}
+
+/** Backups that were never downloaded, and the temporary files of earlier releases. */
+const leftover = /^(steward-backup-[0-9a-f]{24}(\.db)?|steward-restore-[A-Za-z0-9]{6}|steward\.db\.before-.*\.taken)$/
+
+/** Removes everything that an interrupted backup or restore has left. The caller holds the lock of the data folder. */
+export async function removeLeftovers(dataDir: string): Promise<void> {
+  await removeAbandonedFolders(dataDir)
+  const inodeOf = async (file: string) => (await stat(file, { bigint: true }).catch(() => null))?.ino
+  const database = await inodeOf(databasePath({ dataDir }))
+  for (const name of await readdir(dataDir)) {
+    const file = join(dataDir, name)
+    // A restore was killed before it replaced the database, so this is only a second name of the live one.
+    const isAlias = /^steward\.db\.before-restore(-\d+)?$/.test(name) && database && (await inodeOf(file)) === database
+    if (isAlias || leftover.test(name)) await removeQuietly(file)
+  }
+}

@@ -1,0 +1,165 @@
+import { createHash, randomBytes } from 'node:crypto'
+import { createReadStream, existsSync, statSync } from 'node:fs'
+import { link, readdir, readFile, rename, stat } from 'node:fs/promises'
+import { basename, dirname, join, resolve } from 'node:path'
+import SQLite from 'better-sqlite3'
+import { isExclusive } from '../database.ts'
+import { DataError, errorCode, fileProblemOf, inFolder } from '../file-errors.ts'
+import { databasePath, keyPath, removeQuietly, syncFolder, withTemporary, writePrivate, type Place } from '../files.ts'
+import { findDamage, hasTable } from '../integrity.ts'
+import { describeKeyProblem, readKey, sealWith } from '../seal.ts'
+import { opensSecrets } from '../sealed-values.ts'
+import { decodeBackup, encodeBackup, fingerprintOf, type Chunks } from './backup-file.ts'
+import { removeAbandonedFolders, withWorkFolder } from './work-folder.ts'
+
+export type WrittenBackup = { bytes: number; fingerprint: string }
+export type BackupOptions = {
+  password: string
+  /** The connection of the server, if it writes the backup itself. */
+  live?: SQLite.Database
+}
+type Wanted = BackupOptions & {
+  file: string
+  /** Called when the backup has been verified, before it gets its name. */
+  onVerified?: (backup: WrittenBackup) => Promise<void>
+}
+
+export const backupName = (atMs: number): string => `steward-${new Date(atMs).toISOString().slice(0, 10)}.backup`
+
+/**
+ * Writes an encrypted backup, also while the server runs. The file appears only when it is complete and has been
+ * decrypted again, and never replaces another one.
+ */
+export function writeBackup(place: Place, wanted: Wanted): Promise<WrittenBackup> {
+  return inFolder(place.dataDir, async () => {
+    await removeAbandonedFolders(place.dataDir)
+    return withCopy(place, wanted.live, (sqlite, content) => {
+      const key = checkCopy(place, sqlite)
+      return inFolder(dirname(resolve(wanted.file)), () => writeVerified(key, content, wanted))
+    })
+  })
+}
+
+type UseCopy = (sqlite: SQLite.Database, content: () => Chunks) => Promise<WrittenBackup>
+
+/** Copies the database into a work folder, or into memory if the data folder is full or read-only. */
+async function withCopy(place: Place, live: SQLite.Database | undefined, use: UseCopy): Promise<WrittenBackup> {
+  const file = databasePath(place)
+  // After a start on a full disk, no second connection can read.
+  if (live && isExclusive(live)) return withImage(live.serialize(), use)
+  let isCopied = false
+  try {
+    return await withWorkFolder(place.dataDir, async (folder) => {
+      const copy = join(folder, 'steward.db')
+      await withDatabase(new SQLite(file, { readonly: true }), (source) => source.backup(copy))
+      return withDatabase(new SQLite(copy), (sqlite) => {
+        // Without shared memory, reading needs no further space.
+        sqlite.pragma('locking_mode = EXCLUSIVE')
+        sqlite.pragma('user_version')
+        isCopied = true
+        return use(sqlite, () => createReadStream(copy))
+      })
+    })
+  } catch (error) {
+    const problem = fileProblemOf(error, place.dataDir)
+    if (problem === 'damaged' && !isCopied) throw damaged(place, errorCode(error))
+    if (isCopied || (problem !== 'disk-full' && problem !== 'read-only')) throw error
+  }
+  return withImage(await readImage(file), use)
+}
+
+function withImage(image: Buffer, use: UseCopy): Promise<WrittenBackup> {
+  // These two bytes mean WAL mode, which a database in memory cannot have.
+  if (image.length > 20) image.fill(1, 18, 20)
+  return withDatabase(new SQLite(image), (sqlite) => use(sqlite, () => [image]))
+}
+
+async function readImage(file: string): Promise<Buffer> {
+  try {
+    return await withDatabase(new SQLite(file, { readonly: true }), async (source) => {
+      // Unlike `serialize`, this says why the file cannot be read.
+      source.pragma('user_version')
+      return source.serialize()
+    })
+  } catch (error) {
+    // SQLite cannot create its shared memory, so no server is running. Without a log, the file alone is complete.
+    const hasLog = (statSync(`${file}-wal`, { throwIfNoEntry: false })?.size ?? 0) > 0
+    if (hasLog || errorCode(error) === 'SQLITE_BUSY') throw error
+    return readFile(file)
+  }
+}
+
+async function withDatabase<T>(sqlite: SQLite.Database, work: (sqlite: SQLite.Database) => Promise<T>): Promise<T> {
+  try {
+    return await work(sqlite)
+  } finally {
+    sqlite.close()
+  }
+}
+
+const damaged = (place: Place, detail: string) =>
+  new DataError(
+    'damaged',
+    `The database ${databasePath(place)} is damaged (${detail}), so no backup was written. Keep your earlier backups, and restore one with "steward restore FILE".`,
+  )
+
+/** Returns the key. A backup that cannot be restored would take the place of good ones, so none is written. */
+function checkCopy(place: Place, sqlite: SQLite.Database): Buffer {
+  sqlite.pragma('cache_size = -2048')
+  const damage = findDamage(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
+  if (damage !== null) throw damaged(place, damage)
+  const key = readKey(keyPath(place))
+  if (typeof key !== 'string' && opensSecrets(sqlite, sealWith(key))) return key
+  const problem = describeKeyProblem(keyPath(place), typeof key === 'string' ? key : 'wrong')
+  throw new DataError('key', `${problem} No backup was written. Put the right key there, or set STEWARD_KEY_FILE.`)
+}
+
+async function writeVerified(key: Buffer, content: () => Chunks, wanted: Wanted): Promise<WrittenBackup> {
+  const { file, password, onVerified } = wanted
+  await removePartialFiles(file)
+  const partial = join(dirname(file), `.${basename(file)}.${randomBytes(6).toString('hex')}.steward-partial`)
+  return withTemporary(partial, async () => {
+    await writePrivate(partial, encodeBackup(key, content(), password))
+    const expected = await digestOf(content())
+    const unverified = new DataError('other', `${file} could not be read back and was discarded. Check its disk.`)
+    await decodeBackup(partial, [password], async (database) => {
+      if ((await digestOf(database)) !== expected) throw unverified
+    }).catch(() => Promise.reject(unverified))
+    const written = { bytes: (await stat(partial)).size, fingerprint: await fingerprintOf(partial) }
+    await onVerified?.(written)
+    await publish(partial, file)
+    return written
+  })
+}
+
+async function digestOf(chunks: Chunks): Promise<string> {
+  const hash = createHash('sha256')
+  for await (const chunk of chunks) hash.update(chunk)
+  return hash.digest('hex')
+}
+
+/** A link fails if the name is taken, while a rename would replace that file. Not every file system has links. */
+async function publish(partial: string, file: string) {
+  try {
+    await link(partial, file)
+  } catch {
+    if (existsSync(file)) throw new DataError('other', `${file} exists already. Choose another name.`)
+    await rename(partial, file)
+  }
+  await syncFolder(dirname(file))
+}
+
+const abandonedAfterMs = 3_600_000
+
+/** A recent partial file of another name may belong to a backup that is still being written. */
+async function removePartialFiles(file: string) {
+  const folder = dirname(file)
+  // A drop folder may be writable without being readable.
+  for (const name of await readdir(folder).catch(() => [])) {
+    const target = /^\.(.+)\.[0-9a-f]{12}\.steward-partial$/.exec(name)?.[1]
+    if (target === undefined) continue
+    const changedMs = (await stat(join(folder, name)).catch(() => null))?.mtimeMs ?? 0
+    if (target === basename(file) || Math.abs(Date.now() - changedMs) > abandonedAfterMs)
+      await removeQuietly(join(folder, name))
+  }
+}

@@ -1,0 +1,26 @@
+import { z } from 'zod'
+import type { Database } from '../database.ts'
+import { writeOrDefer } from '../deferred-writes.ts'
+
+const Kept = z.object({ address: z.string(), at: z.number() })
+/** The address at which people reach Steward, and when it was last used (Unix seconds). */
+export type UsedAddress = z.infer<typeof Kept>
+export type OwnAddressStore = { read(): Promise<UsedAddress | null>; save(used: UsedAddress): Promise<void> }
+
+const key = 'own-address'
+
+export const ownAddressStore = (database: Database): OwnAddressStore => ({
+  async read() {
+    const row = await database.selectFrom('settings').select('value').where('key', '=', key).executeTakeFirst()
+    return row ? Kept.parse(JSON.parse(row.value)) : null
+  },
+  async save(used) {
+    const value = JSON.stringify(used)
+    const query = database
+      .insertInto('settings')
+      .values({ key, value })
+      .onConflict((conflict) => conflict.column('key').doUpdateSet({ value }))
+
+    await writeOrDefer(database, key, () => query.execute())
+  },
+})

@@ -1,0 +1,192 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { RunRecord } from '@steward/runbooks'
+import type { RunHold } from '@steward/contracts'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { openDatabase, type Database } from '../database.ts'
+import { migrations } from '../migrations/migrations.ts'
+import { freezeStore } from './freezes.ts'
+import { runStore, type NewRun } from './runs.ts'
+
+let folder: string
+let database: Database
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'steward-store-'))
+  database = await openDatabase(folder)
+})
+afterEach(async () => {
+  await database.destroy()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+let keys = 0
+const newRun = (vmid: number, more: Partial<RunRecord> = {}): NewRun => ({
+  record: {
+    cluster: 'cluster',
+    runbook: 'guest-power',
+    input: { vmid, action: 'stop' },
+    facts: null,
+    user: 'lena@pve',
+    address: '127.0.0.1',
+    key: `key-${(keys += 1)}`,
+    state: 'running',
+    pausedFor: null,
+    problem: null,
+    cancelling: false,
+    undoing: false,
+    startedAt: 1,
+    endedAt: null,
+    parent: null,
+    steps: [],
+    ...more,
+  },
+  plan: {
+    title: { key: 'power.title-stop' },
+    subject: { kind: 'guest', id: String(vmid) },
+    checks: [],
+    impact: { downtime: 'off', data: 'none', says: null },
+  },
+})
+
+async function create(run: NewRun): Promise<number> {
+  const created = await runStore(database).create(run)
+  if (created.kind !== 'created') throw new Error(created.kind)
+  return created.id
+}
+
+test('two runs cannot work on the same guest, and a repeated request makes one run', async () => {
+  const store = runStore(database)
+  const first = newRun(101)
+  const id = await create(first)
+  expect(await store.create(newRun(101))).toEqual({ kind: 'busy', id })
+  expect(await store.create(first)).toEqual({ kind: 'same', id })
+  // Another person's key is a different key, and another cluster's guest a different guest.
+  expect((await store.create(newRun(102, { key: first.record.key, user: 'mia@pve' }))).kind).toBe('created')
+  expect((await store.create(newRun(101, { cluster: 'other' }))).kind).toBe('created')
+  await store.save({ ...first.record, id, state: 'failed' })
+  expect((await store.create(newRun(101))).kind).toBe('created')
+})
+
+test('a run reserves several objects, some of them shared', async () => {
+  const store = runStore(database)
+  const clone = (vmid: number, more: readonly RunHold[] = [], parent: number | null = null): NewRun => {
+    const run = newRun(vmid, { parent })
+    const template: RunHold = { kind: 'guest', id: '9000', shared: true }
+    return { ...run, plan: { ...run.plan, holds: [run.plan.subject, template, ...more] } }
+  }
+  const id = await create(clone(201, [{ kind: 'guest', id: '202' }]))
+  await create(clone(203))
+  expect(await store.create(newRun(9000))).toMatchObject({ kind: 'busy' })
+  expect(await store.busy('cluster', [{ kind: 'guest', id: '9000', shared: true }])).toBeNull()
+  // A part of the run may use its reserved objects; other runs may not.
+  expect(await store.create(newRun(202))).toEqual({ kind: 'busy', id })
+  expect(await store.create(newRun(202, { parent: id }))).toMatchObject({ kind: 'created' })
+  const far = newRun(300, { cluster: 'other' })
+  const across = { ...far, plan: { ...far.plan, holds: [{ kind: 'guest', id: '201', cluster: 'cluster' } as const] } }
+  expect(await store.create(across)).toEqual({ kind: 'busy', id })
+})
+
+test('a plan does not start if another run has worked on its objects in the meantime', async () => {
+  const store = runStore(database)
+  const address: RunHold = { kind: 'address', id: '10.0.0.5' }
+  const clone = (vmid: number): NewRun => {
+    const run = newRun(vmid)
+    return { ...run, plan: { ...run.plan, holds: [run.plan.subject, address] } }
+  }
+  const first = clone(201)
+  const waits = await create(newRun(203, { state: 'paused', pausedFor: 'person' }))
+  const before = await store.moment()
+  const id = await create(first)
+  const meanwhile = await store.moment()
+  expect(await store.touchedBy('cluster', [address], before)).toBeNull()
+  expect(await store.create(clone(202), { since: before })).toEqual({ kind: 'busy', id })
+  await store.save({ ...first.record, id, state: 'succeeded', endedAt: 2 })
+  for (const since of [before, meanwhile]) {
+    expect(await store.touchedBy('cluster', [address], since)).toBe(id)
+    expect(await store.create(clone(202), { since })).toEqual({ kind: 'touched', id })
+  }
+  // A run that only waited has changed nothing.
+  expect((await store.create(newRun(203), { since: meanwhile })).kind).toBe('created')
+  expect(waits).toBeLessThan(id)
+  expect((await store.create(clone(202), { since: await store.moment() })).kind).toBe('created')
+})
+
+test('a waiting run cannot continue while another uses its objects', async () => {
+  const store = runStore(database)
+  const first = newRun(101, { state: 'paused', pausedFor: 'sign-in' })
+  const id = await create(first)
+  const other = await create(newRun(101))
+  await store.save({ ...first.record, id, state: 'running', pausedFor: null })
+  expect(await store.busy('cluster', [{ kind: 'guest', id: '101' }])).toBe(other)
+})
+
+test('runs of an earlier release are read and keep their reservations', async () => {
+  const dataDir = join(folder, 'old')
+  const old = await openDatabase(dataDir, Object.fromEntries(Object.entries(migrations).slice(0, 5)))
+  const { record, plan } = newRun(101)
+  const row = { cluster: 'cluster', user: record.user, key: record.key, parent: null, started_at: 1 }
+  await old
+    .insertInto('runs')
+    .values({ ...row, subject: 'guest/101', active: 1, record: JSON.stringify(record), plan: JSON.stringify(plan) })
+    .execute()
+  await old.destroy()
+  const renewed = await openDatabase(dataDir)
+  const store = runStore(renewed)
+  expect(await store.unfinished()).toMatchObject([{ record: { input: record.input }, plan }])
+  expect(await store.create(newRun(101))).toMatchObject({ kind: 'busy' })
+  await renewed.destroy()
+})
+
+test('lines that are written at the same moment are all stored', async () => {
+  const store = runStore(database)
+  const id = await create(newRun(101))
+  const texts = Array.from({ length: 20 }, (_, at) => `line ${at}`)
+  await Promise.all(texts.map((text) => store.note(id, 1, 'lena@pve', { step: null, kind: 'state', text })))
+  expect((await store.log(id)).map((line) => line.text).toSorted()).toEqual(texts.toSorted())
+})
+
+test('a running change is listed, however many newer ones there are', async () => {
+  const store = runStore(database)
+  const old = await create(newRun(100))
+  for (let at = 0; at < 310; at += 1) {
+    const run = newRun(200 + at)
+    await store.save({ ...run.record, id: await create(run), state: 'succeeded' })
+  }
+  const ids = (await store.list('cluster')).map((run) => run.record.id)
+  expect(ids).toContain(old)
+  expect(ids).toEqual(ids.toSorted((a, b) => b - a))
+})
+
+test('a part of a larger run is listed separately only while it waits', async () => {
+  const store = runStore(database)
+  const many = await create(newRun(600))
+  const part = newRun(601, { parent: many })
+  const id = await create(part)
+  const listed = async () => (await store.list('cluster')).some(({ record }) => record.id === id)
+  expect(await listed()).toBe(false)
+  await store.save({ ...part.record, id, state: 'paused', pausedFor: 'person' })
+  expect(await listed()).toBe(true)
+  await store.save({ ...part.record, id, state: 'succeeded' })
+  expect(await listed()).toBe(false)
+})
+
+test('runs of a removed cluster do not continue under its id', async () => {
+  const store = runStore(database)
+  const gone = await create(newRun(101))
+  await store.note(gone, 1, 'lena@pve', { step: null, kind: 'state', text: 'running' })
+  const kept = await create(newRun(101, { cluster: 'other' }))
+  await store.forget('cluster')
+  expect((await store.unfinished()).map((run) => run.record.id)).toEqual([kept])
+  expect(await store.log(gone)).toEqual([])
+})
+
+test('a new pause replaces the earlier one, and can be ended', async () => {
+  const store = freezeStore(database)
+  const freeze = { by: 'lena@pve', at: 1, until: null, reason: 'holidays' }
+  await store.save('cluster', freeze)
+  await store.save('cluster', { ...freeze, reason: 'longer' })
+  expect(await store.read('cluster')).toEqual({ ...freeze, reason: 'longer' })
+  await store.save('cluster', null)
+  expect(await store.read('cluster')).toBeNull()
+})

@@ -1,0 +1,371 @@
+import { randomUUID } from 'node:crypto'
+import type { RunCheck, RunHold, RunImpact, RunLogEntry, RunSubject, Said } from '@steward/contracts'
+import type { LogLine, RunRecord } from '@steward/runbooks'
+import { isActive, isOver } from '@steward/runbooks'
+import { sql } from 'kysely'
+import { z } from 'zod'
+import type { Database } from '../database.ts'
+
+/** The plan that was shown before the start. */
+export type StoredPlan = {
+  title: Said
+  subject: RunSubject
+  /** All objects that the run reserves. Missing in older plans, which reserve only their subject. */
+  holds?: readonly RunHold[]
+  checks: RunCheck[]
+  impact: RunImpact
+}
+export type StoredRun = { record: RunRecord; plan: StoredPlan }
+export type NewRun = { record: Omit<RunRecord, 'id'>; plan: StoredPlan }
+
+/**
+ * Why a run could not be stored: the same request already exists, another run is working on the subject, or one has
+ * been since the plan was begun.
+ */
+export type Taken = { kind: 'same'; id: number } | { kind: 'busy'; id: number } | { kind: 'touched'; id: number }
+
+/** The newest run, and those that were working or waiting at that moment: this shows later which runs have worked since. */
+export type Moment = { last: number; active: ReadonlyMap<number, number> }
+
+/** Runs with their logs, to which lines are only added. Each save is on disk before it resolves. */
+export type RunStore = {
+  create(run: NewRun, more?: { reserved?: number; since?: Moment }): Promise<{ kind: 'created'; id: number } | Taken>
+  moment(): Promise<Moment>
+  /** A run that has worked on one of these objects since: readings from that time may be outdated. */
+  touchedBy(cluster: string, holds: readonly RunHold[], since: Moment): Promise<number | null>
+  save(record: RunRecord): Promise<void>
+  /** Reserves a planned run's objects, with the plan that was made now. Returns false if another run was faster. */
+  begin(run: StoredRun, since?: Moment): Promise<boolean>
+  /**
+   * Planned runs that are still active or began after this time, without those that a later, identical run has
+   * replaced.
+   */
+  planned(since: number): Promise<StoredRun[]>
+  /** All stored runs of these runbooks, in all clusters. */
+  ofRunbooks(runbooks: readonly string[]): Promise<RunRecord[]>
+  /** Continues the run in another person's name. */
+  note(run: number, at: number, user: string, line: LogLine): Promise<void>
+  find(cluster: string, id: number): Promise<StoredRun | null>
+  /**
+   * Newest first, including active ones of any age. A run with many parts is listed instead of its parts, unless a part
+   * waits separately.
+   */
+  list(cluster: string): Promise<StoredRun[]>
+  childrenOf(parent: number): Promise<StoredRun[]>
+  log(run: number): Promise<RunLogEntry[]>
+  /** The titles of stored runs, in all clusters. */
+  titles(runs: readonly number[]): Promise<Map<number, Said>>
+  /** Runs of all clusters that were active when the process ended. */
+  unfinished(): Promise<StoredRun[]>
+  /** A run that is working on one of these objects. */
+  busy(cluster: string, holds: readonly RunHold[]): Promise<number | null>
+  /**
+   * Guests that runs reserve, including guests that they have yet to create. A run that waits for a person still needs
+   * the numbers in its plan.
+   */
+  heldGuests(cluster: string): Promise<ReadonlySet<string>>
+  /** Runs on a subject that wait for a person. */
+  waitingOn(cluster: string, subject: RunSubject): Promise<StoredRun[]>
+  /** Removes the runs of a removed cluster, because another one may later get its id. The audit log keeps what was done. */
+  forget(cluster: string): Promise<void>
+  /** Reserves a number for a run that needs it before it is stored. */
+  reserveId(): Promise<number>
+  /** The run that this request of this person has started. */
+  byKey(cluster: string, user: string, key: string): Promise<number | null>
+}
+
+const Record = z.custom<RunRecord>((value) => typeof value === 'object' && value !== null && 'steps' in value)
+const Plan = z.custom<StoredPlan>((value) => typeof value === 'object' && value !== null && 'subject' in value)
+export const recordIn = (row: { id: number; record: string }): RunRecord => ({
+  ...Record.parse(JSON.parse(row.record)),
+  id: row.id,
+})
+const listed = 300
+const listedParts = 50
+
+/** How a run reserves its objects. Only one run may work on an object, which the database enforces (`run_conflicts`). */
+const holds = { nothing: 0, subject: 1, waits: 2 } as const
+const holdOf = (record: Omit<RunRecord, 'id'>) =>
+  isOver(record) ? holds.nothing : isActive(record) ? holds.subject : holds.waits
+
+const subjectText = ({ kind, id }: Pick<RunHold, 'kind' | 'id'>) => `${kind}/${id}`
+export const holdsOf = ({ holds, subject }: StoredPlan): readonly RunHold[] => holds ?? [subject]
+
+/** The rule of `run_conflicts` for runs that are in memory. */
+export function areInTheWay(one: StoredRun, other: StoredRun): boolean {
+  const [a, b] = [one.record, other.record]
+  if (a.id === b.id || a.parent === b.id || b.parent === a.id) return false
+  const keyIn = (cluster: string, hold: RunHold) => `${hold.cluster ?? cluster} ${subjectText(hold)}`
+  const theirs = new Map(holdsOf(other.plan).map((hold) => [keyIn(b.cluster, hold), hold]))
+  return holdsOf(one.plan).some((hold) => {
+    const same = theirs.get(keyIn(a.cluster, hold))
+    return same !== undefined && !(same.shared && hold.shared)
+  })
+}
+
+/** Rolls back the transaction of a run whose plan is based on objects that another run has changed since. */
+class Touched extends Error {
+  readonly by: number
+  constructor(by: number) {
+    super(`R-${by}`)
+    this.by = by
+  }
+}
+
+export function runStore(database: Database): RunStore {
+  type Row = { id: number; record: string; plan: string }
+  const read = (row: Row): StoredRun => ({
+    record: recordIn(row),
+    plan: Plan.parse(JSON.parse(row.plan)),
+  })
+  const select = () => database.selectFrom('runs').select(['id', 'record', 'plan'])
+  const idOf = async (query: Promise<{ id: number } | undefined>) => (await query)?.id ?? null
+  const byKey = (cluster: string, user: string, key: string) =>
+    idOf(
+      database
+        .selectFrom('runs')
+        .select('id')
+        .where('cluster', '=', cluster)
+        .where('user', '=', user)
+        .where('key', '=', key)
+        .executeTakeFirst(),
+    )
+  async function busy(cluster: string, wanted: readonly RunHold[]): Promise<number | null> {
+    for (const hold of wanted) {
+      const other = await idOf(
+        database
+          .selectFrom('run_holds')
+          .innerJoin('runs', 'runs.id', 'run_holds.run')
+          .select('runs.id')
+          .where('run_holds.cluster', '=', hold.cluster ?? cluster)
+          .where('run_holds.subject', '=', subjectText(hold))
+          .where('run_holds.shared', '<=', hold.shared ? 0 : 1)
+          .where('runs.active', '=', holds.subject)
+          .executeTakeFirst(),
+      )
+      if (other !== null) return other
+    }
+    return null
+  }
+
+  type Touch = { cluster: string; holds: readonly RunHold[]; since: Moment; own?: number }
+  async function findTouch(
+    from: Pick<Database, 'selectFrom'>,
+    { cluster, holds: wanted, since, own = 0 }: Touch,
+  ): Promise<number | null> {
+    const oldest = Math.min(since.last + 1, ...since.active.keys())
+    for (const hold of wanted) {
+      const others = await from
+        .selectFrom('run_holds')
+        .innerJoin('runs', 'runs.id', 'run_holds.run')
+        .select(['runs.id', 'runs.active'])
+        .where('run_holds.cluster', '=', hold.cluster ?? cluster)
+        .where('run_holds.subject', '=', subjectText(hold))
+        .where('run_holds.shared', '<=', hold.shared ? 0 : 1)
+        // Active runs already keep others away.
+        .where('runs.active', '!=', holds.subject)
+        .where('runs.id', '>=', oldest)
+        .where('runs.id', '!=', own)
+        .execute()
+      const other = others.find(
+        ({ id, active }) => id > since.last || active !== (since.active.get(id) ?? holds.nothing),
+      )
+      if (other) return other.id
+    }
+    return null
+  }
+
+  /** Checked after the objects are reserved: from then on no other run can work on them. */
+  async function refuseTouched(transaction: Pick<Database, 'selectFrom'>, touch: Touch & { own: number }) {
+    const other = await findTouch(transaction, touch)
+    if (other !== null) throw new Touched(other)
+  }
+
+  async function takeHolds(
+    transaction: Pick<Database, 'insertInto'>,
+    { id, cluster, plan }: { id: number; cluster: string; plan: StoredPlan },
+  ) {
+    for (const hold of holdsOf(plan))
+      await transaction
+        .insertInto('run_holds')
+        .values({
+          run: id,
+          cluster: hold.cluster ?? cluster,
+          subject: subjectText(hold),
+          shared: hold.shared ? 1 : 0,
+        })
+        .onConflict((same) => same.doNothing())
+        .execute()
+  }
+
+  return {
+    busy,
+    byKey,
+    async moment() {
+      const [newest, active] = await Promise.all([
+        database.selectFrom('runs').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst(),
+        database.selectFrom('runs').select(['id', 'active']).where('active', '!=', holds.nothing).execute(),
+      ])
+      return { last: newest?.id ?? 0, active: new Map(active.map((run) => [run.id, run.active])) }
+    },
+    touchedBy: (cluster, wanted, since) => findTouch(database, { cluster, holds: wanted, since }),
+    async heldGuests(cluster) {
+      const rows = await database
+        .selectFrom('run_holds')
+        .innerJoin('runs', 'runs.id', 'run_holds.run')
+        .select('run_holds.subject')
+        .where('run_holds.cluster', '=', cluster)
+        .where('run_holds.subject', 'like', 'guest/%')
+        .where('runs.active', '!=', holds.nothing)
+        .execute()
+      return new Set(rows.map(({ subject }) => subject.slice('guest/'.length)))
+    },
+    reserveId: () =>
+      database.transaction().execute(async (transaction) => {
+        // Numbers are never reused, so adding and removing a row reserves its number.
+        const empty = { cluster: '', user: '', parent: null, subject: '', active: 0, started_at: 0 }
+        const { id } = await transaction
+          .insertInto('runs')
+          .values({ ...empty, key: randomUUID(), record: '{}', plan: '{}' })
+          .returning('id')
+          .executeTakeFirstOrThrow()
+        await transaction.deleteFrom('runs').where('id', '=', id).execute()
+        return id
+      }),
+    async create({ record, plan }, { reserved, since } = {}) {
+      const { cluster, user, key, parent } = record
+      const values = {
+        ...(reserved === undefined ? {} : { id: reserved }),
+        cluster,
+        user,
+        key,
+        parent,
+        subject: subjectText(plan.subject),
+        active: holdOf(record),
+        started_at: record.startedAt,
+        record: JSON.stringify(record),
+        plan: JSON.stringify(plan),
+      }
+      try {
+        // The database decides, because two requests may arrive at the same time.
+        return await database.transaction().execute(async (transaction) => {
+          const { id } = await transaction.insertInto('runs').values(values).returning('id').executeTakeFirstOrThrow()
+          await takeHolds(transaction, { id, cluster, plan })
+          if (since) await refuseTouched(transaction, { cluster, holds: holdsOf(plan), since, own: id })
+          return { kind: 'created', id }
+        })
+      } catch (error) {
+        if (error instanceof Touched) return { kind: 'touched', id: error.by }
+        const same = await byKey(cluster, user, key)
+        if (same !== null) return { kind: 'same', id: same }
+        const other = await busy(cluster, holdsOf(plan))
+        if (other !== null) return { kind: 'busy', id: other }
+        throw error
+      }
+    },
+    async save(record) {
+      const write = (active: number) =>
+        database
+          .updateTable('runs')
+          .set({ record: JSON.stringify(record), active, user: record.user })
+          .where('id', '=', record.id)
+          .execute()
+      const hold = holdOf(record)
+      try {
+        await write(hold)
+      } catch (error) {
+        // The run only follows its own task while another run has the subject; before each write this is checked again.
+        if (hold !== holds.subject) throw error
+        await write(holds.waits)
+      }
+    },
+    async begin({ record, plan }, since) {
+      const { id, cluster } = record
+      const row = {
+        record: JSON.stringify(record),
+        plan: JSON.stringify(plan),
+        subject: subjectText(plan.subject),
+        started_at: record.startedAt,
+      }
+      try {
+        await database.transaction().execute(async (transaction) => {
+          await transaction.updateTable('runs').set(row).where('id', '=', id).execute()
+          await transaction.deleteFrom('run_holds').where('run', '=', id).execute()
+          await takeHolds(transaction, { id, cluster, plan })
+          await transaction.updateTable('runs').set({ active: holds.subject }).where('id', '=', id).execute()
+          if (since) await refuseTouched(transaction, { cluster, holds: holdsOf(plan), since, own: id })
+        })
+        return true
+      } catch (error) {
+        if (error instanceof Touched) return false
+        if ((await busy(cluster, holdsOf(plan))) === null) throw error
+        return false
+      }
+    },
+    async planned(since) {
+      const rows = await select()
+        .where(sql<boolean>`json_extract(record, '$.planned.from') is not null`)
+        .where((where) => where.or([where('active', '!=', holds.nothing), where('started_at', '>', since)]))
+        .where(
+          sql<boolean>`not exists (select 1 from runs later where later.cluster = runs.cluster and later.subject = runs.subject and later.id > runs.id and later.record ->> '$.runbook' = runs.record ->> '$.runbook' and later.record ->> '$.state' = 'succeeded')`,
+        )
+        .execute()
+      return rows.map(read)
+    },
+    async ofRunbooks(runbooks) {
+      const rows = await select()
+        .where(sql<string>`record ->> '$.runbook'`, 'in', runbooks)
+        .orderBy('id')
+        .execute()
+      return rows.map((row) => read(row).record)
+    },
+    async note(run, at, user, { step, kind, text }) {
+      // In one statement: the engine and a person may add a line at the same moment.
+      await sql`insert into run_log (run, seq, at, step, kind, text, user)
+        select ${run}, coalesce(max(seq), 0) + 1, ${at}, ${step}, ${kind}, ${text.slice(0, 4000)}, ${user}
+        from run_log where run = ${run}`.execute(database)
+    },
+    async find(cluster, id) {
+      const row = await select().where('cluster', '=', cluster).where('id', '=', id).executeTakeFirst()
+      return row ? read(row) : null
+    },
+    async list(cluster) {
+      const newest = () => select().where('cluster', '=', cluster).orderBy('active', 'desc').orderBy('id', 'desc')
+      const rows = await newest().where('parent', 'is', null).limit(listed).execute()
+      // Waiting parts must not hide other runs, however many there are.
+      const waiting = newest().where('parent', 'is not', null).where('active', '=', holds.waits)
+      const parts = await waiting.limit(listedParts).execute()
+      return [...rows, ...parts].toSorted((a, b) => b.id - a.id).map(read)
+    },
+    async waitingOn(cluster, subject) {
+      const rows = await select()
+        .where('cluster', '=', cluster)
+        .where('subject', '=', subjectText(subject))
+        .where('active', '=', holds.waits)
+        .execute()
+      return rows.map(read)
+    },
+    async childrenOf(parent) {
+      return (await select().where('parent', '=', parent).orderBy('id').execute()).map(read)
+    },
+    async log(run) {
+      const rows = await database.selectFrom('run_log').selectAll().where('run', '=', run).orderBy('seq').execute()
+      return rows.map(({ at, step, kind, text, user }) => ({ at, step, kind: Kind.parse(kind), text, user }))
+    },
+    async titles(runs) {
+      const rows = await select().where('id', 'in', runs).execute()
+      return new Map(rows.map((row) => [row.id, read(row).plan.title]))
+    },
+    async forget(cluster) {
+      const gone = database.selectFrom('runs').select('id').where('cluster', '=', cluster)
+      await database.deleteFrom('run_log').where('run', 'in', gone).execute()
+      await database.deleteFrom('run_holds').where('run', 'in', gone).execute()
+      await database.deleteFrom('runs').where('cluster', '=', cluster).execute()
+    },
+    async unfinished() {
+      return (await select().where('active', '!=', holds.nothing).orderBy('id').execute()).map(read)
+    },
+  }
+}
+
+const Kind = z.enum(['state', 'call', 'answer', 'task', 'person'])

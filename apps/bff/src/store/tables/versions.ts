@@ -1,0 +1,249 @@
+import {
+  versionKinds,
+  type ObjectVersion,
+  type SettingChange,
+  type SettingsVersion,
+  type VersionKind,
+  type VersionSettings,
+} from '@steward/contracts'
+import type { RunRecord } from '@steward/runbooks'
+import { sql, type Selectable } from 'kysely'
+import { z } from 'zod'
+import type { Database } from '../database.ts'
+import type { Tables } from '../schema.ts'
+import { recordIn } from './runs.ts'
+
+/** An object whose settings are kept. */
+export type KeptSettings = {
+  id: number
+  since: number
+  /** When these settings were last read, as far as it was saved. */
+  readAt: number
+  settings: VersionSettings
+  /** The settings are from a release that kept no `lxc.*` lines. */
+  lacksRawLines: boolean
+}
+export type Authors = Pick<SettingsVersion, 'by' | 'partlyBy'>
+export type NewVersion = Omit<SettingsVersion, 'id'>
+export type Versioned = { cluster: string; kind: VersionKind; subject: string }
+export type FirstSettings = { object: Versioned; settings: VersionSettings; at: number }
+
+export type VersionStore = {
+  find(object: Versioned): Promise<KeptSettings | null>
+  /** The present objects of all clusters. */
+  all(): Promise<(Versioned & KeptSettings)[]>
+  /** Begins to keep an object. Another one that had its name keeps its versions apart. */
+  begin(object: Versioned, settings: VersionSettings, at: number): Promise<number>
+  /** The same for many objects in one write: each write waits for the disk. */
+  beginAll(firsts: readonly FirstSettings[]): Promise<void>
+  add(id: number, settings: VersionSettings, version: NewVersion): Promise<void>
+  /** The newest first. */
+  versions(id: number): Promise<SettingsVersion[]>
+  /** Steward's own changes of an object (`guest/101`) in this time, the newest first. */
+  runsOn(cluster: string, subjects: readonly string[], time: { after: number; until: number }): Promise<RunRecord[]>
+  /** The changes of these objects, or of all of a kind, the newest first. `before`: the id of a version. */
+  latest(
+    cluster: string,
+    objects: readonly { kind: VersionKind; subject?: string }[],
+    page: { before: number | undefined; most: number },
+  ): Promise<(ObjectVersion & Pick<KeptSettings, 'since'>)[]>
+  setAuthors(version: number, authors: Authors): Promise<void>
+  /** Adds the `lxc.*` lines that an earlier release did not keep, without making a version. */
+  complete(id: number, settings: VersionSettings): Promise<void>
+  /** When each object of a kind was last read, as far as it was saved. */
+  readTimes(cluster: string, kind: VersionKind): Promise<Map<string, number>>
+  /** Saves when settings were last read that have not changed. */
+  noteRead(cluster: string, kind: VersionKind, times: ReadonlyMap<string, number>): Promise<void>
+  removeOlderThan(at: number): Promise<void>
+  forget(cluster: string): Promise<void>
+}
+
+/** A change that was started earlier has hardly written just now. */
+const longestRunSec = 3600
+const Kind = z.enum(versionKinds)
+const Settings = z.record(z.string(), z.string())
+const Changes = z.array(z.tuple([z.string(), z.string().nullable(), z.string().nullable()]))
+const By = z.object({ user: z.string(), at: z.number(), run: z.number().nullable() }).nullable()
+const PartlyBy = z.array(z.object({ user: z.string(), at: z.number(), keys: z.array(z.string()) }))
+
+/** The column has either the one person, or the list of those who are named for a part. */
+function authorsIn(text: string | null): Authors {
+  const stored: unknown = text === null ? null : JSON.parse(text)
+  return Array.isArray(stored) ? { by: null, partlyBy: PartlyBy.parse(stored) } : { by: By.parse(stored) }
+}
+
+const toKept = (row: Selectable<Tables['version_subjects']>): KeptSettings => ({
+  id: row.id,
+  since: row.since,
+  readAt: row.read_at,
+  settings: Settings.parse(JSON.parse(row.settings)),
+  lacksRawLines: row.lacks_raw_lines === 1,
+})
+
+const toText = (changes: readonly SettingChange[]) =>
+  JSON.stringify(changes.map(({ key, from, to }) => [key, from, to]))
+
+const toVersion = (row: Selectable<Tables['versions']>): SettingsVersion => ({
+  id: row.id,
+  at: row.at,
+  after: row.after,
+  ...authorsIn(row.by),
+  changes: Changes.parse(JSON.parse(row.changes)).map(([key, from, to]) => ({ key, from, to })),
+})
+
+const insert = (database: Database, { object, settings, at }: FirstSettings) =>
+  database
+    .insertInto('version_subjects')
+    .values({ ...object, since: at, read_at: at, settings: JSON.stringify(settings) })
+
+export function versionStore(database: Database): VersionStore {
+  return {
+    async find({ cluster, kind, subject }) {
+      const row = await database
+        .selectFrom('version_subjects')
+        .selectAll()
+        .where('cluster', '=', cluster)
+        .where('kind', '=', kind)
+        .where('subject', '=', subject)
+        .orderBy('id', 'desc')
+        .executeTakeFirst()
+      return row ? toKept(row) : null
+    },
+    async all() {
+      const rows = await database
+        .selectFrom('version_subjects')
+        .selectAll()
+        .where('id', 'in', (query) =>
+          query
+            .selectFrom('version_subjects')
+            .select((last) => last.fn.max('id').as('id'))
+            .groupBy(['cluster', 'kind', 'subject']),
+        )
+        .execute()
+      return rows.map((row) => ({
+        ...toKept(row),
+        cluster: row.cluster,
+        kind: Kind.parse(row.kind),
+        subject: row.subject,
+      }))
+    },
+    async begin(object, settings, at) {
+      const { id } = await insert(database, { object, settings, at }).returning('id').executeTakeFirstOrThrow()
+      return id
+    },
+    async beginAll(firsts) {
+      if (firsts.length === 0) return
+      await database.transaction().execute(async (transaction) => {
+        for (const first of firsts) await insert(transaction, first).execute()
+      })
+    },
+    add: (id, settings, { at, after, by, changes }) =>
+      database.transaction().execute(async (transaction) => {
+        await transaction
+          .insertInto('versions')
+          .values({ subject: id, at, after, by: by && JSON.stringify(by), changes: toText(changes) })
+          .execute()
+        await transaction
+          .updateTable('version_subjects')
+          .set({ read_at: at, settings: JSON.stringify(settings) })
+          .where('id', '=', id)
+          .execute()
+      }),
+    async versions(id) {
+      const rows = await database
+        .selectFrom('versions')
+        .selectAll()
+        .where('subject', '=', id)
+        .orderBy('id', 'desc')
+        .execute()
+      return rows.map(toVersion)
+    },
+    async latest(cluster, objects, { before, most }) {
+      // "+" keeps SQLite from the index. It would sort the versions of all guests otherwise, instead of taking the last.
+      const isAboutMost = objects.some(({ kind, subject }) => kind === 'guest' && subject === undefined)
+      const rows = await database
+        .selectFrom('versions')
+        .innerJoin('version_subjects as own', 'own.id', 'versions.subject')
+        .selectAll('versions')
+        .select(['own.kind', 'own.subject as name', 'own.settings', 'own.since'])
+        .where(isAboutMost ? sql`+own.cluster` : sql`own.cluster`, '=', cluster)
+        .where('versions.id', '<', before ?? Number.MAX_SAFE_INTEGER)
+        .where((where) =>
+          where.or(
+            objects.map(({ kind, subject }) =>
+              where.and([
+                where('own.kind', '=', kind),
+                ...(subject === undefined ? [] : [where('own.subject', '=', subject)]),
+              ]),
+            ),
+          ),
+        )
+        // A former guest with the same VMID has its own versions.
+        .where(
+          sql<boolean>`not exists (select 1 from version_subjects later where later.cluster = own.cluster and later.kind = own.kind and later.subject = own.subject and later.id > own.id)`,
+        )
+        .orderBy('versions.id', 'desc')
+        .limit(most)
+        .execute()
+      return rows.map((row) => ({
+        ...toVersion(row),
+        kind: Kind.parse(row.kind),
+        subject: row.name,
+        since: row.since,
+        settings: Settings.parse(JSON.parse(row.settings)),
+      }))
+    },
+    async setAuthors(version, { by, partlyBy }) {
+      const authors = partlyBy ?? by
+      await database
+        .updateTable('versions')
+        .set({ by: authors && JSON.stringify(authors) })
+        .where('id', '=', version)
+        .execute()
+    },
+    async complete(id, settings) {
+      await database
+        .updateTable('version_subjects')
+        .set({ settings: JSON.stringify(settings), lacks_raw_lines: 0 })
+        .where('id', '=', id)
+        .execute()
+    },
+    async readTimes(cluster, kind) {
+      const rows = await database
+        .selectFrom('version_subjects')
+        .select(['subject', 'read_at'])
+        .where('cluster', '=', cluster)
+        .where('kind', '=', kind)
+        .execute()
+      return new Map(rows.map((row) => [row.subject, row.read_at]))
+    },
+    async runsOn(cluster, subjects, { after, until }) {
+      const rows = await database
+        .selectFrom('runs')
+        .select(['id', 'record'])
+        .where('cluster', '=', cluster)
+        .where((where) => where.or(subjects.map((one) => where('subject', one.endsWith('%') ? 'like' : '=', one))))
+        .where('started_at', '>=', after - longestRunSec)
+        .where('started_at', '<=', until)
+        .orderBy('id', 'desc')
+        .execute()
+      return rows.map(recordIn)
+    },
+    async noteRead(cluster, kind, times) {
+      if (times.size === 0) return
+      const noted = JSON.stringify(Object.fromEntries(times))
+      // "cross join" makes SQLite begin with the list. It would search the whole list for each guest otherwise.
+      await sql`update version_subjects set read_at = noted.at from (
+        select own.id, times.value as at from json_each(${noted}) as times cross join version_subjects as own
+        where own.cluster = ${cluster} and own.kind = ${kind} and own.subject = times.key) as noted
+        where version_subjects.id = noted.id`.execute(database)
+    },
+    async removeOlderThan(at) {
+      await database.deleteFrom('versions').where('at', '<', at).execute()
+      await database.deleteFrom('version_subjects').where('read_at', '<', at).execute()
+    },
+    async forget(cluster) {
+      await database.deleteFrom('version_subjects').where('cluster', '=', cluster).execute()
+    },
+  }
+}

@@ -1,0 +1,191 @@
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import SQLite from 'better-sqlite3'
+import { afterEach, describe, expect, test } from 'vitest'
+import { openSimulator } from '../../../../../tools/open-simulator.ts'
+import type { Simulator } from '../../../../../tools/start-simulator.ts'
+import { eventually, guestsOf, startSteward, testClock, type TestSteward } from '../steward.ts'
+import { namesIn } from './names.ts'
+import { play, type Step } from './play.ts'
+import { lostFrom, type Shape, shapeOf } from './shape.ts'
+
+/** A recording by `tools/record-release.ts`: the replies to a program, and the data folder after a power failure. */
+type Release = {
+  recordedAt: number
+  cookies: Record<string, string>
+  answers: { step: Step; status: number; shape: Shape }[]
+  names: ReturnType<typeof namesIn>
+  files: Record<string, string>
+}
+const folder = join(import.meta.dirname, 'releases')
+const releases = readdirSync(folder).map((file) => file.replace('.json.gz', ''))
+const open = (name: string): Release => JSON.parse(gunzipSync(readFileSync(join(folder, `${name}.json.gz`))).toString())
+
+/** Replies that differ because the earlier ones were wrong, as listed in `lost`, each with the reason. */
+const corrected: Readonly<Record<string, string>> = {}
+/** Each rule has its own parameters, and which problem is found first is chance. */
+const byRule = /\/findings \.rows\[\]\.params\./
+
+test.each(releases)('scripts, variables, pages and flags of release %s still exist', (name) => {
+  const now = Object.values(namesIn(join(import.meta.dirname, '../../../../..'))).flat()
+  const former = Object.values(open(name).names)
+  expect(former.every((names) => names.length > 5)).toBe(true)
+  expect(former.flat().filter((one) => !now.includes(one))).toEqual([])
+})
+
+let simulator: Simulator
+let steward: TestSteward
+describe.each(releases)('since release %s', (name) => {
+  afterEach(async () => {
+    await steward.end()
+    await simulator.stop()
+  })
+
+  test('a program written for it still finds the fields that it uses', async () => {
+    const { answers } = open(name)
+    simulator = await openSimulator(['--speed', '20'])
+    steward = await startSteward()
+    const [node] = simulator.nodes
+    const given = {
+      code: steward.door.code(),
+      host: node?.host,
+      port: node?.port,
+      fingerprint: node?.fingerprint,
+      token: simulator.readingToken,
+    }
+    const cookies = new Map<string, string>()
+    const lost: string[] = []
+    const recorded = new Map(answers.map((answer) => [answer.step, answer]))
+    const steps = answers.flatMap((answer) => {
+      if (answer.step.call !== 'GET /api/clusters/{cluster}') return [answer.step]
+      // The recording began some seconds after the connection, when the version was known.
+      const step = { ...answer.step, until: answer.shape.fields?.['firstLook'] ? 'firstLook' : 'version' }
+      recorded.set(step, answer)
+      return [{ ...step, until: 'version' }, step]
+    })
+    // `firstLook` exists only during the first reading, which is slowed down until the field has been seen.
+    const slowDown = (ms: number) => simulator.event('latency', { ms, path: '/certificates' })
+    let isSlow = steps.some(({ until }) => until === 'firstLook')
+    if (isSlow) await slowDown(3000)
+    await play(
+      steps,
+      given,
+      async (method, url, body) => {
+        const response = await steward.app.inject({
+          method: method as 'GET',
+          url,
+          headers: { 'x-steward': '1', cookie: [...cookies].map((pair) => pair.join('=')).join('; ') },
+          ...(body !== undefined && { payload: body as object }),
+        })
+        for (const cookie of response.cookies) cookies.set(cookie.name, cookie.value)
+        if (isSlow && url.endsWith('/nodes')) {
+          isSlow = false
+          await slowDown(0)
+        }
+        return { status: response.statusCode, body: response.json() }
+      },
+      (step, { status, body }) => {
+        const { call, until } = step
+        const former = recorded.get(step)
+        if (!former) return
+        if (status !== former.status) lost.push(`${call}: ${status} ${JSON.stringify(body)}`)
+        else lost.push(...lostFrom(former.shape, shapeOf(body), until === undefined).map((what) => `${call} ${what}`))
+      },
+    )
+    expect(lost.filter((what) => !(what in corrected) && !byRule.test(what))).toEqual([])
+  })
+
+  test('its data folder opens completely, and unfinished runs continue or say what they wait for', async () => {
+    const { files, recordedAt, cookies, answers } = open(name)
+    const hadBoards = answers.some(({ step }) => step.call.startsWith('PUT /api/boards'))
+    simulator = await openSimulator(['--speed', '20'])
+    const dataDir = mkdtempSync(join(tmpdir(), 'steward-earlier-'))
+    for (const [file, text] of Object.entries(files)) writeFileSync(join(dataDir, file), Buffer.from(text, 'base64'))
+    const stored = moved(dataDir, simulator)
+    const clock = testClock()
+    clock.jump(recordedAt + 600 - clock.now() / 1000)
+    steward = await startSteward({}, dataDir, {}, clock)
+
+    const before = await steward.browser(`steward=${cookies['steward']}`).call('readSession')
+    expect(before).toMatchObject({ setup: 'done', session: { user: 'root@pam', mode: 'known' } })
+
+    const root = steward.browser()
+    const cluster = before.clusters[0]?.id ?? ''
+    await root.signIn(cluster)
+    const params = { cluster }
+    // The guests are read with the stored token.
+    await eventually(async () => (await guestsOf(root, cluster)).length > 5, 'the guests')
+    expect(await root.call('listConnections')).toMatchObject([{ name: 'Home', reading: 'token' }])
+
+    const { rows } = await root.call('listFindings', { params })
+    const noted = new Set(rows.flatMap((row) => [row.snooze?.reason, row.onPurpose?.reason]))
+    expect(noted).toEqual(new Set([undefined, 'it is meant so', 'the part is ordered']))
+    const { settings } = await root.call('listRules', { params })
+    expect(settings).toMatchObject({ switches: { 'guest-agent-off': false }, ignores: ['minecraft'] })
+
+    const settled = await eventually(async () => {
+      clock.jump(5)
+      const runs = await root.call('listRuns', { params })
+      return runs.every((run) => run.state !== 'running') && runs
+    }, 'the runs to go on')
+    expect(new Set(settled.map(({ id }) => id))).toEqual(
+      new Set(stored.flatMap(({ id, record }) => (record.parent === null ? [id] : []))),
+    )
+    for (const { id, record } of stored) {
+      const run = await root.call('readRun', { params: { cluster, run: String(id) } })
+      if (record.endedAt !== null) expect(run).toMatchObject({ state: record.state, endedAt: record.endedAt })
+      else expect(run.endedAt ?? run.pausedFor ?? run.problem, JSON.stringify(run)).not.toBeNull()
+      expect([...run.steps, ...run.runs]).toHaveLength(record.steps.length)
+    }
+    expect(await root.call('checkAudit')).toMatchObject({ firstBroken: null })
+    const { nodes } = await root.call('readChannel', { params })
+    // The node has an earlier script, which remains in use.
+    expect(nodes.find(({ node }) => node === 'birch')?.state).toMatch(/^(proven|outdated)$/)
+    expect((await root.call('listBoards')).map((board) => board.name)).toEqual(hadBoards ? ['Home'] : [])
+    expect((await root.call('listTargets')).map((target) => target.name)).toEqual(hadBoards ? ['Phone'] : [])
+
+    clock.jump(3600)
+    await root.signIn(cluster)
+    for (const { id } of stored.filter(({ record }) => record.planned?.hasBegun === false)) {
+      const run = { cluster, run: String(id) }
+      const end = () =>
+        eventually(async () => {
+          clock.jump(1)
+          const now = await root.call('readRun', { params: run })
+          return (now.endedAt !== null || now.state === 'needs-attention') && now
+        }, 'a scheduled run to end')
+      // This cluster has problems that the recorded one did not have. They are checked after the plans are compared.
+      if ((await end()).problem?.key === 'planned.problems')
+        await root.call('decideRun', { params: run, body: { what: 'start-now' } })
+      expect(await end()).toMatchObject({ state: 'succeeded', problem: null })
+    }
+    expect(steward.log()).not.toContain('"level":50')
+  })
+})
+
+type StoredRun = {
+  id: number
+  record: {
+    state: string
+    endedAt: number | null
+    parent: number | null
+    steps: unknown[]
+    planned?: { hasBegun: boolean }
+  }
+}
+
+/** Adapts the data folder to the ports and certificates of the new simulated cluster. Returns the runs. */
+function moved(dataDir: string, { nodes }: Simulator): StoredRun[] {
+  const database = new SQLite(join(dataDir, 'steward.db'))
+  const { endpoints } = database.prepare('select endpoints from connections').get() as { endpoints: string }
+  const now = (JSON.parse(endpoints) as object[]).map((endpoint, at) => {
+    const { host, port, fingerprint } = nodes[at] ?? expect.fail('it has more nodes')
+    return { ...endpoint, host, port, fingerprint }
+  })
+  database.prepare('update connections set endpoints = ?').run(JSON.stringify(now))
+  const rows = database.prepare('select id, record from runs order by id').all() as { id: number; record: string }[]
+  database.close()
+  return rows.map(({ id, record }) => ({ id, record: JSON.parse(record) }))
+}
