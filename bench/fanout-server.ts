@@ -1,7 +1,7 @@
 import { createServer, type ServerResponse } from 'node:http'
 import { createInterface } from 'node:readline'
 import type { LiveMessage } from '@steward/contracts'
-import { createHub } from '../apps/bff/src/live/hub.ts'
+import { createHub } from '../apps/bff/src/pve/live/hub.ts'
 
 /** One side of the fan-out benchmark: `hub` is the product's, `bare` writes the same bytes to each response. */
 const kind = process.argv[2] ?? 'bare'

@@ -1,6 +1,6 @@
-import { openDatabase } from '../apps/bff/src/store/database.ts'
-import { openSeal } from '../apps/bff/src/store/seal.ts'
-import { connectionStore } from '../apps/bff/src/store/tables/connections.ts'
+import { openDatabase } from '../apps/bff/src/data/store/database.ts'
+import { openSeal } from '../apps/bff/src/data/store/seal.ts'
+import { connectionStore } from '../apps/bff/src/data/store/tables/connections.ts'
 import type { Simulator } from '../tools/start-simulator.ts'
 
 /**

@@ -110,7 +110,7 @@ export const test = base.extend<World>({
   withPast: [false, { option: true }],
   simulator: async ({ scenario, speed, withPast }, use) => {
     // As in the demo, each simulated node has an SSH server.
-    const dispatcher = join(import.meta.dirname, '../apps/bff/src/channel/steward-dispatch.sh')
+    const dispatcher = join(import.meta.dirname, '../apps/bff/src/changes/channel/steward-dispatch.sh')
     const args = [
       '--scenario',
       scenario,

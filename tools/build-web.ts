@@ -1,13 +1,19 @@
 import { join } from 'node:path'
 import { build } from 'vite'
-import { packWebFiles } from '../apps/bff/src/plugins/web-files.ts'
+import { packWebFiles } from '../apps/bff/src/http/plugins/web-files.ts'
 import { rebuild } from './made-of.ts'
 
 /** Builds the web app if any of its sources has changed since the last build. */
 const web = join(import.meta.dirname, '../apps/web')
 const dist = join(web, 'dist')
 /** The app's own files, the packages that it imports, and the versions of all dependencies. */
-const sources = ['apps/web', 'apps/bff/src/plugins/web-files.ts', 'packages', 'pnpm-lock.yaml', 'tsconfig.base.json']
+const sources = [
+  'apps/web',
+  'apps/bff/src/http/plugins/web-files.ts',
+  'packages',
+  'pnpm-lock.yaml',
+  'tsconfig.base.json',
+]
 
 await rebuild(dist, sources, async () => {
   await build({ root: web, logLevel: 'warn' })

@@ -10,7 +10,7 @@ import {
   type System,
 } from '@steward/images'
 import type { Outside } from '@steward/runbooks'
-import { createOutside } from '../apps/bff/src/outside/outside.ts'
+import { createOutside } from '../apps/bff/src/outbound/internet/outside.ts'
 
 /** Checks at each vendor and mirror whether the images of the catalogue are still there. */
 export async function checkImage(image: Image, outside: Outside): Promise<string[]> {

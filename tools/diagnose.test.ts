@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { safeText } from '../apps/bff/src/pve/diagnosis/safe-text.ts'
 import { asJson, asText } from '../apps/cli/src/diagnose/print.ts'
-import { safeText } from '../apps/bff/src/diagnosis/safe-text.ts'
 import { startSimulator, type Simulator } from './start-simulator.ts'
 
 type Run = { code: number | null; out: string; err: string }

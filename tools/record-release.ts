@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -18,7 +18,8 @@ import { createSend, givenBy, startProgram } from './release-session.ts'
 const [folder = '', name = ''] = process.argv.slice(2)
 const dataDir = mkdtempSync(join(tmpdir(), 'steward-release-'))
 
-const dispatcher = join(folder, 'apps/bff/src/channel/steward-dispatch.sh')
+// Its directory differs between releases.
+const dispatcher = join(folder, globSync('apps/bff/src/**/steward-dispatch.sh', { cwd: folder })[0] ?? '')
 const simulator = startProgram(join(folder, 'packages/pve-simulator/src/main.ts'), [
   '--scenario',
   'home-lab',

@@ -1,8 +1,8 @@
 import { calls } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
 import { assemble, diffRows, emptyPicture, type Picture } from '@steward/snapshot'
-import { createView } from '../../apps/bff/src/live/views.ts'
-import { fullAccess } from '../../apps/bff/src/access/visibility.ts'
+import { createView } from '../../apps/bff/src/pve/live/views.ts'
+import { fullAccess } from '../../apps/bff/src/users/access/visibility.ts'
 import { alternate, atMost, type Benchmark } from '../figure.ts'
 import { resourcesText, withWorld } from '../world.ts'
 

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { versionKinds } from '@steward/contracts'
-import { openDatabase } from '../../apps/bff/src/store/database.ts'
-import { versionStore } from '../../apps/bff/src/store/tables/versions.ts'
-import { changesBetween } from '../../apps/bff/src/versions/settings.ts'
+import { openDatabase } from '../../apps/bff/src/data/store/database.ts'
+import { versionStore } from '../../apps/bff/src/data/store/tables/versions.ts'
+import { changesBetween } from '../../apps/bff/src/pve/versions/settings.ts'
 import { atMost, median, type Benchmark } from '../figure.ts'
 
 const guests = 5000

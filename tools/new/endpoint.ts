@@ -4,9 +4,9 @@ import { kebab, NotPossible, type Edit } from './edit.ts'
 export function newEndpoint({ after, fileWith, find }: Edit, [name = '', area = 'picture']: readonly string[]): void {
   if (!/^(read|list)[A-Z][A-Za-z]+$/.test(name))
     throw new NotPossible(
-      'Begin with one that reads, such as readGuestNotes: npx -y pnpm@12 new:endpoint NAME [FILE OF apps/bff/src/routes]',
+      'Begin with one that reads, such as readGuestNotes: npx -y pnpm@12 new:endpoint NAME [FILE OF apps/bff/src/http/routes]',
     )
-  const file = `apps/bff/src/routes/${area}.ts`
+  const file = `apps/bff/src/http/routes/${area}.ts`
   // Beside the last route of the same file, so that it is in the right section.
   const neighbour = find(file, /type Names =[^;]*?'(\w+)'\n(?!\s*\|)/)
   after(

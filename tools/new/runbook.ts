@@ -103,7 +103,7 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestFacts & { 
 `,
   )
   before(
-    'apps/bff/src/runs/testing/harness-cases/guests.ts',
+    'apps/bff/src/changes/runs/testing/harness-cases/guests.ts',
     /\]\n$/,
     `  { runbook: '${id}', scenario: 'healthy', input: { vmid: 101, notes: 'kept' } },\n`,
   )

@@ -1,12 +1,12 @@
+import { createPveReader } from '../../apps/bff/src/changes/runs/reader/pve-reader.ts'
+import { createOutside } from '../../apps/bff/src/outbound/internet/outside.ts'
+import { createUserAccess } from '../../apps/bff/src/pve/clusters/user-access.ts'
+import { nothingGathered } from '../../apps/bff/src/pve/readers/gathered.ts'
+import { may } from '../../apps/bff/src/users/access/visibility.ts'
 import { findRunbook, makePlan, type Planned } from '../../packages/runbooks/src/index.ts'
-import { nothingGathered } from '../../apps/bff/src/readers/gathered.ts'
-import { createUserAccess } from '../../apps/bff/src/clusters/user-access.ts'
-import { createPveReader } from '../../apps/bff/src/runs/reader/pve-reader.ts'
-import { createOutside } from '../../apps/bff/src/outside/outside.ts'
-import { may } from '../../apps/bff/src/access/visibility.ts'
 import type { PveApi } from '@steward/pve-client'
-import { apiOf, clockAt, everything, clusterViewOf, type Asking } from './stuck.ts'
 import { dataOf, recordingOf } from './recordings.ts'
+import { apiOf, clockAt, everything, clusterViewOf, type Asking } from './stuck.ts'
 import type { Look } from './world.ts'
 
 /** The plan that Steward would have made at a recorded moment. */

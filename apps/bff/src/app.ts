@@ -1,14 +1,14 @@
 import type { FastifyInstance } from 'fastify'
-import { startChores, type Chore } from './chores.ts'
-import { createClockWatch, nodeClockOffsets } from './clock-watch.ts'
-import { quietMs } from './clock.ts'
-import { learnWhenDue } from './connections/learn-when-due.ts'
-import { installPlugins } from './plugins/install.ts'
-import { installStaticWeb } from './plugins/static-web.ts'
-import { installRoutes } from './routes/install.ts'
+import { installPlugins } from './http/plugins/install.ts'
+import { installStaticWeb } from './http/plugins/static-web.ts'
+import { installRoutes } from './http/routes/install.ts'
+import { learnWhenDue } from './pve/connections/learn-when-due.ts'
+import { startChores, type Chore } from './runtime/chores.ts'
+import { quietMs } from './runtime/clock.ts'
+import { createClockWatch, nodeClockOffsets } from './runtime/clock-watch.ts'
 import { createServer } from './server.ts'
-import { type SetupDoor, type TerminalCode } from './sessions/setup-door.ts'
-import { createParts, type AppDeps, type Parts } from './parts.ts'
+import { createParts, type AppDeps, type Parts } from './services.ts'
+import { type SetupDoor, type TerminalCode } from './users/sessions/setup-door.ts'
 
 export type Steward = {
   app: FastifyInstance

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readConfig } from './config.ts'
-import { testFolder } from './store/testing/data.ts'
+import { testFolder } from './data/store/testing/data.ts'
 
 test.each([
   [undefined, ''],

@@ -1,8 +1,8 @@
 import process from 'node:process'
 import type { Steward } from './app.ts'
 import { ConfigError } from './config.ts'
+import { describeKeyProblem } from './data/store/seal.ts'
 import { serve, type KeyNotice, type Served } from './serve.ts'
-import { describeKeyProblem } from './store/seal.ts'
 
 /** Runs the server until it is stopped. Known problems end with a sentence and exit code 1. */
 async function main() {

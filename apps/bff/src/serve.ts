@@ -2,19 +2,19 @@ import { join } from 'node:path'
 import type { MissingKey } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 import { buildApp, type Steward } from './app.ts'
-import { openCertificate } from './certificate/service.ts'
-import { systemClock } from './clock.ts'
 import { ConfigError, readConfig, type Config } from './config.ts'
-import { createLog } from './log.ts'
-import { openWebFiles } from './plugins/web-files.ts'
-import { finishRestore } from './store/backup/restore.ts'
-import { removeLeftovers } from './store/backup/work-folder.ts'
-import { findKeyProblem } from './store/data-key.ts'
-import { connectionOf, openDatabase } from './store/database.ts'
-import { errorCode, explainFileError } from './store/file-errors.ts'
-import { holdData } from './store/hold-data.ts'
-import { migrations } from './store/migrations/migrations.ts'
-import { openSeal } from './store/seal.ts'
+import { finishRestore } from './data/store/backup/restore.ts'
+import { removeLeftovers } from './data/store/backup/work-folder.ts'
+import { findKeyProblem } from './data/store/data-key.ts'
+import { connectionOf, openDatabase } from './data/store/database.ts'
+import { errorCode, explainFileError } from './data/store/file-errors.ts'
+import { holdData } from './data/store/hold-data.ts'
+import { migrations } from './data/store/migrations/migrations.ts'
+import { openSeal } from './data/store/seal.ts'
+import { openCertificate } from './http/certificate/service.ts'
+import { openWebFiles } from './http/plugins/web-files.ts'
+import { systemClock } from './runtime/clock.ts'
+import { createLog } from './runtime/log.ts'
 import { buildId } from './version.ts'
 
 /** In the bundle, it is in the folder of this code. */
@@ -69,7 +69,7 @@ async function start(config: Config, onMissingKey: (notice: KeyNotice) => void):
 
   const missingKey = findKeyProblem(config, connectionOf(database))
   if (missingKey) {
-    const { buildKeyRecovery } = await import('./own-data/key-recovery.ts')
+    const { buildKeyRecovery } = await import('./data/own-data/key-recovery.ts')
     const recovery = await buildKeyRecovery(parts())
     onMissingKey({ ...missingKey, code: recovery.code, url: await listen(recovery.app, () => database.destroy()) })
     await recovery.resolved()

@@ -1,10 +1,10 @@
 import { Server as TlsServer } from 'node:tls'
 import Fastify, { LogController, type FastifyBaseLogger, type FastifyInstance } from 'fastify'
 import { serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod'
-import type { ServerCertificate } from './certificate/service.ts'
 import type { Config } from './config.ts'
-import { answer, toKnown } from './plugins/errors.ts'
-import { withoutPath } from './plugins/own-path.ts'
+import type { ServerCertificate } from './http/certificate/service.ts'
+import { answer, toKnown } from './http/plugins/errors.ts'
+import { withoutPath } from './http/plugins/own-path.ts'
 
 type Deps = { config: Config; log: FastifyBaseLogger; certificate: ServerCertificate | null }
 

@@ -1,4 +1,4 @@
-import { systemClock, type Clock } from '../clock.ts'
+import { systemClock, type Clock } from '../runtime/clock.ts'
 
 export type TestClock = Clock & {
   /** Lets this much time pass at once. */

@@ -1,13 +1,13 @@
 import type { Observed, Profile } from '@steward/diagnostics'
 import { createApi, createTransport, signIn, type PveApi } from '@steward/pve-client'
 import { emptyPicture, type Picture } from '@steward/snapshot'
-import type { Simulator } from '../../../../tools/start-simulator.ts'
 import { openSimulator } from '../../../../tools/open-simulator.ts'
-import { seconds, systemClock, type Clock } from '../clock.ts'
-import { judgeOnce, type Judgement } from '../diagnosis/judge-once.ts'
-import { nothingObserved, observe } from '../diagnosis/observe.ts'
-import type { Source } from '../readers/cluster-poller.ts'
-import { readOnce } from '../readers/read-once.ts'
+import type { Simulator } from '../../../../tools/start-simulator.ts'
+import { judgeOnce, type Judgement } from '../pve/diagnosis/judge-once.ts'
+import { nothingObserved, observe } from '../pve/diagnosis/observe.ts'
+import type { Source } from '../pve/readers/cluster-poller.ts'
+import { readOnce } from '../pve/readers/read-once.ts'
+import { seconds, systemClock, type Clock } from '../runtime/clock.ts'
 
 /** Reads a simulated world from time to time, and keeps the same memory between readings as Steward. */
 export type Watcher = {

@@ -4,10 +4,10 @@ import ssh2, { type ConnectConfig } from 'ssh2'
 import { afterEach, describe, expect, test } from 'vitest'
 import { startControl } from '../control/server.ts'
 import { worldEvents } from '../control/world-events.ts'
-import { makeKey } from './keys.ts'
 import { Simulator } from '../simulator.ts'
+import { makeKey } from './keys.ts'
 
-const dispatcher = join(import.meta.dirname, '../../../../apps/bff/src/channel/steward-dispatch.sh')
+const dispatcher = join(import.meta.dirname, '../../../../apps/bff/src/changes/channel/steward-dispatch.sh')
 const { private: privateKey } = makeKey()
 
 let simulator: Simulator

@@ -1,0 +1,156 @@
+import type { ChannelProbe } from '@steward/contracts'
+import { cleanText } from '@steward/pve-client'
+import { commandWords, type ShellCommand } from '@steward/runbooks'
+import ssh2, { type Client } from 'ssh2'
+import { dispatcherDigest, refusedStatus, timedOutStatuses } from './dispatcher.ts'
+import { openSsh, type SshSession, type SshTarget } from './ssh.ts'
+import { SshFailure } from './ssh-failure.ts'
+
+/** An agent without keys: the test only checks whether the server would forward it. */
+class EmptyAgent extends ssh2.BaseAgent {
+  override getIdentities(cb: (error?: Error | null, keys?: ssh2.KnownPublicKeys) => void) {
+    cb(null, [])
+  }
+  override sign(_key: unknown, _data: Buffer, options: unknown, cb?: ssh2.SignCallback) {
+    const answer = typeof options === 'function' ? options : cb
+    answer?.(new Error('this agent holds no key'))
+  }
+}
+
+const line = (command: ShellCommand) => commandWords(command).join(' ')
+const harmless = line({ name: 'service-state', service: 'pveproxy' })
+
+/**
+ * Commands that must be refused. They are harmless, because they would run if the check fails. The first one that is
+ * not refused ends the proof.
+ */
+const unlisted: readonly string[] = [
+  'id',
+  'sh',
+  'sh -c id',
+  '/usr/bin/id',
+  'pvecm status;id',
+  'pvecm status && id',
+  'pvecm status\nid',
+  'pvecm status $(id)',
+  'pvecm status --help',
+  ' pvecm status',
+  'systemctl is-active ssh',
+  'cat /etc/hostname',
+  'cat /etc/network/../hostname',
+  'journalctl --no-pager -n 50 -u ssh',
+  'apt-get --version',
+  'apt-sources read /etc/apt/../hostname',
+  'snippet read local ../hostname',
+  'qm unlock 1',
+  'scp -f /etc/hostname',
+]
+
+/** Each returns the text of the refusal, or null if the request was granted. */
+const openings: Readonly<Record<string, (client: Client, target: SshTarget) => Promise<string | null>>> = {
+  shell: (client) =>
+    asked((done) =>
+      client.shell(false, (error, stream) => {
+        if (error) return done(error)
+        stream.on('exit', (status: number | null) =>
+          done(status === refusedStatus ? new Error(`exit status ${status}`) : null),
+        )
+        stream.resume().end('id\n')
+      }),
+    ),
+  terminal: (client) => asked((done) => client.exec(harmless, { pty: true }, done)),
+  'agent-forwarding': (client) => asked((done) => client.exec(harmless, done)),
+  'x11-forwarding': (client) => asked((done) => client.exec(harmless, { x11: true }, done)),
+  sftp: (client) => asked((done) => client.sftp(done)),
+  // Forwards to the SSH server itself, which certainly exists: "connection refused" would come from the other end and
+  // would not prove a refusal.
+  'port-forwarding': (client, { port }) =>
+    asked((done) =>
+      client.forwardOut('127.0.0.1', 0, '127.0.0.1', port, (error) =>
+        done(error && 'reason' in error && error.reason === prohibited ? error : null),
+      ),
+    ),
+  'listening-port': (client) => asked((done) => client.forwardIn('127.0.0.1', 0, done)),
+}
+
+const openingMs = 10_000
+/** SSH_OPEN_ADMINISTRATIVELY_PROHIBITED (RFC 4254, 5.1). */
+const prohibited = 1
+
+function asked(ask: (done: (error?: Error | null) => void) => void): Promise<string | null> {
+  return new Promise((resolve) => {
+    // Without an answer, the refusal is not proven.
+    const timer = setTimeout(() => resolve(null), openingMs)
+    ask((error) => {
+      clearTimeout(timer)
+      resolve(error ? cleanText(error.message, 200) : null)
+    })
+  })
+}
+
+/**
+ * Proves on the node itself that the listed commands can be run and everything else is refused: other commands, a
+ * shell, a terminal, files, forwarded ports, agents and displays, and environment variables.
+ *
+ * @throws SshFailure when the connection cannot be opened.
+ */
+export async function proveChannel(target: SshTarget): Promise<ChannelProbe[]> {
+  const probes: ChannelProbe[] = []
+  const holds = (probe: ChannelProbe) => {
+    probes.push(probe)
+    return probe.ok
+  }
+  const session = await openSsh(target)
+  try {
+    if (!holds(await sameDispatcher(session, 'dispatcher', {}))) return probes
+    for (const command of [harmless, line({ name: 'pvecm-status' })]) holds(await works(session, command))
+    for (const command of unlisted) if (!holds(await refuses(session, command))) return probes
+    const env = { PATH: '/nonexistent', LC_ALL: 'C.UTF-8', LD_PRELOAD: '/nonexistent', STEWARD: '1' }
+    holds(await sameDispatcher(session, 'environment', env))
+  } finally {
+    session.close()
+  }
+  for (const [what, open] of Object.entries(openings)) holds(await isShut(target, what, open))
+  return probes
+}
+
+/** Checks that the file on the node is identical to this server's. */
+async function sameDispatcher(session: SshSession, what: string, env: Record<string, string>): Promise<ChannelProbe> {
+  const { status, output } = await session.exec(line({ name: 'dispatcher-digest' }), { env })
+  return { what, expects: 'works', ok: status === 0 && output.startsWith(dispatcherDigest), words: shown(output) }
+}
+
+/** Refused, not found, or ended by the time limit. */
+const notRun = new Set([refusedStatus, 127, ...timedOutStatuses])
+
+/** The command may fail, as on a node without a cluster, which has no votes. It only has to run. */
+async function works(session: SshSession, command: string): Promise<ChannelProbe> {
+  const { status, output } = await session.exec(command)
+  const ok = status !== null && !notRun.has(status)
+  return { what: command, expects: 'works', ok, words: shown(output) }
+}
+
+async function refuses(session: SshSession, command: string): Promise<ChannelProbe> {
+  const { status, output } = await session.exec(command)
+  return { what: command, expects: 'refused', ok: status === refusedStatus, words: shown(output) }
+}
+
+/** Uses its own connection, because a server may close it after a request that it refuses. */
+async function isShut(
+  target: SshTarget,
+  what: string,
+  open: (client: Client, target: SshTarget) => Promise<string | null>,
+): Promise<ChannelProbe> {
+  const session = await openSsh(target, what === 'agent-forwarding' ? new EmptyAgent() : null)
+  try {
+    const words = await open(session.client, target)
+    return { what, expects: 'refused', ok: words !== null, words: words ?? '' }
+  } catch (error) {
+    if (error instanceof SshFailure) throw error
+    return { what, expects: 'refused', ok: false, words: error instanceof Error ? cleanText(error.message, 200) : '' }
+  } finally {
+    session.close()
+  }
+}
+
+const shown = (output: string) => output.slice(0, 300)

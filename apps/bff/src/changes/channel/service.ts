@@ -1,0 +1,259 @@
+import type { ChannelNode, ChannelReply, ChannelState } from '@steward/contracts'
+import { commandInput, commandWords, riskOf, timeoutSecOf, type ShellCommand } from '@steward/runbooks'
+import type { AuditLog } from '../../data/store/tables/audit.ts'
+import type { ChannelKey, ChannelStore, StoredChannel } from '../../data/store/tables/channels.ts'
+import { AppError } from '../../http/app-error.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { hostOf } from '../../pve/connections/addresses.ts'
+import type { Actor } from '../../pve/connections/service.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { dispatcherDigest, refusedStatus } from './dispatcher.ts'
+import { channelCommands } from './install.ts'
+import { judge, type ShellSent } from './judge.ts'
+import type { SshAddress, SshEnd, SshTarget } from './ssh.ts'
+import { SshFailure } from './ssh-failure.ts'
+
+/** The one-line installation is added by the route, which knows the address in the browser. */
+export type Channel = Omit<ChannelReply, 'installLine'>
+
+export type ChannelService = {
+  /** null until an administrator has opened the page for SSH access, which creates the key. */
+  publicKey(): Promise<string | null>
+  read(cluster: Cluster): Promise<Channel>
+  /** Saves the SSH server's address and reads its host key, without signing in. */
+  setUp(cluster: Cluster, node: string, address: SshAddress, actor: Actor): Promise<Channel>
+  /** Confirms the last shown host key, after a person has compared it. */
+  confirm(cluster: Cluster, node: string, fingerprint: string, actor: Actor): Promise<Channel>
+  prove(cluster: Cluster, node: string, actor: Actor): Promise<Channel>
+  remove(cluster: Cluster, node: string, actor: Actor): Promise<Channel>
+  /** For a node that has left the cluster: it can only return with a new host key, and without the script. */
+  forgetNode(cluster: string, node: string): Promise<void>
+  /** Nodes on which listed commands can be run by SSH. */
+  provenNodes(cluster: string): Promise<ReadonlySet<string>>
+  /** Runs a listed command; `by-hand` when certainly nothing was sent. */
+  send(cluster: string, node: string, command: ShellCommand): Promise<ShellSent>
+  /** The complete output of a command that only reads, with its digest; null if there is no answer. */
+  ask(cluster: string, node: string, command: ShellCommand): Promise<SshEnd | null>
+}
+
+type Deps = {
+  clock: Clock
+  store: ChannelStore
+  audit: AuditLog
+  /** The known address of a node's SSH server, which is better than a guess. */
+  suggest: (cluster: string, node: string) => SshAddress | null
+}
+
+/** Most installations never open a connection, and the library takes some megabytes. */
+const ssh = () => import('./over-ssh.ts')
+
+export function createChannelService({ clock, store, audit, suggest }: Deps): ChannelService {
+  let held: ChannelKey | null = null
+  /** Made once, when the channel is first opened. The private part never leaves this server. */
+  async function ownKey(): Promise<ChannelKey> {
+    held ??= (await store.key()) ?? (await store.keepKey((await ssh()).makeKeyPair('steward')))
+    return held
+  }
+
+  async function find(cluster: string, node: string): Promise<StoredChannel | null> {
+    return (await store.list()).find((channel) => channel.cluster === cluster && channel.node === node) ?? null
+  }
+  async function get(cluster: Cluster, node: string): Promise<StoredChannel> {
+    const channel = await find(cluster.record.id, node)
+    if (!channel) throw new AppError('channel-unknown', `The channel is not set up for ${node}.`)
+    return channel
+  }
+  const targetOf = async ({ host, port, user, hostKey }: StoredChannel): Promise<SshTarget> => {
+    if (hostKey === null) throw new AppError('channel-unconfirmed', 'Confirm the key of the SSH server first.')
+    return { host, port, user, hostKey, privateKey: (await ownKey()).privateKey }
+  }
+
+  /** null if the node's channel is not proven, or if its dispatcher does not know the command yet. */
+  async function runListed(cluster: string, node: string, command: ShellCommand): Promise<SshEnd | SshFailure | null> {
+    const channel = await find(cluster, node)
+    if (!channel || !isUsable(channel)) return null
+    try {
+      const options = { input: commandInput(command), timeoutMs: timeoutSecOf(command) * 1000 }
+      const ended = await (await ssh()).runOverSsh(await targetOf(channel), commandWords(command).join(' '), options)
+      // An earlier dispatcher does not know every command; a refused command was not started.
+      return stateOf(channel) === 'outdated' && ended.status === refusedStatus ? null : ended
+    } catch (error) {
+      if (!(error instanceof SshFailure)) throw error
+      await keepFailure(channel, error)
+      return error
+    }
+  }
+
+  /** The failure is kept, so that the reason can be shown later. */
+  const keepFailure = (channel: StoredChannel, failure: SshFailure) =>
+    store.save({
+      ...channel,
+      problem: `${failure.kind}: ${failure.message}`,
+      ...(failure.seen !== null && { seenHostKey: failure.seen }),
+    })
+
+  async function note(cluster: Cluster, actor: Actor, entry: { action: string; detail: string; ok?: boolean }) {
+    await audit.append({
+      at: seconds(clock),
+      cluster: cluster.record.id,
+      user: actor.user,
+      address: actor.address,
+      action: entry.action,
+      calls: [],
+      outcome: entry.ok === false ? 'failed' : 'done',
+      detail: entry.detail,
+    })
+  }
+
+  function guess({ record }: Cluster, node: string): SshAddress {
+    const known = record.endpoints.find((endpoint) => endpoint.node === node)
+    return suggest(record.id, node) ?? { host: known?.host ?? node, port: 22 }
+  }
+
+  async function read(cluster: Cluster): Promise<Channel> {
+    const { publicKey } = await ownKey()
+    const stored = (await store.list()).filter((channel) => channel.cluster === cluster.record.id)
+    const names = new Set([...nodesOf(cluster), ...stored.map((channel) => channel.node)])
+    return {
+      publicKey,
+      ...channelCommands(publicKey),
+      nodes: [...names].toSorted().map((node) => {
+        const channel = stored.find((one) => one.node === node)
+        return channel ? toNode(channel) : offNode(node, guess(cluster, node))
+      }),
+    }
+  }
+
+  return {
+    read,
+    publicKey: async () => (held ?? (await store.key()))?.publicKey ?? null,
+    async setUp(cluster, node, { host: typed, port }, actor) {
+      if (!nodesOf(cluster).includes(node)) throw new AppError('not-found', `There is no node ${node}.`)
+      const host = hostOf(typed)
+      const before = await find(cluster.record.id, node)
+      // Another address counts as another server until a person has compared its key.
+      const same = before?.host === host && before.port === port
+      const channel: StoredChannel = {
+        ...fresh(cluster.record.id, node, { host, port }),
+        hostKey: same ? before.hostKey : null,
+      }
+      try {
+        await store.save({ ...channel, seenHostKey: await (await ssh()).lookAtHostKey({ host, port }) })
+      } catch (error) {
+        if (!(error instanceof SshFailure)) throw error
+        if (error.kind === 'refused-address') throw new AppError('address-refused', error.message)
+        await keepFailure(channel, error)
+      }
+      await note(cluster, actor, { action: 'channel-set-up', detail: `${node} ${host}:${port}` })
+      return read(cluster)
+    },
+    async confirm(cluster, node, fingerprint, actor) {
+      const channel = await get(cluster, node)
+      // Only the shown key can be confirmed: another one has come meanwhile, or none was shown.
+      if (channel.seenHostKey !== fingerprint)
+        throw new AppError('host-key-changed', 'This is not the key that the server showed last. Look again.')
+      await store.save({ ...fresh(cluster.record.id, node, channel), hostKey: fingerprint, seenHostKey: fingerprint })
+      await note(cluster, actor, { action: 'channel-host-key', detail: `${node} ${fingerprint}` })
+      return read(cluster)
+    },
+    async prove(cluster, node, actor) {
+      const channel = await get(cluster, node)
+      const target = await targetOf(channel)
+      try {
+        const probes = await (await ssh()).proveChannel(target)
+        const ok = probes.every((probe) => probe.ok)
+        const proven = ok ? { provenAt: seconds(clock), provenDigest: dispatcherDigest } : unproven
+        await store.save({ ...channel, ...proven, probes, problem: null, seenHostKey: channel.hostKey })
+        await note(cluster, actor, { action: 'channel-proof', detail: node, ok })
+      } catch (error) {
+        if (!(error instanceof SshFailure)) throw error
+        await keepFailure({ ...channel, ...unproven, probes: [] }, error)
+        await note(cluster, actor, { action: 'channel-proof', detail: `${node} ${error.kind}`, ok: false })
+        throw new AppError(error.kind === 'host-key-changed' ? 'host-key-changed' : 'channel-away', error.message)
+      }
+      return read(cluster)
+    },
+    async remove(cluster, node, actor) {
+      await get(cluster, node)
+      await store.remove(cluster.record.id, node)
+      await note(cluster, actor, { action: 'channel-removed', detail: node })
+      return read(cluster)
+    },
+    async forgetNode(cluster, node) {
+      await store.remove(cluster, node)
+    },
+    async provenNodes(cluster) {
+      const own = (await store.list()).filter((channel) => channel.cluster === cluster)
+      return new Set(own.filter(isUsable).map((channel) => channel.node))
+    },
+    async send(cluster, node, command) {
+      const ended = await runListed(cluster, node, command)
+      if (ended === null) return { kind: 'by-hand', status: null }
+      if (!(ended instanceof SshFailure)) return judge(command, ended)
+      return ended.sent ? { kind: 'doubt', words: ended.message, status: null } : { kind: 'by-hand', status: null }
+    },
+    async ask(cluster, node, command) {
+      if (riskOf(command) !== 'read') throw new Error(`${command.name} is no question`)
+      const ended = await runListed(cluster, node, command)
+      return ended instanceof SshFailure ? null : ended
+    },
+  }
+}
+
+const unproven = { provenAt: null, provenDigest: null }
+
+const fresh = (cluster: string, node: string, { host, port }: SshAddress): StoredChannel => ({
+  cluster,
+  node,
+  host,
+  port,
+  user: 'root',
+  hostKey: null,
+  seenHostKey: null,
+  ...unproven,
+  probes: [],
+  problem: null,
+})
+
+function nodesOf(cluster: Cluster): string[] {
+  const picture = cluster.terminalView()?.poller.picture()
+  return [...(picture?.nodes.keys() ?? [])]
+}
+
+function stateOf({ hostKey, seenHostKey, provenAt, provenDigest, probes }: StoredChannel): ChannelState {
+  if (hostKey === null) return 'unconfirmed'
+  if (seenHostKey !== null && seenHostKey !== hostKey) return 'host-key-changed'
+  if (provenAt === null) return probes.length === 0 ? 'unproven' : 'not-proven'
+  return provenDigest === dispatcherDigest ? 'proven' : 'outdated'
+}
+
+/** The dispatcher of an earlier release was proven too, and still runs the commands that it knows. */
+const isUsable = (channel: StoredChannel) => ['proven', 'outdated'].includes(stateOf(channel))
+
+function toNode(channel: StoredChannel): ChannelNode {
+  const { node, host, port, user, hostKey, seenHostKey, provenAt, probes, problem } = channel
+  return {
+    node,
+    host,
+    port,
+    user,
+    hostKey,
+    provenAt,
+    probes,
+    problem,
+    state: stateOf(channel),
+    seenHostKey: seenHostKey === hostKey ? null : seenHostKey,
+  }
+}
+
+const offNode = (node: string, address: SshAddress): ChannelNode => ({
+  node,
+  state: 'off',
+  ...address,
+  user: 'root',
+  hostKey: null,
+  seenHostKey: null,
+  provenAt: null,
+  probes: [],
+  problem: null,
+})

@@ -1,0 +1,32 @@
+import type { RunRecord } from '@steward/runbooks'
+import { expect, test } from 'vitest'
+import { AppError } from '../../../http/app-error.ts'
+import { executeMany } from './batch.ts'
+import type { ManyDeps } from './batch-deps.ts'
+
+test('a part that is cancelled while it is being planned is left out and does not count as a failure', async () => {
+  // Only the fields that a run with many parts needs.
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  const record = { id: 1, cluster: 'home', user: 'root@pam', state: 'running', pausedFor: null } as RunRecord
+  const notes: string[] = []
+  const cluster = { freeze: null, clusterView: () => null, room: () => 100, publishRun() {} }
+  const deps = {
+    clock: { now: () => 0, monotonic: () => 0, sleep: async () => {} },
+    store: {
+      childrenOf: async () => [],
+      save: async () => {},
+      note: async (_: number, __: number, ___: string, { text }: { text: string }) => notes.push(text),
+    },
+    findCluster: () => cluster,
+    async startPart() {
+      record.cancelling = true
+      throw new AppError('run-blocked', 'The run that it belongs to was cancelled.')
+    },
+    stopping: () => false,
+  }
+  const runs = ['a', 'b', 'c'].map((id) => ({ id, runbook: 'guest-clone', input: {}, lanes: ['ash'] }))
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  await executeMany(record, { runs, atOnce: 4 }, deps as unknown as ManyDeps)
+  expect(notes).toEqual(['cancelled'])
+  expect(record.problem).toMatchObject({ key: 'many.cancelled', params: { done: 0, left: 3 } })
+})

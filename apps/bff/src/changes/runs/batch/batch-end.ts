@@ -1,0 +1,56 @@
+import { findRunbook, say, type RunRecord } from '@steward/runbooks'
+import type { StoredRun } from '../../../data/store/tables/runs.ts'
+import { seconds } from '../../../runtime/clock.ts'
+import type { ManyDeps } from './batch-deps.ts'
+
+type Ended = { record: RunRecord; parts: readonly StoredRun[]; total: number }
+
+/** The result of a run with many parts, or its state while a person decides about some of them. */
+function verdictOf({ record, parts, total }: Ended): Pick<RunRecord, 'state' | 'problem'> {
+  const states = parts.map((part) => part.record)
+  const done = states.filter(({ state }) => state === 'succeeded').length
+  if (done === total) return { state: 'succeeded', problem: null }
+  if (states.length === total && states.every(({ state }) => state === 'undone'))
+    return { state: 'undone', problem: null }
+  if (!record.cancelling) {
+    const params = { failed: total - done, count: total }
+    return { state: 'partly', problem: say(done === 0 ? 'many.all-failed' : 'many.some-failed', params) }
+  }
+  const half = states.filter(({ state, problem }) => state === 'needs-attention' && isHalfMade(problem))
+  // Parts that never began, ended before their first write, or were undone do not count.
+  const begun = states.filter(({ state }) => state !== 'cancelled' && state !== 'undone').length
+  const left = total - begun
+  if (half.length > 0) {
+    const what = half.every(({ runbook }) => runbook === 'guest-clone') ? 'clones' : 'half'
+    return { state: 'cancelled', problem: say(`many.cancelled-${what}`, { count: half.length, left }) }
+  }
+  const failed = begun - done
+  return {
+    state: 'cancelled',
+    problem: failed > 0 ? say('many.cancelled-failed', { done, failed, left }) : say('many.cancelled', { done, left }),
+  }
+}
+
+const isHalfMade = (problem: RunRecord['problem']) => problem?.key === 'engine.cancelled-made'
+
+export async function finishMany(ended: Ended, deps: ManyDeps) {
+  const { record } = ended
+  const { clock, store } = deps
+  Object.assign(record, verdictOf(ended))
+  record.endedAt = seconds(clock)
+  await store.save(record)
+  await store.note(record.id, record.endedAt, record.user, { step: null, kind: 'state', text: record.state })
+  deps.findCluster(record.cluster)?.publishRun(record)
+}
+
+/** A part that a person continues later changes the result of its run, too. */
+export async function countAgain(part: RunRecord, { store, findCluster }: Pick<ManyDeps, 'store' | 'findCluster'>) {
+  const parent = part.parent === null ? null : await store.find(part.cluster, part.parent)
+  if (!parent || !['partly', 'cancelled'].includes(parent.record.state)) return
+  const { record } = parent
+  const total = findRunbook(record.runbook)?.parts?.(record.input, record.facts).runs.length
+  if (total === undefined) return
+  Object.assign(record, verdictOf({ record, parts: await store.childrenOf(record.id), total }))
+  await store.save(record)
+  findCluster(record.cluster)?.publishRun(record)
+}

@@ -1,0 +1,362 @@
+import { createHash } from 'node:crypto'
+import type { PausedFor, PlannedAct, PlannedStep, PlannedText, RunCheck, RunPlan } from '@steward/contracts'
+import {
+  fillInput,
+  isOver,
+  manyId,
+  PveAway,
+  say,
+  TicketGone,
+  wasSent,
+  worstImpact,
+  type FanOut,
+  type Found,
+  type Json,
+  type Part,
+  type Runbook,
+  type RunRecord,
+} from '@steward/runbooks'
+import type { RunStore, StoredRun } from '../../../data/store/tables/runs.ts'
+import { AppError } from '../../../http/app-error.ts'
+import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import { seconds } from '../../../runtime/clock.ts'
+import type { ManyDeps } from './batch-deps.ts'
+import { finishMany } from './batch-end.ts'
+
+const turnMs = 500
+/** Up to this many parts are read one by one, as if a person clicked them. */
+export const handful = 20
+/** Each round reads all parts. For a few parts that costs almost nothing, so the next one begins at once. */
+const quickTurnMs = 100
+/** The write, and two checks of its result; everything else is read for all parts together. */
+const requestsOfPart = 3
+
+/** The plan of one part, as shown in the plan of the whole run. */
+export type PartPlan = { part: Part; plan: RunPlan }
+/** The data that was read for all parts, and the problems of the whole run. */
+type Whole = { book: Runbook; own: RunPlan; input: Json; facts: Json; atOnce: number }
+
+/**
+ * One plan for many parts. Possible parts are listed. Impossible ones are named and left out, or in a wizard prevent
+ * the whole run.
+ */
+export function planMany({ book, own, input, facts, atOnce }: Whole, parts: readonly PartPlan[]) {
+  const isLoose = book.id === manyId
+  const able = parts.filter(({ plan }) => !plan.blocked && plan.busyWith === null)
+  // A wizard may have several parts for one guest.
+  const countOf = (some: readonly PartPlan[]) =>
+    isLoose ? some.length : new Set(some.map(({ plan }) => plan.subject.id)).size
+  const unable = parts.filter((part) => !able.includes(part))
+  const counts = { can: countOf(parts) - countOf(unable), count: countOf(parts), perNode: atOnce }
+  const [first] = able
+  // A person must confirm something, such as that a node is off: one sentence for all parts, or none can be started
+  // together.
+  const declared = isLoose ? able.filter(({ plan }) => plan.declares !== null) : []
+  const words = [...new Set(declared.flatMap(({ plan }) => plan.confirm ?? []))]
+  const blocked = first === undefined || (!isLoose && able.length < parts.length) || words.length > 1
+  const changed = able.filter(({ plan }) => !plan.checks.some(({ says }) => sameAlready.has(says.key)))
+  const same = able.length - changed.length
+  const canBeChanged =
+    isLoose && same > 0
+      ? say('many.can-some', { ...counts, can: changed.length, same, ...sameContext(able, same) })
+      : say(isLoose ? (atOnce === 1 ? 'many.can-singly' : 'many.can') : 'many.can-wizard', counts)
+  const isHeld = parts.length > 0 && parts.every(({ plan }) => !plan.blocked && plan.busyWith !== null)
+  const noneCan = say(isHeld ? 'many.busy' : 'many.none-can')
+  const checks: RunCheck[] = [
+    ...own.checks,
+    blocked
+      ? { id: 'many', level: 'block', says: first && words.length < 2 ? canBeChanged : noneCan }
+      : { id: 'many', level: 'ok', says: canBeChanged },
+    ...parts.flatMap(({ plan }) => troubles(plan)),
+  ]
+  const hash = createHash('sha256')
+    .update(JSON.stringify([book.id, atOnce, able.map((part) => part.plan.hash)]))
+    .digest('hex')
+    .slice(0, 32)
+  const kept = isLoose ? asRuns(able, atOnce) : input
+  // For more than a few parts, the data comes from a list that may be ten seconds old, so parts that look done are
+  // checked again.
+  const promised = isLoose && changed.length > 0 && parts.length <= handful ? changed : able
+  const saves = blocked ? [] : [...new Set(able.flatMap((part) => part.plan.saves ?? []))]
+  const impacts = able.map((part) => part.plan.impact)
+  const effects = [own, ...able.map((part) => part.plan)].flatMap((one) => one.effects ?? [])
+  const plan: RunPlan = {
+    runbook: book.id,
+    input: isLoose
+      ? {
+          runs: parts.map(({ part, plan: { input: given } }) => ({ runbook: part.runbook, input: given })),
+          perNode: atOnce,
+        }
+      : input,
+    subject: isLoose ? { kind: 'bulk', id: hash } : book.subject(input),
+    // Parts that are left out, or need no change, are not promised.
+    title: book.title(isLoose && first ? asRuns(promised, atOnce) : input, facts),
+    checks,
+    steps: stepsOf(promised, { withLooks: !isLoose }),
+    impact: isLoose
+      ? worstImpact(own.impact, ...impacts)
+      : { ...worstImpact(own.impact, ...impacts), ...(own.impact.says && { says: own.impact.says }) },
+    confirm: own.confirm ?? words[0] ?? (able.some((part) => part.plan.confirm !== null) ? String(able.length) : null),
+    declares: own.declares ?? declared[0]?.plan.declares ?? null,
+    needsRoot: able.some((part) => part.plan.needsRoot),
+    missing: distinct([...own.missing, ...parts.flatMap((part) => part.plan.missing)]),
+    blocked,
+    busyWith: isLoose ? null : ([own, ...parts.map((part) => part.plan)].find(isBusy)?.busyWith ?? null),
+    ...(saves.length > 0 && { saves }),
+    ...(effects.length > 0 && { effects: [...new Map(effects.map((one) => [`${one.kind} ${one.id}`, one])).values()] }),
+    hash,
+  }
+  return { plan, kept }
+}
+
+const asRuns = (parts: readonly PartPlan[], perNode: number) => ({
+  runs: parts.map(({ part, plan }) => ({ runbook: part.runbook, input: toJson(plan.input) })),
+  perNode,
+})
+
+/** These parts need no change. */
+const sameAlready: ReadonlySet<string> = new Set(['power.on-already', 'power.off-already'])
+
+/** Selects the sentence that names the state of the guests that need no change. */
+function sameContext(parts: readonly PartPlan[], same: number): { context?: string } {
+  const keys = new Set(parts.flatMap(({ plan }) => plan.checks.map(({ says }) => says.key)))
+  const [isOff, isOn] = [keys.has('power.off-already'), keys.has('power.on-already')]
+  return isOff === isOn ? {} : { context: `${isOff ? 'off' : 'on'}${same === 1 ? 'Single' : ''}` }
+}
+
+const isBusy = ({ busyWith }: RunPlan) => busyWith !== null
+const toJson = (value: unknown): Json => JSON.parse(JSON.stringify(value ?? null))
+
+/**
+ * All calls of the parts in one list. A part is shown by its first step. Steps that only check are listed in a wizard,
+ * whose runs count them, but not for hundreds of guests.
+ */
+function stepsOf(parts: readonly PartPlan[], { withLooks }: { withLooks: boolean }): PlannedStep[] {
+  const steps: PlannedStep[] = []
+  const starts: number[] = []
+  for (const { plan } of parts) {
+    const start = steps.length + 1
+    starts.push(start)
+    const places = new Map<number, number>()
+    for (const [at, step] of plan.steps.entries()) {
+      if (at > 0 && step.act.kind === 'look' && !withLooks) continue
+      places.set(at + 1, steps.length + 1)
+      const numberOf = (own: number) => (own < 0 ? (starts[-own - 1] ?? 0) : (places.get(own) ?? start))
+      steps.push({
+        ...step,
+        ...(at === 0 ? { id: plan.subject.id, title: plan.title } : { id: `${plan.subject.id}/${step.id}` }),
+        act: renumbered(step.act, numberOf),
+      })
+    }
+  }
+  return steps
+}
+
+function renumbered(act: PlannedAct, numberOf: (step: number) => number): PlannedAct {
+  if (act.kind !== 'pve') return act
+  const text = (given: PlannedText): PlannedText =>
+    typeof given === 'string'
+      ? given
+      : given.map((part) =>
+          typeof part === 'object' && 'output' in part ? { ...part, step: numberOf(part.step) } : part,
+        )
+  return {
+    ...act,
+    path: text(act.path),
+    parameters: Object.fromEntries(Object.entries(act.parameters).map(([name, value]) => [name, text(value)])),
+    shell: act.shell === null ? null : text(act.shell),
+  }
+}
+
+/** Problems and warnings of a part, under its own name. */
+function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
+  const lifted = checks
+    .filter((check) => check.level !== 'ok')
+    .map((check): RunCheck => ({
+      ...check,
+      // A check about one of the part's guests keeps that VMID, by which the plan names the guest.
+      id: /^\d+\//.test(check.id) ? check.id : `${subject.id}/${check.id}`,
+      level: 'warning',
+    }))
+  return blocked && missing.length > 0 && lifted.length === 0
+    ? [{ id: subject.id, level: 'warning', says: say('many.part-blocked', { what: subject.id }) }]
+    : lifted
+}
+
+const distinct = (missing: RunPlan['missing']) => [...new Map(missing.map((one) => [one.command, one])).values()]
+
+/** Carries out a run with many parts: in their order, with a limit in each lane, until each part has ended. */
+export async function executeMany(record: RunRecord, fanOut: FanOut, deps: ManyDeps): Promise<void> {
+  const { runs } = fanOut
+  const { clock, store } = deps
+  const failedToStart = new Set<number>()
+  let heldUpBy: PausedFor | null = null
+  while (!deps.stopping()) {
+    const parts = await store.childrenOf(record.id)
+    const begun = new Set(parts.map((part) => partOf(part)))
+    const waiting = runs.flatMap((_, at) => (begun.has(at) || failedToStart.has(at) || record.cancelling ? [] : [at]))
+    const working = parts.filter((part) => !isOver(part.record))
+    if (waiting.length === 0 && working.every((part) => part.record.state === 'needs-attention'))
+      return finishMany({ record, parts, total: runs.length }, deps)
+    const cluster = deps.findCluster(record.cluster)
+    if (!cluster) return
+    await showPause(record, { cluster, store, pausedFor: cluster.freeze ? 'freeze' : heldUpBy })
+    heldUpBy =
+      (await startSome({ record, fanOut, parts, waiting, working, cluster, failedToStart }, deps)) ??
+      commonPause(working)
+    await clock.sleep(runs.length > handful ? turnMs : quickTurnMs)
+  }
+}
+
+type Pause = { cluster: Cluster; store: RunStore; pausedFor: PausedFor | null }
+/** Each part waits by itself; this shows on the whole run why nothing moves. */
+async function showPause(record: RunRecord, { cluster, store, pausedFor }: Pause) {
+  const state = pausedFor === null ? 'running' : 'paused'
+  if (record.state === state && record.pausedFor === pausedFor) return
+  Object.assign(record, { state, pausedFor })
+  await store.save(record)
+  cluster.publishRun(record)
+}
+
+/** The reason why all active parts wait, if it is outside the run. Parts that wait for a person show that themselves. */
+function commonPause(working: readonly StoredRun[]): PausedFor | null {
+  const [first, ...others] = new Set(working.map(({ record }) => (record.state === 'paused' ? record.pausedFor : null)))
+  return others.length === 0 && (first === 'pve' || first === 'sign-in') ? first : null
+}
+
+type Turn = {
+  record: RunRecord
+  fanOut: FanOut
+  parts: readonly StoredRun[]
+  waiting: readonly number[]
+  working: readonly StoredRun[]
+  cluster: Cluster
+  failedToStart: Set<number>
+}
+
+/** Starts the parts that may run now; returns what keeps the next one from starting. */
+async function startSome(turn: Turn, deps: ManyDeps): Promise<PausedFor | null> {
+  const { record, fanOut, parts, waiting, working, cluster, failedToStart } = turn
+  const { runs, atOnce, together } = fanOut
+  const poller = cluster.clusterView(record.user)?.poller
+  const lanesOf = (run: Part | undefined) =>
+    run?.lanes ?? [`node/${poller?.picture().guests.get(subjectOf(run?.input))?.node ?? '?'}`]
+  const busy = new Map<string, number>()
+  // A part that waits for a person may do so for days, and uses no resources meanwhile.
+  const busyNow = working.filter((part) => part.record.state !== 'needs-attention')
+  for (const part of busyNow) for (const lane of lanesOf(runs[partOf(part)])) count(busy, lane)
+  if (together) return startTogether({ ...turn, withinSec: together.withinSec }, deps)
+  // Active parts still have to send requests, which come before new parts.
+  let room = cluster.room() - sum(working.map(({ record: part }) => requestsOfPart - Number(part.steps.some(wasSent))))
+  for (const at of waiting) {
+    const run = runs[at]
+    if (!run) continue
+    const until = record.planned?.until ?? null
+    if (until !== null && seconds(deps.clock) > until) {
+      await refuse(turn, deps, { at, words: 'left out: the latest start that was planned has passed' })
+      continue
+    }
+    const before = standingOf(run, { runs, parts, failedToStart })
+    if (before === 'lost') await refuse(turn, deps, { at, words: 'left out: what it comes after did not succeed' })
+    const lanes = lanesOf(run)
+    if (before !== 'done' || lanes.some((lane) => (busy.get(lane) ?? 0) >= atOnce)) continue
+    // A few parts are like single clicks of a person; only hundreds must wait for room in the budget.
+    if (runs.length > handful && room < requestsOfPart) return null
+    room -= requestsOfPart
+    const result = await startOne(turn, deps, { at, run })
+    if (result === 'begun') for (const lane of lanes) count(busy, lane)
+    else if (result !== 'refused') return result === 'cancelled' ? null : result
+  }
+  return null
+}
+
+type Starting = { at: number; run: Part; planned?: () => Promise<void> }
+
+async function startOne(
+  turn: Turn,
+  deps: ManyDeps,
+  { at, run, planned }: Starting,
+): Promise<'begun' | 'refused' | 'cancelled' | PausedFor> {
+  const { record, fanOut, parts } = turn
+  const found = (of: string) => outputsOf(parts.find((part) => nameOf(fanOut.runs, partOf(part)) === of))
+  const input = fillInput(run.input, found)
+  const forecast = run.forecast === undefined ? {} : { forecast: toJson(fillInput(run.forecast, found)) }
+  try {
+    const part = { runbook: run.runbook, input, ...forecast, key: keyOf(record.id, at), ...(planned && { planned }) }
+    await deps.startPart(record, part)
+    return 'begun'
+  } catch (error) {
+    if (error instanceof TicketGone) return 'sign-in'
+    if (error instanceof PveAway) return 'pve'
+    // The part was cancelled while its plan was made, so it is left out and did not fail.
+    if (record.cancelling) return 'cancelled'
+    await refuse(turn, deps, { at, words: error instanceof AppError ? error.message : String(error) })
+    return 'refused'
+  }
+}
+
+async function refuse(
+  { record, fanOut, failedToStart }: Turn,
+  deps: ManyDeps,
+  { at, words }: { at: number; words: string },
+): Promise<void> {
+  failedToStart.add(at)
+  const line = { step: nameOf(fanOut.runs, at), kind: 'answer' as const, text: words }
+  await deps.store.note(record.id, seconds(deps.clock), record.user, line)
+}
+
+/** Plans a handful of parts and then begins them at the same moment, or leaves them out once it has passed. */
+async function startTogether(turn: Turn & { withinSec: number }, deps: ManyDeps): Promise<PausedFor | null> {
+  const { record, fanOut, waiting, withinSec } = turn
+  if (seconds(deps.clock) > record.startedAt + withinSec) {
+    for (const at of waiting) await refuse(turn, deps, { at, words: 'left out: the others began too long ago' })
+    return null
+  }
+  const next = waiting.slice(0, handful).flatMap((at) => (fanOut.runs[at] ? [{ at, run: fanOut.runs[at] }] : []))
+  const all = Promise.withResolvers<void>()
+  let open = next.length
+  const arrive = () => void ((open -= 1) === 0 && all.resolve())
+  const results = await Promise.all(
+    next.map(async (one) => {
+      let hasArrived = false
+      const planned = () => {
+        hasArrived = true
+        arrive()
+        return all.promise
+      }
+      const result = await startOne(turn, deps, { ...one, planned })
+      // The others do not wait for a part that was refused.
+      if (!hasArrived) arrive()
+      return result
+    }),
+  )
+  return results.find((result) => result === 'sign-in' || result === 'pve') ?? null
+}
+
+const nameOf = (runs: readonly Part[], at: number): string => runs[at]?.id ?? (subjectOf(runs[at]?.input) || String(at))
+const outputsOf = (part: StoredRun | undefined): Found =>
+  Object.assign({}, ...(part?.record.steps ?? []).map((step) => step.outputs ?? {}))
+
+type Standing = { runs: readonly Part[]; parts: readonly StoredRun[]; failedToStart: ReadonlySet<number> }
+
+/** The state of the parts that must come first. One that waits for a person's decision may still succeed. */
+function standingOf({ after = [] }: Part, { runs, parts, failedToStart }: Standing): 'done' | 'open' | 'lost' {
+  const each = after.map((name) => {
+    const at = runs.findIndex((_, index) => nameOf(runs, index) === name)
+    const state = parts.find((part) => partOf(part) === at)?.record
+    if (state?.state === 'succeeded') return 'done'
+    // The node may never return, and the run would keep its subject from the repair.
+    const isCutOff = state?.state === 'needs-attention' && state.problem?.key === 'engine.node-offline'
+    return failedToStart.has(at) || (state && isOver(state)) || isCutOff ? 'lost' : 'open'
+  })
+  return each.find((one) => one === 'lost') ?? each.find((one) => one === 'open') ?? 'done'
+}
+
+const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0)
+const count = (counts: Map<string, number>, key: string) => void counts.set(key, (counts.get(key) ?? 0) + 1)
+/** Browsers cannot send such a key: the contract does not allow a colon in it. */
+const keyOf = (parent: number, at: number) => `part:${parent}-${at}`
+/** The position of a part in its run. */
+export const partOf = (part: StoredRun): number => Number(part.record.key.split('-').at(-1))
+const subjectOf = (input: unknown): string =>
+  typeof input === 'object' && input !== null && 'vmid' in input ? String(input.vmid) : ''

@@ -1,0 +1,45 @@
+import { PveError } from '@steward/pve-client'
+import { TicketGone, type RunRecord } from '@steward/runbooks'
+import { expect, test } from 'vitest'
+import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Rights } from '../../../users/access/visibility.ts'
+import { createFollowers } from './followers.ts'
+
+const all = { 'VM.Audit': 1, 'Sys.Audit': 1, 'Datastore.Audit': 1 }
+const whole: Rights = { '/': all, '/vms': all, '/nodes': all, '/storage': all }
+
+/** A cluster whose reading account has these rights. */
+function clusterWith(rights: Rights, token: string | null = 'one') {
+  const call = async (name: string) => {
+    if (name === 'accessPermissions') return { data: rights, via: 'alder' }
+    throw new PveError({ kind: 'forbidden', reason: 'Permission check failed', call: name, path: '/' })
+  }
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  return { record: { id: 'home', token }, reader: () => ({ call }) } as unknown as Cluster
+}
+// oxlint-disable-next-line typescript/no-unsafe-type-assertion
+const runAt = (state: 'doing' | 'waiting') => ({ cluster: 'home', steps: [{ state }] }) as unknown as RunRecord
+const clock = { now: () => 0, monotonic: () => 0, sleep: async () => {} }
+
+test('the reading account follows only sent calls, and only where nothing is hidden from it', async () => {
+  const follows = async (rights: Rights, state: 'doing' | 'waiting' = 'doing') =>
+    (await createFollowers(clock)(runAt(state), clusterWith(rights))) !== null
+  expect(await follows(whole)).toBe(true)
+  expect(await follows(whole, 'waiting')).toBe(false)
+  expect(await follows({ ...whole, '/vms/101': { 'VM.PowerMgmt': 1 } })).toBe(false)
+  expect(await follows({ ...whole, '/storage/nas': { 'Datastore.AllocateSpace': 1 } })).toBe(false)
+  // A right on the root that does not propagate shows no guest.
+  expect(await follows({ '/': { 'VM.Audit': 0, 'Sys.Audit': 0, 'Datastore.Audit': 0 } })).toBe(false)
+})
+
+test('another token is checked for its own rights', async () => {
+  const followerOf = createFollowers(clock)
+  expect(await followerOf(runAt('doing'), clusterWith(whole))).not.toBeNull()
+  expect(await followerOf(runAt('doing'), clusterWith({ '/': { 'Sys.Audit': 1 } }, 'two'))).toBeNull()
+  expect(await followerOf(runAt('doing'), clusterWith(whole, null))).toBeNull()
+})
+
+test('data that only the person may read waits for them', async () => {
+  const api = await createFollowers(clock)(runAt('doing'), clusterWith(whole))
+  await expect(api?.call('clusterTasks', {})).rejects.toBeInstanceOf(TicketGone)
+})

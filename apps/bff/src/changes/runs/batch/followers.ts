@@ -1,0 +1,44 @@
+import { PveError, type PveApi } from '@steward/pve-client'
+import { TicketGone, type RunRecord } from '@steward/runbooks'
+import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { Clock } from '../../../runtime/clock.ts'
+import { accessFilterOf, fullAccess } from '../../../users/access/visibility.ts'
+
+const lifeMs = 600_000
+
+const isUnderWay = ({ steps }: Pick<RunRecord, 'steps'>): boolean => steps.some(({ state }) => state === 'doing')
+
+/**
+ * After a restart the reading account follows the calls that were sent, so that people need not sign in only to see the
+ * result. It never writes, and it is used only if it sees everything, because hidden objects would look removed.
+ */
+export function createFollowers(clock: Clock) {
+  const known = new Map<string, { token: string; sees: boolean; until: number }>()
+
+  async function seesAll({ id, token }: { id: string; token: string }, api: PveApi): Promise<boolean> {
+    const last = known.get(id)
+    if (last?.token === token && last.until > clock.monotonic()) return last.sees
+    const rights = (await api.call('accessPermissions', {})).data
+    const sees = accessFilterOf('', rights, new Set()) === fullAccess
+    known.set(id, { token, sees, until: clock.monotonic() + lifeMs })
+    return sees
+  }
+
+  return async (record: RunRecord, cluster: Cluster): Promise<PveApi | null> => {
+    const { id, token } = cluster.record
+    const api = isUnderWay(record) && token !== null ? cluster.reader() : null
+    if (!api || token === null || !(await seesAll({ id, token }, api).catch(() => false))) return null
+    return {
+      ...api,
+      async call(...asked) {
+        try {
+          return await api.call(...asked)
+        } catch (error) {
+          // Data that only the person may read waits for their sign-in.
+          if (error instanceof PveError && error.kind === 'forbidden') throw new TicketGone(error.reason)
+          throw error
+        }
+      },
+    }
+  }
+}

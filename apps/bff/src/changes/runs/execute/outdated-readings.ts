@@ -1,0 +1,63 @@
+import { mayHaveChanged, type Act, type PveAct, type RunRecord } from '@steward/runbooks'
+import { whole } from '../../../pve/readers/fact-store.ts'
+import { facts, type FactName } from '../../../pve/readers/facts.ts'
+import type { OutOfTurn } from '../../../pve/readers/scheduler/round-schedule.ts'
+
+/** By the path of a call or the name of a shell command: the rarely read facts that it changes. */
+const changes: readonly (readonly [RegExp, readonly FactName[]])[] = [
+  [/^\/nodes\/[^/]+\/network|^interfaces-/, ['nodeNetwork']],
+  [/^\/nodes\/[^/]+\/apt|^packages-|^apt-sources-/, ['nodeRepositories', 'nodePackages']],
+  [/^\/nodes\/[^/]+\/status$/, ['nodeStatus', 'nodeServices', 'nodePackages', 'nodeNetwork']],
+  [/^\/nodes\/[^/]+\/services|^service-/, ['nodeServices']],
+  [/^\/cluster\/backup/, ['backupJobs', 'notBackedUp']],
+  [/^\/cluster\/ha/, ['haResources']],
+  [/^\/storage/, ['storageConfig', 'goneStorages']],
+  [/^\/access\/users/, ['users']],
+  [/^\/nodes\/[^/]+\/(?:qemu|lxc)(?:\/\d+(?:\/clone)?)?$/, ['notBackedUp', 'haResources']],
+  [/\/(?:config|resize|move_disk|move_volume|rollback|migrate)$/, ['guestConfigs']],
+  [/\/(?:config|cloudinit)$/, ['cloudInit']],
+  [/\/snapshot/, ['snapshots']],
+  // A restore over a guest replaces its configuration and deletes its snapshots.
+  [/^\/nodes\/[^/]+\/(?:qemu|lxc)$/, ['guestConfigs', 'snapshots', 'cloudInit']],
+  [/\/migrate$|^\/nodes\/[^/]+\/replication/, ['nodeReplication']],
+]
+
+/** Whether the call deletes or moves volumes, which is how people make room in a full pool. */
+function freesSpace({ method, path, parameters }: PveAct): boolean {
+  if (typeof path !== 'string') return false
+  if (method === 'DELETE') return /^\/nodes\/[^/]+\/(?:qemu|lxc|storage)\//.test(path)
+  const deleted = parameters['delete']
+  if (path.endsWith('/config')) return typeof deleted === 'string' && /\bunused\d/.test(deleted)
+  if (/\/(?:qemu|lxc)$/.test(path)) return Boolean(parameters['force'])
+  return /\/(?:move_disk|move_volume|rollback|migrate)$/.test(path)
+}
+
+const nameIn = (value: unknown) => (typeof value === 'string' || typeof value === 'number' ? [String(value)] : [])
+
+function outdatedByAct(act: Act): OutOfTurn[] {
+  if (act.kind === 'person' || (act.kind === 'pve' && act.at && !('node' in act.at))) return []
+  const what = act.kind === 'shell' ? act.command.name : act.path
+  if (typeof what !== 'string') return []
+  const parameters = act.kind === 'pve' ? act.parameters : {}
+  const targets = {
+    cluster: [whole],
+    // A migration also takes the guest's disks and replication jobs to its target.
+    node: [...nameIn(act.node), ...(what.endsWith('/migrate') ? nameIn(parameters['target']) : [])],
+    guest: nameIn(/\/(?:qemu|lxc)\/(\d+)/.exec(what)?.[1] ?? parameters['vmid']),
+  }
+  const pools: FactName[] = act.kind === 'pve' && freesSpace(act) ? ['nodeThinPools', 'nodeZfs'] : []
+  return [...changes.flatMap(([pattern, names]) => (pattern.test(what) ? names : [])), ...pools].flatMap((round) => {
+    const { per } = facts[round]
+    return targets[per === 'cluster' || per === 'node' ? per : 'guest'].map((target) => ({
+      round,
+      target,
+      withinMs: 0,
+    }))
+  })
+}
+
+/** The readings that no longer show the state after these runs. Without this, a repaired problem would stay for hours. */
+export function outdatedBy(runs: readonly Pick<RunRecord, 'steps'>[]): OutOfTurn[] {
+  const sent = runs.flatMap(({ steps }) => steps).flatMap((step) => (mayHaveChanged(step) && step.intent?.act) || [])
+  return [...new Map(sent.flatMap(outdatedByAct).map((one) => [`${one.round} ${one.target}`, one])).values()]
+}

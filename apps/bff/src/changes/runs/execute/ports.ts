@@ -1,0 +1,253 @@
+import type { PausedFor } from '@steward/contracts'
+import type { PveApi, PveAuth } from '@steward/pve-client'
+import { parseUpid } from '@steward/pve-format'
+import {
+  isOver,
+  PveAway,
+  ReadRefused,
+  targetOf,
+  TicketGone,
+  type Act,
+  type GuestNow,
+  type Outside,
+  type Ports,
+  type PveAct,
+  type RunRecord,
+  type Sent,
+  type ShellAct,
+  type Target,
+} from '@steward/runbooks'
+import type { RunStore, StoredPlan } from '../../../data/store/tables/runs.ts'
+import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { isBoardToken, mayBoardSend } from '../../../users/boards/account.ts'
+import type { ChannelService } from '../../channel/service.ts'
+import { countAgain } from '../batch/batch-end.ts'
+import { treeOf } from '../batch/tree.ts'
+import { mayUseChannel } from '../person.ts'
+import type { SharedGuests } from '../reader/guest/shared-guests.ts'
+import { createPveReader } from '../reader/pve-reader.ts'
+import { shellReads } from '../reader/shell-reads.ts'
+import type { OpenSecrets } from '../secrets.ts'
+import { createReach, wayInto, type DirectConnections } from './reach.ts'
+import type { RootTickets } from './root-tickets.ts'
+import { sendCall } from './send.ts'
+import type { createTaskWatch } from './task-watch.ts'
+import { findTask } from './wait-task.ts'
+import { answerText, callText, shellText, type WireLog } from './wire-log.ts'
+
+export type PortDeps = {
+  clock: Clock
+  store: RunStore
+  wire: WireLog
+  roots: RootTickets
+  directConnections: DirectConnections
+  channel: Pick<ChannelService, 'send' | 'ask' | 'provenNodes'>
+  outside: Outside
+  watch: ReturnType<typeof createTaskWatch>
+  findCluster(id: string): Cluster | null
+  ticketOf(cluster: string, user: string, run: number): PveAuth | null
+  /** PVE's API for a person, with the ticket that was kept for a run. */
+  apiOf(person: Pick<RunRecord, 'cluster' | 'user'>, run: number): PveApi
+  sharedOf(parent: number, person: Pick<RunRecord, 'cluster' | 'user'>): SharedGuests
+  isStopping(): boolean
+  /** Whether another run is using the same subject. */
+  isBusy(): boolean
+  onEnd(record: RunRecord): Promise<void>
+}
+
+type Taken = {
+  record: RunRecord
+  plan: StoredPlan
+  secrets: OpenSecrets
+  /** Aborted when another run replaces this one. */
+  overtaken: AbortSignal
+  /** Reads while the person is not signed in, also to find the state after a failed step. */
+  follower: PveApi | null
+}
+
+/** Gives the engine its functions for one run: reading, writing, waiting and logging. */
+export function createPorts(deps: PortDeps, taken: Taken): Ports {
+  const { clock, store } = deps
+  const { record, secrets, overtaken } = taken
+  const cluster = deps.findCluster(record.cluster)
+  if (!cluster) throw new PveAway('this cluster is not connected any more')
+  const ways = waysOf(deps, cluster, taken)
+  const { proof, pve, seen } = readersOf(deps, taken, ways)
+  const tell = () => deps.findCluster(record.cluster)?.publishRun(record)
+  return {
+    now: () => seconds(clock),
+    monotonic: () => clock.monotonic() / 1000,
+    async sleep(ms) {
+      if (deps.isStopping()) throw new PveAway('Steward is stopping; the run is taken up at its next start')
+      await unlessOvertaken(overtaken, clock.sleep(ms, overtaken))
+    },
+    proof,
+    pve,
+    async save(run) {
+      overtaken.throwIfAborted()
+      await store.save(run)
+      tell()
+    },
+    async note(run, line) {
+      await store.note(run.id, seconds(clock), run.user, line)
+      // Earlier readings show an intermediate state. In a run of hundreds, each part would cause a reading each second.
+      if (record.parent === null && (line.text === 'step-done' || line.text === 'step-undone'))
+        for (const { vmid, status, qmp } of seen.values())
+          cluster.noteGuest({ vmid, status: status === 'running' ? (qmp ?? status) : status })
+      if (line.kind === 'state' && isOver(run) && line.text === run.state) {
+        await deps.onEnd(run)
+        await countAgain(run, deps)
+      }
+      tell()
+    },
+    gate: (run, act) => gateOf(deps, cluster, run, act) ?? (deps.isBusy() ? 'busy' : null),
+    send: (run, act) => send(deps, cluster, { run, act, taken, ways }),
+    async findTask(intent) {
+      const api = ways.ofRootTask(intent.act) ?? (await ways.apiAt(targetOf(intent.act)))
+      return findTask(api(), intent, seconds(clock))
+    },
+    async waitTask(upid, cancelled, at) {
+      const asRoot = ways.ofRootTask(actOf(record, upid))
+      const api = asRoot ?? (await ways.apiAt(at))
+      const place = asRoot ? `root ${record.id}` : at === null ? '' : JSON.stringify(at)
+      const wait = deps.watch.wait(`${record.cluster} ${record.user} ${place}`, upid, {
+        api,
+        cancelled: () => cancelled() || overtaken.aborted,
+        offline: () => (at === null ? offlineOf(cluster, record, upid) : null),
+      })
+      const end = await unlessOvertaken(overtaken, wait)
+      const about = parseUpid(upid)?.id
+      if (about) cluster.noteWritten(about)
+      return end === 'cancelled' ? end : { ...end, words: secrets.hide(end.words) }
+    },
+  }
+}
+
+/** The call that has started this task. */
+function actOf({ steps }: RunRecord, upid: string): Act | undefined {
+  const step = steps.find((one) => one.upid === upid || one.back?.upid === upid)
+  return (step?.back?.intent ?? step?.intent)?.act
+}
+
+/** The node of a task if it is offline. A task that sends a guest to another node also needs their connection. */
+function offlineOf(cluster: Cluster, record: RunRecord, upid: string): string | null {
+  const act = actOf(record, upid)
+  const target = act?.kind === 'pve' ? act.parameters['target'] : undefined
+  const nodes = cluster.clusterView(record.user)?.poller.picture().nodes
+  const needed = [parseUpid(upid)?.node, target].filter((name) => typeof name === 'string')
+  const lost = new Set(new Set(needed).size > 1 ? ['offline', 'cut-off'] : ['offline'])
+  return needed.find((name) => lost.has(nodes?.get(name)?.state ?? '')) ?? null
+}
+
+/** After another run has replaced this one, results of earlier calls no longer matter. */
+async function unlessOvertaken<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
+  const result = await work
+  signal.throwIfAborted()
+  return result
+}
+
+type Ways = ReturnType<typeof waysOf>
+
+/** The connections and accounts with which PVE is read and changed. */
+function waysOf(deps: PortDeps, cluster: Cluster, { record, secrets, follower }: Taken) {
+  const tree = treeOf(record)
+  const personal = () => deps.apiOf(record, tree)
+  const isSignedIn = () => deps.ticketOf(record.cluster, record.user, tree) !== null
+  const own = wayInto(cluster, record.user, () => (follower && !isSignedIn() ? follower : personal()))
+  const reach = createReach({
+    own: wayInto(cluster, record.user, personal),
+    secrets,
+    directConnections: deps.directConnections,
+    address: record.address,
+    into(id) {
+      const [there, user] = [deps.findCluster(id), record.elsewhere?.[id]]
+      if (!there || user === undefined) throw new ReadRefused('a cluster that it goes to is not connected any more')
+      return wayInto(there, user, () => deps.apiOf({ cluster: id, user }, tree))
+    },
+  })
+  const apiAt = async (at: Target | null) => (at ? await reach(at) : own).api
+  return {
+    own,
+    reach,
+    apiAt,
+    /** PVE shows a task of root@pam only to users who may audit its node, so it is followed with root's ticket. */
+    ofRootTask(act: Act | undefined): (() => PveApi) | null {
+      const root = act?.kind === 'pve' && act.asRoot && !targetOf(act) ? deps.roots.of(tree, record.user) : null
+      // A long task outlasts the ticket, which is renewed meanwhile.
+      return root && (() => cluster.api(deps.roots.of(tree, record.user) ?? root))
+    },
+    async forWriting(act: PveAct): Promise<PveApi> {
+      const at = targetOf(act)
+      if (at) return (await apiAt(at))()
+      if (!act.asRoot || record.user === 'root@pam') return personal()
+      const root = deps.roots.of(tree, record.user)
+      if (!root) throw new TicketGone('the ticket of root@pam has ended')
+      return cluster.api(root)
+    },
+  }
+}
+
+function readersOf(deps: PortDeps, { record, secrets }: Taken, { own, reach }: Ways) {
+  const { clock, channel, outside, store } = deps
+  /** The last reading of each guest. */
+  const seen = new Map<number, GuestNow>()
+  const reader = {
+    ...own,
+    clock,
+    reach,
+    outside,
+    shell: shellReads({ channel, cluster: record.cluster, user: record.user }),
+    promised: () => store.heldGuests(record.cluster),
+    hide: secrets.hide,
+    onGuest: (guest: GuestNow) => void seen.set(guest.vmid, guest),
+  }
+  const proof = createPveReader(reader)
+  const { parent } = record
+  return {
+    seen,
+    proof,
+    pve: parent === null ? proof : createPveReader({ ...reader, shared: deps.sharedOf(parent, record) }),
+  }
+}
+
+type Sending = { run: RunRecord; act: Act; taken: Taken; ways: Ways }
+
+async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }: Sending): Promise<Sent> {
+  const { wire } = deps
+  taken.overtaken.throwIfAborted()
+  if (isBoardToken(run.user) && !mayBoardSend(act))
+    return { kind: 'refused', words: 'A household board only starts, restarts and shuts down' }
+  if (act.kind === 'shell') return sendShell(deps, run, act)
+  if (act.kind === 'person') return { kind: 'by-hand' }
+  const api = await ways.forWriting(act)
+  await wire.call(run, callText(act))
+  const { status, ...sent } = await sendCall(api, act, taken.secrets)
+  const guest = /^\S+ \S*?\/nodes\/[^/]+\/(?:qemu|lxc)\/(\d+)/.exec(callText(act))?.[1]
+  if (guest !== undefined) cluster.noteWritten(guest)
+  await wire.answer(run, status, answerText(sent))
+  return sent
+}
+
+/** Uses the node's channel if the plan said so; if certainly nothing was sent, a person can still run the command. */
+async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: ShellAct): Promise<Sent> {
+  // Another person may have taken over the run since it was planned.
+  if (!run.viaSsh?.includes(act.node) || !mayUseChannel(run.user)) return { kind: 'by-hand' }
+  await wire.call(run, shellText(act))
+  const { status, ...sent } = await channel.send(run.cluster, act.node, act.command)
+  const words = sent.kind === 'by-hand' ? 'not sent: the channel cannot be used now' : answerText(sent)
+  await wire.answer(run, status, words)
+  return sent
+}
+
+/** The reason why a run must wait before it writes; null if there is none. */
+function gateOf(deps: PortDeps, cluster: Cluster, run: RunRecord, act: Act): PausedFor | null {
+  const at = targetOf(act)
+  const there = at && 'cluster' in at ? at.cluster : null
+  if (cluster.freeze || (there !== null && deps.findCluster(there)?.freeze)) return 'freeze'
+  if (!deps.ticketOf(run.cluster, run.user, treeOf(run))) return 'sign-in'
+  if (there !== null && !deps.ticketOf(there, run.elsewhere?.[there] ?? '', treeOf(run))) return 'sign-in'
+  if (at && !('node' in at)) return null
+  const needsRoot = act.kind === 'pve' && act.asRoot && run.user !== 'root@pam'
+  return needsRoot && !deps.roots.of(treeOf(run), run.user) ? 'root-sign-in' : null
+}

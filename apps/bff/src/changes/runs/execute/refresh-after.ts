@@ -1,0 +1,36 @@
+import { changesMembership, isOver, type RunRecord } from '@steward/runbooks'
+import * as z from 'zod'
+import type { RunStore } from '../../../data/store/tables/runs.ts'
+import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import type { ConnectionService } from '../../../pve/connections/service.ts'
+import type { ChannelService } from '../../channel/service.ts'
+import { confirmWebPage } from '../confirm-web-page.ts'
+import { outdatedBy } from './outdated-readings.ts'
+
+type Deps = {
+  store: Pick<RunStore, 'childrenOf'>
+  channel: Pick<ChannelService, 'forgetNode'>
+  service: Pick<ConnectionService, 'update'>
+}
+
+/** More than this is left to the usual rounds, which keep to the budget of requests. */
+const mostReadings = 24
+const Named = z.object({ node: z.string().optional(), name: z.string().optional() })
+
+/** Brings what Steward knows about a cluster up to date after a run has ended or stopped. */
+export async function refreshAfter(run: RunRecord, cluster: Cluster, { store, channel, service }: Deps): Promise<void> {
+  if (!isOver(run) && run.state !== 'needs-attention') return
+  const { node, name } = (changesMembership(run) && Named.safeParse(run.input).data) || {}
+  const { id, name: shown, endpoints } = cluster.record
+  if (run.runbook === 'node-remove' && node !== undefined && run.steps.some((one) => one.id === 'remove' && one.proven))
+    await channel.forgetNode(id, node)
+  // A single node's connection is named after the node, unless a user has chosen a name.
+  const isUnnamed = endpoints.some((endpoint) => endpoint.node === shown)
+  if (run.runbook === 'cluster-create' && run.state === 'succeeded' && name !== undefined && isUnnamed)
+    await service.update(id, { name }, run)
+  await confirmWebPage(run, cluster)
+  if (run.parent !== null) return
+  const parts = await store.childrenOf(run.id)
+  const outdated = outdatedBy([run, ...parts.map(({ record }) => record)]).slice(0, mostReadings)
+  if (outdated.length > 0) await cluster.clusterView(run.user)?.poller.readNow(outdated)
+}

@@ -1,0 +1,305 @@
+import type { PveAuth } from '@steward/pve-client'
+import {
+  advance,
+  findRunbook,
+  isActive,
+  isOver,
+  Overtaken,
+  PveAway,
+  say,
+  TicketGone,
+  type Outside,
+  type RunRecord,
+} from '@steward/runbooks'
+import type { AuditLog } from '../../../data/store/tables/audit.ts'
+import { areInTheWay, type RunStore, type StoredPlan, type StoredRun } from '../../../data/store/tables/runs.ts'
+import { AppError } from '../../../http/app-error.ts'
+import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import { seconds, type Clock } from '../../../runtime/clock.ts'
+import type { Log } from '../../../runtime/log.ts'
+import type { ChannelService } from '../../channel/service.ts'
+import { executeMany } from '../batch/batch.ts'
+import type { StartedPart } from '../batch/batch-deps.ts'
+import { createFollowers } from '../batch/followers.ts'
+import { treeOf } from '../batch/tree.ts'
+import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
+import type { PlannedStarts } from '../schedule/scheduled-start.ts'
+import type { RunSecrets } from '../secrets.ts'
+import { createStoppingNodes } from '../stopping-nodes.ts'
+import { createPorts } from './ports.ts'
+import type { DirectConnections } from './reach.ts'
+import type { RootTickets } from './root-tickets.ts'
+import { createTaskWatch } from './task-watch.ts'
+import { createWireLog } from './wire-log.ts'
+
+export type ExecutorDeps = {
+  clock: Clock
+  log: Log
+  store: RunStore
+  audit: AuditLog
+  roots: RootTickets
+  secrets: RunSecrets
+  directConnections: DirectConnections
+  channel: Pick<ChannelService, 'send' | 'ask' | 'provenNodes'>
+  outside: Outside
+  findCluster(id: string): Cluster | null
+  ticketOf(cluster: string, user: string, run: number): PveAuth | null
+  /** Whether a planned run may begin or continue. */
+  mayBegin: PlannedStarts
+  /** Removes the sign-in that was kept for the run. */
+  releaseSignIn(run: number): Promise<void>
+  /** Plans and starts one part of a larger run, in the name of the person who started it. */
+  startPart(parent: RunRecord, part: StartedPart, shared: SharedGuests): Promise<{ id: number }>
+}
+
+/** The active runs of this process. Each continues as far as possible, and again when the reason for its wait has ended. */
+export type RunExecutor = {
+  /** Starts or continues a run; an active one notices the change itself. */
+  go(record: RunRecord, plan: StoredPlan): void
+  /**
+   * The only record of a run in this process, read from the database if there is none yet. All changes are made to this
+   * record.
+   */
+  own(stored: StoredRun, reopen?: boolean): StoredRun
+  /** Ends a run that another one replaces, which then follows its task in PVE. */
+  overtake(stored: StoredRun, by: number): Promise<void>
+  /** Ends a run by a person's decision: writes it to the audit log and removes it from memory. */
+  close(record: RunRecord, plan: StoredPlan): Promise<void>
+  /**
+   * Ends all runs of a removed cluster, and records the progress of each in the audit log. Resolves when the last one
+   * has stopped, so that none continues in another cluster with the same id.
+   */
+  forget(cluster: string): Promise<void>
+  /** The present record of an active run. */
+  live(id: number): RunRecord | null
+  /** The nodes of a cluster that runs are rebooting or shutting down. */
+  stoppingNodes: ReturnType<typeof createStoppingNodes>
+  /** Checks every waiting run again: a person has signed in, a pause has ended, or PVE may be back. */
+  wake(): void
+  /** Called before a run's first step. */
+  onBegin(listen: (record: RunRecord) => void): void
+  onSettled(listen: (record: RunRecord) => void): void
+  stop(): Promise<void>
+}
+
+type Held = {
+  record: RunRecord
+  plan: StoredPlan
+  work: Promise<void> | null
+  /** The reason to continue again: a person's decision, or a possible end of the wait. */
+  again: 'decided' | 'woken' | null
+  /** Aborted when another run has replaced this one. */
+  overtaken: AbortController
+}
+
+export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
+  const { clock, store } = deps
+  const held = new Map<number, Held>()
+  const listeners: ((record: RunRecord) => void)[] = []
+  const beginListeners: typeof listeners = []
+  const watch = createTaskWatch(clock)
+  const wire = createWireLog(deps)
+  const followerOf = createFollowers(clock)
+  /** Shared readings, by larger run and person. */
+  const shared = new Map<string, SharedGuests>()
+  let stopping = false
+
+  async function work(entry: Held) {
+    const { record, plan, overtaken } = entry
+    if (!deps.findCluster(record.cluster)) return rest(record)
+    if (!(await deps.mayBegin({ record, plan }))) return
+    const book = findRunbook(record.runbook)
+    if (!book) throw new Error(`no runbook ${record.runbook}`)
+    if (book.parts) {
+      await executeMany(record, book.parts(record.input, record.facts), {
+        ...deps,
+        stopping: () => stopping || overtaken.signal.aborted,
+        startPart: (parent, part) =>
+          deps
+            .startPart(parent, part, sharedOf(parent.id, parent))
+            .catch((error: unknown) => refuseOffline(parent, error)),
+      })
+      return isOver(record) ? auditEnd(record, plan) : undefined
+    }
+    if (record.steps.every(({ state }) => state === 'waiting')) for (const listen of beginListeners) listen(record)
+    const secrets = await deps.secrets.open(record.input)
+    do {
+      entry.again = null
+      const cluster = deps.findCluster(record.cluster)
+      const isGone = cluster !== null && !deps.ticketOf(record.cluster, record.user, treeOf(record))
+      const follower = isGone ? await followerOf(record, cluster) : null
+      const ports = createPorts(
+        {
+          ...deps,
+          wire,
+          watch,
+          apiOf,
+          sharedOf,
+          isStopping: () => stopping,
+          isBusy: () => othersAtWork({ record, plan }),
+          onEnd: (run) => auditEnd(run, plan),
+        },
+        { record, plan, secrets, overtaken: overtaken.signal, follower },
+      )
+      await advance(record, book, ports)
+    } while (goesOn(entry))
+  }
+
+  /** A part that needs an offline node is left out: the run must not wait for a node that may never return. */
+  function refuseOffline({ cluster, user }: RunRecord, error: unknown): never {
+    const node = error instanceof PveAway ? error.node : null
+    const row = node === null ? null : deps.findCluster(cluster)?.clusterView(user)?.poller.picture().nodes.get(node)
+    if (row?.state === 'offline' || row?.state === 'cut-off')
+      throw new AppError('run-blocked', `${row.name} is offline.`)
+    throw error
+  }
+
+  /** The run's cluster is not connected now. If it returns, the run checks its state there. */
+  async function rest(record: RunRecord) {
+    if (record.state !== 'running') return
+    Object.assign(record, { state: 'paused', pausedFor: 'pve' })
+    await store.save(record)
+    await store.note(record.id, seconds(clock), record.user, { step: null, kind: 'state', text: 'paused-pve' })
+  }
+
+  /** A run that waits for a person's decision never continues for another reason. */
+  const goesOn = ({ record, again }: Held) =>
+    !stopping && !isOver(record) && (again === 'decided' || (again === 'woken' && record.state !== 'needs-attention'))
+
+  /** Readings that the parts of a larger run share, for each person with their own ticket. */
+  function sharedOf(parent: number, { cluster, user }: Pick<RunRecord, 'cluster' | 'user'>): SharedGuests {
+    const key = `${parent} ${user}`
+    const known = shared.get(key)
+    if (known) return known
+    const made = createSharedGuests(() => apiOf({ cluster, user }, parent), clock)
+    shared.set(key, made)
+    return made
+  }
+
+  function apiOf(record: Pick<RunRecord, 'cluster' | 'user'>, run: number) {
+    const cluster = deps.findCluster(record.cluster)
+    if (!cluster) throw new PveAway('this cluster is not connected any more')
+    const ticket = deps.ticketOf(record.cluster, record.user, run)
+    if (!ticket) throw new TicketGone('nobody of that name is signed in')
+    return cluster.api(ticket)
+  }
+
+  function hold(record: RunRecord, plan: StoredPlan): Held {
+    const known = held.get(record.id)
+    if (known) return known
+    const entry: Held = { record, plan, work: null, again: null, overtaken: new AbortController() }
+    held.set(record.id, entry)
+    return entry
+  }
+
+  function release(record: RunRecord) {
+    held.delete(record.id)
+    // Kept while the larger run is active; a part that waits for a person may end long after it.
+    const together = treeOf(record)
+    if (held.has(together)) return
+    deps.roots.drop(together)
+    deps
+      .releaseSignIn(together)
+      .catch((error: unknown) => deps.log.error({ err: error }, 'a sign-in could not be ended'))
+    for (const key of shared.keys()) if (key.startsWith(`${together} `)) shared.delete(key)
+  }
+
+  function go(record: RunRecord, plan: StoredPlan, why: 'decided' | 'woken' = 'decided') {
+    const entry = hold(record, plan)
+    if (entry.work) {
+      if (entry.again !== 'decided') entry.again = why
+      return
+    }
+    // This handles all earlier reasons; only later ones continue the run again.
+    entry.again = null
+    entry.work = work(entry)
+      .catch((error: unknown) => {
+        if (!stopping && !(error instanceof Overtaken))
+          deps.log.error({ err: error, run: record.id }, 'a run broke off unexpectedly')
+      })
+      .finally(() => settled(entry))
+  }
+
+  function settled(entry: Held) {
+    const { record, plan } = entry
+    entry.work = null
+    // Another run has replaced this one under the same number.
+    if (held.get(record.id) !== entry) return
+    if (isOver(record)) release(record)
+    else if (goesOn(entry)) return go(record, plan)
+    for (const listen of listeners) listen(record)
+  }
+
+  function tell(record: RunRecord) {
+    deps.findCluster(record.cluster)?.publishRun(record)
+  }
+
+  /** A run that waited for a person reserved nothing, so another one may have its subject now. */
+  const othersAtWork = ({ record, plan }: StoredRun): boolean =>
+    [...held.values()].some((other) => isActive(other.record) && areInTheWay({ record, plan }, other))
+
+  /** Writes a run to the audit log and removes its secrets. */
+  async function auditEnd(run: RunRecord, plan: StoredPlan) {
+    await wire.end(run, plan)
+    await deps.secrets.sweep(run.input)
+  }
+
+  return {
+    go: (record, plan) => go(record, plan),
+    own({ record, plan }, reopen = false) {
+      if (isOver(record) && !reopen) return { record, plan }
+      const entry = hold(record, plan)
+      return { record: entry.record, plan: entry.plan }
+    },
+    async overtake(stored, by) {
+      const entry = held.get(stored.record.id)
+      entry?.overtaken.abort(new Overtaken('another run took its place'))
+      // A copy, because the old loop may still change its record before it stops.
+      const record: RunRecord = {
+        ...structuredClone(entry?.record ?? stored.record),
+        state: 'cancelled',
+        pausedFor: null,
+        endedAt: seconds(clock),
+        problem: say('engine.overtaken', { id: by }),
+      }
+      for (const step of record.steps)
+        if (step.state === 'doing')
+          Object.assign(step, { state: 'failed', endedAt: record.endedAt, problem: record.problem })
+      release(record)
+      await store.save(record)
+      await store.note(record.id, seconds(clock), record.user, { step: null, kind: 'state', text: 'cancelled' })
+      await auditEnd(record, stored.plan)
+      tell(record)
+    },
+    async close(record, plan) {
+      release(record)
+      await auditEnd(record, plan)
+    },
+    async forget(cluster) {
+      const ofCluster = () => [...held.values()].filter(({ record }) => record.cluster === cluster)
+      // A larger run may be about to start another part.
+      for (let own = ofCluster(); own.length > 0; own = ofCluster()) {
+        for (const { record, overtaken } of own) {
+          overtaken.abort(new Overtaken('its cluster is not connected any more'))
+          release(record)
+        }
+        await Promise.all(own.flatMap(({ work }) => work ?? []))
+      }
+      for (const { record, plan } of await store.unfinished())
+        if (record.cluster === cluster) await auditEnd({ ...record, state: 'given-up', endedAt: seconds(clock) }, plan)
+    },
+    live: (id) => held.get(id)?.record ?? null,
+    stoppingNodes: createStoppingNodes(() => [...held.values()].map(({ record }) => record)),
+    wake() {
+      for (const { record, plan } of held.values())
+        if (record.state === 'paused' || record.state === 'running') go(record, plan, 'woken')
+    },
+    onBegin: (listen) => void beginListeners.push(listen),
+    onSettled: (listen) => void listeners.push(listen),
+    async stop() {
+      stopping = true
+      watch.stop()
+      await Promise.all([...held.values()].flatMap((entry) => entry.work ?? []))
+    },
+  }
+}

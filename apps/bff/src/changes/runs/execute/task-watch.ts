@@ -1,0 +1,129 @@
+import { toTaskEnd, type PveApi } from '@steward/pve-client'
+import { PveAway, type TaskEndNow } from '@steward/runbooks'
+import type { Clock } from '../../../runtime/clock.ts'
+import { asTrouble } from './errors.ts'
+import { taskEnd } from './wait-task.ts'
+
+type Waiter = {
+  upid: string
+  sinceMs: number
+  /** When its own node was last asked about it, or when it began to wait (monotonic clock). */
+  askedAloneAt: number
+  api: () => PveApi
+  cancelled: () => boolean
+  offline: () => string | null
+  done(end: TaskEndNow | 'cancelled'): void
+  fail(error: unknown): void
+}
+
+/** Up to this many tasks are read one by one; more share one list. Either way an end is noticed within two seconds. */
+const fewWaiters = 2
+const fewMs = 1000
+const manyMs = 1500
+/** Single changes and clones mostly end soon, so a few tasks are read often at first, then less and less often. */
+const handful = 8
+const soonestMs = 500
+const shareOfAge = 0.4
+/** The cluster's list shows tasks of a node that does not answer as running for as long as that lasts. */
+const askAloneEveryMs = 60_000
+
+export type WaitOptions = {
+  api: () => PveApi
+  cancelled: () => boolean
+  /** A node without which the task cannot end, if it is offline. PVE shows such a task as running for minutes. */
+  offline?: () => string | null
+}
+
+/**
+ * Waits for tasks to end. For many simultaneous runs, one request reads the cluster's own list, with the person's
+ * ticket, because people may always see their own tasks.
+ */
+export type TaskWatch = {
+  /** @throws PveAway when the node cannot be asked, or Steward stops. */
+  wait(requestAuth: string, upid: string, options: WaitOptions): Promise<TaskEndNow | 'cancelled'>
+  stop(): void
+}
+
+export function createTaskWatch(clock: Clock): TaskWatch {
+  const groups = new Map<string, Set<Waiter>>()
+  let stopping = false
+
+  async function lookAfter(key: string, group: Set<Waiter>) {
+    while (group.size > 0) {
+      const alone = group.size <= fewWaiters
+      if (stopping) for (const waiter of group) waiter.fail(new PveAway('Steward is stopping'))
+      else await (alone ? askEach(group) : askList(group, clock.monotonic()))
+      for (const waiter of group) if (waiter.cancelled()) waiter.done('cancelled')
+      for (const waiter of group) {
+        const node = waiter.offline()
+        if (node !== null) waiter.fail(new PveAway(`${node} is offline`, { node }))
+      }
+      const most = alone ? fewMs : manyMs
+      const age = clock.monotonic() - Math.max(...[...group].map(({ sinceMs }) => sinceMs))
+      const soon = Math.max(soonestMs, age * shareOfAge)
+      if (group.size > 0) await clock.sleep(group.size > handful ? most : Math.min(soon, most))
+    }
+    groups.delete(key)
+  }
+
+  return {
+    wait(requestAuth, upid, { api, cancelled, offline = () => null }) {
+      return new Promise((resolve, reject) => {
+        const group = groups.get(requestAuth) ?? new Set<Waiter>()
+        const leave = () => void group.delete(waiter)
+        const waiter: Waiter = {
+          upid,
+          sinceMs: clock.monotonic(),
+          askedAloneAt: clock.monotonic(),
+          api,
+          cancelled,
+          offline,
+          done: (end) => (leave(), resolve(end)),
+          fail: (error) => (leave(), reject(error)),
+        }
+        group.add(waiter)
+        if (groups.has(requestAuth)) return
+        groups.set(requestAuth, group)
+        void lookAfter(requestAuth, group)
+      })
+    },
+    stop() {
+      stopping = true
+    },
+  }
+}
+
+async function askEach(group: Iterable<Waiter>) {
+  await Promise.all([...group].map(askOne))
+}
+
+async function askOne(waiter: Waiter) {
+  try {
+    const end = await taskEnd(waiter.api(), waiter.upid)
+    if (end) waiter.done(end)
+  } catch (error) {
+    waiter.fail(error)
+  }
+}
+
+async function askList(group: ReadonlySet<Waiter>, now: number) {
+  const waiters = [...group]
+  const [first] = waiters
+  if (!first) return
+  try {
+    const { data } = await first.api().call('clusterTasks', {})
+    const rows = new Map(data.map((row) => [row.upid, row.status ?? 'RUNNING']))
+    // The list is limited, and shows tasks as running while their node does not answer, so the node itself is asked.
+    const alone = waiters.filter((waiter) => !rows.has(waiter.upid) || now - waiter.askedAloneAt >= askAloneEveryMs)
+    for (const waiter of alone) waiter.askedAloneAt = now
+    await askEach(alone)
+    for (const waiter of waiters) {
+      const status = rows.get(waiter.upid)
+      if (status === undefined || status === 'RUNNING') continue
+      const { outcome, exitStatus, warnings } = toTaskEnd(status)
+      waiter.done({ outcome, words: exitStatus, warnings })
+    }
+  } catch (error) {
+    for (const waiter of waiters) waiter.fail(asTrouble(error))
+  }
+}

@@ -1,0 +1,72 @@
+import type { PveAuth } from '@steward/pve-client'
+import type { Need } from '@steward/runbooks'
+import { holdsOf, type StoredRun } from '../../data/store/tables/runs.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { ClusterView } from '../../pve/clusters/views.ts'
+import { may } from '../../users/access/visibility.ts'
+import { inItsZone } from './plan/vnet-needs.ts'
+
+/** A person who views a cluster. */
+export type Viewer = { user: string; cluster: Cluster; clusterView: ClusterView }
+/** A person with their own ticket. */
+export type Person = Viewer & {
+  address: string
+  auth: PveAuth
+  /** The same person in another connected cluster; throws if they are not signed in there. */
+  elsewhere: (cluster: string) => Person
+}
+
+/** The cluster and user whose rights are checked. */
+export type Holder = {
+  user: string
+  cluster: Pick<Cluster, 'userAccess'>
+  clusterView: { poller: Pick<ClusterView['poller'], 'picture' | 'gathered'> }
+}
+
+const rightsOf = ({ cluster, user }: Pick<Holder, 'cluster' | 'user'>) => cluster.userAccess.get(user)?.rights ?? {}
+export const isAdmin = (viewer: Viewer): boolean => may(rightsOf(viewer), '/', 'Sys.Modify')
+
+/** Rights as PVE checks them, including those from the guest's pool. */
+export function holds(viewer: Holder, need: Need): boolean {
+  const placed = inItsZone(need, viewer.clusterView.poller.gathered().facts)
+  if (!placed) return true
+  const { path, privilege, or, orOn } = placed
+  if (or !== undefined && holds(viewer, { path, privilege: or })) return true
+  if (orOn !== undefined && holds(viewer, { path: orOn, privilege })) return true
+  if (may(rightsOf(viewer), path, privilege)) return true
+  const guest = /^\/vms\/(\d+)$/.exec(path)?.[1]
+  const pool = guest === undefined ? null : (viewer.clusterView.poller.picture().guests.get(guest)?.pool ?? null)
+  return pool !== null && may(rightsOf(viewer), `/pool/${pool}`, privilege)
+}
+
+/**
+ * The channel acts as root on its node. People who are not root@pam in PVE must not become root through Steward, so
+ * they run the command themselves.
+ */
+export const mayUseChannel = (user: string): boolean => user === 'root@pam'
+
+/** Runs are visible to the person who started them, to administrators, and to people who may see their subject. */
+export function sees(viewer: Viewer, { record, plan }: StoredRun): boolean {
+  if (record.user === viewer.user || isAdmin(viewer)) return true
+  const { kind, id } = plan.subject
+  const guests = holdsOf(plan).filter((hold) => hold.kind === 'guest')
+  const seesAll =
+    viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.key === 'all'
+  // The run may be about a former guest with the same VMID.
+  const seesItsGuest = (vmid: string) =>
+    seesGuest(viewer, vmid) && (seesAll || record.id > viewer.clusterView.originOf(vmid).lastRun)
+  if (guests.some((guest) => guest.cluster !== undefined || !seesItsGuest(guest.id))) return false
+  if (kind === 'guest') return true
+  // The forecast of a node's run names the guests on it.
+  const all = [...viewer.clusterView.poller.picture().guests.keys()]
+  return kind === 'node' && may(rightsOf(viewer), `/nodes/${id}`, 'Sys.Audit') && all.every(seesItsGuest)
+}
+
+export function seesGuest({ clusterView }: Viewer, id: string): boolean {
+  const guest = clusterView.poller.picture().guests.get(id)
+  return guest !== undefined && clusterView.view.access.row.guests(guest) !== null
+}
+
+/** Whether a guest exists but is hidden from this person. */
+export const isHidden = (viewer: Viewer, id: string): boolean =>
+  viewer.clusterView.poller.picture().guests.has(id) && !seesGuest(viewer, id)

@@ -1,0 +1,59 @@
+import type { RunPlan } from '@steward/contracts'
+import type { ReadRefused, Need } from '@steward/runbooks'
+import { grantLines, heldAt, readRoles } from '../../../users/access/grants.ts'
+import { asTrouble } from '../execute/errors.ts'
+import { holds, type Person } from '../person.ts'
+import type { SharedGuests } from '../reader/guest/shared-guests.ts'
+import { inItsZone } from './vnet-needs.ts'
+
+const inZones = ({ clusterView }: Person, needs: readonly Need[]): Need[] =>
+  needs.flatMap((need) => inItsZone(need, clusterView.poller.gathered().facts) ?? [])
+
+/** The rights that a run's person lacks, each with the commands that add it without removing others. */
+export async function missingOf(
+  person: Person,
+  needs: readonly Need[],
+  shared?: SharedGuests,
+): Promise<RunPlan['missing']> {
+  const missing = inZones(person, needs).filter((need) => !holds(person, need))
+  if (missing.length === 0) return []
+  const api = person.cluster.api(person.auth)
+  try {
+    const roles = await (shared ? shared.roles() : readRoles(api))
+    const known = person.cluster.userAccess.get(person.user)?.rights ?? {}
+    const found = await Promise.all(
+      missing.map(async ({ path, privilege, or }) => {
+        // Rights through a pool are visible only if PVE is asked about this exact path.
+        const rights = shared ? null : (await api.call('accessPermissions', { path })).data[path]
+        const held = rights ? new Set(Object.keys(rights)) : heldAt(known, path)
+        // The right was granted since the last reading, probably with the commands shown here.
+        if (held.has(privilege) || (or !== undefined && held.has(or))) return []
+        const lines = grantLines({ identity: person.user, path, privilege, held, roles })
+        return [{ path, privilege, command: lines.join('\n') }]
+      }),
+    )
+    return found.flat()
+  } catch (error) {
+    throw asTrouble(error)
+  }
+}
+
+/** Whether PVE grants the person all these rights now. */
+export async function hasNow(person: Person, needs: readonly Need[]): Promise<boolean> {
+  const api = person.cluster.api(person.auth)
+  const rightsOn = async (path: string) => (await api.call('accessPermissions', { path })).data[path] ?? {}
+  const held = await Promise.all(
+    inZones(person, needs).map(async ({ path, privilege, or, orOn }) => {
+      const rights = await rightsOn(path)
+      if (privilege in rights || (or !== undefined && or in rights)) return true
+      return orOn !== undefined && privilege in (await rightsOn(orOn))
+    }),
+  )
+  return held.every(Boolean)
+}
+
+/** The right that is missing according to PVE's refusal; the first one if PVE names alternatives. */
+export function needIn({ message }: ReadRefused): Need | null {
+  const [, path, privilege] = /Permission check failed \((\/[^,\s]*), ([A-Za-z.]+)/.exec(message) ?? []
+  return path === undefined || privilege === undefined ? null : { path, privilege }
+}

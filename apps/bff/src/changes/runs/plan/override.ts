@@ -1,0 +1,53 @@
+import type { RunCheck, RunPlan } from '@steward/contracts'
+import { AppError } from '../../../http/app-error.ts'
+import { asTrouble } from '../execute/errors.ts'
+import { isAdmin, type Person } from '../person.ts'
+import { hasNow } from './missing.ts'
+
+/** Boards and scripts use API tokens. */
+const isSignedIn = ({ auth }: Person): boolean => auth.kind === 'ticket'
+
+/** PVE is asked, because stored permissions may be a minute old. */
+export async function refuseOverride(person: Person): Promise<void> {
+  const need = { path: '/', privilege: 'Sys.Modify' }
+  const isAllowed =
+    isSignedIn(person) &&
+    (await hasNow(person, [need]).catch((error: unknown) => {
+      throw asTrouble(error)
+    }))
+  if (!isAllowed) throw new AppError('forbidden', 'Only a signed-in user with Sys.Modify on / can override a block.')
+}
+
+/** The keys of all blocks that were overridden. */
+export const overridesIn = (checks: readonly RunCheck[]): string[] => [
+  ...new Set(
+    checks
+      .filter(({ overridden }) => overridden)
+      .flatMap(({ overrideKey = [], problemKey = [] }) => [overrideKey, problemKey].flat()),
+  ),
+]
+
+/** Sets `mayOverride` if an override would lift everything that blocks the plan, or its blocked `parts`. */
+export function withOverrideKeys(plan: RunPlan, parts: readonly RunPlan[] = []): RunPlan {
+  const blocked = parts.length > 0 ? parts.filter((part) => part.blocked) : [plan]
+  const blocks = blocked.flatMap(({ checks }) => checks.filter(({ level }) => level === 'block'))
+  const keys = blocks.flatMap(({ overrideKey }) => overrideKey ?? [])
+  if (!plan.blocked || plan.missing.length > 0 || keys.length === 0 || keys.length < blocks.length) return plan
+  return { ...plan, mayOverride: [...new Set([...overridesIn(plan.checks), ...keys])] }
+}
+
+/** Offers the override only to users who may use it, and requires the typed name once it is used. */
+export function forOverride(plan: RunPlan, person: Person): RunPlan {
+  const { mayOverride, ...rest } = plan
+  const isUsed = overridesIn(plan.checks).length > 0
+  return {
+    ...rest,
+    ...(mayOverride && isSignedIn(person) && isAdmin(person) && { mayOverride }),
+    confirm: plan.confirm ?? (isUsed ? nameOf(plan, person) : null),
+  }
+}
+
+function nameOf({ subject: { kind, id } }: RunPlan, { cluster, clusterView }: Person): string {
+  if (kind === 'guest') return clusterView.poller.picture().guests.get(id)?.name ?? id
+  return kind === 'node' || kind === 'storage' ? id : cluster.record.name
+}

@@ -1,0 +1,297 @@
+import { createHash } from 'node:crypto'
+import type { RunHold, RunPlan, VersionKind } from '@steward/contracts'
+import {
+  byHand,
+  findRunbook,
+  ReadRefused,
+  makePlan,
+  manyId,
+  planOf,
+  planWithout,
+  problemsIn,
+  type Json,
+  type Need,
+  type Outside,
+  type Part,
+  type PveReader,
+  type Planned,
+  type Runbook,
+  type WayOf,
+} from '@steward/runbooks'
+import type { Moment, RunStore } from '../../../data/store/tables/runs.ts'
+import type { VersionStore } from '../../../data/store/tables/versions.ts'
+import { AppError } from '../../../http/app-error.ts'
+import { isOfPresent } from '../../../pve/clusters/guest-identities.ts'
+import type { Clock } from '../../../runtime/clock.ts'
+import { may } from '../../../users/access/visibility.ts'
+import type { ChannelService } from '../../channel/service.ts'
+import { handful, planMany } from '../batch/batch.ts'
+import { createReach, wayInto, type DirectConnections } from '../execute/reach.ts'
+import { isHidden, mayUseChannel, type Person } from '../person.ts'
+import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
+import type { Way } from '../reader/look.ts'
+import { createPveReader } from '../reader/pve-reader.ts'
+import { shellReads } from '../reader/shell-reads.ts'
+import type { RunSecrets } from '../secrets.ts'
+import { storedSavePoints } from '../stored-save-points.ts'
+import { inEnglish } from '../words.ts'
+import { missingOf, needIn } from './missing.ts'
+import { forOverride, refuseOverride, withOverrideKeys } from './override.ts'
+
+/** `override`: keys of the blocks that the user overrides. */
+export type Wanted = { runbook: string; input: unknown; override?: readonly string[] | undefined }
+/** A plan with the data that is stored when it is started. */
+export type Made = {
+  plan: RunPlan
+  input: Json
+  facts: Json
+  holds: readonly RunHold[]
+  /** The person's user name in the other clusters that the run uses. */
+  elsewhere: Readonly<Record<string, string>>
+  /** The moment before the first reading for the plan. */
+  since: Moment
+}
+
+/** Makes plans: reads, checks and lists, but never changes anything. */
+export type Planner = (person: Person, wanted: Wanted, shared?: SharedGuests) => Promise<Made>
+
+type Deps = {
+  clock: Clock
+  store: RunStore
+  versions: Pick<VersionStore, 'find' | 'versions'>
+  secrets: RunSecrets
+  directConnections: DirectConnections
+  channel: Pick<ChannelService, 'ask' | 'provenNodes'>
+  outside: Outside
+  /** The key that identifies a cluster's own notifications to Steward, as PVE expects it. */
+  keyOf: (cluster: string) => Promise<string>
+  trustFor: PveReader['trustFor']
+}
+
+export function createPlanner({
+  versions,
+  clock,
+  store,
+  secrets,
+  directConnections,
+  channel,
+  outside,
+  keyOf,
+  trustFor,
+}: Deps): Planner {
+  async function waysFor({ user, cluster }: Person): Promise<WayOf> {
+    if (!mayUseChannel(user)) return byHand
+    const proven = await channel.provenNodes(cluster.record.id)
+    return (node) => (proven.has(node) ? 'ssh' : 'hand')
+  }
+
+  /** People who may not change the cluster do not get the key, not even sealed. */
+  async function withOwnKey({ cluster, user }: Person, { ownKey }: Runbook, input: unknown): Promise<unknown> {
+    const rights = cluster.userAccess.get(user)?.rights ?? {}
+    if (ownKey === undefined || !may(rights, '/', 'Sys.Modify')) return input
+    return { [ownKey]: await keyOf(cluster.record.id), ...Object(input) }
+  }
+
+  async function busyWith(cluster: string, holds: readonly RunHold[], book: Runbook): Promise<number | null> {
+    const id = await store.busy(cluster, holds)
+    const other = id === null ? null : await store.find(cluster, id)
+    return other && book.overtakes?.includes(other.record.runbook) ? null : id
+  }
+
+  type Making = { made: Planned; input: Json; shared?: SharedGuests | undefined }
+  /** Adds the obstacles for this person at this moment. */
+  async function finish(person: Person, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
+    const { facts: _, needs, holds, identity, settled: __, ...shown } = made
+    const missing = await missingIn(person, needs, shared)
+    return withOverrideKeys({
+      ...shown,
+      input,
+      missing,
+      needsRoot: shown.needsRoot && person.user !== 'root@pam',
+      blocked: shown.blocked || missing.length > 0,
+      busyWith: await busyWith(person.cluster.record.id, holds, book),
+      hash: createHash('sha256').update(identity).digest('hex').slice(0, 32),
+    })
+  }
+
+  async function planOne(
+    person: Person,
+    { runbook, input, override: overrides = [] }: Wanted,
+    { shared, hasSiblings = false }: { shared?: SharedGuests | undefined; hasSiblings?: boolean },
+  ): Promise<Omit<Made, 'since'>> {
+    const { cluster, user } = person
+    const book = bookOf(runbook)
+    const owner = { cluster: cluster.record.id, user }
+    const parsed = await secrets.seal(owner, parse(book.input, await withOwnKey(person, book, input)))
+    await secrets.check(owner, parsed)
+    const opened = await secrets.open(parsed)
+    const elsewhere = new Map<string, Person>()
+    const reach = createReach({
+      own: wayOf(person),
+      directConnections,
+      secrets: opened,
+      address: person.address,
+      into(id) {
+        const there = elsewhere.get(id) ?? person.elsewhere(id)
+        elsewhere.set(id, there)
+        return wayOf(there)
+      },
+    })
+    const shell = shellReads({ channel, cluster: cluster.record.id, user })
+    const promised = () => store.heldGuests(cluster.record.id)
+    const reader = { ...wayOf(person), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
+    const savedWith = async (name: string) =>
+      (await storedSavePoints(store, cluster.record.id, person.clusterView)).findLast(
+        ({ point }) => point.name === name,
+      ) ?? {
+        networks: {},
+        running: [],
+      }
+    const changesOf = async (kind: VersionKind, subject: string) => {
+      const kept = await versions.find({ cluster: cluster.record.id, kind, subject })
+      return kept && isOfPresent(person.clusterView, { kind, subject, since: kept.since })
+        ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes)
+        : []
+    }
+    const pve = createPveReader({ ...reader, shared, savedWith, changesOf })
+    const { kind, id } = book.subject(parsed)
+    // A hidden guest looks missing to the person.
+    const find = () => Promise.resolve(null)
+    const seen = kind === 'guest' && isHidden(person, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
+    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(person), overrides, hasSiblings }).catch(
+      (error: unknown) => planUnread(book, parsed, { error, pve: seen }),
+    )
+    const settled: Json = JSON.parse(JSON.stringify(made.settled))
+    const plan = await finish(person, book, { made, shared, input: settled })
+    for (const { act } of plan.steps) if (act.kind === 'pve' && act.at && 'cluster' in act.at) await reach(act.at)
+    const users = Object.fromEntries([...elsewhere].map(([id, there]) => [id, there.user]))
+    return { plan, facts: made.facts, holds: made.holds, input: settled, elsewhere: users }
+  }
+
+  /** A part whose objects do not exist yet is planned from a forecast. */
+  async function planPart(
+    person: Person,
+    part: Part,
+    { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<Wanted, 'override'>,
+  ) {
+    const book = bookOf(part.runbook)
+    if (book.parts)
+      throw new AppError('bad-input', 'A run of many cannot be a part of another one.', {
+        reason: { key: 'nested-run' },
+      })
+    if (part.forecast === undefined)
+      return (await planOne(person, { ...part, override }, { shared, hasSiblings: parts.length > 1 })).plan
+    const input = await secrets.seal(
+      { cluster: person.cluster.record.id, user: person.user },
+      parse(book.input, part.input),
+    )
+    return finish(person, book, {
+      input,
+      made: planOf(book, input, part.forecast, { wayOf: await waysFor(person), parts }),
+      shared,
+    })
+  }
+
+  async function planAll(
+    person: Person,
+    wanted: Wanted,
+    shared: SharedGuests | undefined,
+  ): Promise<Omit<Made, 'since'>> {
+    const book = bookOf(wanted.runbook)
+    if (!book.parts) return planOne(person, wanted, { shared })
+    const own = await planOne(person, wanted, {})
+    if (own.plan.blocked) return own
+    const { input, facts, holds, elsewhere } = own
+    const { runs, atOnce } = book.parts(input, facts)
+    const all = createSharedGuests(() => person.cluster.api(person.auth), clock)
+    // PVE's list may show a guest's earlier state for up to ten seconds after a task.
+    const together = runs.length > handful ? all : { ...all, guest: null, isHandful: true }
+    const names = runs.map(({ id }, at) => id ?? String(at))
+    const parts = []
+    for (const part of runs)
+      parts.push({
+        part,
+        plan: await planPart(person, part, { parts: names, shared: together, override: wanted.override }),
+      })
+    const { plan, kept } = planMany({ book, own: own.plan, input, facts, atOnce }, parts)
+    return {
+      plan: withOverrideKeys(
+        plan,
+        parts.map((one) => one.plan),
+      ),
+      facts,
+      elsewhere,
+      input: kept,
+      holds: book.id === manyId ? [plan.subject] : holds,
+    }
+  }
+
+  return async (person, wanted, shared) => {
+    const since = await store.moment()
+    if (wanted.override?.length) await refuseOverride(person)
+    const made = await planAll(person, wanted, shared)
+    return { ...made, plan: forOverride(made.plan, person), since }
+  }
+}
+
+function bookOf(id: string): Runbook {
+  const book = findRunbook(id)
+  if (!book)
+    throw new AppError('bad-input', `There is no run called "${id}".`, {
+      reason: { key: 'unknown-name', params: { name: id } },
+    })
+  return book
+}
+
+const wayOf = ({ cluster, user, auth, clusterView }: Person): Way => ({
+  ...wayInto(cluster, user, () => cluster.api(auth)),
+  clusterView: () => clusterView,
+})
+
+/** Checks each right in the cluster where it is needed, with the person's own ticket there. */
+async function missingIn(person: Person, needs: readonly Need[], shared?: SharedGuests): Promise<RunPlan['missing']> {
+  const places = Map.groupBy(needs, ({ cluster }) => cluster ?? null)
+  const found = await Promise.all(
+    [...places].map(async ([cluster, own]) => {
+      if (cluster === null) return missingOf(person, own, shared)
+      const there = person.elsewhere(cluster)
+      return (await missingOf(there, own)).map((one) => ({ ...one, on: there.cluster.record.name }))
+    }),
+  )
+  return found.flat()
+}
+
+/**
+ * If the plan needs data that may not be read, the right for it is reported as missing, like any other. Temporary
+ * errors are left to the caller.
+ */
+async function planUnread(
+  book: Runbook,
+  input: Json,
+  { error, pve }: { error: unknown; pve: PveReader },
+): Promise<Planned> {
+  if (!(error instanceof ReadRefused)) throw error
+  const need = needIn(error)
+  // PVE begins the text of every 403 like this; its other errors have nothing to do with permissions.
+  const isForbidden = /^Permission check failed|^Only root/i.test(error.message)
+  if (need === null) throw new AppError(isForbidden ? 'pve-refused' : 'pve-failed', error.message)
+  const subject = book.subject(input)
+  // PVE's text may name other, hidden objects, so only the run's own subject is shown.
+  if (need.path.startsWith('/vms/') && need.path !== `/vms/${subject.id}`)
+    throw new AppError('pve-refused', 'PVE does not let you read all that this needs.')
+  const guest = subject.kind === 'guest' ? await pve.guest.find(Number(subject.id)).catch(() => null) : null
+  return planWithout(book, input, { guest: guest && { ...guest }, need })
+}
+
+function parse(schema: Runbook['input'], input: unknown): unknown {
+  const parsed = schema.safeParse(input)
+  if (parsed.success) return parsed.data
+  const says = problemsIn(schema, parsed.error)
+  const fields = Object.fromEntries(
+    parsed.error.issues.map(({ path, message }) => {
+      const name = path.map(String).join('.')
+      return [name || 'input', says[name] ? inEnglish(says[name]) : message]
+    }),
+  )
+  throw new AppError('bad-input', 'The run was asked for with values that cannot be used.', { fields, says })
+}

@@ -1,0 +1,75 @@
+import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
+import type { CephNow, SafetyReader } from '@steward/runbooks'
+import { whole } from '../../../pve/readers/fact-store.ts'
+import { whenUnread, type Look } from './look.ts'
+
+/** Ceph was never installed on the node, or never set up. */
+const isAbsent = (error: unknown): boolean =>
+  error instanceof PveError && /binary not installed|configuration not (?:initialized|enabled)/.test(error.reason)
+
+export function cephReads({ api, asked, clusterView, picture }: Look): Pick<SafetyReader, 'ceph' | 'cephMayStop'> {
+  return {
+    async ceph(node) {
+      const now = await asked(() => readCeph(api(), node, [...picture().nodes.keys()])).catch(whenUnread)
+      // The user may lack the permission to ask.
+      const polled = clusterView().poller.gathered().facts.ceph.read.get(whole)
+      return now ?? (polled?.value === null ? 'none' : null)
+    },
+    cephMayStop: (node, { osds, monitors, metadataServers = [] }) =>
+      asked(async () => {
+        const daemons = [
+          ...osds.map((id) => ({ service: 'osd' as const, id: String(id) })),
+          ...monitors.map((id) => ({ service: 'mon' as const, id })),
+          ...metadataServers.map((id) => ({ service: 'mds' as const, id })),
+        ]
+        for (const daemon of daemons) {
+          const { safe, status = '' } = (await api().call('cephSafety', { node, ...daemon, action: 'stop' })).data
+          if (!safe) return { reason: `${daemon.service}.${daemon.id}: ${status}`.trim() }
+        }
+        return { reason: null }
+      }).catch(whenUnread),
+  }
+}
+
+async function readCeph(api: PveApi, node: string, nodes: readonly string[]): Promise<CephNow | 'none' | null> {
+  const status = await api.call('cephStatus', { node }).catch((error: unknown) => {
+    if (isAbsent(error)) return null
+    throw error
+  })
+  if (status === null) return 'none'
+  const { osds, flags } = (await api.call('cephOsds', { node })).data
+  const up = osds.flatMap(({ id, host, isUp }) => (isUp ? [{ id, host: nodeOfBucket(host ?? '', nodes) }] : []))
+  // An OSD that belongs to no known node may be on this one.
+  if (up.some(({ host }) => host === undefined)) return null
+  const monitors = (await api.call('cephMonitors', { node })).data.filter(({ quorum }) => quorum === 1)
+  const servers = (await api.call('cephMetadataServers', { node })).data.filter(({ state }) => state?.startsWith('up:'))
+  const groups = status.data.pgmap?.pgs_by_state ?? []
+  return {
+    osds: up.flatMap(({ id, host }) => (host === node ? [id] : [])),
+    monitors: monitors.flatMap(({ name, host = name }) => (host === node ? [name] : [])),
+    metadataServers: servers.flatMap(({ name, host = name }) => (host === node ? [name] : [])),
+    hosts: [...new Set([...up, ...monitors].flatMap(({ host }) => host ?? []))].toSorted(),
+    degraded: groups.reduce((sum, { state_name: state, count }) => sum + (isDegraded(state) ? count : 0), 0),
+    noout: flags.includes('noout'),
+    errors: errorsIn(status.data.health),
+  }
+}
+
+/** Ceph stops all writes to a full pool or OSD, although it may only call that a warning. */
+function errorsIn({ status, checks = {} }: CallReply<'cephStatus'>['health']): string | null {
+  const grave = Object.entries(checks).filter(
+    ([name, { severity, muted }]) => !muted && (severity === 'HEALTH_ERR' || /^(?:POOL|OSD)_FULL$/.test(name)),
+  )
+  if (grave.length > 0) return grave.map(([name, { summary }]) => summary?.message || name).join('; ')
+  return status === 'HEALTH_ERR' ? status : null
+}
+
+/** PVE reports the name of an OSD's CRUSH bucket, such as `pve1` or `pve1-ssd`. */
+const nodeOfBucket = (bucket: string, nodes: readonly string[]): string | undefined =>
+  nodes.toSorted((a, b) => b.length - a.length).find((name) => bucket === name || bucket.startsWith(`${name}-`))
+
+/** Scrubbing, and moving data that has all its copies, do not count. */
+function isDegraded(state: string): boolean {
+  const words = state.split('+')
+  return !words.includes('active') || words.includes('degraded') || words.includes('undersized')
+}

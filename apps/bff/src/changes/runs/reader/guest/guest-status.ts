@@ -1,0 +1,77 @@
+import { PveError, type PveApi } from '@steward/pve-client'
+import type { GuestNow, GuestPlace } from '@steward/runbooks'
+import { currentOf } from '../../../../pve/readers/current.ts'
+import type { Clock } from '../../../../runtime/clock.ts'
+import type { Look } from '../look.ts'
+
+type GuestAt = (place: GuestPlace) => Promise<GuestNow>
+
+export const guestAt =
+  ({ api, clock }: Look, onGuest: (guest: GuestNow) => void): GuestAt =>
+  async ({ kind, node, vmid }) => {
+    const guest = await (kind === 'qemu' ? readVm(api(), { node, vmid }, clock) : readContainer(api(), { node, vmid }))
+    onGuest(guest)
+    return guest
+  }
+
+/** Looks where the guest was last seen, and if it is no longer there, wherever PVE lists it now. */
+export async function findGuest({ api, picture }: Look, readAt: GuestAt, vmid: number): Promise<GuestNow | null> {
+  const row = picture().guests.get(String(vmid))
+  // It may have been moved away from a node that cannot be asked.
+  const isAsked = row !== undefined && picture().nodes.get(row.node)?.state !== 'offline'
+  const first = isAsked ? await readAt(row).catch(whenAway) : null
+  if (first) return first
+  const { data } = await api().call('clusterResources', { type: 'vm' })
+  const now = data.find((one) => one.vmid === vmid)
+  if (!now?.node || (now.type !== 'qemu' && now.type !== 'lxc')) return null
+  return readAt({ kind: now.type, node: now.node, vmid }).catch(whenAway)
+}
+
+/** PVE answers 500 with this text for a guest that is not on that node (docs/pve-behaviour.md §1.4). */
+export function whenAway(error: unknown): null {
+  if (error instanceof PveError && /Configuration file .* does not exist/.test(error.reason)) return null
+  throw error
+}
+
+async function readVm(
+  api: PveApi,
+  at: { node: string; vmid: number },
+  clock: Pick<Clock, 'monotonic'>,
+): Promise<GuestNow> {
+  const askedMs = clock.monotonic()
+  const { data } = await api.call('qemuStatus', at)
+  return {
+    ...at,
+    ...shared(data, at.vmid),
+    kind: 'qemu',
+    qmp: data.qmpstatus ?? null,
+    qemuAnswers: currentOf(data, clock.monotonic() - askedMs).qemuAnswers,
+  }
+}
+
+async function readContainer(api: PveApi, at: { node: string; vmid: number }): Promise<GuestNow> {
+  const { data } = await api.call('lxcStatus', at)
+  return { ...at, ...shared(data, at.vmid), kind: 'lxc', qmp: null, qemuAnswers: true }
+}
+
+type Status = {
+  name?: string | undefined
+  status: string
+  lock?: string | undefined
+  template?: 0 | 1 | undefined
+  uptime?: number | undefined
+  ha?: { managed?: 0 | 1 | undefined; state?: string | undefined } | undefined
+  maxmem?: number | undefined
+  tags?: string | undefined
+}
+
+const shared = (data: Status, vmid: number) => ({
+  name: data.name ?? String(vmid),
+  status: data.status,
+  lock: data.lock ?? null,
+  template: data.template === 1,
+  uptime: data.uptime ?? 0,
+  ha: { managed: data.ha?.managed === 1, state: data.ha?.state ?? null },
+  memory: data.maxmem ?? 0,
+  tags: data.tags ?? '',
+})

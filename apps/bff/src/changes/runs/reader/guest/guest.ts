@@ -1,0 +1,114 @@
+import { vcpusOf } from '@steward/diagnostics'
+import type { GuestNow, GuestReader, SnapshotNow } from '@steward/runbooks'
+import { readStuck } from '../../../../pve/diagnosis/stuck.ts'
+import { disksOfConfig, markNamesake, readFiled, readReplicas } from '../away.ts'
+import type { backupReads } from '../backups.ts'
+import { whenUnread, type Look } from '../look.ts'
+import type { ShellReads } from '../shell-reads.ts'
+import { readActiveTasks, readLastTask } from '../tasks.ts'
+import { agentReads } from './guest-agent.ts'
+import { readConfig, textsOf } from './guest-config.ts'
+import { findGuest, guestAt } from './guest-status.ts'
+import { readLockFile } from './lock-file.ts'
+import { readMigration } from './migration.ts'
+import type { StartReads } from './start-reads.ts'
+import type { VmidReads } from './vmids.ts'
+
+type Parts = {
+  onGuest: (guest: GuestNow) => void
+  backups: ReturnType<typeof backupReads>
+  shell: ShellReads
+  starts: StartReads
+  vmids: VmidReads
+}
+
+export function guestReader(look: Look, { onGuest, backups, shell, starts, vmids }: Parts): GuestReader {
+  const { api, asked, clock, cluster, clusterView, shared, user } = look
+  return {
+    ...snapshotReads(look),
+    ...agentReads(look),
+    atNextStart: starts.atNextStart,
+    runningBeside: starts.runningBeside,
+    find: (vmid) =>
+      asked(async () => {
+        const found = shared?.guest ? shared.guest(vmid) : findGuest(look, guestAt(look, onGuest), vmid)
+        return markNamesake(clusterView(), await found)
+      }),
+    ownerOf: (vmid) => asked(() => vmids.ownerOf(vmid)),
+    config: (guest) => asked(() => readConfig(api(), guest)),
+    disks: (guest) => asked(async () => disksOfConfig((await readConfig(api(), guest)).values)),
+    filed: (vmid) => asked(() => readFiled(api(), clusterView(), vmid)),
+    vcpus: async (vmid) => {
+      const read = clusterView().poller.gathered().facts.guestConfigs.read.get(String(vmid))
+      return read ? vcpusOf(read.value) : null
+    },
+    pool: (vmid) =>
+      asked(async () => {
+        const { data } = await api().call('clusterResources', { type: 'vm' })
+        return data.find((row) => row.vmid === vmid)?.pool ?? null
+      }),
+    cloudInitWaiting: ({ node, vmid }) =>
+      asked(async () =>
+        (await api().call('qemuCloudinit', { node, vmid })).data.flatMap((row) =>
+          row.delete || (row.pending !== undefined && row.pending !== row.value) ? [row.key] : [],
+        ),
+      ),
+    lastBackup: (vmid, node) => asked(() => backups.newestOf(vmid, node)),
+    tasks: ({ node, vmid }) =>
+      asked(async () => {
+        const tasks = shared ? await shared.runningTasks() : await readActiveTasks(api(), node)
+        return tasks.filter((task) => task.id === String(vmid))
+      }),
+    lastTask: ({ node, vmid }) => asked(() => readLastTask(api(), { node, vmid })),
+    lockFile: (guest) => readLockFile(look, shell, guest),
+    stuck: (vmid) =>
+      asked(async () => {
+        const rights = cluster.userAccess.get(user)?.rights ?? {}
+        const stuck = await readStuck({ clusterView: clusterView(), api: api(), rights, vmid: String(vmid), clock })
+        return { verdict: stuck.verdict, params: stuck.params, missing: stuck.missing }
+      }),
+    migration: (guest, target) => asked(() => readMigration(api(), guest, target)),
+    replicatedTo: ({ node, vmid }) =>
+      asked(async () =>
+        (await api().call('nodeReplication', { node, guest: vmid })).data.flatMap((job) =>
+          job.guest === vmid && job.target !== undefined ? [job.target] : [],
+        ),
+      ),
+    replication: ({ node, vmid }) =>
+      asked(async () =>
+        (await api().call('nodeReplication', { node, guest: vmid })).data.flatMap(
+          ({ id, guest, target, disable, last_sync: at }) =>
+            guest === vmid && target !== undefined && !disable ? [{ id, target, syncedAt: at ?? null }] : [],
+        ),
+      )
+        .catch(whenUnread)
+        .then((jobs) => jobs ?? []),
+    replicas: (vmid) => asked(async () => (await readReplicas(api(), clusterView())).get(vmid) ?? []),
+  }
+}
+
+const snapshotReads = ({ api, asked }: Look): Pick<GuestReader, 'snapshots' | 'snapshotConfig' | 'canSnapshot'> => ({
+  snapshots: ({ kind, node, vmid }) =>
+    asked(async () => {
+      const { data } = await api().call(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid })
+      return data
+        .filter((row) => row.name !== 'current')
+        .map((row): SnapshotNow => ({
+          name: row.name,
+          parent: row.parent ?? null,
+          takenAt: row.snaptime ?? null,
+          memory: row.vmstate === 1,
+          state: row.snapstate ?? null,
+          ...(row.description && { description: row.description }),
+        }))
+    }),
+  snapshotConfig: ({ kind, node, vmid }, snapshot) =>
+    asked(async () =>
+      textsOf((await api().call(kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { node, vmid, snapshot })).data),
+    ),
+  canSnapshot: ({ kind, node, vmid }) =>
+    asked(async () => {
+      const call = kind === 'qemu' ? 'qemuFeature' : 'lxcFeature'
+      return (await api().call(call, { node, vmid, feature: 'snapshot' })).data.hasFeature === 1
+    }),
+})

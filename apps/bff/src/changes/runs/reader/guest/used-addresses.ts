@@ -1,0 +1,101 @@
+import { isEnabled, numbered, parseDisks, parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
+import { PveError, type PveApi } from '@steward/pve-client'
+import type { PveReader, UsedAddress, UsedAddresses } from '@steward/runbooks'
+import type { GuestConfigs } from '../../../../pve/readers/configs-now.ts'
+import type { ReaderView } from '../look.ts'
+
+type Deps = { api: () => PveApi; view: ReaderView; entry: PveReader['entry'] }
+
+/** The present configurations, or the last readings if there is no poller. */
+export const configsNow = async ({ poller }: ReaderView): Promise<GuestConfigs> =>
+  (await poller.configsNow?.()) ?? poller.gathered().facts.guestConfigs.read
+
+/** Addresses that no guest may get: a second machine with a node's address would cut that node off. */
+export async function readUsedAddresses(deps: Deps): Promise<UsedAddresses> {
+  const ofNodes = await addressesOfNodes(deps)
+  const told = new Set(ofNodes.used.map(({ address }) => address))
+  const entry = plainAddress(deps.entry?.address)
+  return {
+    used: [
+      ...ofNodes.used,
+      ...(entry === null || told.has(entry) || isLocalOnly(entry) ? [] : [{ address: entry, node: null }]),
+      ...addressesOfGuests(await configsNow(deps.view)),
+    ],
+    unread: ofNodes.unread,
+  }
+}
+
+/** Addresses that PVE assigns: by cloud-init, and directly to containers. Templates never start. */
+const addressesOfGuests = (configs: GuestConfigs): UsedAddress[] =>
+  [...configs].flatMap(([id, { value }]) =>
+    isEnabled(value.values, 'template')
+      ? []
+      : addressesIn(value.values).map((address) => ({ address, vmid: Number(id) })),
+  )
+
+function addressesIn(values: ConfigValues): string[] {
+  const isContainer = 'rootfs' in values
+  const hasOwnNetwork = parseProperty(values['cicustom'] ?? '').options['network'] !== undefined
+  if (!isContainer && (hasOwnNetwork || !parseDisks(values).some(({ role }) => role === 'cloudinit'))) return []
+  return numbered(values, isContainer ? /^net\d+$/ : /^ipconfig\d+$/).flatMap((key) => {
+    const { ip, ip6 } = parseProperty(values[key] ?? '').options
+    return [ip, ip6].flatMap((text) => plainAddress(text) ?? [])
+  })
+}
+
+type OfNode = { name: string; addresses: readonly (string | null | undefined)[]; gateways?: OfNode['addresses'] }
+
+/** From the cluster's status, its corosync links, and the last readings of the interfaces, which would cost a call each. */
+async function addressesOfNodes({ api, view }: Deps): Promise<{ used: UsedAddress[]; unread: string[] }> {
+  const nodes = [...view.poller.picture().nodes.values()]
+  const networks = view.poller.gathered().facts.nodeNetwork.read
+  const links = await unlessRefused(api().call('clusterConfigNodes', {}))
+  const interfaces = await Promise.all(
+    nodes.map(async ({ name, state }) => {
+      const known = networks.get(name)?.value.interfaces
+      const rows = known ?? (state === 'online' ? await unlessRefused(api().call('nodeNetwork', { node: name })) : null)
+      return {
+        name,
+        addresses: rows?.flatMap((row) => [row.cidr ?? row.address, row.address6]) ?? null,
+        gateways: rows?.flatMap((row) => [row.gateway, row.gateway6]) ?? [],
+      }
+    }),
+  )
+  const all: OfNode[] = [
+    ...nodes.map(({ name, address }) => ({ name, addresses: [address] })),
+    ...(links ?? []).map((row) => ({
+      name: row.node,
+      addresses: Object.entries(row).map(([key, value]) => (/^ring\d_addr$/.test(key) ? String(value) : null)),
+    })),
+    ...interfaces.map(({ name, addresses, gateways }) => ({ name, addresses: addresses ?? [], gateways })),
+  ]
+  return {
+    used: all.flatMap(({ name, addresses, gateways = [] }) => [
+      ...known(addresses).map((address) => ({ address, node: name })),
+      ...known(gateways).map((address) => ({ address, node: name, gateway: true as const })),
+    ]),
+    unread: interfaces.flatMap(({ name, addresses }) => (addresses === null ? [name] : [])),
+  }
+}
+
+const known = (texts: OfNode['addresses']) =>
+  texts.flatMap((text) => {
+    const address = plainAddress(text)
+    return address === null || isLocalOnly(address) ? [] : [address]
+  })
+
+/** Loopback and link-local addresses, which every machine has. */
+const isLocalOnly = (address: string): boolean => /^(127\.|0:0:0:0:0:0:0:1$|fe[89ab])/.test(address)
+
+/**
+ * null without members, as on a single node, or without the right to see a node's network. The other sources still
+ * count.
+ */
+async function unlessRefused<Row>(asked: Promise<{ data: readonly Row[] }>): Promise<readonly Row[] | null> {
+  try {
+    return (await asked).data
+  } catch (error) {
+    if (error instanceof PveError && error.kind !== 'unauthorized') return null
+    throw error
+  }
+}

@@ -1,0 +1,151 @@
+import { PveError, type PveApi } from '@steward/pve-client'
+import { devicesIn, judgeKernel, readInterface } from '@steward/pve-format'
+import { PveAway, type GuestNow, type NodeReader, type ServiceNow } from '@steward/runbooks'
+import { guestsByBridge } from '../../../pve/lookups/bridge-guests.ts'
+import { asTrouble } from '../execute/errors.ts'
+import { readFiledElsewhere, readFiledOn, readLife, readSide } from './away.ts'
+import { readAddresses, readClock, readReaches, readRepositories, readUpdates } from './cluster-reads.ts'
+import { guestAt, whenAway } from './guest/guest-status.ts'
+import { readMentions } from './guest/mentions.ts'
+import type { StartReads } from './guest/start-reads.ts'
+import { readLastLogLine } from './last-log-line.ts'
+import { whenForbidden, whenUnread, type Look } from './look.ts'
+import type { ShellReads } from './shell-reads.ts'
+import { readActiveTasks } from './tasks.ts'
+
+type Parts = { onGuest: (guest: GuestNow) => void; shell: ShellReads; starts: StartReads }
+
+export function nodeReader(look: Look, { onGuest, shell, starts }: Parts): NodeReader {
+  const { api, asked, clock, picture } = look
+  return {
+    ...guestsOfNode(look, onGuest),
+    ...networkReads(look),
+    bridges: starts.bridges,
+    pciDevices: starts.pciDevices,
+    hasMapping: starts.hasMapping,
+    version: (node) => asked(async () => (await api().call('nodeVersion', { node })).data.version ?? null),
+    life: (node) => asked(() => readLife(api(), node, picture().quorum.views, look.cluster.record?.endpoints)),
+    uptime: (node) => readUptime(api(), node),
+    clock: (node) => asked(() => readClock(api(), node, clock)),
+    cpuFlags: (node) =>
+      asked(async () => (await api().call('nodeStatus', { node })).data.cpuinfo?.flags ?? null).catch(whenUnread),
+    devices: (node) => asked(() => readDevices(api(), node)),
+    notes: (node) =>
+      asked(async () => {
+        const { description = '', digest = '' } = (await api().call('nodeConfig', { node })).data
+        return { notes: description, digest }
+      }),
+    side: (node) => asked(() => readSide(api(), node)),
+    inMaintenance: (node) =>
+      asked(async () =>
+        (await api().call('clusterHaStatus', {})).data.some(
+          (row) => row.id === `lrm:${node}` && /maintenance/.test(row.status ?? ''),
+        ),
+      ),
+    awayForMaintenance: (node) => asked(() => readAwayForMaintenance(api(), node)),
+    mentions: (node) => asked(() => readMentions(api(), node)),
+    activeTasks: (node) => asked(() => readActiveTasks(api(), node)),
+    service: (node, service) => readService(api(), { node, service }),
+    lastLogLine: (node, service) => readLastLogLine({ api: api(), shell, node, service }),
+    printed: shell,
+    repositories: (node) => asked(() => readRepositories(api(), node)),
+    updates: (node) => asked(() => readUpdates(api(), node)),
+    rebootNeeded: (node) =>
+      asked(async () => judgeKernel((await api().call('nodeAptVersions', { node })).data).rebootNeeded),
+  }
+}
+
+const guestsOfNode = (
+  look: Look,
+  onGuest: Parts['onGuest'],
+): Pick<NodeReader, 'guests' | 'filedGuests' | 'filedElsewhere' | 'leftGuests'> => {
+  const { api, asked, clusterView, picture } = look
+  const seenOn = (node: string) =>
+    [...picture().guests.values()].filter(
+      (row) => row.node === node && clusterView().view.access.row.guests(row) !== null,
+    )
+  return {
+    guests: (node) =>
+      asked(async () => {
+        const readAt = guestAt(look, onGuest)
+        const guests = await Promise.all(
+          seenOn(node).map((row) => readAt({ kind: row.kind, node, vmid: row.vmid }).catch(whenAway)),
+        )
+        return guests.filter((guest) => guest !== null)
+      }),
+    filedGuests: (node) => asked(() => readFiledOn(api(), clusterView(), node)),
+    filedElsewhere: (node) => asked(() => readFiledElsewhere(api(), clusterView(), node)),
+    leftGuests: async (node) => seenOn(node).map((row) => row.name ?? row.id),
+  }
+}
+
+const networkReads = ({
+  api,
+  asked,
+  clusterView,
+  picture,
+}: Look): Pick<NodeReader, 'network' | 'addresses' | 'dns' | 'reaches'> => ({
+  network: (node) =>
+    asked(async () => {
+      const { data, changes } = await api().call('nodeNetwork', { node })
+      return {
+        interfaces: data.map(readInterface),
+        changes: changes ?? null,
+        address: picture().nodes.get(node)?.address ?? null,
+        guests: Object.fromEntries(
+          Object.entries(guestsByBridge(clusterView(), node)).map(([bridge, guests]) => [
+            bridge,
+            guests.map(({ id, name }) => name ?? id),
+          ]),
+        ),
+      }
+    }),
+  addresses: (node) => asked(() => readAddresses(api(), node)),
+  dns: (node) =>
+    asked(async () => {
+      const { dns1, dns2, dns3 } = (await api().call('nodeDns', { node })).data
+      return [dns1, dns2, dns3].flatMap((server) => server ?? [])
+    }).catch(whenUnread),
+  reaches: (node, address, service) => asked(() => readReaches(api(), node, { address, service })),
+})
+
+async function readAwayForMaintenance(api: PveApi, node: string): Promise<number[]> {
+  const { data } = await api.call('clusterHaManager', {})
+  return Object.entries(data.manager_status?.service_status ?? {})
+    .flatMap(([sid, service]) => (service.maintenance_node === node ? [Number(sid.split(':')[1])] : []))
+    .toSorted((a, b) => a - b)
+}
+
+async function readDevices(api: PveApi, node: string) {
+  const list = async <Row>(read: Promise<{ data: Row }>) => (await read.catch(whenForbidden))?.data
+  const [usb, pci, usbMappings, pciMappings] = await Promise.all([
+    list(api.call('nodeUsb', { node })),
+    list(api.call('nodePci', { node })),
+    list(api.call('usbMappings', {})),
+    list(api.call('pciMappings', {})),
+  ])
+  return devicesIn({ usb, pci, usbMappings, pciMappings })
+}
+
+/** null if the node, or the connection to it, does not answer. */
+async function readUptime(api: PveApi, node: string): Promise<number | null> {
+  try {
+    return (await api.call('nodeStatus', { node }, { timeoutMs: 8000 })).data.uptime ?? null
+  } catch (error) {
+    const trouble = asTrouble(error)
+    if (trouble instanceof PveAway) return null
+    throw trouble
+  }
+}
+
+/** This call uses the services that may be dead. */
+async function readService(api: PveApi, { node, service }: { node: string; service: string }): Promise<ServiceNow> {
+  try {
+    // The list of all services takes a busy node many seconds.
+    const { data } = await api.call('nodeServiceState', { node, service }, { timeoutMs: 15_000 })
+    return data.state === 'running' ? 'running' : 'stopped'
+  } catch (error) {
+    if (error instanceof PveError && error.kind === 'unauthorized') throw asTrouble(error)
+    return 'unknown'
+  }
+}

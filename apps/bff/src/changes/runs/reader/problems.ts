@@ -1,0 +1,118 @@
+import type { FindingRow } from '@steward/contracts'
+import { rules, type AnyRule, type Judged, type Outcome } from '@steward/diagnostics'
+import type { EffectTarget, ProblemNow, ProblemsNow } from '@steward/runbooks'
+import { createRedactor } from '../../../pve/live/redact.ts'
+import { whole } from '../../../pve/readers/fact-store.ts'
+import { factNames, facts } from '../../../pve/readers/facts.ts'
+import type { OutOfTurn } from '../../../pve/readers/scheduler/round-schedule.ts'
+import type { ReaderView } from './look.ts'
+
+type RuleEffects = Exclude<AnyRule['effects'], 'none' | undefined>
+type Concerned = { rule: AnyRule; effects: RuleEffects }
+type Asked = { target: EffectTarget; checked: ReadonlySet<string>; mayRead: boolean }
+
+const withEffects = rules.flatMap((rule): Concerned[] =>
+  typeof rule.effects === 'object' ? [{ rule, effects: rule.effects }] : [],
+)
+/** The plan and its start follow each other within this time, and share one reading. */
+const freshMs = 20_000
+
+/** The open problems that concern an effect. The input of rules that could block it is read again first. */
+export async function readProblems(view: ReaderView, { target, checked, mayRead }: Asked): Promise<ProblemsNow> {
+  const { diagnosis, poller } = view
+  if (!diagnosis.outcomeForPlans) return { open: [], unchecked: [] }
+  const concerned = withEffects.filter((one) => mayBlock(one, target) || one.effects.warns?.includes(target.kind))
+  const blocking = concerned.filter((one) => mayBlock(one, target) && !checked.has(one.rule.id))
+  const readings = mayRead ? blocking.flatMap(({ rule }) => readingsOf(rule, target.node)) : []
+  if (readings.length > 0) {
+    await poller.readNow?.(readings)
+    view.refresh?.()
+  }
+  const outcomeOf = ({ rule }: Concerned) => diagnosis.outcomeForPlans?.(rule)
+  return {
+    open: concerned.flatMap((one) => {
+      const outcome = outcomeOf(one)
+      const found =
+        outcome?.state === 'found' ? outcome.findings.filter((finding) => concerns(finding, one, target)) : []
+      return found.flatMap((finding) => toProblem(finding, one, { target, view }) ?? [])
+    }),
+    unchecked: blocking.flatMap((one) => (isChecked(outcomeOf(one), target) ? [] : [one.rule.id])),
+  }
+}
+
+const mayBlock = ({ effects: { blocks = [], blocksIfCritical = [] } }: Concerned, { kind }: EffectTarget): boolean =>
+  blocks.includes(kind) || blocksIfCritical.includes(kind)
+
+const readingsOf = ({ needs }: AnyRule, node: string): OutOfTurn[] =>
+  factNames.flatMap((round) => {
+    const { per } = facts[round]
+    const isNeeded = needs.some((need) => need === round) && (per === 'cluster' || per === 'node')
+    return isNeeded ? [{ round, target: per === 'node' ? node : whole, withinMs: freshMs }] : []
+  })
+
+function isChecked(outcome: Outcome | undefined, { node }: EffectTarget): boolean {
+  if (outcome?.state === 'off') return true
+  return (outcome?.state === 'ok' || outcome?.state === 'found') && !outcome.unseen.some(({ key }) => key === node)
+}
+
+function concerns({ subject, explains }: Judged, { effects: { scope } }: Concerned, target: EffectTarget): boolean {
+  if (scope === 'cluster') return true
+  if (scope === 'storage') {
+    const ids = target.storages.flatMap((storage) => [storage, `${target.node}/${storage}`])
+    return [subject, ...explains].some(({ kind, id }) => kind === 'storage' && ids.includes(id))
+  }
+  const [id] = subject.id.split('/')
+  return subject.kind === 'guest' ? id === String(target.vmid) : subject.kind === 'node' && id === target.node
+}
+
+/** The fields of a row that the access filter does not look at. */
+const unlisted = {
+  area: '',
+  evidence: [],
+  fix: '',
+  state: 'open',
+  under: null,
+  firstSeenAt: 0,
+  since: 0,
+  confirmedAt: null,
+  severityChangedAt: null,
+  resolvedAt: null,
+  unseenSince: null,
+  snooze: null,
+  onPurpose: null,
+  flaps: 0,
+} satisfies Partial<FindingRow>
+
+function toProblem(
+  { id, rule, subject, severity, params, unsure }: Judged,
+  { rule: { fix }, effects }: Concerned,
+  { target, view }: { target: EffectTarget; view: ReaderView },
+): ProblemNow | null {
+  const row: FindingRow | undefined = view.diagnosis.findings?.().get(id)
+  const blocks =
+    (effects.blocks?.includes(target.kind) ?? false) ||
+    (severity === 'critical' && (effects.blocksIfCritical?.includes(target.kind) ?? false))
+  // A warning that is not confirmed yet may be a short disturbance.
+  if (!blocks && (severity === 'notice' || unsure || row?.state === 'pending')) return null
+  const visible = view.view.access.row.findings({ ...(row ?? unlisted), id, rule, severity, subject, params })
+  return {
+    id,
+    rule,
+    guide: fix,
+    subject,
+    params: { ...(visible ? withoutHiddenNames(visible, view).params : params) },
+    blocks,
+    isListed: row?.state === 'open',
+    isVisible: visible !== null,
+  }
+}
+
+/** A problem of a visible guest can name a hidden one, as in "same MAC address as 105". */
+function withoutHiddenNames(row: FindingRow, { view: { access }, poller }: ReaderView): FindingRow {
+  const all = poller.picture()
+  const seen = {
+    guests: new Map([...all.guests].filter(([, guest]) => access.row.guests(guest) !== null)),
+    storages: new Map([...all.storages].filter(([, storage]) => access.row.storages(storage) !== null)),
+  }
+  return createRedactor(all, seen, all.nodes.keys()).finding(row)
+}

@@ -1,0 +1,83 @@
+import { ReadRefused, type PveReader } from '@steward/runbooks'
+import { seconds } from '../../../runtime/clock.ts'
+import { may } from '../../../users/access/visibility.ts'
+import { asTrouble } from '../execute/errors.ts'
+import { backupReads } from './backups.ts'
+import { clusterReader } from './cluster.ts'
+import { guestReader } from './guest/guest.ts'
+import { startReads } from './guest/start-reads.ts'
+import { vmidReads } from './guest/vmids.ts'
+import type { Look, LookDeps } from './look.ts'
+import { nodeReader } from './node.ts'
+import { safetyReader } from './safety.ts'
+import { findSelf } from './self.ts'
+import { storageReader } from './storage.ts'
+import { taskReader } from './tasks.ts'
+import { readUnread } from './unread.ts'
+
+/** Reads PVE for a run, at that moment and with the rights of the person whose run it is. */
+export function createPveReader({
+  cluster,
+  user,
+  clock,
+  api,
+  clusterView,
+  shared,
+  onGuest = () => {},
+  hide = (text) => text,
+  shell = () => Promise.resolve(null),
+  reach = () => Promise.reject(new ReadRefused('nothing else can be asked from here')),
+  entry = null,
+  outside,
+  trustFor = () => null,
+  promised = () => Promise.resolve(new Set()),
+  savedWith = () => Promise.resolve({ networks: {}, running: [] }),
+  changesOf = () => Promise.resolve([]),
+}: LookDeps): PveReader {
+  const asked: Look['asked'] = async (read) => {
+    try {
+      return await read()
+    } catch (error) {
+      const trouble = asTrouble(error)
+      if (trouble instanceof Error) trouble.message = hide(trouble.message)
+      throw trouble
+    }
+  }
+  const picture = () => clusterView().poller.picture()
+  const look: Look = {
+    api,
+    asked,
+    clock,
+    cluster,
+    clusterView,
+    shared,
+    user,
+    picture,
+    unread: readUnread({ api, asked, clock, picture }),
+    may: (path, privilege) => may(cluster.userAccess.get(user)?.rights ?? {}, path, privilege),
+  }
+  const backups = backupReads({ api, clusterView, owner: cluster, user })
+  const starts = startReads(look)
+  const vmids = vmidReads({ api, clusterView, promised })
+
+  const clusterReads = clusterReader(look, { entry, vmids, savedWith, changesOf })
+
+  return {
+    cluster: clusterReads,
+    safety: safetyReader(look, clusterReads),
+    guest: guestReader(look, { onGuest, backups, shell, starts, vmids }),
+    node: nodeReader(look, { onGuest, shell, starts }),
+    storage: storageReader(look, { backups, starts }),
+    task: taskReader(look, hide),
+    at: async (target) => createPveReader({ ...(await reach(target)), clock, hide, reach, outside }),
+    may: look.may,
+    user,
+    entry,
+    outside,
+    trustFor,
+    get self() {
+      return findSelf(clusterView().poller)
+    },
+    now: () => seconds(clock),
+  }
+}

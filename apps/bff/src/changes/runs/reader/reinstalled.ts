@@ -1,0 +1,30 @@
+import { probeCertificate, PveError, type PveApi } from '@steward/pve-client'
+import { isAllowedAddress } from '../../../pve/connections/allowed-addresses.ts'
+
+export type Address = { host: string; port: number }
+
+/**
+ * Each installation of PVE creates its own authority with a random id, and a node that joins gets the cluster's
+ * (pve-cluster: src/PVE/Cluster/Setup.pm, gen_pveca_cert). Null for any other issuer.
+ */
+export const authorityIn = (issuer: string): string | null =>
+  issuer.includes('O=PVE Cluster Manager CA') ? (/\bOU=([\w-]+)/.exec(issuer)?.[1] ?? null) : null
+
+/**
+ * Whether the server at a lost node's address is another installation. A changed certificate alone does not show that:
+ * the old node may have renewed it, and may still be running its guests. `member`: a node that is online.
+ */
+export async function isReinstalled(api: PveApi, address: Address, member: string): Promise<boolean> {
+  try {
+    const [seen, { data }] = await Promise.all([
+      probeCertificate({ host: address.host, port: address.port, isAllowedAddress }),
+      api.call('nodeCertificates', { node: member }),
+    ])
+    const own = authorityIn(data.find(({ filename }) => filename === 'pve-root-ca.pem')?.subject ?? '')
+    const other = authorityIn(seen.issuer)
+    return own !== null && other !== null && own !== other
+  } catch (error) {
+    if (error instanceof PveError && error.kind !== 'unauthorized') return false
+    throw error
+  }
+}

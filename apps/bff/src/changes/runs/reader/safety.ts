@@ -1,0 +1,104 @@
+import { holdsWatchdog } from '@steward/diagnostics'
+import type { PveApi } from '@steward/pve-client'
+import type { ClusterReader, HaNow, SafetyReader, StorageTraits } from '@steward/runbooks'
+import { whole } from '../../../pve/readers/fact-store.ts'
+import { cephReads } from './ceph.ts'
+import { readQdevice } from './cluster-reads.ts'
+import { readConfig } from './guest/guest-config.ts'
+import { whenUnread, type Look, type ReaderView } from './look.ts'
+import { readProblems } from './problems.ts'
+import { readUsage } from './storages-now.ts'
+
+export function safetyReader(look: Look, cluster: ClusterReader): SafetyReader {
+  const { api, asked, clusterView, shared } = look
+  // The parts of a larger run must not send requests of their own.
+  const isOneOfMany = shared !== undefined && !shared.isHandful
+  const polled = () => clusterView().poller.gathered().facts
+  const storageConfig = () => asked(async () => (await api().call('storageConfig', {})).data).catch(whenUnread)
+  return {
+    ...cephReads(look),
+    problems: (target, checked) => readProblems(clusterView(), { target, checked, mayRead: !isOneOfMany }),
+    config: async (guest) =>
+      isOneOfMany
+        ? (polled().guestConfigs.read.get(String(guest.vmid))?.value.values ?? null)
+        : (await asked(() => readConfig(api(), guest))).values,
+    knownConfigs: () =>
+      [...look.picture().guests.values()].flatMap((row) => {
+        const values = polled().guestConfigs.read.get(row.id)?.value.values
+        return values && look.clusterView().view.access.row.guests(row)
+          ? [{ vmid: row.vmid, kind: row.kind, values }]
+          : []
+      }),
+    async storageTraits() {
+      const known = polled().storageConfig.read.get(whole)?.value
+      const fresh = isOneOfMany && known ? [] : await storageConfig()
+      return new Map([...(known ?? []), ...(fresh ?? [])].map((row) => [row.storage, traitsOf(row)]))
+    },
+    usage: async (node) => (isOneOfMany ? null : readUsage(api(), node)),
+    thinMetadata: async (node) => (isOneOfMany ? null : asked(() => readThinMetadata(api(), node)).catch(whenUnread)),
+    async votes() {
+      const last = await cluster.votes()
+      if (last === null || last.needed === null) return last
+      const present = await asked(() => countVotes(api(), clusterView().facts().quorum)).catch(whenUnread)
+      return { ...last, present: present ?? last.present }
+    },
+    async entryNodes() {
+      const named =
+        look.cluster.record?.endpoints.flatMap(({ node, removedAt }) =>
+          removedAt === undefined ? (node ?? []) : [],
+        ) ?? []
+      return named.length > 0 ? named : [(await cluster.ownName()) ?? '']
+    },
+    ha: () => asked(() => readHa(api())).catch(whenUnread),
+  }
+}
+
+const traitsOf = (row: {
+  type: string
+  pool?: unknown
+  sparse?: unknown
+  'snapshot-as-volume-chain'?: unknown
+}): StorageTraits => ({
+  kind: row.type,
+  pool: typeof row.pool === 'string' ? row.pool : null,
+  sparse: Number(row.sparse ?? 0) === 1,
+  chained: Number(row['snapshot-as-volume-chain'] ?? 0) === 1,
+})
+
+/** By storage: only the storage's own settings say which thin pool it uses. */
+async function readThinMetadata(api: PveApi, node: string): Promise<Map<string, number>> {
+  const [{ data: storages }, { data: pools }] = await Promise.all([
+    api.call('storageConfig', {}),
+    api.call('nodeLvmThin', { node }),
+  ])
+  return new Map(
+    storages.flatMap(({ storage, type, vgname, thinpool }) => {
+      const pool = type === 'lvmthin' ? pools.find(({ vg, lv }) => vg === vgname && lv === thinpool) : undefined
+      const { metadata_size: size, metadata_used: used } = pool ?? {}
+      return size && used !== undefined ? [[storage, used / size] as const] : []
+    }),
+  )
+}
+
+/** null if the votes of the members are not known. */
+async function countVotes(
+  api: PveApi,
+  { votes, qdevice }: ReturnType<ReaderView['facts']>['quorum'],
+): Promise<number | null> {
+  if (votes.length === 0) return null
+  const { data } = await api.call('clusterStatus', {})
+  const online = new Set(data.flatMap((row) => (row.type === 'node' && row.online ? [row.name] : [])))
+  const device = qdevice && (await readQdevice(api))?.state === 'Connected' ? qdevice.votes : 0
+  return votes.reduce((sum, vote) => sum + (online.has(vote.node) ? vote.votes : 0), device)
+}
+
+async function readHa(api: PveApi): Promise<HaNow> {
+  const { data } = await api.call('clusterHaStatus', {})
+  if (data.some((row) => row['armed-state'] === 'disarmed')) return { resources: [], watched: [] }
+  return {
+    resources: data.flatMap(({ type, sid, node, state }) =>
+      type === 'service' && sid !== undefined && node !== undefined && state !== 'ignored' ? [{ sid, node }] : [],
+    ),
+    watched: data.flatMap((row) => (holdsWatchdog(row) ? (row.node ?? []) : [])),
+  }
+}

@@ -1,0 +1,45 @@
+import type { PveApi } from '@steward/pve-client'
+import { filledPart } from '@steward/pve-format'
+import type { StorageNow } from '@steward/runbooks'
+import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
+import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
+
+type Sight = Pick<StuckView, 'view'> & { poller: Pick<ClusterPoller, 'picture'> }
+
+/** PVE checks each storage for this answer, and a dead one delays it. */
+const answersWithinMs = 8000
+
+/** A node's storages as the person may see them. */
+export async function readStoragesNow({ view, poller }: Sight, node: string, api: PveApi): Promise<StorageNow[]> {
+  const rows = [...poller.picture().storages.values()].filter(
+    // Storages that PVE hides from the user are left out.
+    (row) => row.node === node && view.access.row.storages(row) !== null,
+  )
+  // In the first minutes this is not known yet, but a plan must check the free space.
+  const isNew = ({ unknown }: (typeof rows)[number]) => unknown === 'not-read-yet'
+  const isUnsure = rows.some((row) => isNew(row) || (row.state === 'available' && !row.unknown && row.free === null))
+  const usage = isUnsure ? await readUsage(api, node) : new Map<string, Usage>()
+  return rows.map((row) => ({
+    storage: row.storage,
+    node,
+    content: row.content,
+    shared: row.shared,
+    ...(usage.get(row.storage) ?? { free: row.free, filled: filledPart(row) }),
+    active: row.state === 'available' || (isNew(row) && usage.has(row.storage)),
+    kind: row.kind,
+  }))
+}
+
+type Usage = { free: number; filled: number | null }
+
+/** The usage of a node's storages at this moment; none if PVE does not answer in time. */
+export async function readUsage(api: PveApi, node: string): Promise<Map<string, Usage>> {
+  const answer = await api
+    .call('nodeStorage', { node, enabled: true }, { timeoutMs: answersWithinMs })
+    .catch(() => null)
+  return new Map(
+    answer?.data.flatMap(({ storage, active, avail: free, used = null, total: max = null }) =>
+      active && free !== undefined ? [[storage, { free, filled: filledPart({ used, max, free }) }] as const] : [],
+    ),
+  )
+}

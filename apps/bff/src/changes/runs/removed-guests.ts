@@ -1,0 +1,108 @@
+import { findRunbook, notRestoredOf, type RunRecord } from '@steward/runbooks'
+import { z } from 'zod'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { OwnInput } from '@steward/diagnostics'
+import type { ClusterStore } from '../../data/store/tables/clusters.ts'
+import type { RunStore } from '../../data/store/tables/runs.ts'
+import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
+
+/** Rule input: guests that a change has removed in order to restore them, and that do not exist again yet. */
+export type RemovedGuests = {
+  look(): Promise<void>
+  /** Called when a change has ended or stopped, to check its guests again. */
+  note(): void
+  /** The same object while nothing has changed. */
+  of(cluster: string): OwnInput['removedGuests']
+}
+
+type Deps = {
+  clock: Clock
+  store: Pick<RunStore, 'ofRunbooks'>
+  facts: Pick<ClusterStore, 'setting' | 'saveSetting'>
+  /** null while the cluster has not been read. */
+  pictureOf: (cluster: string) => ReturnType<ClusterPoller['picture']> | null
+}
+type Removed = { cluster: string; at: number; guest: OwnInput['removedGuests']['value'][number] }
+
+/** Changes that remove a guest and restore it, and the one with which a person restores it. */
+const removing = ['cluster-join', 'guest-restore']
+const restoring = 'backup-restore'
+const Restored = z.object({ archive: z.string() })
+
+/** PVE's lists may take this long to drop a removed guest, or to show a node that has joined. */
+const certainSec = 60
+const setting = 'guests-back'
+const Keys = z.array(z.string())
+
+export function createRemovedGuests({ clock, store, facts, pictureOf }: Deps): RemovedGuests {
+  const none: OwnInput['removedGuests'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
+  const found = new Map<string, OwnInput['removedGuests']>()
+  let removed: readonly Removed[] | null = null
+  /** Guests that existed again once: a later removal is intended. */
+  let back: Set<string> | null = null
+
+  async function readRemoved(): Promise<Removed[]> {
+    const records = await store.ofRunbooks([...removing, restoring])
+    const restored = new Set(
+      records.flatMap(({ runbook, state, input }) =>
+        runbook === restoring && state === 'succeeded' ? (Restored.safeParse(input).data?.archive ?? []) : [],
+      ),
+    )
+    return records.flatMap((record) => {
+      const book = removing.includes(record.runbook) ? findRunbook(record.runbook) : null
+      const guests = book ? notRestoredOf(record, book) : []
+      return guests
+        .filter(({ archive }) => !restored.has(archive))
+        .map((guest) => ({
+          cluster: record.cluster,
+          at: lastChange(record),
+          guest: {
+            ...guest,
+            run: record.id,
+            isHere: hasJoined(record, guest.node),
+            hasFailed: record.runbook === 'guest-restore',
+          },
+        }))
+    })
+  }
+
+  async function keepBack(keys: readonly string[]) {
+    if (keys.length === 0) return
+    for (const key of keys) back?.add(key)
+    await facts.saveSetting(setting, JSON.stringify([...(back ?? [])]))
+  }
+
+  return {
+    of: (cluster) => found.get(cluster) ?? none,
+    note() {
+      removed = null
+    },
+    async look() {
+      back ??= new Set(Keys.parse(JSON.parse((await facts.setting(setting)) ?? '[]')))
+      removed ??= await readRemoved()
+      const now = new Map<string, Removed['guest'][]>()
+      const seenBack: string[] = []
+      for (const { cluster, at, guest } of removed) {
+        const picture = pictureOf(cluster)
+        if (!picture || back.has(keyOf(guest))) continue
+        const row = picture.guests.get(String(guest.vmid))
+        const isThere = row !== undefined && row.name === guest.name && row.lock !== 'create'
+        const isListed = seconds(clock) - at > certainSec
+        const isHere = picture.nodes.has(guest.node) || (guest.isHere && !isListed)
+        if (!isThere) now.set(cluster, [...(now.get(cluster) ?? []), { ...guest, isHere }])
+        else if (isListed) seenBack.push(keyOf(guest))
+      }
+      await keepBack(seenBack)
+      for (const cluster of new Set([...now.keys(), ...found.keys()])) {
+        const value = now.get(cluster) ?? []
+        if (JSON.stringify(value) !== JSON.stringify(found.get(cluster)?.value))
+          found.set(cluster, { ...none, value, readAt: seconds(clock) })
+      }
+    },
+  }
+}
+
+const keyOf = ({ run, vmid }: Removed['guest']) => `${run}/${vmid}`
+const hasJoined = ({ steps }: RunRecord, node: string) =>
+  steps.some(({ id, proven }) => id === `join-${node}` && proven)
+const lastChange = ({ steps, startedAt }: RunRecord) => Math.max(startedAt, ...steps.map((step) => step.endedAt ?? 0))

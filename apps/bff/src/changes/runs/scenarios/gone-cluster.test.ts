@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import { startSimulator } from '../../../../../../tools/start-simulator.ts'
+import { eventually, guestsOf, startSteward, type Browser } from '../../../testing/steward.ts'
+import { openWorld, params, pressKey } from '../testing/world.ts'
+
+/** Guests of the scenario `hung-shutdown`. The QEMU of the first one is frozen, so stopping it takes some time. */
+const guests = [103, 105, 106]
+const stopAll = { runs: guests.map((vmid) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } })) }
+
+async function startStopping(browser: Browser, cluster: string) {
+  const wanted = { runbook: 'many', input: stopAll }
+  const { hash, confirm } = await browser.call('planRun', { params: { cluster }, body: wanted })
+  const body = { ...wanted, hash, key: pressKey(), ...(confirm === null ? {} : { confirm }) }
+  const { id } = await browser.call('startRun', { params: { cluster }, body })
+  const read = () => browser.call('readRun', { params: { cluster, run: String(id) } })
+  await eventually(async () => (await read()).runs.length === guests.length, 'all of them to be under way')
+  return { id, read }
+}
+
+test('a change of several guests is paused while another scenario is shown, and continues with its own', async () => {
+  const simulator = await startSimulator(['--scenario', 'hung-shutdown'])
+  const steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
+  const root = steward.browser()
+  await root.signIn('hung-shutdown')
+  await eventually(async () => (await guestsOf(root, 'hung-shutdown')).length > 0, 'the first reading')
+  const { id, read } = await startStopping(root, 'hung-shutdown')
+  expect((await read()).endedAt).toBeNull()
+
+  await root.call('chooseScenario', { body: { scenario: 'healthy' } })
+  await eventually(async () => (await guestsOf(root, 'healthy')).length > 0, 'the other world')
+  expect(await root.call('listRuns', { params: { cluster: 'healthy' } })).toEqual([])
+
+  await root.call('chooseScenario', { body: { scenario: 'hung-shutdown' } })
+  const run = await eventually(async () => {
+    steward.clock.jump(1)
+    const found = await read()
+    return found.runs.every(({ state }) => state !== 'running' && state !== 'paused') && found
+  }, 'the change to be taken up again')
+  // In the restarted world PVE does not know the task: a person must check, and no step counts as done.
+  expect(run).toMatchObject({ id, state: 'partly' })
+  expect(run.runs.find(({ subject }) => subject.id === '103')?.state).toBe('needs-attention')
+  await steward.end()
+  await simulator.stop()
+})
+
+test('disconnecting a cluster during a change ends the change, and a later connection begins without it', async () => {
+  const world = await openWorld('hung-shutdown', 1)
+  const { id } = await startStopping(world.root, 'cluster')
+  await world.root.call('removeConnection', { params, body: { removeReader: false } })
+  expect((await world.root.call('readSession')).clusters).toEqual([])
+  const { tasks } = await world.simulator.ask<{ tasks: { type: string }[] }>('/world')
+
+  await world.restart()
+  await world.root.signIn('cluster')
+  await eventually(async () => (await guestsOf(world.root, 'cluster')).length > 0, 'the first reading')
+  expect(await world.root.call('listRuns', { params })).toEqual([])
+  const told = (await world.root.call('listAudit')).filter(({ action }) => action.startsWith('run-'))
+  expect(told.map(({ detail }) => detail)).toContainEqual(expect.stringMatching(new RegExp(`^R-${id} .*given-up$`)))
+  const now = await world.simulator.ask<{ tasks: { type: string }[] }>('/world')
+  expect(now.tasks.filter(({ type }) => type.endsWith('stop'))).toHaveLength(
+    tasks.filter(({ type }) => type.endsWith('stop')).length,
+  )
+  await world.end()
+})

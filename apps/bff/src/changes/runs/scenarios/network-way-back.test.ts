@@ -1,0 +1,95 @@
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { eventually } from '../../../testing/steward.ts'
+import { cluster, openWorld, type RunWorld } from '../testing/world.ts'
+
+const node = 'beech'
+let world: RunWorld
+beforeAll(async () => {
+  world = await openWorld('healthy', 2)
+  const at = { params: { cluster, node } }
+  const body = { host: '127.0.0.1', port: world.simulator.nodes.find(({ name }) => name === node)?.sshPort ?? 0 }
+  const { nodes } = await world.root.call('setUpChannel', { ...at, body })
+  const fingerprint = nodes.find((one) => one.node === node)?.seenHostKey ?? ''
+  await world.root.call('confirmHostKey', { ...at, body: { fingerprint } })
+  await world.root.call('proveChannel', at)
+})
+afterAll(() => world.end())
+
+type Dump = { nodes: { name: string; network: unknown }[] }
+const network = async () =>
+  (await world.simulator.ask<Dump>('/world')).nodes.find(({ name }) => name === node)?.network ?? null
+let before: unknown
+beforeEach(async () => {
+  before = await network()
+})
+
+const stage = (set: object) => world.simulator.event('network-stage', { node, iface: 'vmbr0', set })
+const start = async () => {
+  const plan = await world.plan('network-apply', { node })
+  expect(plan.checks).toContainEqual(expect.objectContaining({ id: 'timer', level: 'ok' }))
+  return world.start('network-apply', { node }, { confirm: plan.confirm ?? undefined })
+}
+const asked = (id: number) =>
+  eventually(async () => {
+    world.steward.clock.jump(1)
+    const run = await world.read(id)
+    return run.pausedFor === 'confirmation' || run.endedAt !== null ? run : null
+  }, 'the question')
+/** The timer on the node ends, which takes longer than a test should. */
+const timerEnds = () => world.simulator.advance(90)
+const stepsOf = ({ steps }: { steps: { id: string; state: string }[] }) => steps.map(({ id, state }) => [id, state])
+
+test('a change of the network stays once a user has confirmed it', async () => {
+  await stage({ comments: 'house' })
+  const { id } = await start()
+  const run = await asked(id)
+  expect(run).toMatchObject({ state: 'paused', may: { confirm: true }, asks: { says: { key: 'network.keep-ask' } } })
+  expect(await world.plan('network-apply', { node })).toMatchObject({ busyWith: id, blocked: true })
+  await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'confirm' } })
+  const ended = await world.settled(id)
+  expect(ended).toMatchObject({ state: 'succeeded', may: { undo: false } })
+  expect(JSON.stringify(await network())).toContain('house')
+})
+
+test('without a confirmation the node returns to its former settings, and the run says so', async () => {
+  await stage({ comments: 'nobody looks' })
+  const { id } = await start()
+  expect(await asked(id)).toMatchObject({ state: 'paused' })
+  await timerEnds()
+  const ended = await world.settled(id)
+  expect(ended).toMatchObject({ state: 'undone', problem: { key: 'network.returned' } })
+  expect(stepsOf(ended)).toEqual([
+    ['hold', 'undone'],
+    ['apply', 'undone'],
+    ['keep', 'failed'],
+  ])
+  expect(await network()).toEqual(before)
+})
+
+test('a wrong bridge cuts the node off until it takes itself back', async () => {
+  await stage({ bridge_ports: '' })
+  const { id } = await start()
+  await eventually(async () => (await world.read(id)).pausedFor === 'pve', 'the node to be away')
+  const away = await world.read(id)
+  expect(away.returnsAt).toBeGreaterThanOrEqual(away.startedAt + 90)
+  await timerEnds()
+  expect(await world.settled(id)).toMatchObject({ state: 'undone', problem: { key: 'network.returned' } })
+  expect(await network()).toEqual(before)
+})
+
+test('who cancels the change gets the former settings at once', async () => {
+  await stage({ comments: 'not like this' })
+  const { id } = await start()
+  await asked(id)
+  await world.root.call('decideRun', { params: { cluster, run: String(id) }, body: { what: 'cancel' } })
+  expect(await world.settled(id)).toMatchObject({ state: 'undone' })
+  expect(await network()).toEqual(before)
+})
+
+test('a reload that fails is rolled back at once', async () => {
+  await stage({ comments: 'broken' })
+  await world.simulator.event('network-reload-fail', { node })
+  const { id } = await start()
+  expect(await world.settled(id)).toMatchObject({ state: 'undone', problem: { key: 'engine.task-failed-words' } })
+  expect(await network()).toEqual(before)
+})

@@ -1,0 +1,31 @@
+import type { RunCheck, RunPlan, FindingRow } from '@steward/contracts'
+import { eventually } from '../../../../testing/steward.ts'
+import { cluster, params, type RunWorld } from '../../testing/world.ts'
+
+export const gib = 1024 ** 3
+export const thin = { id: 'local-lvm', type: 'lvmthin', content: 'images,rootdir', total: 400 * gib, used: 100 * gib }
+export const nas = { id: 'nas', type: 'nfs', content: 'images,rootdir,backup,iso', total: 900 * gib, used: 100 * gib }
+
+/** The checks of a plan that are not passed, as level and message key. */
+export const concerns = ({ checks }: RunPlan): string[] =>
+  checks.flatMap(({ level, says }) => (level === 'ok' ? [] : [`${level} ${says.key}`]))
+
+export const checkOf = ({ checks }: RunPlan, key: string): RunCheck | undefined =>
+  checks.find(({ says }) => says.key === key)
+
+/** Waits until a rule reports a problem. */
+export const problemIn = (world: RunWorld, rule: string): Promise<FindingRow> =>
+  eventually(async () => {
+    world.steward.clock.jump(10)
+    const { rows } = await world.root.call('listFindings', { params })
+    return rows.find((row) => row.rule === rule && row.state === 'open')
+  }, rule)
+
+/** For the first node, which is named `pve`. */
+export async function setUpSsh(world: RunWorld): Promise<void> {
+  const at = { params: { cluster, node: 'pve' } }
+  const body = { host: '127.0.0.1', port: world.simulator.nodes[0]?.sshPort ?? 0 }
+  const { nodes } = await world.root.call('setUpChannel', { ...at, body })
+  await world.root.call('confirmHostKey', { ...at, body: { fingerprint: nodes[0]?.seenHostKey ?? '' } })
+  await world.root.call('proveChannel', at)
+}

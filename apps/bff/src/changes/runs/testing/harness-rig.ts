@@ -1,0 +1,282 @@
+import { randomUUID } from 'node:crypto'
+import { createApi, createTransport, signIn, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
+import { commandInput, commandWords, runbooks, type Json, type Runbook, type ShellCommand } from '@steward/runbooks'
+import type { SimulatedNode, Simulator } from '../../../../../../tools/start-simulator.ts'
+import type { SecretStore } from '../../../data/store/tables/secrets.ts'
+import { createOutside } from '../../../outbound/internet/outside.ts'
+import { createUserAccess } from '../../../pve/clusters/user-access.ts'
+import type { Source } from '../../../pve/readers/cluster-poller.ts'
+import { readOnce } from '../../../pve/readers/read-once.ts'
+import { systemClock, type Clock } from '../../../runtime/clock.ts'
+import type { Rights } from '../../../users/access/visibility.ts'
+import { makeKeyPair } from '../../channel/keys.ts'
+import { lookAtHostKey, runOverSsh, type SshEnd } from '../../channel/ssh.ts'
+import { createReach, createDirectConnections } from '../execute/reach.ts'
+import type { Way } from '../reader/look.ts'
+import { createPveReader } from '../reader/pve-reader.ts'
+import type { ShellReads } from '../reader/shell-reads.ts'
+import { createRunSecrets } from '../secrets.ts'
+import { toyCopy } from './toy-copy.ts'
+
+/** Every runbook with its own steps, and the sample that uses all features of wizards. */
+export const testedRunbooks: readonly Runbook[] = [...runbooks.filter((book) => !book.parts), toyCopy]
+export const findTested = (id: string): Runbook | null => testedRunbooks.find((book) => book.id === id) ?? null
+
+/** One runbook in one simulated world. `prepare` changes the world first, as an event of the simulator. */
+export type Case = {
+  runbook: string
+  scenario: string
+  /** The simulated release of PVE; by default the newest. */
+  pve?: string
+  input: Json
+  prepare?: readonly { type: string; [key: string]: unknown }[]
+  /** Adds this running task to the input, as `upid`. */
+  withTask?: { node: string; type: string }
+  /** Adds the newest backup of the guest, or of another one, on this storage to the input, with a node that can read it. */
+  withBackup?: { node: string; storage: string; of?: number }
+  /** Adds this node's address and certificate to the input. It joins a cluster that consists of the first node. */
+  joins?: string
+  /** The check that refuses the steps a second time, if that is correct after the first. */
+  refusesTwice?: string
+  /** The event that stands for a person's command in a shell. */
+  byHand?: { type: string; [key: string]: unknown }
+  /** The output of reading commands there, before and after the one that changes something. */
+  prints?: { before: string; after: string }
+  /** Commands run over SSH on the simulated nodes; the world is slower, as they take real time. */
+  ssh?: true
+  /** An undone run does not bring the prepared changes back. */
+  losesPrepared?: true
+  /** The event that stands for a shell command over the node's channel. */
+  bySsh?: { type: string; [key: string]: unknown }
+}
+
+export type Rig = {
+  simulator: Simulator
+  transport: PveTransport
+  api: PveApi
+  own: Way
+  clock: Clock
+  worldBefore: string
+  /** Whether a command that changes something was run by SSH. */
+  hasRun: boolean
+}
+
+/** A restarted world is always the same, so its initial state is read only once. */
+type Begin = { source: Source; rights: Rights; text: string }
+const begins = new Map<string, Promise<Begin>>()
+
+async function readBegin({ api, transport, clock }: Pick<Rig, 'api' | 'transport' | 'clock'>, simulator: Simulator) {
+  const [source, rights, text] = await Promise.all([
+    readOnce({ api, transport, clock, guests: 0 }),
+    api.call('accessPermissions', {}),
+    worldText(simulator),
+  ])
+  return { source, rights: rights.data, text }
+}
+
+/** Opening connections takes longer than using them, so the next trial in the same world reuses them. */
+type Connection = { world: string; transport: PveTransport; auth: PveAuth; clock: Clock }
+const connections = new WeakMap<Simulator, Connection>()
+
+async function connectTo(simulator: Simulator, world: string, nodes: SimulatedNode[]): Promise<Connection> {
+  const known = connections.get(simulator)
+  if (known?.world === world) return known
+  await known?.transport.close()
+  const transport = createTransport({ endpoints: nodes, now: () => connection.clock.now() })
+  const connection: Connection = { world, transport, auth: { kind: 'none' }, clock: systemClock }
+  const ticket = await signIn(transport, { username: 'root', realm: 'pam', password: 'steward-demo' })
+  if (ticket.kind !== 'ticket') throw new Error('root has a second factor')
+  connection.auth = ticket.auth
+  connections.set(simulator, connection)
+  return connection
+}
+
+export async function openRig(simulator: Simulator, one: Case): Promise<Rig> {
+  await simulator.ask('/scenario', {
+    name: one.scenario,
+    pve: one.pve ?? '9.2',
+    speed: one.ssh ? 2 : 200,
+    quiet: true,
+  })
+  for (const { type, ...values } of one.prepare ?? []) await simulator.event(type, values)
+  // The other nodes notice the event within seconds.
+  if (one.prepare) await simulator.advance(5)
+  const { nodes: all } = await simulator.ask<Simulator>('/state')
+  const nodes = one.joins === undefined ? all : all.slice(0, 1)
+  const clock = hurriedClock(simulator)
+  const connection = await connectTo(simulator, JSON.stringify([one.scenario, one.pve, nodes]), nodes)
+  connection.clock = clock
+  const { transport, auth } = connection
+  const api = createApi(transport, auth)
+  const entered = JSON.stringify([one.scenario, one.pve, one.prepare, one.joins])
+  const reading = begins.get(entered) ?? readBegin({ api, transport, clock }, simulator)
+  begins.set(entered, reading)
+  const { source, rights, text: worldBefore } = await reading
+  const own = wayFor({ user: 'root@pam', api, nodes, clock, source, rights })
+  return { simulator, transport, api, own, clock, worldBefore, hasRun: false }
+}
+
+/** Resets a world that was changed, so that its problems do not affect the next trial. */
+export async function leaveRig({ simulator, transport }: Rig) {
+  connections.delete(simulator)
+  await transport.close()
+}
+
+type WayFor = {
+  user: string
+  api: PveApi
+  nodes: readonly SimulatedNode[]
+  clock: Clock
+  source: Source
+  rights: Rights
+}
+export function wayFor({ user, api, nodes: [first], clock, source, rights }: WayFor): Way {
+  const person = createUserAccess(user, rights, [], clock.now())
+  return {
+    entry: first ? { address: first.host, port: first.port, fingerprint: first.fingerprint } : null,
+    user,
+    api: () => api,
+    cluster: { userAccess: new Map([[user, person]]) },
+    clusterView: () => ({
+      poller: source,
+      view: { access: person.access },
+      diagnosis: { lockSince: () => 0 },
+      facts: () => ({ quorum: source.picture().quorum }),
+    }),
+  }
+}
+
+/** A sleep lasts at most this long in the simulator, whose durations are shortened too. */
+const longestSleepMs = 40
+
+/** A clock whose sleeps advance the simulated world instead of waiting for it. */
+export function hurriedClock(simulator: Simulator): Clock {
+  let ahead = 0
+  return {
+    now: () => systemClock.now() + ahead,
+    monotonic: () => systemClock.monotonic() + ahead,
+    async sleep(ms, signal) {
+      if (signal?.aborted) return
+      await simulator.advance(Math.min(ms, longestSleepMs) / 1000)
+      ahead += ms
+    },
+  }
+}
+
+/** Everything that is needed to plan and carry out a runbook in its world. */
+export async function openCase(rig: Rig, one: Case) {
+  const book = findTested(one.runbook)
+  if (!book) throw new Error(`no runbook ${one.runbook}`)
+  const keeper = createRunSecrets({ clock: rig.clock, store: secretsInMemory(), runs: { unfinished: async () => [] } })
+  const input = await keeper.seal({ cluster: 'cluster', user: 'root@pam' }, book.input.parse(await inputOf(rig, one)))
+  const secrets = await keeper.open(input)
+  // The same simulator stands in for another connected cluster.
+  const into = () => rig.own
+  const reach = createReach({
+    own: rig.own,
+    into,
+    secrets,
+    directConnections: createDirectConnections(rig.clock),
+    address: '127.0.0.1',
+  })
+  const outside = createOutside({ proxy: rig.simulator.control })
+  const pve = createPveReader({
+    ...rig.own,
+    clock: rig.clock,
+    reach,
+    outside,
+    shell: shellOf(rig, one),
+    hide: secrets.hide,
+  })
+  return { book, input, secrets, reach, pve }
+}
+
+async function inputOf({ api, simulator }: Rig, { input, withTask, withBackup, joins }: Case): Promise<Json> {
+  if (joins !== undefined) {
+    const { nodes } = await simulator.ask<Simulator>('/state')
+    const { host = '', port = 0, fingerprint = '' } = nodes.find(({ name }) => name === joins) ?? {}
+    return { ...Object(input), address: host, port, fingerprint }
+  }
+  if (withBackup) {
+    const { of = Object(input).vmid, ...place } = withBackup
+    const { data } = await api.call('storageContent', { ...place, content: 'backup' })
+    const own = data.filter(({ vmid }) => vmid === of)
+    return { ...Object(input), archive: own.at(-1)?.volid ?? '', from: place.node }
+  }
+  if (!withTask) return input
+  const { data } = await api.call('nodeTasks', { node: withTask.node, source: 'active' })
+  return { ...Object(input), upid: data.find((task) => task.type === withTask.type)?.upid ?? '' }
+}
+
+function secretsInMemory(): SecretStore {
+  const texts = new Map<string, string>()
+  return {
+    async keep(_, text) {
+      const id = randomUUID()
+      texts.set(id, text)
+      return id
+    },
+    has: async () => true,
+    open: async () => texts,
+    drop: async () => undefined,
+    olderThan: async () => [],
+    forget: async () => undefined,
+  }
+}
+
+export async function runOnNode({ simulator }: Rig, node: string, command: ShellCommand): Promise<SshEnd> {
+  const { nodes } = await simulator.ask<Simulator>('/state')
+  const address = { host: '127.0.0.1', port: nodes.find(({ name }) => name === node)?.sshPort ?? 0 }
+  const target = { ...address, user: 'root', hostKey: await lookAtHostKey(address), privateKey: ownKey }
+  return runOverSsh(target, commandWords(command).join(' '), { input: commandInput(command) })
+}
+const ownKey = makeKeyPair('harness').privateKey
+
+const shellOf =
+  (rig: Rig, { prints, ssh }: Case): ShellReads =>
+  async (command, node = '') =>
+    ssh
+      ? { node, ...(await runOnNode(rig, node, command)) }
+      : prints
+        ? { node: 'oak', status: 0, output: rig.hasRun ? prints.after : prints.before, digest: 'c'.repeat(64) }
+        : null
+
+export type Dump = {
+  guests: {
+    vmid: number
+    node: string
+    state: string
+    lock: string | null
+    config: Record<string, unknown>
+    snapshots: unknown
+    pending: unknown
+  }[]
+  nodes: { name: string; power: unknown; maintenance: unknown; network: unknown }[]
+}
+
+/** The parts of the world that a run may change, without those that change by themselves. */
+export async function worldText(simulator: Simulator): Promise<string> {
+  const { guests, nodes } = await simulator.ask<Dump>('/world')
+  return JSON.stringify({
+    guests: guests.map(({ vmid, node, state, lock, config, snapshots, pending }) => ({
+      vmid,
+      node,
+      state,
+      lock,
+      config,
+      snapshots,
+      pending,
+    })),
+    nodes: nodes.map(({ name, power, maintenance, network }) => ({ name, power, maintenance, network })),
+  })
+}
+
+/** Digests, and the addresses, ids and times of a copy, differ each time, so only the objects behind them are compared. */
+export const lasting = (world: string): unknown =>
+  JSON.parse(
+    world
+      .replace(/"digest":"[^"]*",?/g, '')
+      .replace(/(?:[0-9A-F]{2}:){5}[0-9A-F]{2}/g, 'mac')
+      .replace(/ctime=\d+/g, 'ctime')
+      .replace(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, 'uuid'),
+  )

@@ -1,0 +1,217 @@
+import {
+  advance,
+  chooseConfirm,
+  isOver,
+  makePlan,
+  newStep,
+  Overtaken,
+  targetOf,
+  type Act,
+  type Json,
+  type PveReader,
+  type Ports,
+  type RunRecord,
+  type Sent,
+  type ShellAct,
+  type StepRecord,
+  type Target,
+} from '@steward/runbooks'
+import type { PveApi } from '@steward/pve-client'
+import type { Simulator } from '../../../../../../tools/start-simulator.ts'
+import { seconds } from '../../../runtime/clock.ts'
+import { judge } from '../../channel/judge.ts'
+import { sendCall } from '../execute/send.ts'
+import { createTaskWatch } from '../execute/task-watch.ts'
+import { findTask } from '../execute/wait-task.ts'
+import type { Reach } from '../reader/look.ts'
+import type { OpenSecrets } from '../secrets.ts'
+import { leaveRig, openCase, openRig, runOnNode, worldText, type Case, type Rig } from './harness-rig.ts'
+
+/** The fault of a trial. */
+export type Fault = {
+  /** The number of the write, from 0. */
+  at: number
+  /** PVE refuses the write, or carries it out and the answer is lost. */
+  how: 'refused' | 'answer-lost'
+}
+export type Trial = { fault?: Fault; killAfterSave?: number; twice?: boolean }
+export type Outcome = {
+  record: RunRecord
+  writes: number
+  saves: number
+  world: string
+  worldBefore: string
+  /** The number of tasks that its writes began. The world has other tasks too, such as those of a node that boots. */
+  tasks: number
+}
+
+/** Simulates the end of the process, which loses everything in memory. */
+class Killed extends Overtaken {}
+
+/** Uses the real engine and calls with a simulated PVE, and a store that can be killed at each save. */
+export async function tryRun(simulator: Simulator, one: Case, trial: Trial = {}): Promise<Outcome> {
+  const rig = await openRig(simulator, one)
+  const outcome = await play(rig, one, trial)
+  if (one.prepare) await leaveRig(rig)
+  return outcome
+}
+
+/** Plans the same change again after each wait (seconds). Returns the part of each plan that must not change. */
+export async function planAgain(simulator: Simulator, one: Case, waits: readonly number[]): Promise<string[]> {
+  const rig = await openRig(simulator, one)
+  const { book, input, pve } = await openCase(rig, one)
+  const plans = [await makePlan(book, input, pve)]
+  for (const seconds of waits) {
+    await rig.clock.sleep(seconds * 1000)
+    plans.push(await makePlan(book, input, pve))
+  }
+  if (one.prepare) await leaveRig(rig)
+  return plans.map(({ identity }) => identity)
+}
+
+export async function play(rig: Rig, one: Case, trial: Trial): Promise<Outcome> {
+  const { book, input, secrets, reach, pve } = await openCase(rig, one)
+  const planned = await makePlan(book, input, pve)
+  const against = planned.checks.filter((check) => check.level === 'block')
+  if (against.length > 0) throw new Error(`blocked: ${JSON.stringify(against)}`)
+  const disk = { text: JSON.stringify(newRecord(one.runbook, input, { ...planned, at: seconds(rig.clock) })) }
+  const counts = { writes: 0, saves: 0, tasks: 0 }
+  const record = (): RunRecord => JSON.parse(disk.text)
+
+  let run = record()
+  for (let rounds = 0; rounds < 60 && !isOver(run) && run.state !== 'needs-attention'; rounds += 1) {
+    await advance(run, book, portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }))
+    // The server checks waiting runs every few seconds.
+    if (run.pausedFor === 'pve') await rig.clock.sleep(5000)
+    if (run.pausedFor === 'person' && one.byHand) {
+      const { type, ...values } = one.byHand
+      await rig.simulator.event(type, values)
+    }
+    // Memory may be lost, so the run is read from the store.
+    run = record()
+    chooseConfirm(run)
+    if (trial.twice && run.state === 'succeeded') {
+      trial = {}
+      // A backup's name contains its time in seconds.
+      await rig.simulator.advance(1)
+      run = again(record())
+    }
+  }
+  return {
+    record: run,
+    ...counts,
+    world: await worldText(rig.simulator),
+    worldBefore: rig.worldBefore,
+  }
+}
+
+/** Resets each step that may be repeated as if it had not been sent; results of steps that only read are kept. */
+function again(record: RunRecord): RunRecord {
+  return {
+    ...record,
+    state: 'running',
+    endedAt: null,
+    steps: record.steps.map((step) => (hasFound(step) ? step : newStep(step.id))),
+  }
+}
+
+const hasFound = ({ intent, outputs = {} }: StepRecord) => intent === null && Object.keys(outputs).length > 0
+
+function newRecord(
+  runbook: string,
+  input: Json,
+  { facts, steps, at }: { facts: Json; steps: readonly { id: string }[]; at: number },
+): RunRecord {
+  return {
+    id: 1,
+    cluster: 'cluster',
+    runbook,
+    input,
+    facts: JSON.parse(JSON.stringify(facts)),
+    user: 'root@pam',
+    address: '127.0.0.1',
+    key: 'trial',
+    state: 'running',
+    pausedFor: null,
+    problem: null,
+    cancelling: false,
+    undoing: false,
+    startedAt: at,
+    endedAt: null,
+    parent: null,
+    steps: steps.map((step) => newStep(step.id)),
+  }
+}
+
+type PortsFor = {
+  rig: Rig
+  pve: PveReader
+  reach: Reach
+  one: Case
+  trial: Trial
+  disk: { text: string }
+  counts: { writes: number; saves: number; tasks: number }
+  secrets: OpenSecrets
+}
+
+function portsFor({ rig, pve, reach, one, trial, disk, counts, secrets }: PortsFor): Ports {
+  const { clock } = rig
+  const apiAt = async (at: Target | null) => (at ? await reach(at) : rig.own).api()
+  const watch = createTaskWatch(clock)
+  return {
+    pve,
+    proof: pve,
+    now: () => seconds(clock),
+    monotonic: () => clock.monotonic() / 1000,
+    sleep: (ms) => clock.sleep(ms),
+    async save(run) {
+      disk.text = JSON.stringify(run)
+      counts.saves += 1
+      if (counts.saves === trial.killAfterSave) throw new Killed()
+    },
+    note: () => Promise.resolve(),
+    gate: () => null,
+    async send(_, act) {
+      const api = await apiAt(targetOf(act))
+      const sent = await sendWith({ rig, api, one, act, secrets, fault: trial.fault, at: counts.writes++ })
+      if (sent.kind === 'task') counts.tasks += 1
+      return sent
+    },
+    findTask: async (intent) => findTask(await apiAt(targetOf(intent.act)), intent, seconds(clock)),
+    async waitTask(upid, cancelled, at) {
+      const api = await apiAt(at)
+      return watch.wait('harness', upid, { api: () => api, cancelled })
+    },
+  }
+}
+
+type Sending = {
+  rig: Rig
+  api: PveApi
+  one: Case
+  act: Act
+  secrets: OpenSecrets
+  fault: Fault | undefined
+  at: number
+}
+
+async function sendWith({ rig, api, one, act, secrets, fault, at }: Sending): Promise<Sent> {
+  if (act.kind === 'person') return { kind: 'by-hand' }
+  const send = act.kind === 'shell' ? bySsh(rig, one, act) : () => sendCall(api, act, secrets)
+  if (send === null) return { kind: 'by-hand' }
+  if (fault?.at !== at) return send()
+  if (fault.how === 'refused') return { kind: 'refused', words: 'refused by the trial' }
+  await send()
+  return { kind: 'doubt', words: 'the answer was lost by the trial' }
+}
+
+function bySsh(rig: Rig, { ssh, bySsh: event }: Case, { node, command }: ShellAct): (() => Promise<Sent>) | null {
+  if (ssh) return async () => judge(command, await runOnNode(rig, node, command))
+  if (!event) return null
+  return async () => {
+    const { type, ...values } = event
+    await rig.simulator.event(type, values)
+    rig.hasRun = true
+    return { kind: 'done' }
+  }
+}

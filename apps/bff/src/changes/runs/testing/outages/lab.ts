@@ -1,0 +1,106 @@
+import type { RunPlan, RunReply } from '@steward/contracts'
+import type { Simulator } from '../../../../../../../tools/start-simulator.ts'
+import { step } from '../../../../testing/time.ts'
+import type { Truth } from '../promises/kept.ts'
+import { cluster, params, pressKey, type RunWorld } from '../world.ts'
+
+export type Wish = { runbook: string; input: unknown }
+export type ClusterTruth = Truth & {
+  tasks: { type: string; id: string; status?: string }[]
+  nodes: {
+    name: string
+    ip: string
+    member: boolean
+    power: string
+    apiOpen: boolean
+    maintenance: boolean
+    quorate: boolean
+    members: string[]
+  }[]
+}
+
+/** Steward and a simulated cluster, with an address and SSH access for every node, in time that the test advances. */
+export type Lab = RunWorld & {
+  truth(): Promise<ClusterTruth>
+  /** Lets seconds pass until `look` returns a value; null if it has not by then. */
+  within<T>(seconds: number, look: () => Promise<T | null | undefined | false>): Promise<T | null>
+  /** Like `within`, for what has to happen: it throws if that takes ten minutes. */
+  until<T>(what: string, look: () => Promise<T | null | undefined | false>): Promise<T>
+  /** Starts the plan, with whatever it asks to be typed. */
+  begin(plan: RunPlan): Promise<number>
+  /** Waits until the plan is possible, and carries it out. */
+  carryOut(wish: Wish): Promise<RunReply>
+  stateOf(node: string): Promise<string | undefined>
+  /** The join of a node at its present certificate. */
+  joinOf(node: string): Promise<Wish>
+}
+
+const password = 'steward-demo'
+
+export const hasStopped = ({ endedAt, state }: RunReply): boolean => endedAt !== null || state === 'needs-attention'
+
+export const obstaclesOf = ({ checks }: RunPlan): string =>
+  JSON.stringify(checks.flatMap(({ level, says }) => (level === 'block' ? [says] : [])))
+
+export async function openLab(world: RunWorld): Promise<Lab> {
+  const { root, simulator, steward } = world
+  const endpoints = simulator.nodes.map(({ name, host, port }) => ({ node: name, host, port }))
+  await root.call('updateConnection', { params, body: { endpoints } })
+  await Promise.all(simulator.nodes.map(({ name }) => setUpSsh(world, name)))
+  const lab: Lab = {
+    ...world,
+    truth: () => simulator.ask<ClusterTruth>('/world'),
+    async within(seconds, look) {
+      for (let second = 0; second <= seconds; second += 1) {
+        const found = await look()
+        if (found) return found
+        steward.clock.jump(1)
+        // A step is one simulated second at the speed of the worlds.
+        await step()
+      }
+      return null
+    },
+    async until(what, look) {
+      const found = await lab.within(600, look)
+      if (found === null) throw new Error(`timed out waiting for ${what}`)
+      return found
+    },
+    async begin({ runbook, input, hash, confirm }) {
+      const body = { runbook, input, hash, key: pressKey(), ...(confirm !== null && { confirm }) }
+      return (await root.call('startRun', { params, body })).id
+    },
+    async carryOut({ runbook, input }) {
+      let obstacle = ''
+      const start = async () => {
+        const plan = await world.plan(runbook, input)
+        obstacle = obstaclesOf(plan)
+        return !plan.blocked && lab.begin(plan)
+      }
+      const id = await lab.within(90, () => start().catch((error: unknown) => void (obstacle = String(error))))
+      if (id === null) throw new Error(`${runbook} ${JSON.stringify(input)} cannot be started: ${obstacle}`)
+      return lab.until(`the end of ${runbook}`, async () => {
+        const run = await world.read(id)
+        return (hasStopped(run) || run.pausedFor === 'person') && run
+      })
+    },
+    stateOf: async (node) => (await root.call('listNodes', { params })).rows.find(({ name }) => name === node)?.state,
+    async joinOf(node) {
+      const { host, port, fingerprint } =
+        (await simulator.ask<Simulator>('/state')).nodes.find(({ name }) => name === node) ?? {}
+      return {
+        runbook: 'cluster-join',
+        input: { address: host, port, fingerprint, password, clusterPassword: password },
+      }
+    },
+  }
+  return lab
+}
+
+export async function setUpSsh({ root, simulator }: RunWorld, node: string): Promise<void> {
+  const port = simulator.nodes.find(({ name }) => name === node)?.sshPort ?? 0
+  const at = { params: { cluster, node } }
+  const { nodes } = await root.call('setUpChannel', { ...at, body: { host: '127.0.0.1', port } })
+  const fingerprint = nodes.find((one) => one.node === node)?.seenHostKey ?? ''
+  await root.call('confirmHostKey', { ...at, body: { fingerprint } })
+  await root.call('proveChannel', at)
+}

@@ -1,0 +1,76 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { startSimulator, type Simulator } from '../../../../../../../tools/start-simulator.ts'
+import { drawFrom } from './draw.ts'
+import type { Truth } from './kept.ts'
+import { nodeWishes, offered, wishFor, worldOf, type Wish, type World } from './offers.ts'
+import { enter } from './place.ts'
+import { planOnly } from './planning.ts'
+
+let simulator: Simulator
+beforeAll(async () => {
+  simulator = await startSimulator(['--scenario', 'healthy'])
+})
+afterAll(() => simulator.stop())
+
+const guestOf = ({ input }: Wish, { guests }: World): number | undefined =>
+  guests.find(({ vmid }) => Object.values(Object(input)).includes(vmid))?.vmid
+
+/** Every change for each node, and for one guest of each set of settings. */
+function wishesIn(world: World): Wish[] {
+  const draw = drawFrom(1)
+  const unlike = new Map(world.guests.map((guest) => [Object.keys(world.configs.get(guest.id) ?? {}).join(), guest]))
+  const ofGuests = offered.flatMap((runbook) => {
+    const wishes = [...unlike.values()].flatMap((guest) =>
+      // A form can refuse what was drawn for it, so it is filled in up to three times.
+      [1, 2, 3].flatMap(() => wishFor(runbook, draw, { ...world, guests: [guest] }) ?? []).slice(0, 1),
+    )
+    // Changes that do not concern an existing guest, such as a download, are planned once.
+    return [...new Map(wishes.map((wish) => [guestOf(wish, world), wish])).values()]
+  })
+  return [...ofGuests, ...world.nodes.flatMap(({ name }) => nodeWishes(name, draw, world))]
+}
+
+test.each(['first-installation', 'zfs-at-home', 'two-nodes', 'small-firm', 'upgraded'])(
+  'every offered change can be planned in %s',
+  { timeout: 120_000 },
+  async (name) => {
+    await simulator.ask('/scenario', { name, speed: 200, quiet: true })
+    const visitor = await enter(simulator, 'root@pam')
+    const place = await visitor.look()
+    const wishes = wishesIn(worldOf(place.rows, await simulator.ask<Truth>('/world')))
+    const failed: string[] = []
+    for (const wish of wishes) {
+      const plan = await planOnly(place, wish).catch(String)
+      if (plan === null || typeof plan === 'string') failed.push(`${JSON.stringify(wish)}: ${plan ?? 'refused'}`)
+    }
+    await visitor.leave()
+    expect(failed).toEqual([])
+    expect(new Set(wishes.map(({ runbook }) => runbook)).size).toBeGreaterThan(25)
+  },
+)
+
+const stoppedVm = (vmid: number, node: string, card: string) => ({
+  vmid,
+  node,
+  run: 'stopped',
+  config: { net0: `virtio,bridge=${card}` },
+})
+
+test('a plan knows on which nodes a VNet is, and whether it takes a VLAN tag', async () => {
+  const world = {
+    cluster: { name: 'office' },
+    nodes: [{ name: 'a' }, { name: 'b' }],
+    storages: [{ id: 'local-lvm', type: 'lvmthin', content: 'images', total: 1e12 }],
+    vnets: [{ vnet: 'dmz', zone: 'edge', nodes: ['a'] }],
+    guests: [stoppedVm(100, 'a', 'dmz'), stoppedVm(101, 'b', 'dmz'), stoppedVm(102, 'a', 'dmz,tag=5')],
+  }
+  await simulator.ask('/world', { world, pve: '9.2' })
+  const visitor = await enter(simulator, 'root@pam')
+  const place = await visitor.look()
+  const said = async (vmid: number) => {
+    const plan = await planOnly(place, { runbook: 'guest-power', input: { vmid, action: 'start' } })
+    return plan?.checks.flatMap(({ says }) => (says.key.startsWith('card.') ? [says.key] : []))
+  }
+  expect([await said(100), await said(101), await said(102)]).toEqual([[], ['card.no-vnet'], ['card.vnet-tag']])
+  await visitor.leave()
+})

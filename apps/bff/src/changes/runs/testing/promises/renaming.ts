@@ -1,0 +1,91 @@
+import type { Planned } from '@steward/runbooks'
+import type { Simulator } from '../../../../../../../tools/start-simulator.ts'
+import { judgeOnce } from '../../../../pve/diagnosis/judge-once.ts'
+import { readThrough } from '../../../../pve/pass-through/pass-through.ts'
+import { seconds } from '../../../../runtime/clock.ts'
+import type { Draw } from './draw.ts'
+import type { Truth } from './kept.ts'
+import { oddNames, renamed, type Names } from './names.ts'
+import { nodeWishes, offered, wishFor, worldOf, type Wish } from './offers.ts'
+import { visit, type Place } from './place.ts'
+import { planOnly } from './planning.ts'
+import { plainWorld } from './worlds.ts'
+
+type Questions = { wishes: Wish[]; paths: string[] }
+
+/** Shows a world with plain names and then with odd ones. Returns what differs in problems, details and plans. */
+export async function tryRenaming(simulator: Simulator, draw: Draw): Promise<string[]> {
+  const world = plainWorld(draw)
+  const names = oddNames(draw)
+  const first = await visit(simulator, world)
+  const place = await first.look()
+  const questions = questionsFor(place, await simulator.ask<Truth>('/world'), draw)
+  const plain = await answersTo(questions, place)
+  await first.leave()
+  const second = await visit(simulator, renamed(world, names))
+  const odd = await answersTo(renamed(questions, names), await second.look())
+  await second.leave()
+  // A plan that fails under both names would otherwise count as the same.
+  return [...plain.filter((line) => /^plan .*: fails: /.test(line)), ...differences(plain, odd, names)]
+}
+
+function differences(plain: readonly string[], odd: readonly string[], names: Names): string[] {
+  const [expected, found] = [new Set(renamed(plain, names)), new Set(odd)]
+  return [
+    ...[...expected].filter((line) => !found.has(line)).map((line) => `only with plain names: ${line}`),
+    ...[...found].filter((line) => !expected.has(line)).map((line) => `only with odd names: ${line}`),
+  ]
+}
+
+function questionsFor(place: Place, truth: Truth, draw: Draw): Questions {
+  const world = worldOf(place.rows, truth)
+  const { guests, nodes, storages } = place.rows
+  const ofGuests = Array.from({ length: 8 }, () => wishFor(draw.one(offered), draw, world) ?? []).flat()
+  return {
+    wishes: [...ofGuests, ...nodeWishes(draw.one(nodes).name, draw, world)],
+    paths: [
+      ...nodes.map(({ name }) => `nodes/${name}/network`),
+      ...storages.map(({ node, storage }) => `nodes/${node}/storage/${storage}/status`),
+      ...guests.map(({ node, kind, vmid }) => `nodes/${node}/${kind}/${vmid}/snapshot`),
+    ],
+  }
+}
+
+/** The simulated load of a node depends on its name. */
+const byLoad = new Set(['node-cpu-high', 'node-iowait-high'])
+
+async function answersTo({ wishes, paths }: Questions, place: Place): Promise<string[]> {
+  const { rig, rows, source } = place
+  const problems = judgeOnce(source, 'production', seconds(rig.clock)).outcomes.flatMap((outcome) => {
+    if (byLoad.has(outcome.rule)) return []
+    if (outcome.state !== 'found') return [`${outcome.rule} is ${outcome.state}`]
+    return outcome.findings.map(({ id, severity }) => `problem ${id} ${severity}`)
+  })
+  const details = paths.map(async (path) => {
+    const request = { path, query: {}, clock: rig.clock, onAddress: () => {} }
+    return `${path}: ${await readThrough(rig.api, request).then(() => 'read', failure)}`
+  })
+  const lines = [
+    ...rows.guests.map(({ id, name, node, pool, tags }) => `guest ${id} ${name} ${node} ${pool} ${tags.join(' ')}`),
+    ...rows.storages.map(({ id, state }) => `storage ${id} ${state}`),
+    ...problems,
+    ...(await Promise.all(details)),
+  ]
+  for (const [at, wish] of wishes.entries()) {
+    const parts = await planOnly(place, wish).then(partsOf, (error: unknown) => [failure(error)])
+    lines.push(...parts.map((part) => `plan ${at} ${wish.runbook}: ${part}`))
+  }
+  return lines
+}
+
+const failure = (error: unknown): string => `fails: ${error instanceof Error ? error.message : String(error)}`
+
+const partsOf = (plan: Planned | null): string[] =>
+  plan
+    ? [
+        `downtime ${plan.impact.downtime}, data ${plan.impact.data}`,
+        ...plan.checks.map(({ level, says }) => `${level} ${says.key}`),
+        ...plan.needs.map(({ path, privilege }) => `needs ${privilege} on ${path}`),
+        ...plan.steps.map(({ id }, at) => `step ${at} ${id}`),
+      ]
+    : ['not allowed']

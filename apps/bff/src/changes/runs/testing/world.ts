@@ -1,0 +1,100 @@
+import { mkdtempSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { RunPlan, RunReply } from '@steward/contracts'
+import { openSimulator } from '../../../../../../tools/open-simulator.ts'
+import type { Ready, Simulator } from '../../../../../../tools/start-simulator.ts'
+import {
+  environmentOf,
+  eventually,
+  guestsOf,
+  startSteward,
+  testClock,
+  type Browser,
+  type TestClock,
+  type TestSteward,
+} from '../../../testing/steward.ts'
+
+/** Steward with a simulated world and a signed-in root, for tests of runs. */
+export type RunWorld = {
+  simulator: Simulator
+  steward: TestSteward
+  root: Browser
+  plan(runbook: string, input: unknown, browser?: Browser): Promise<RunPlan>
+  start(runbook: string, input: unknown, more?: object): Promise<{ plan: RunPlan; id: number }>
+  read(id: number): Promise<RunReply>
+  /** Waits until the run has ended or needs a person. */
+  settled(id: number): Promise<RunReply>
+  run(runbook: string, input: unknown, more?: object): Promise<RunReply>
+  /** Restarts Steward with the same data, without any signed-in person. Jumps of its clock are undone unless one is given. */
+  restart(clock?: TestClock): Promise<void>
+  end(): Promise<void>
+}
+
+export const cluster = 'cluster'
+export const params = { cluster }
+
+let pressed = 0
+export const pressKey = () => `press-${(pressed += 1).toString().padStart(6, '0')}`
+
+const dispatcher = ['--dispatcher', join(import.meta.dirname, '../../channel/steward-dispatch.sh')]
+
+export const openWorld = async (scenario: string, speed = 20, more: readonly string[] = []): Promise<RunWorld> =>
+  connectTo(await openSimulator(['--speed', String(speed), '--scenario', scenario, ...dispatcher, ...more]))
+
+/** `description` is the `world` of a world file. */
+export async function openWorldOf(description: object, { speed = 20, pve = '9.2' } = {}): Promise<RunWorld> {
+  // These simulators are not shared with scenarios, which would keep the version.
+  const simulator = await openSimulator(['--scenario', 'single-node', '--pve', pve, ...dispatcher])
+  const ready = await simulator.ask<Ready>('/world', { world: description, speed, pve })
+  return connectTo({ ...simulator, ...ready })
+}
+
+async function connectTo(simulator: Simulator): Promise<RunWorld> {
+  const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
+  writeFileSync(tokenFile, simulator.readingToken)
+  const env = environmentOf(simulator, tokenFile)
+
+  const played = { playedOutside: simulator.control }
+  const steward = await startSteward(env, undefined, played)
+  let skippedSec = 0
+  const world: RunWorld = {
+    simulator,
+    steward,
+    root: steward.browser(),
+    plan: (runbook, input, browser = world.root) => browser.call('planRun', { params, body: { runbook, input } }),
+    async start(runbook, input, more = {}) {
+      const plan = await world.plan(runbook, input)
+      const body = { runbook, input, hash: plan.hash, key: pressKey(), ...more }
+      const { id } = await world.root.call('startRun', { params, body })
+      return { plan, id }
+    },
+    read: (id) => world.root.call('readRun', { params: { cluster, run: String(id) } }),
+    settled: (id) =>
+      eventually(async () => {
+        // Advances Steward's time about as fast as the simulated one, so that its waits end with those of PVE.
+        world.steward.clock.jump(1)
+        const run = await world.read(id)
+        return run.endedAt !== null || run.state === 'needs-attention' ? run : null
+      }, `run ${id} to settle`),
+    async run(runbook, input, more) {
+      const { id } = await world.start(runbook, input, more)
+      return world.settled(id)
+    },
+    async restart(given) {
+      await world.steward.end(true)
+      const clock = given ?? testClock()
+      skippedSec += world.steward.skippedSec()
+      if (!given) clock.jump(skippedSec)
+      world.steward = await startSteward(env, world.steward.dataDir, played, clock)
+      world.root = world.steward.browser()
+    },
+    async end() {
+      await world.steward.end()
+      await simulator.stop()
+    },
+  }
+  await world.root.signIn(cluster)
+  await eventually(async () => (await guestsOf(world.root, cluster)).length > 0, 'the first reading')
+  return world
+}

@@ -1,0 +1,272 @@
+import type { RunReply, RunRow, RunStepView } from '@steward/contracts'
+import {
+  askedStep,
+  askedUntil,
+  fillInput,
+  fillKnown,
+  findRunbook,
+  isScheduled,
+  isOver,
+  knownTo,
+  manyId,
+  mayGoBack,
+  mayHaveChanged,
+  newStep,
+  say,
+  toPlannedSteps,
+  effectOfCancelling,
+  type Found,
+  type Need,
+  type NextRun,
+  type RunRecord,
+  type Step,
+  type StepRecord,
+  type WayOf,
+} from '@steward/runbooks'
+import type { RunStore, StoredRun } from '../../data/store/tables/runs.ts'
+import { partOf } from './batch/batch.ts'
+import { holds, type Viewer } from './person.ts'
+import { hasSecrets } from './secrets.ts'
+import { whereaboutsOf } from './whereabouts.ts'
+
+/** A run as shown in a list. */
+export async function toRow({ record, plan }: StoredRun, store: RunStore): Promise<RunRow> {
+  const againAt =
+    record.state === 'running' ? record.steps.find((step) => step.againAt !== undefined)?.againAt : undefined
+  const fanOut = findRunbook(record.runbook)?.parts?.(record.input, record.facts) ?? null
+  const parts = fanOut && (await store.childrenOf(record.id))
+  const over = parts?.filter((part) => isOver(part.record)) ?? []
+  return {
+    id: record.id,
+    runbook: record.runbook,
+    subject: plan.subject,
+    title: plan.title,
+    state: record.state,
+    pausedFor: record.pausedFor,
+    waitsOn: record.pausedFor === 'person' ? nodeByHand(record) : null,
+    user: record.user,
+    startedAt: record.startedAt,
+    endedAt: record.endedAt,
+    stepsDone: record.steps.filter((step) => step.state === 'done' || step.state === 'skipped').length,
+    stepsTotal: record.steps.length,
+    told: record.state === 'succeeded' ? (record.steps.at(-1)?.problem ?? null) : (record.left ?? problemOf(record)),
+    parent: record.parent,
+    children: parts && {
+      total: fanOut?.runs.length ?? 0,
+      ended: over.length,
+      failed: parts.filter(({ record: part }) =>
+        isOver(part) ? part.state !== 'succeeded' : record.state === 'partly' && part.state === 'needs-attention',
+      ).length,
+    },
+    planned: isScheduled(record) && record.planned ? { from: record.planned.from, until: record.planned.until } : null,
+    ...(record.planned?.follows !== undefined && { follows: record.planned.follows }),
+    ...timerOf(record),
+    ...(againAt !== undefined && { againAt }),
+  }
+}
+
+/** Also while the node cannot be reached, when the question has not been asked yet. */
+function timerOf(record: RunRecord): Pick<RunRow, 'returnsAt'> {
+  if (record.state !== 'running' && record.state !== 'paused') return {}
+  const isDone = (id: string) => record.steps.some((step) => step.id === id && step.state === 'done')
+  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
+  const asks = steps.find(({ id, asks: one }) => one && isDone(one.since) && !isDone(id))?.asks
+  return asks ? { returnsAt: askedUntil(asks, record) } : {}
+}
+
+/** The command may belong to a step or to its undo. */
+function nodeByHand({ steps }: RunRecord): string | null {
+  const acts = steps.flatMap(({ byHand, state, intent, back }) => [
+    ...(byHand && state === 'doing' && intent ? [intent.act] : []),
+    ...(back?.byHand ? [back.intent.act] : []),
+  ])
+  return acts.flatMap((act) => (act.kind === 'shell' ? act.node : []))[0] ?? null
+}
+
+/** The reason for the run's state. An undo that asks first comes before an earlier problem of the run. */
+const problemOf = ({ since, problem }: RunRecord): RunReply['problem'] =>
+  since ? say('engine.changed-since') : problem
+
+/** A run as shown on its own page: the planned steps, each with its state. */
+export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore): Promise<RunReply> {
+  const { record, plan } = stored
+  const book = findRunbook(record.runbook)
+  const steps = (book?.steps(record.input, record.facts, knownTo(record)) ?? []).map((step) => ({
+    ...step,
+    act: step.act && fillKnown(record, step.act),
+  }))
+  const may = decisionsFor(record, viewer)
+  const heldOf = (id: string) => record.steps.find((one) => one.id === id) ?? newStep(id)
+  const parts = book?.parts ? await store.childrenOf(record.id) : []
+  const whereabouts = whereaboutsOf(record, parts, viewer)
+  const offers = [
+    ...(whereabouts?.next ?? []),
+    ...againOf(record, parts),
+    ...(nextOf(record) ?? []),
+    ...wayBackOf(record),
+  ]
+  return {
+    ...(await toRow(stored, store)),
+    ...(whereabouts && { guests: whereabouts.guests }),
+    input: record.input,
+    checks: plan.checks,
+    impact: plan.impact,
+    problem: problemOf(record),
+    left: record.left ?? null,
+    changedSince: record.since ?? [],
+    cancelling: record.cancelling,
+    ...askingOf(record, steps),
+    steps: toPlannedSteps(steps, ({ id }) => wayOf(record, heldOf(id))).map((step) => {
+      const { startedAt, endedAt, upid, problem, words, unanswered, outputs = {}, ...held } = heldOf(step.id)
+      // A failed step remains failed, even if it cannot be undone.
+      const state = held.state === 'kept' && !held.proven ? 'failed' : held.state
+      const found = toFound(outputs)
+      return { ...step, state, startedAt, endedAt, upid, problem, words, found, ...(unanswered && { unanswered }) }
+    }),
+    may: { ...may, cancel: may.cancel && hasMoreToCome(record) },
+    ...(book && !book.parts && may.cancel && { cancels: effectOfCancelling(record, steps) }),
+    log: await store.log(record.id),
+    runs: await Promise.all(parts.map((part) => toRow(part, store))),
+    next: [...new Map(offers.map((one) => [JSON.stringify([one.runbook, one.input]), one])).values()].map((next) => ({
+      ...next,
+      input: fillInput(next.input, (of) => heldOf(of).outputs ?? {}),
+    })),
+  }
+}
+
+function askingOf(record: RunRecord, steps: readonly Step[]): Pick<RunReply, 'asks'> {
+  const asked = askedStep(record)
+  const asks = steps.find(({ id }) => id === asked?.id)?.asks
+  return asks ? { asks: { says: asks.says, until: askedUntil(asks, record) } } : {}
+}
+
+/** During the last step there is nothing left to cancel, unless its task can be stopped. */
+function hasMoreToCome(record: RunRecord): boolean {
+  const book = findRunbook(record.runbook)
+  if (record.state !== 'running' || !book || book.parts) return true
+  const steps = book.steps(record.input, record.facts, knownTo(record))
+  const at = steps.findIndex(({ id }) => record.steps.find((one) => one.id === id)?.state === 'doing')
+  return at < 0 || at < steps.length - 1 || steps[at]?.stop !== undefined
+}
+
+const toFound = (outputs: Found): RunStepView['found'] =>
+  Object.fromEntries(
+    Object.entries(outputs).filter((entry): entry is [string, string | number] => entry[1] !== undefined),
+  )
+
+/**
+ * Offers the parts that were refused or failed before any change as one new run. Parts with secrets, which no longer
+ * exist, and parts that depend on others are left out.
+ */
+function againOf(record: RunRecord, parts: readonly StoredRun[]): NextRun[] {
+  const { runs: all = [], together } = findRunbook(record.runbook)?.parts?.(record.input, record.facts) ?? {}
+  // Their moment has passed.
+  if (together) return []
+  const kept = new Set(parts.filter(({ record: { state } }) => state !== 'failed').map(partOf))
+  const missing = record.state === 'partly' ? all.filter((_, at) => !kept.has(at)) : []
+  if (missing.length === 0 || missing.some(({ after, input }) => after || hasSecrets(input))) return []
+  const runs = missing.map(({ runbook, input }) => ({ runbook, input }))
+  // One at a time, because they may have failed by blocking each other.
+  return [{ runbook: manyId, input: { runs, perNode: 1 }, title: say('many.again', { count: runs.length }) }]
+}
+
+/** Possible next actions, depending on the result. */
+function nextOf(record: RunRecord) {
+  const book = findRunbook(record.runbook)
+  const told = new Set(record.steps.flatMap((step) => step.problem?.key ?? []))
+  if (record.state === 'needs-attention') return leftIn(record)
+  if (record.state === 'succeeded') return book?.next?.(record.input, record.facts, told)
+  const hasFailed =
+    record.state === 'failed' || record.state === 'partly' || (record.state === 'undone' && record.problem !== null)
+  const litter = (record.litter ?? []).map((volume) => ({
+    runbook: 'storage-file-delete',
+    input: volume,
+    title: say('storage.remove', { file: volume.volid }),
+  }))
+  // A process that holds the lock file would block the alternatives too.
+  const otherwise = hasFailed && !told.has('engine.lock-file') ? book?.otherwise?.(record.input, record.facts) : []
+  return [...litter, ...(otherwise ?? [])]
+}
+
+/** Not while the run may still write. */
+function wayBackOf(record: RunRecord): NextRun[] {
+  const isStill = isOver(record) || record.state === 'needs-attention'
+  const back = findRunbook(record.runbook)?.wayBack?.(record.input, record.facts)
+  // A person's command is not counted as a write.
+  const hasBegun = record.steps.some((step) => mayHaveChanged(step) || step.state === 'done')
+  return back && isStill && hasBegun ? [back] : []
+}
+
+/** The remains of a guest whose creation was interrupted: PVE keeps its lock, which blocks both a retry and the undo. */
+function leftIn(record: RunRecord): NextRun[] {
+  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
+  return steps.flatMap(({ id, makes }) => {
+    const held = record.steps.find((one) => one.id === id)
+    const brokeOff = held && ['failed', 'undo-failed'].includes(held.state) && mayHaveChanged(held)
+    if (!makes || !brokeOff) return []
+    const { vmid, name } = makes
+    return [{ runbook: 'guest-delete', input: { vmid, halfMade: true }, title: say('delete.left-over', { name }) }]
+  })
+}
+
+/** Whether a completed step can still be undone. */
+function hasWayBack(record: RunRecord): boolean {
+  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
+  const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
+  // Undoing a step that only prepared a permanent one, such as the stop before a rollback, restores nothing.
+  const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
+  const wasPermanent = record.steps.some((one) => one.id === steps[lastPermanent]?.id && mayHaveChanged(one))
+  return !isLasting && hasAnyWayBack(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)
+}
+
+/** Whether at least one step that reached PVE can be undone. */
+function hasAnyWayBack(
+  record: RunRecord,
+  steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? [],
+): boolean {
+  return steps.some(({ id, undo }) => {
+    const held = record.steps.find((one) => one.id === id)
+    return typeof undo === 'object' && 'act' in undo && held !== undefined && mayHaveChanged(held)
+  })
+}
+
+/** As planned, or by a person if the channel could not be used. */
+const wayOf =
+  ({ viaSsh = [] }: RunRecord, { byHand }: StepRecord): WayOf =>
+  (node) =>
+    viaSsh.includes(node) && !byHand ? 'ssh' : 'hand'
+
+/**
+ * The rights for continuing another person's run: those of its own writes. Runs that need root or have many parts are
+ * left to administrators.
+ */
+export function needsOf(record: RunRecord): readonly Need[] {
+  const all = findRunbook(record.runbook)?.needs(record.input, record.facts) ?? []
+  const needs = all.filter(({ cluster }) => cluster === undefined)
+  return needs.length > 0 ? needs : [{ path: '/', privilege: 'Sys.Modify' }]
+}
+
+/** In another cluster the run uses the name of the person who started it, which cannot be taken over. */
+const goesElsewhere = ({ elsewhere = {} }: RunRecord) => Object.keys(elsewhere).length > 0
+
+/** The decisions that this person may make about the run now. */
+export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may'] {
+  const own = record.user === viewer.user
+  const over = isOver(record)
+  const stuck = record.state === 'needs-attention'
+  const able = own || needsOf(record).every((need) => holds(viewer, need))
+  const ahead = isScheduled(record) && !over && !record.cancelling
+  return {
+    confirm: own && record.pausedFor === 'confirmation' && !record.cancelling,
+    cancel: !over && !stuck && !record.cancelling && able,
+    retry: stuck && own && !ahead && !record.since,
+    undo:
+      own && (stuck ? mayGoBack(record) && hasAnyWayBack(record) : record.state === 'succeeded' && hasWayBack(record)),
+    undoAnyway: own && stuck && Boolean(record.since),
+    giveUp: stuck && able,
+    takeOver: !over && !own && able && !goesElsewhere(record) && (stuck || record.state === 'paused'),
+    signInAsRoot: record.pausedFor === 'root-sign-in' && own,
+    startNow: ahead && own,
+    keepTime: ahead && own && stuck,
+  }
+}

@@ -1,0 +1,116 @@
+import type { OwnData, OwnDataNotices } from '@steward/contracts'
+import type { OwnInput } from '@steward/diagnostics'
+import { findSelf } from '../../changes/runs/reader/self.ts'
+import type { Config } from '../../config.ts'
+import { installationOf, restoreCommand } from '../../installation.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { removeAbandonedFolders } from '../store/backup/work-folder.ts'
+import { backupName } from '../store/backup/write-backup.ts'
+import { connectionOf, type Database } from '../store/database.ts'
+import { lostSecrets, lostSecretsKey } from '../store/lost-secrets.ts'
+import type { Seal } from '../store/seal.ts'
+import { boardStore } from '../store/tables/boards.ts'
+import { jsonSetting } from '../store/tables/settings.ts'
+import type { SettingsNotes } from '../store/tables/settings-notes.ts'
+import { createDiskMonitor } from './disk-monitor.ts'
+import { createNightlyBackups } from './nightly-backup.ts'
+import { restoreSteps } from './restore-steps.ts'
+import { createRollbacks, withoutPaired } from './rollbacks.ts'
+
+type Deps = {
+  config: Config
+  clock: Clock
+  log: Log
+  database: Database
+  seal: Seal
+  note: SettingsNotes
+  unpairDevices: () => Promise<string[]>
+  /** The registry is created later. */
+  clusters: () => readonly Cluster[]
+}
+
+/** Everything that looks after Steward's own data: its disk, its backups, and what was lost. */
+export async function createOwnData(deps: Deps) {
+  const { config, clock, database, clusters } = deps
+  const { dataDir } = config
+  const disk = createDiskMonitor({ ...deps, dataDir })
+  const nightly = await createNightlyBackups(deps)
+  const rollbacks = await createRollbacks(deps)
+  const lostSetting = jsonSetting(database, lostSecretsKey)
+  const missingSecrets = () => lostSecrets(connectionOf(database))
+  let input: OwnInput['ownData'] | null = null
+  let isDiskFull = disk.isFull()
+
+  /** Steward's guest, if it is a container in a connected cluster. */
+  function ownContainer(): number | null {
+    for (const poller of clusters().flatMap((cluster) => cluster.sharedPoller() ?? [])) {
+      const { vmid } = findSelf(poller)
+      if (poller.picture().guests.get(String(vmid))?.kind === 'lxc') return vmid
+    }
+    return null
+  }
+
+  async function checkTasks(cluster: Cluster) {
+    const poller = cluster.sharedPoller()
+    if (!poller?.facts().parts.some(({ part, readAt }) => part === 'tasks' && readAt !== null)) return
+    await rollbacks.checkTasks({
+      id: cluster.record.id,
+      tasks: [...poller.picture().tasks.values()],
+      ownVmid: findSelf(poller).vmid,
+    })
+  }
+
+  return {
+    disk,
+    nightly,
+    rollbacks,
+    async read(): Promise<OwnData> {
+      const status = await nightly.read()
+      const { kind } = installationOf(false, config)
+      const context = { kind, command: restoreCommand(dataDir), container: kind === 'lxc' ? ownContainer() : null }
+      const downloadName = backupName(clock.now())
+      const [newest] = status.copies
+      const rollback = rollbacks.current()
+      const devices = rollback ? await boardStore(database, deps.seal).devices() : []
+      const paired = devices.flatMap(({ board, name }) => (board === null ? [] : [name]))
+      return {
+        nightly: status,
+        restore: {
+          download: restoreSteps(context, { name: downloadName, folder: null }),
+          nightly: newest ? restoreSteps(context, { name: newest.name, folder: status.folder }) : [],
+        },
+        rollback: rollback && withoutPaired(rollback, paired),
+        lostSecrets: missingSecrets(),
+      }
+    },
+    notices(): OwnDataNotices {
+      const rollback = rollbacks.current()
+      return { rollback: rollback && { to: rollback.to }, hasLostSecrets: missingSecrets().length > 0 }
+    },
+    /** A backup command that was killed leaves its copy of the database. */
+    removeAbandonedFolders: () => removeAbandonedFolders(dataDir),
+    dismissLostSecrets: () => lostSetting.save(null),
+    /** The same object as before while nothing has changed. */
+    ruleInput(): OwnInput['ownData'] {
+      const value = {
+        fullFolder: isDiskFull ? dataDir : null,
+        backupFailure: nightly.failure()?.message ?? null,
+        rolledBackAt: rollbacks.current()?.at ?? null,
+      }
+      if (JSON.stringify(value) === JSON.stringify(input?.value) && input) return input
+      return (input = { value, readAt: seconds(clock), call: 'seen by Steward' })
+    },
+    async check(): Promise<void> {
+      await disk.check()
+      isDiskFull = disk.isFull()
+      if (isDiskFull) return
+      for (const cluster of clusters()) await checkTasks(cluster)
+      // A secret that is removed on purpose later must not count as lost again.
+      if ((await lostSetting.read()) !== null && missingSecrets().length === 0) await lostSetting.save(null)
+    },
+  }
+}
+
+export type OwnDataArea = Awaited<ReturnType<typeof createOwnData>>

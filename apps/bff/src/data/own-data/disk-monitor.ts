@@ -1,0 +1,37 @@
+import type { Log } from '../../runtime/log.ts'
+import { endExclusiveMode, type Database } from '../store/database.ts'
+import { flushDeferred, isWriteFailure } from '../store/deferred-writes.ts'
+import { diskFull, fileProblemOf, hasFreeSpace } from '../store/file-errors.ts'
+
+export type DiskMonitor = {
+  isFull(): boolean
+  /** Logs a change, and catches up on writes when there is space again. */
+  check(): Promise<void>
+}
+
+type Deps = { log: Log; database: Database; dataDir: string }
+
+/** Watches the disk of the data folder. */
+export function createDiskMonitor({ log, database, dataDir }: Deps): DiskMonitor {
+  let wasFull = false
+  /** A quota can refuse writes although the file system reports free space. */
+  let isRefusing = false
+  const isFull = () => isRefusing || !hasFreeSpace(dataDir)
+  return {
+    isFull,
+    async check() {
+      try {
+        await flushDeferred(database)
+        if (hasFreeSpace(dataDir)) endExclusiveMode(database)
+        isRefusing = false
+      } catch (error) {
+        if (!isWriteFailure(error)) throw error
+        isRefusing = fileProblemOf(error, dataDir) === 'disk-full'
+      }
+      if (isFull() === wasFull) return
+      wasFull = !wasFull
+      if (wasFull) log.error(diskFull(dataDir).message)
+      else log.warn(`The disk that holds ${dataDir} has free space again.`)
+    },
+  }
+}

@@ -1,0 +1,92 @@
+import { routes, type MissingKey, type SessionState } from '@steward/contracts'
+import { contract } from '@steward/contracts/schemas'
+import rateLimit from '@fastify/rate-limit'
+import type { FastifyInstance } from 'fastify'
+import { AppError, TooManyAttempts } from '../../http/app-error.ts'
+import { installErrors } from '../../http/plugins/errors.ts'
+import { installGuard } from '../../http/plugins/guard.ts'
+import { installHeaders } from '../../http/plugins/headers.ts'
+import { createRefusalNotes } from '../../http/plugins/refusals.ts'
+import { installStaticWeb } from '../../http/plugins/static-web.ts'
+import { seconds } from '../../runtime/clock.ts'
+import { createServer } from '../../server.ts'
+import type { AppDeps } from '../../services.ts'
+import { newCode, sameCode } from '../../users/sessions/codes.ts'
+import { version } from '../../version.ts'
+import { findKeyProblem, startWithNewKey } from '../store/data-key.ts'
+import { connectionOf } from '../store/database.ts'
+import { describeKeyProblem } from '../store/seal.ts'
+import { auditLog } from '../store/tables/audit.ts'
+import { settingsNotes } from '../store/tables/settings-notes.ts'
+
+export type KeyRecovery = {
+  app: FastifyInstance
+  /** Printed in the terminal: it proves access to the machine. */
+  code: string
+  /** Resolves when the key is back or has been replaced. */
+  resolved: () => Promise<void>
+}
+
+const checkEveryMs = 2000
+
+/**
+ * The server while the stored secrets cannot be decrypted. It is built without any part that reads or writes a secret,
+ * so everything works again when the key returns.
+ */
+export async function buildKeyRecovery(deps: Omit<AppDeps, 'seal'>): Promise<KeyRecovery> {
+  const { config, clock, log, database, certificate, web } = deps
+  const sqlite = connectionOf(database)
+  const audit = auditLog(database)
+  const code = newCode()
+  let replacing: Promise<void> | null = null
+  const problem = (): MissingKey | null => findKeyProblem(config, sqlite)
+  let missingKey = problem()
+  const reason = () =>
+    `${missingKey ? describeKeyProblem(missingKey.file, missingKey.problem) : ''} Put the key back, or open Steward in a browser to create a new one.`
+
+  const app = createServer(deps)
+  installErrors(app, createRefusalNotes({ clock, log, audit }), config.dataDir)
+  await app.register(rateLimit, { global: false, errorResponseBuilder: () => new TooManyAttempts() })
+  await installHeaders(app, false)
+  installGuard(app, config, (host) => certificate?.isFor(host) ?? false)
+  app.get('/healthz', () => ({ ok: true }))
+  app.get('/readyz', (_request, reply) => reply.code(503).send({ ready: false, reason: reason() }))
+  app.get(routes.readSession.path, (): SessionState => {
+    const signedOut = { setup: 'done' as const, session: null, demo: null, otherSessions: 0, replaced: false }
+    return { ...signedOut, now: seconds(clock), version, clusters: [], ...(missingKey && { missingKey }) }
+  })
+  app.post<{ Body: { code: string } }>(
+    routes.replaceKey.path,
+    { schema: { body: contract.replaceKey.body }, config: { rateLimit: { max: 12, timeWindow: '1 minute' } } },
+    async ({ body, ip }) => {
+      if (!sameCode(body.code, code))
+        throw new AppError('terminal-code-wrong', 'This is not the code in Steward’s log.')
+      replacing ??= replaceKey(ip).finally(() => (replacing = null))
+      await replacing
+      return { ok: true }
+    },
+  )
+  app.all('/api/*', () => {
+    throw new AppError('key-missing', reason())
+  })
+  installStaticWeb(app, { files: web, path: config.path, framedBy: () => Promise.resolve([]) })
+
+  async function replaceKey(address: string) {
+    // The key may have returned a moment ago.
+    const lost = problem()
+    if (!lost) return
+    await startWithNewKey(config, sqlite)
+    await settingsNotes({ clock, audit })('key-replaced', { user: 'terminal', address }, lost.file)
+  }
+
+  async function resolved() {
+    for (;;) {
+      await clock.sleep(checkEveryMs)
+      if (replacing) continue
+      const now = problem()
+      if (now === null) return
+      missingKey = now
+    }
+  }
+  return { app, code, resolved }
+}

@@ -1,0 +1,145 @@
+import { randomBytes } from 'node:crypto'
+import { stat } from 'node:fs/promises'
+import type { BackupCopy, NightlyBackup } from '@steward/contracts'
+import PQueue from 'p-queue'
+import type { Config } from '../../config.ts'
+import { messageOf } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { connectionOf, type Database } from '../store/database.ts'
+import { writeOrDefer } from '../store/deferred-writes.ts'
+import { fileProblemOf } from '../store/file-errors.ts'
+import type { Seal } from '../store/seal.ts'
+import { jsonSetting, saveText } from '../store/tables/settings.ts'
+import { addCopy, listCopies } from './backup-folder.ts'
+import { isBackupDue, nextDueMs } from './backup-schedule.ts'
+
+export type NightlyBackups = {
+  read(): Promise<NightlyBackup>
+  failure(): NightlyBackup['failure']
+  /** Also writes a backup with the new password. Null turns the backups off and keeps the copies. */
+  setPassword(password: string | null): Promise<void>
+  runNow(): Promise<void>
+  runIfDue(): Promise<void>
+}
+
+type Deps = {
+  clock: Clock
+  log: Log
+  database: Database
+  seal: Seal
+  config: Pick<Config, 'dataDir' | 'keyFile' | 'backupDir'>
+}
+type State = { id: string; failure: NightlyBackup['failure'] }
+
+const passwordKey = 'backup-password'
+const retryMs = 3_600_000
+/** After this long, the folder counts as hanging: for a backup, and for the page. */
+const writeLimitMs = 3_600_000
+const readLimitMs = 10_000
+
+/** Steward's backup of itself. Only asynchronous calls touch the folder, which may be a share that hangs. */
+export async function createNightlyBackups({ clock, log, database, seal, config }: Deps): Promise<NightlyBackups> {
+  const stored = jsonSetting<State>(database, 'nightly-backup')
+  let state = (await stored.read()) ?? { id: randomBytes(4).toString('hex'), failure: null }
+  const row = await database.selectFrom('settings').select('value').where('key', '=', passwordKey).executeTakeFirst()
+  let password = row ? seal.open(row.value, passwordKey) : null
+  const folder = { path: config.backupDir, id: state.id }
+  const turns = new PQueue({ concurrency: 1 })
+  /** Null until the folder has been read. */
+  let last: { atMs: number; monotonicMs: number | null } | 'none' | null = null
+  let failedMs: number | null = null
+  let busySince: { at: number; monotonicMs: number } | null = null
+  let reading: Promise<Pick<NightlyBackup, 'copies' | 'isOnDataDisk'>> | null = null
+
+  const inTurn = (work: () => Promise<void>) =>
+    turns.add(() => {
+      busySince = { at: seconds(clock), monotonicMs: clock.monotonic() }
+      return work().finally(() => (busySince = null))
+    })
+
+  function currentFailure(): State['failure'] {
+    if (busySince === null || clock.monotonic() - busySince.monotonicMs < writeLimitMs) return state.failure
+    return {
+      at: busySince.at,
+      problem: 'other',
+      message: `The folder ${folder.path} does not respond. Check its mount.`,
+    }
+  }
+
+  /** One read at a time: each call that hangs takes one of Node's few threads. */
+  async function readFolder() {
+    const read = async () => ({ copies: await copies(), isOnDataDisk: await isOnDataDisk() })
+    reading ??= read().finally(() => (reading = null))
+    const done = new AbortController()
+    const late = clock.sleep(readLimitMs, done.signal).then(() => ({ copies: [], isOnDataDisk: false }))
+    return Promise.race([reading, late]).finally(() => done.abort())
+  }
+
+  async function setFailure(failure: State['failure']) {
+    if (failure === null && state.failure === null) return
+    state = { ...state, failure }
+    await writeOrDefer(database, 'nightly-backup', () => stored.save(state))
+  }
+
+  async function run() {
+    if (password === null) return
+    const started = { atMs: clock.now(), monotonicMs: clock.monotonic() }
+    try {
+      await addCopy(config, folder, seconds(clock), { password, live: connectionOf(database) })
+    } catch (error) {
+      failedMs = started.monotonicMs
+      log.error({ cause: messageOf(error) }, 'the nightly backup failed')
+      const problem = fileProblemOf(error, folder.path) ?? 'other'
+      return setFailure({ at: seconds(clock), problem, message: messageOf(error) })
+    }
+    last = started
+    failedMs = null
+    await setFailure(null)
+  }
+
+  /** A folder that cannot be read has no copies to show; the next backup reports the cause. */
+  const copies = async (): Promise<BackupCopy[]> =>
+    (await listCopies(folder).catch(() => [])).map(({ name, at, bytes }) => ({ name, at, bytes }))
+
+  async function isDue(): Promise<boolean> {
+    if (state.failure) return failedMs === null || clock.monotonic() - failedMs >= retryMs
+    if (last === null) {
+      const [newest] = await copies()
+      last = newest ? { atMs: newest.at * 1000, monotonicMs: null } : 'none'
+    }
+    if (last === 'none') return true
+    const elapsedMs = last.monotonicMs === null ? null : clock.monotonic() - last.monotonicMs
+    return isBackupDue({ atMs: last.atMs, elapsedMs }, clock.now())
+  }
+
+  async function isOnDataDisk(): Promise<boolean> {
+    if (folder.path.startsWith(`${config.dataDir}/`) && !(await deviceOf(folder.path))) return true
+    return (await deviceOf(folder.path)) === (await deviceOf(config.dataDir))
+  }
+
+  return {
+    read: async () => ({
+      isOn: password !== null,
+      dueAt: nextDueMs(clock.now()) / 1000,
+      folder: folder.path,
+      ...(await readFolder()),
+      failure: currentFailure(),
+    }),
+    failure: currentFailure,
+    setPassword: (next) =>
+      inTurn(async () => {
+        await stored.save(state)
+        await saveText(database, passwordKey, next === null ? null : seal.seal(next, passwordKey))
+        password = next
+        await (next === null ? setFailure(null) : run())
+      }),
+    runNow: () => inTurn(run),
+    runIfDue: () =>
+      inTurn(async () => {
+        if (password !== null && (await isDue())) await run()
+      }),
+  }
+}
+
+const deviceOf = async (path: string) => (await stat(path).catch(() => null))?.dev

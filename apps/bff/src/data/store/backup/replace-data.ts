@@ -1,0 +1,66 @@
+import { existsSync } from 'node:fs'
+import { rename, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import SQLite from 'better-sqlite3'
+import { ConfigError } from '../../../config.ts'
+import { errorCode, inFolder } from '../file-errors.ts'
+import { databasePath, giveToOwner, keepAs, moveFile, removeQuietly, unusedName, type Place } from '../files.ts'
+import { lockPath, tryLockData } from '../hold-data.ts'
+import { removeLeftovers, withWorkFolder } from './work-folder.ts'
+
+/** Runs `work` while no server can use the data, with a path at which it can prepare the new database. */
+export async function withDataLocked<T>(place: Place, work: (prepared: string) => Promise<T>): Promise<T> {
+  const { dataDir } = place
+  const running = new ConfigError(`Steward is running with the data in ${dataDir}. Stop it first.`)
+  const unlock = tryLockData(dataDir)
+  if (!unlock) throw running
+  try {
+    return await inFolder(dataDir, async () => {
+      await giveToOwner(lockPath(dataDir), dataDir)
+      if (mergeLog(databasePath(place)) === 'in-use') throw running
+      await removeLeftovers(dataDir)
+      return withWorkFolder(dataDir, (folder) => work(join(folder, 'steward.db')))
+    })
+  } finally {
+    unlock()
+  }
+}
+
+/** Makes the database one complete file. This also notices a release that is too old to take the lock. */
+function mergeLog(file: string): 'in-use' | 'free' {
+  if (!existsSync(`${file}-wal`)) return 'free'
+  let sqlite: SQLite.Database | undefined
+  try {
+    sqlite = new SQLite(file, { timeout: 500, fileMustExist: true })
+    sqlite.pragma('journal_mode = DELETE')
+    return 'free'
+  } catch (error) {
+    // A damaged database is the usual reason for a restore.
+    return errorCode(error) === 'SQLITE_BUSY' ? 'in-use' : 'free'
+  } finally {
+    sqlite?.close()
+  }
+}
+
+/**
+ * Replaces the database with one rename, so that there is a complete one at every moment. Returns where the previous one
+ * is kept; null if there was none.
+ */
+export async function replaceDatabase(place: Place, prepared: string): Promise<string | null> {
+  const file = databasePath(place)
+  const beside = unusedName(`${file}.before-restore`)
+  const hasPrevious = existsSync(file)
+  await giveToOwner(prepared, place.dataDir)
+  try {
+    if (hasPrevious) await keepAs(file, beside)
+    // SQLite would apply the log of a damaged database to the new one.
+    for (const log of ['-wal', '-journal']) if (existsSync(file + log)) await rename(file + log, beside + log)
+    await rm(`${file}-shm`, { force: true })
+    await moveFile(prepared, file)
+  } catch (error) {
+    for (const log of ['-wal', '-journal']) if (existsSync(beside + log)) await rename(beside + log, file + log)
+    await removeQuietly(beside)
+    throw error
+  }
+  return hasPrevious ? beside : null
+}

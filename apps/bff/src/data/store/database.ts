@@ -1,0 +1,205 @@
+import { accessSync, constants, mkdirSync, readdirSync, statSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import SQLite from 'better-sqlite3'
+import { Kysely, SqliteDialect } from 'kysely'
+import { Migrator, type Migration } from 'kysely/migration'
+import { ConfigError } from '../../config.ts'
+import { copyForBuild, keepBuild, lastBuild } from './backup/build-copies.ts'
+import { damagedDatabase, diskFull, errorCode, explainFileError, fileProblemOf } from './file-errors.ts'
+import { findDamage, hasTable } from './integrity.ts'
+import { cleanDrafts } from './migrations/clean-drafts.ts'
+import { cleanVersions } from './migrations/clean-versions.ts'
+import { migrations } from './migrations/migrations.ts'
+import { keepPrivate, makePrivate } from './private-files.ts'
+import type { Tables } from './schema.ts'
+
+export type Database = Kysely<Tables>
+
+const connections = new WeakMap<Database, SQLite.Database>()
+
+/** The connection behind a database, for code that also works on copies and on the data of other releases. */
+export function connectionOf(database: Database): SQLite.Database {
+  const sqlite = connections.get(database)
+  if (!sqlite) throw new Error('the database was not opened by openDatabase')
+  return sqlite
+}
+
+/**
+ * Opens the database in the data folder, and migrates it to this version after a backup. With a `build`, there is also
+ * a backup before another build of Steward uses it. Throws ConfigError with instructions if the folder or file cannot be
+ * used.
+ */
+export async function openDatabase(
+  dataDir: string,
+  steps: Record<string, Migration> = migrations,
+  build: string | null = null,
+): Promise<Database> {
+  prepareFolder(dataDir)
+  const file = join(dataDir, 'steward.db')
+  keepPrivate(dataDir)
+  const sqlite = openFile(file, dataDir)
+  const leaveLog = emptyLog(sqlite)
+  const close = () => {
+    leaveLog()
+    sqlite.close()
+  }
+  const database = new Kysely<Tables>({
+    dialect: new SqliteDialect({ database: { prepare: keepPrepared(sqlite), close } }),
+  })
+  connections.set(database, sqlite)
+  try {
+    await migrate({ database, sqlite, file, steps, build })
+    // This includes the backup.
+    keepPrivate(dataDir)
+  } catch (error) {
+    await database.destroy()
+    // Kysely closes only a connection that it has used.
+    close()
+    throw explainFileError(error, dataDir)
+  }
+  return database
+}
+
+/** Removed data remains in the log beside the database until the log is emptied. */
+const emptiedMs = 10 * 60_000
+
+function emptyLog(sqlite: SQLite.Database): () => void {
+  const timer = setInterval(() => {
+    try {
+      sqlite.pragma('wal_checkpoint(TRUNCATE)')
+    } catch {
+      // On a full disk the log keeps its content until the next time. The disk monitor reports the cause.
+    }
+  }, emptiedMs)
+  timer.unref()
+  return () => clearInterval(timer)
+}
+
+const mostPrepared = 200
+
+/**
+ * Kysely prepares a statement for each query. SQLite's part of it is invisible to the garbage collector: the statements
+ * for 5,000 new guests once took 130 MiB. Now each text is prepared once, and only the last ones used are kept.
+ */
+function keepPrepared(sqlite: SQLite.Database) {
+  const kept = new Map<string, SQLite.Statement<unknown[]>>()
+  return (text: string) => {
+    // On a full disk SQLite rolls back by itself. A second rollback would fail, and its error would hide the cause.
+    const sql = text === 'rollback' && !sqlite.inTransaction ? 'select 1' : text
+    const statement = kept.get(sql) ?? sqlite.prepare<unknown[]>(sql)
+    kept.delete(sql)
+    kept.set(sql, statement)
+    const [oldest] = kept.keys()
+    if (kept.size > mostPrepared && oldest !== undefined) kept.delete(oldest)
+    return statement
+  }
+}
+
+export function prepareFolder(dataDir: string) {
+  try {
+    mkdirSync(dataDir, { recursive: true, mode: 0o700 })
+    accessSync(dataDir, constants.R_OK | constants.W_OK | constants.X_OK)
+  } catch (error) {
+    if (fileProblemOf(error, dataDir) === 'disk-full') throw diskFull(dataDir)
+    if (errorCode(error) === 'EROFS') throw explainFileError(error, dataDir)
+    throw new ConfigError(
+      `The data folder ${dataDir} cannot be written. Give this user the right to write there, or set STEWARD_DATA_DIR to another folder.`,
+    )
+  }
+}
+
+function openFile(file: string, dataDir: string): SQLite.Database {
+  const wasUsed = readdirSync(dataDir).some((name) => /^steward(\.key|\.db\.before-.*|-.*\.pem)$/.test(name))
+  if (wasUsed && statSync(file, { throwIfNoEntry: false })?.size === 0) throw damagedDatabase(file, 'the file is empty')
+  try {
+    makePrivate(file)
+    try {
+      return connect(file, 'NORMAL')
+    } catch (error) {
+      if (fileProblemOf(error, dataDir) !== 'disk-full') throw error
+      // In this mode SQLite needs no file for shared memory, so that Steward can start and be read.
+      return connect(file, 'EXCLUSIVE')
+    }
+  } catch (error) {
+    const isDamaged = !(error instanceof ConfigError) && fileProblemOf(error, dataDir) === 'damaged'
+    throw isDamaged ? damagedDatabase(file, errorCode(error)) : explainFileError(error, dataDir)
+  }
+}
+
+function connect(file: string, locking: 'NORMAL' | 'EXCLUSIVE'): SQLite.Database {
+  const sqlite = new SQLite(file)
+  try {
+    sqlite.pragma(`locking_mode = ${locking}`)
+    sqlite.pragma('journal_mode = WAL')
+    sqlite.pragma('foreign_keys = ON')
+    // Removed data must not remain in free pages: runs contain what people typed.
+    sqlite.pragma('secure_delete = ON')
+    // A run saves each call before it sends it, which must also survive a power failure.
+    sqlite.pragma('synchronous = FULL')
+    // 2 MiB instead of 16: the system caches the file anyway, and gives that memory back when it is needed.
+    sqlite.pragma('cache_size = -2048')
+    const damage = findDamage(sqlite)
+    if (damage !== null) throw damagedDatabase(file, damage)
+    return sqlite
+  } catch (error) {
+    sqlite.close()
+    throw error
+  }
+}
+
+export const isExclusive = (sqlite: SQLite.Database): boolean =>
+  sqlite.pragma('main.locking_mode', { simple: true }) === 'exclusive'
+
+/** After a start on a full disk, lets backups and other commands read the database again. */
+export function endExclusiveMode(database: Database): void {
+  const sqlite = connectionOf(database)
+  if (sqlite.inTransaction || !isExclusive(sqlite)) return
+  // SQLite changes the locking mode only outside WAL mode.
+  for (const pragma of ['journal_mode = DELETE', 'locking_mode = NORMAL', 'journal_mode = WAL']) sqlite.pragma(pragma)
+}
+
+type Store = {
+  database: Database
+  sqlite: SQLite.Database
+  file: string
+  steps: Record<string, Migration>
+  build: string | null
+}
+
+async function migrate({ database, sqlite, file, steps, build }: Store) {
+  const migrator = new Migrator({ db: database, provider: { getMigrations: () => Promise.resolve(steps) } })
+  const known = new Set(Object.keys(steps))
+  const applied = appliedMigrations(sqlite)
+  const newer = applied.filter((name) => !known.has(name))
+  if (newer.length > 0)
+    throw new ConfigError(
+      `The database ${file} was written by a newer Steward (it knows ${newer.join(', ')}). Start that version again, or go back to the data from before the update: steward restore`,
+    )
+  cleanDrafts(sqlite)
+  const pending = [...known].filter((name) => !applied.includes(name))
+  if (pending.length > 0) cleanVersions(sqlite)
+  if (applied.length > 0 && pending.length > 0) await sqlite.backup(`${file}.before-${pending[0]}`)
+  else if (applied.length > 0 && build !== null && lastBuild(sqlite) !== build) await copyForBuild(sqlite, file, build)
+  // Nothing is written then, so that Steward also starts on a full disk.
+  if (pending.length === 0 && (build === null || lastBuild(sqlite) === build)) return
+  // All or nothing: half-migrated data would be copied at the next start, and that copy taken for the way back.
+  sqlite.exec('begin')
+  const { error } = await migrator.migrateToLatest()
+  if (!error && build !== null) keepBuild(sqlite, build)
+  // SQLite itself ends the transaction when the disk is full.
+  if (sqlite.inTransaction) sqlite.exec(error ? 'rollback' : 'commit')
+  if (fileProblemOf(error, dirname(file)) === 'disk-full') throw error
+  if (error)
+    throw new ConfigError(
+      `The database ${file} could not be brought to this version (${error instanceof Error ? error.message : JSON.stringify(error)}). It is unchanged.`,
+    )
+}
+
+export function appliedMigrations(sqlite: SQLite.Database): string[] {
+  if (!hasTable(sqlite, 'kysely_migration')) return []
+  return sqlite
+    .prepare('select name from kysely_migration order by name')
+    .pluck()
+    .all()
+    .map((name) => String(name))
+}

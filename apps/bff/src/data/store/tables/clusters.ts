@@ -1,0 +1,114 @@
+import type { ConnectionNews } from '@steward/contracts'
+import { sql } from 'kysely'
+import { z } from 'zod'
+import type { Hang } from '../../../pve/readers/scheduler/hang-guard.ts'
+import type { Database } from '../database.ts'
+import { writeOrDefer } from '../deferred-writes.ts'
+
+/**
+ * A person's rights as PVE last reported them, so that a session without a ticket still sees only what the person may
+ * see.
+ */
+export type StoredUserAccess = {
+  cluster: string
+  user: string
+  rights: Record<string, Record<string, number>>
+  denied: string[]
+  readAt: number
+}
+
+const Rights = z.record(z.string(), z.record(z.string(), z.number()))
+const Denied = z.array(z.string())
+const News = z.object({
+  what: z.enum(['added', 'moved', 'certificate']),
+  at: z.number(),
+  by: z.string(),
+  address: z.string(),
+})
+const Hangs = z.array(
+  z.object({
+    node: z.string(),
+    about: z.string(),
+    storage: z.string().optional(),
+    at: z.number(),
+    tries: z.number(),
+    movedAt: z.number().nullable(),
+  }),
+)
+
+export type ClusterStore = {
+  userAccess(): Promise<StoredUserAccess[]>
+  saveViewer(viewer: StoredUserAccess): Promise<void>
+  /** The last picture of a cluster as text; null if there is none. */
+  picture(cluster: string): Promise<{ at: number; text: string } | null>
+  savePicture(cluster: string, at: number, text: string): Promise<void>
+  /** Calls to nodes that never returned. */
+  hangs(cluster: string): Promise<Hang[]>
+  saveHangs(cluster: string, hangs: readonly Hang[]): Promise<void>
+  news(cluster: string): Promise<ConnectionNews | null>
+  saveNews(cluster: string, news: ConnectionNews): Promise<void>
+  setting(key: string): Promise<string | null>
+  saveSetting(key: string, value: string): Promise<void>
+}
+
+export function clusterStore(database: Database): ClusterStore {
+  const facts: ClusterStore = {
+    async userAccess() {
+      const rows = await database.selectFrom('viewers').selectAll().execute()
+      return rows.map((row) => ({
+        cluster: row.cluster,
+        user: row.user,
+        rights: Rights.parse(JSON.parse(row.rights)),
+        denied: Denied.parse(JSON.parse(row.denied)),
+        readAt: row.read_at,
+      }))
+    },
+    async saveViewer(viewer) {
+      const values = {
+        rights: JSON.stringify(viewer.rights),
+        denied: JSON.stringify(viewer.denied),
+        read_at: viewer.readAt,
+      }
+      const query = database
+        .insertInto('viewers')
+        .values({ cluster: viewer.cluster, user: viewer.user, ...values })
+        .onConflict((conflict) => conflict.columns(['cluster', 'user']).doUpdateSet(values))
+
+      await writeOrDefer(database, `viewer/${viewer.cluster}/${viewer.user}`, () => query.execute())
+    },
+    async picture(cluster) {
+      const row = await database.selectFrom('pictures').selectAll().where('cluster', '=', cluster).executeTakeFirst()
+      return row ? { at: row.at, text: row.picture } : null
+    },
+    async savePicture(cluster, at, text) {
+      await database
+        .insertInto('pictures')
+        .values({ cluster, at, picture: text })
+        .onConflict((conflict) => conflict.column('cluster').doUpdateSet({ at, picture: sql`excluded.picture` }))
+        .execute()
+    },
+    async hangs(cluster) {
+      const text = await facts.setting(`hangs/${cluster}`)
+      return text === null ? [] : Hangs.parse(JSON.parse(text))
+    },
+    saveHangs: (cluster, hangs) => facts.saveSetting(`hangs/${cluster}`, JSON.stringify(hangs)),
+    async news(cluster) {
+      const text = await facts.setting(`news/${cluster}`)
+      return text === null ? null : News.parse(JSON.parse(text))
+    },
+    saveNews: (cluster, news) => facts.saveSetting(`news/${cluster}`, JSON.stringify(news)),
+    async setting(key) {
+      return (
+        (await database.selectFrom('settings').select('value').where('key', '=', key).executeTakeFirst())?.value ?? null
+      )
+    },
+    async saveSetting(key, value) {
+      await database
+        .insertInto('settings')
+        .values({ key, value })
+        .onConflict((conflict) => conflict.column('key').doUpdateSet({ value }))
+        .execute()
+    },
+  }
+  return facts
+}

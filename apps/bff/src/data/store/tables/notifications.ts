@@ -1,0 +1,179 @@
+import { randomUUID } from 'node:crypto'
+import type { FindingRow, Notification, TargetChoices } from '@steward/contracts'
+import { sql } from 'kysely'
+import { z } from 'zod'
+import type { KnownProblem } from '../../../outbound/notifications/due.ts'
+import type { Database } from '../database.ts'
+import { writeOrDefer } from '../deferred-writes.ts'
+import type { Seal } from '../seal.ts'
+
+/** Secrets are sealed on disk and readable only in memory. */
+export type StoredTarget = {
+  id: string
+  /** `isExpired`: the browser no longer accepts messages until the person allows them again. */
+  choices: TargetChoices & { isExpired?: boolean }
+  secrets: Record<string, string>
+  /** Steward's address in the browser of the person who saved the target; links lead there. */
+  origin: string | null
+}
+
+/** The problems in one cluster that a target knows after a message. */
+export type Learned = { target: string; cluster: string; told: readonly KnownProblem[]; over: readonly string[] }
+
+export type NotificationStore = {
+  targets(): Promise<StoredTarget[]>
+  save(target: StoredTarget): Promise<void>
+  remove(target: string): Promise<void>
+  told(target: string, cluster: string): Promise<KnownProblem[]>
+  /** Saves a message and the target's new state in one write, so that after a crash no recorded message is sent twice. */
+  note(attempt: Omit<Notification, 'id'> & { id: number | null }, learned: Learned | null): Promise<number>
+  /** Forgets problems that were resolved without a message, so that none is sent after a restart. */
+  drop(target: string, cluster: string, findings: readonly string[]): Promise<void>
+  list(): Promise<Notification[]>
+  lastOf(target: string): Promise<Notification | null>
+  /** The month of the last report; null if there was none. */
+  reported(target: string): Promise<string | null>
+  noteReported(target: string, month: string): Promise<void>
+  /** The entry of a refused report, which does not show whether problems get through. */
+  failedReport(target: string): Promise<number | null>
+  noteFailedReport(target: string, notification: number): Promise<void>
+  forget(cluster: string): Promise<void>
+}
+
+/** Targets that were saved before routes existed have none. */
+const everything = { clusters: [], areas: [], tags: [] }
+const Choices = z.custom<TargetChoices>((value) => typeof value === 'object' && value !== null && 'kind' in value)
+const Secrets = z.record(z.string(), z.string())
+const ToldRow = z.object({
+  rule: z.string(),
+  severity: z.enum(['critical', 'warning', 'notice']),
+  params: z.custom<FindingRow['params']>((value) => typeof value === 'object' && value !== null),
+})
+const State = z.enum(['sent', 'failed'])
+const kept = 500
+
+export function notificationStore(database: Database, seal: Seal): NotificationStore {
+  const purpose = (id: string) => `notification-target/${id}`
+  const select = () => database.selectFrom('notifications').selectAll().orderBy('id', 'desc')
+  const read = ({ state, ...row }: { state: string } & Omit<Notification, 'state'>) => ({
+    ...row,
+    state: State.parse(state),
+  })
+  async function setting(key: string): Promise<string | null> {
+    const row = await database.selectFrom('settings').select('value').where('key', '=', key).executeTakeFirst()
+    return row?.value ?? null
+  }
+  async function keep(key: string, value: string) {
+    await database
+      .insertInto('settings')
+      .values({ key, value })
+      .onConflict((conflict) => conflict.column('key').doUpdateSet({ value }))
+      .execute()
+  }
+  const record: NotificationStore['note'] = ({ id, ...attempt }, learned) =>
+    database.transaction().execute(async (transaction) => {
+      if (learned) {
+        const { target, cluster, told, over } = learned
+        const gone = [...over, ...told.map((one) => one.id)]
+        for (const finding of gone)
+          await transaction
+            .deleteFrom('notification_told')
+            .where('target', '=', target)
+            .where('cluster', '=', cluster)
+            .where('finding', '=', finding)
+            .execute()
+        for (const { id: finding, at, ...row } of told)
+          await transaction
+            .insertInto('notification_told')
+            .values({ target, cluster, finding, at, row: JSON.stringify(row) })
+            .execute()
+      }
+      if (id !== null) {
+        const { numUpdatedRows } = await transaction
+          .updateTable('notifications')
+          .set(attempt)
+          .where('id', '=', id)
+          .executeTakeFirst()
+        // The entry may have been removed with the oldest ones.
+        if (numUpdatedRows > 0n) return id
+      }
+      const made = await transaction
+        .insertInto('notifications')
+        .values(attempt)
+        .returning('id')
+        .executeTakeFirstOrThrow()
+      await transaction
+        .deleteFrom('notifications')
+        .where('id', '<=', made.id - kept)
+        .execute()
+      return made.id
+    })
+  return {
+    async targets() {
+      const rows = await database.selectFrom('notification_targets').selectAll().orderBy('created_at').execute()
+      return rows.map(({ id, choices, secrets, origin }) => ({
+        id,
+        choices: Choices.parse({ route: everything, ...JSON.parse(choices) }),
+        secrets: Secrets.parse(JSON.parse(seal.open(secrets, purpose(id)))),
+        origin,
+      }))
+    },
+    async save({ id, choices, secrets, origin }) {
+      const values = {
+        choices: JSON.stringify(choices),
+        secrets: seal.seal(JSON.stringify(secrets), purpose(id)),
+        origin,
+      }
+      await database
+        .insertInto('notification_targets')
+        .values({ id, created_at: sql<number>`unixepoch()`, ...values })
+        .onConflict((conflict) => conflict.column('id').doUpdateSet(values))
+        .execute()
+    },
+    async remove(id) {
+      await database.transaction().execute(async (transaction) => {
+        await transaction.deleteFrom('notification_targets').where('id', '=', id).execute()
+        await transaction.deleteFrom('notification_told').where('target', '=', id).execute()
+        await transaction.deleteFrom('notifications').where('target', '=', id).execute()
+        const own = [`monthly-report/${id}`, `failed-report/${id}`]
+        await transaction.deleteFrom('settings').where('key', 'in', own).execute()
+      })
+    },
+    async told(target, cluster) {
+      const rows = await database
+        .selectFrom('notification_told')
+        .selectAll()
+        .where('target', '=', target)
+        .where('cluster', '=', cluster)
+        .execute()
+      return rows.map(({ finding, at, row }) => ({ id: finding, at, ...ToldRow.parse(JSON.parse(row)) }))
+    },
+    async note(attempt, learned) {
+      // The message that the disk is full must be sent, and only once. Of failed attempts, the last is enough.
+      const key = `notification/${attempt.target}/${learned ? randomUUID() : 'last'}`
+      // No entry has the id 0, so the next attempt gets a new one.
+      return (await writeOrDefer(database, key, () => record(attempt, learned))) ?? attempt.id ?? 0
+    },
+    async drop(target, cluster, findings) {
+      const query = database
+        .deleteFrom('notification_told')
+        .where('target', '=', target)
+        .where('cluster', '=', cluster)
+        .where('finding', 'in', findings)
+
+      await writeOrDefer(database, `dropped/${randomUUID()}`, () => query.execute())
+    },
+    list: async () => (await select().limit(200).execute()).map(read),
+    async lastOf(target) {
+      const row = await select().where('target', '=', target).executeTakeFirst()
+      return row ? read(row) : null
+    },
+    reported: (target) => setting(`monthly-report/${target}`),
+    noteReported: (target, month) => keep(`monthly-report/${target}`, month),
+    failedReport: async (target) => Number(await setting(`failed-report/${target}`)) || null,
+    noteFailedReport: (target, notification) => keep(`failed-report/${target}`, String(notification)),
+    async forget(cluster) {
+      await database.deleteFrom('notification_told').where('cluster', '=', cluster).execute()
+    },
+  }
+}

@@ -1,0 +1,25 @@
+import { seconds, type Clock } from '../../../runtime/clock.ts'
+import type { AuditEntry, AuditLog } from './audit.ts'
+
+export type SettingsNotes = (
+  action: string,
+  by: Pick<AuditEntry, 'user' | 'address'>,
+  detail: string,
+  more?: Partial<AuditEntry>,
+) => Promise<void>
+
+/** Records changes of Steward's own settings in the audit log. */
+export const settingsNotes =
+  ({ clock, audit }: { clock: Clock; audit: AuditLog }): SettingsNotes =>
+  (action, { user, address }, detail, more) =>
+    audit.append({
+      at: seconds(clock),
+      cluster: null,
+      user,
+      address,
+      action,
+      calls: [],
+      outcome: 'done',
+      detail,
+      ...more,
+    })

@@ -1,0 +1,176 @@
+import { setTimeout } from 'node:timers/promises'
+import type { DemoInfo, DemoTrouble } from '@steward/contracts'
+import { z } from 'zod'
+import type { Database } from '../data/store/database.ts'
+import type { StoredConnection } from '../data/store/tables/connections.ts'
+import { AppError } from '../http/app-error.ts'
+import type { Registry } from '../pve/clusters/registry.ts'
+import { seconds, type Clock } from '../runtime/clock.ts'
+import { readOwnAccess } from '../users/access/access-keeper.ts'
+import type { Sessions } from '../users/sessions/sessions.ts'
+import { writeDemoChanges } from './demo-past.ts'
+
+const World = z.object({
+  scenario: z.string(),
+  scenarios: z.array(z.string()).default([]),
+  isCluster: z.boolean(),
+  withPast: z.boolean().default(false),
+  nodes: z.array(
+    z.object({
+      name: z.string(),
+      host: z.string(),
+      port: z.number(),
+      fingerprint: z.string(),
+      sshPort: z.number().nullable().default(null),
+    }),
+  ),
+  proxy: z.object({ host: z.string(), port: z.number(), fingerprint: z.string() }).nullable().default(null),
+  accounts: z.array(
+    z.object({
+      username: z.string(),
+      password: z.string(),
+      note: z.string(),
+      totpSecret: z.string().optional(),
+      recoveryCodes: z.array(z.string()).optional(),
+    }),
+  ),
+  readingToken: z.string(),
+})
+type World = z.infer<typeof World>
+
+/** The simulated world of the demo: its scenario, and how to change it. */
+export type Demo = {
+  info(): DemoInfo
+  start(): Promise<void>
+  choose(scenario: string): Promise<string>
+  /** Breaks something in the home lab, for the visitor to repair. */
+  cause(trouble: DemoTrouble): Promise<void>
+  /** The address of the simulated node's SSH server. */
+  sshAddress(cluster: string, node: string): { host: string; port: number } | null
+}
+
+const homeLab = 'home-lab'
+
+/** The simulator's events for each trouble. */
+const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
+  'fill-storage': [{ type: 'storage-fill-with-file', storage: 'nas', file: 'old-laptop.raw', percent: 98 }],
+  'hang-shutdown': [
+    { type: 'guest-set', vmid: 110, state: 'running' },
+    {
+      type: 'task-start',
+      node: 'birch',
+      taskType: 'qmshutdown',
+      id: '110',
+      user: 'lena@pve',
+      holdsLock: true,
+      seconds: 3600,
+      endsAs: 'VM quit/powerdown failed - got timeout',
+    },
+  ],
+  'unplug-node': [{ type: 'node-power-off', node: 'cedar' }],
+}
+
+type Deps = { registry: Registry; sessions: Sessions; clock: Clock; database: Database }
+
+export function createDemo(controlUrl: string, { registry, sessions, clock, database }: Deps): Demo {
+  let world: World | null = null
+
+  async function send(path: string, body?: unknown): Promise<unknown> {
+    const init =
+      body === undefined
+        ? {}
+        : { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }
+    const response = await fetch(`${controlUrl}${path}`, init)
+    if (!response.ok) throw new AppError('scenario-unknown', `The simulator refused: ${response.status}`)
+    return response.json()
+  }
+  const ask = async (path: string, body?: unknown): Promise<World> => World.parse(await send(path, body))
+
+  /** The connections that a person would have added: a cluster, or each single node. The first one has the world's name. */
+  const recordsOf = ({ nodes, proxy, isCluster, readingToken, scenario }: World): StoredConnection[] =>
+    (isCluster ? [nodes] : nodes.map((node) => [node])).map((members, index) => {
+      const name = index === 0 ? scenario : (members[0]?.name ?? '')
+      return {
+        id: name,
+        name,
+        createdAt: seconds(clock),
+        reading: 'token',
+        token: readingToken,
+        madeReader: false,
+        endpoints: (proxy ? [{ ...proxy, name: null }] : members).map((node) => ({
+          node: node.name,
+          host: node.host,
+          port: node.port,
+          fingerprint: node.fingerprint,
+          from: 'cluster' as const,
+        })),
+      }
+    })
+
+  /**
+   * Each scenario has its own connections. The simulator accepts the same tickets in all of them, so people stay signed
+   * in.
+   */
+  async function enter(next: World) {
+    const scenarios = next.scenarios.length > 0 ? next.scenarios : (world?.scenarios ?? [])
+    const records = recordsOf(next)
+    const left = registry.all().filter((cluster) => !records.some(({ id }) => id === cluster.record.id))
+    for (const record of records) await connect(record)
+    for (const cluster of left) {
+      await sessions.forgetCluster(cluster.record.id)
+      await registry.remove(cluster.record.id)
+    }
+    const entered = { ...next, scenarios }
+    world = entered
+    // Without its past, the demo still works.
+    if (next.withPast && next.scenario === homeLab) void addPast(entered).catch(() => undefined)
+  }
+
+  async function addPast(entered: World) {
+    for (let tries = 0; tries < 240 && world === entered; tries += 1) {
+      if (await writeDemoChanges(database, homeLab, clock)) return
+      await setTimeout(500, undefined, { ref: false })
+    }
+  }
+
+  async function connect(record: StoredConnection) {
+    if (registry.find(record.id)) await registry.remove(record.id)
+    const cluster = await registry.add(record)
+    for (const session of sessions.all()) {
+      const holder = [...session.holders.values()].find((held) => held.auth !== null)
+      if (!holder?.auth) continue
+      session.holders.set(record.id, { ...holder, cluster: record.id })
+      // Each world has other rights, and without them people would see nothing.
+      await readOwnAccess(cluster, holder.user, cluster.api(holder.auth), clock).catch(() => undefined)
+    }
+  }
+
+  return {
+    info: () => ({
+      scenario: world?.scenario ?? '',
+      scenarios: world?.scenarios ?? [],
+      hasTroubles: world?.scenario === homeLab && world.withPast,
+      accounts: (world?.accounts ?? []).map(({ totpSecret, recoveryCodes, ...account }) => ({
+        ...account,
+        ...(totpSecret === undefined ? {} : { totpSecret }),
+        ...(recoveryCodes === undefined ? {} : { recoveryCodes }),
+      })),
+    }),
+    sshAddress(cluster, name) {
+      const node = cluster === world?.scenario ? world.nodes.find((one) => one.name === name) : null
+      return node?.sshPort ? { host: node.host, port: node.sshPort } : null
+    },
+    start: async () => enter(await ask('/state')),
+    async cause(trouble) {
+      if (world?.scenario !== homeLab) throw new AppError('scenario-unknown', 'Only the home lab has this trouble.')
+      for (const event of troubles[trouble]) await send('/event', event)
+    },
+    async choose(scenario) {
+      if (!world?.scenarios.includes(scenario))
+        throw new AppError('scenario-unknown', `There is no scenario "${scenario}".`)
+      const next = await ask('/scenario', { name: scenario })
+      await enter(next)
+      return next.scenario
+    },
+  }
+}

@@ -1,0 +1,37 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { testFolder } from '../../data/store/testing/data.ts'
+import { issue, makeRoot } from './authority.ts'
+import { readGivenPair } from './given-files.ts'
+import { permittedFor } from './names.ts'
+
+const root = await makeRoot('test', permittedFor(['localhost']), Date.now())
+const { cert, key } = await issue(root, ['localhost'], Date.now())
+const utf16 = (text: string) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')
+
+function read(certificate: string | Buffer, privateKey: string | Buffer) {
+  const [certFile, keyFile] = [join(testFolder(), 'cert'), join(testFolder(), 'key')]
+  writeFileSync(certFile, certificate)
+  writeFileSync(keyFile, privateKey)
+  return readGivenPair(certFile, keyFile)
+}
+
+test('files in UTF-16 are read', () => {
+  expect(read(utf16(cert), utf16(key)).key).toBe(key.replaceAll('\n', '\r\n'))
+})
+
+const locked = createPrivateKey(key).export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'word' })
+test.each([
+  ['is protected by a passphrase', cert, locked],
+  ['is in DER format', new X509Certificate(cert).raw, key],
+  ['is a PKCS #12', Buffer.from('30820a4f020103', 'hex'), key],
+  ['is empty', cert, ''],
+  ['in the wrong order', root.cert + cert, key],
+  ['has no certificate', key, cert],
+  ['incomplete certificate', cert.slice(0, 200), key],
+  ['belongs to another certificate', cert, root.key],
+])('a refusal names the cause: %s', (cause, certificate, privateKey) => {
+  expect(() => read(certificate, privateKey)).toThrow(cause)
+})

@@ -1,0 +1,188 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto'
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { isIP } from 'node:net'
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import PQueue from 'p-queue'
+import { ConfigError, type Config } from '../../config.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Pair } from './authority.ts'
+import { readGivenPair } from './given-files.ts'
+import { certifiable, ownNamesNow, permitsName, permittedFor } from './names.ts'
+
+/** The certificate of this server. */
+export type ServerCertificate = {
+  shown(): Pair
+  isFor(host: string): boolean
+  /** Steward's own root in PEM; null if the certificate was given. */
+  root(): string | null
+  /** Whether the certificate comes from a release without an authority; `replaceRoot` makes one. */
+  isEarlier(): boolean
+  /** Follows changes of files, addresses and time. `host`: a name that a visitor has just used. */
+  look(host?: string): Promise<void>
+  /** Makes a new root, which must then be installed on every device. */
+  replaceRoot(host: string): Promise<void>
+  onChange(listener: (pair: Pair) => void): void
+}
+
+/** The origin of the certificate: given files, or Steward's own authority. */
+type Source = {
+  read(host: string | null): Promise<Pair>
+  root(): string | null
+  replaceRoot(host: string): Promise<void>
+}
+
+/** null if this server does not use TLS. */
+export async function openCertificate(config: Config, clock: Clock): Promise<ServerCertificate | null> {
+  const { tls } = config
+  if (tls.mode === 'off') return null
+  const source = tls.mode === 'files' ? givenFiles(tls) : ownAuthority(config, clock)
+  // Two calls at a time would each make a certificate.
+  const turns = new PQueue({ concurrency: 1 })
+  const listeners: ((pair: Pair) => void)[] = []
+  let pair = await source.read(null)
+  let parsed = new X509Certificate(pair.cert)
+
+  async function look(host: string | null) {
+    const next = await source.read(host)
+    if (next.cert === pair.cert && next.key === pair.key) return
+    pair = next
+    parsed = new X509Certificate(pair.cert)
+    for (const listener of listeners) listener(pair)
+  }
+  return {
+    shown: () => pair,
+    isFor: (host) => isFor(parsed, host),
+    root: () => source.root(),
+    isEarlier: () => tls.mode === 'own' && source.root() === null,
+    look: (host) => turns.add(() => look(host ?? null)),
+    replaceRoot: (host) =>
+      turns.add(async () => {
+        await source.replaceRoot(host)
+        await look(host)
+      }),
+    onChange: (listener) => void listeners.push(listener),
+  }
+}
+
+function isFor(certificate: X509Certificate, host: string): boolean {
+  const name = certifiable(host)
+  if (name === null) return false
+  return (isIP(name) === 0 ? certificate.checkHost(name) : certificate.checkIP(name)) !== undefined
+}
+
+function givenFiles({ certFile, keyFile }: { certFile: string; keyFile: string }): Source {
+  return {
+    read: async () => readGivenPair(certFile, keyFile),
+    root: () => null,
+    replaceRoot: () => Promise.resolve(),
+  }
+}
+
+const dayMs = 86_400_000
+const renewMs = 30 * dayMs
+/** Earlier names are kept, because behind NAT only visitors reveal them, but not without limit. */
+const namesAtMost = 40
+
+/** The library that makes certificates takes 25 MB of memory and is needed once a year. */
+const authority = () => import('./authority.ts')
+
+type Root = Pair & { permitted: readonly string[] }
+
+function ownAuthority({ dataDir, names }: Config, clock: Clock): Source {
+  const rootFile = join(dataDir, 'steward-root.pem')
+  const serverFile = join(dataDir, 'steward-server.pem')
+  let root: Root | null = null
+
+  async function renewRoot(host: string | null): Promise<Root> {
+    const permitted = permittedFor([...ownNamesNow(names), ...(host === null ? [] : [host])])
+    const made = await (await authority()).makeRoot(hostname(), permitted, clock.now())
+    keep(rootFile, made, `${permits}${permitted.join(' ')}\n`)
+    return { ...made, permitted }
+  }
+  return {
+    async read(host) {
+      const earlier = existsSync(rootFile) || existsSync(serverFile) ? null : openEarlier(dataDir)
+      if (earlier && leftMs(earlier, clock) > dayMs) return earlier
+      const now = openRoot(rootFile)
+      root = now && leftMs(now, clock) > dayMs ? now : await renewRoot(null)
+      const { permitted } = root
+      const isPermitted = (name: string) => permitsName(permitted, name)
+      const visited = host === null ? null : certifiable(host)
+      const wanted = [...(visited === null ? [] : [visited]), ...ownNamesNow(names)].filter(isPermitted)
+      const server = open(serverFile)
+      const shown = server && new X509Certificate(server.cert)
+      const isGood =
+        server !== null &&
+        shown?.verify(new X509Certificate(root.cert).publicKey) === true &&
+        leftMs(server, clock) > renewMs &&
+        wanted.every((name) => isFor(shown, name))
+      if (server && isGood) return server
+      const before = shown ? namesOf(shown).filter(isPermitted) : []
+      const all = [...new Set([...wanted, ...before])].slice(0, namesAtMost)
+      const issued = await (await authority()).issue(root, all, clock.now())
+      keep(serverFile, issued)
+      return issued
+    },
+    root: () => root?.cert ?? null,
+    async replaceRoot(host) {
+      await renewRoot(certifiable(host))
+    },
+  }
+}
+
+/** A line before the certificate in its file: the names that the root may sign. */
+const permits = 'permits '
+
+function openRoot(file: string): Root | null {
+  const pair = open(file)
+  const [line = ''] = pair ? readPem(file).split('\n', 1) : []
+  return pair && line.startsWith(permits) ? { ...pair, permitted: line.slice(permits.length).split(' ') } : null
+}
+
+const leftMs = ({ cert }: Pair, clock: Clock): number => new X509Certificate(cert).validToDate.getTime() - clock.now()
+
+/** Node lists them as "DNS:nas, IP Address:192.0.2.1". */
+const namesOf = ({ subjectAltName = '' }: X509Certificate): string[] =>
+  subjectAltName.split(', ').flatMap((part) => certifiable(part.replace(/^[^:]*:/, '')) ?? [])
+
+/** Writes both to one file, so that neither can exist without the other. */
+function keep(file: string, { cert, key }: Pair, about = '') {
+  writeFileSync(`${file}.new`, about + cert + key, { mode: 0o600 })
+  renameSync(`${file}.new`, file)
+}
+
+function open(file: string): Pair | null {
+  if (!existsSync(file)) return null
+  const text = readPem(file)
+  const part = (kind: string) => new RegExp(`-----BEGIN ${kind}-----[^-]*-----END ${kind}-----\n`).exec(text)?.[0] ?? ''
+  const pair = { cert: part('CERTIFICATE'), key: part('PRIVATE KEY') }
+  return belongTogether(pair) ? pair : null
+}
+
+/**
+ * The certificate of releases without an authority. Programs have pinned it, so it is used until it expires or is
+ * replaced, but not beside a root, which devices may have installed.
+ */
+function openEarlier(dataDir: string): Pair | null {
+  const [certFile, keyFile] = [join(dataDir, 'steward-cert.pem'), join(dataDir, 'steward-key.pem')]
+  if (!existsSync(certFile) || !existsSync(keyFile)) return null
+  const pair = { cert: readPem(certFile), key: readPem(keyFile) }
+  return belongTogether(pair) ? pair : null
+}
+
+function belongTogether({ cert, key }: Pair): boolean {
+  try {
+    return new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))
+  } catch {
+    return false
+  }
+}
+
+function readPem(file: string): string {
+  try {
+    return readFileSync(file, 'utf8')
+  } catch {
+    throw new ConfigError(`The certificate file ${file} cannot be read. Check the path and its permissions.`)
+  }
+}

@@ -1,0 +1,75 @@
+import type { ErrorBody, ErrorCode, FileProblem } from '@steward/contracts'
+import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod'
+import { DataError, errorCode, explainFileError } from '../../data/store/file-errors.ts'
+import { AppError, TooManyAttempts, toAppError } from '../app-error.ts'
+
+/** Turns every error into a reply. Unknown errors become `internal`: their details stay in the log. */
+export function installErrors(
+  app: FastifyInstance,
+  onRefused: (error: AppError, request: FastifyRequest) => void,
+  dataDir: string,
+) {
+  app.setErrorHandler((error: FastifyError, request, reply) => {
+    const known = toDataError(error, request, dataDir) ?? toKnown(error, request)
+    onRefused(known, request)
+    return answer(known, request, reply)
+  })
+}
+
+const dataErrorCodes: Record<FileProblem, ErrorCode> = {
+  'disk-full': 'disk-full',
+  damaged: 'data-damaged',
+  key: 'key-missing',
+  'read-only': 'data-unwritable',
+  'no-folder': 'data-unwritable',
+  other: 'data-unwritable',
+}
+
+/** Errors of the system are not blamed on the data folder unless they say so: they also come from sockets. */
+function toDataError(error: unknown, request: FastifyRequest, dataDir: string): AppError | null {
+  const isOfData = error instanceof DataError || /^(SQLITE_|ENOSPC|EDQUOT|EROFS)/.test(errorCode(error))
+  const explained = isOfData ? explainFileError(error, dataDir) : null
+  if (!(explained instanceof DataError)) return null
+  // The disk monitor logs a full disk once.
+  if (explained.problem !== 'disk-full') request.log.error({ route: request.routeOptions.url }, explained.message)
+  return new AppError(dataErrorCodes[explained.problem], explained.message)
+}
+
+/** For addresses without a route or file. */
+export const notFound = (request: FastifyRequest) =>
+  new AppError('not-found', `There is nothing at ${request.method} ${request.url.split('?')[0]}.`)
+
+export function answer(error: AppError, request: FastifyRequest, reply: FastifyReply) {
+  const body: ErrorBody = {
+    code: error.code,
+    message: error.message,
+    requestId: request.id,
+    ...(error.fields ? { fields: error.fields } : {}),
+    ...(error.says ? { says: error.says } : {}),
+    ...(error.reason ? { reason: error.reason } : {}),
+    ...(error.pve ? { pve: error.pve } : {}),
+    ...(error.node === undefined ? {} : { node: error.node }),
+  }
+  // Bypasses the route's serialiser, because errors have the same format everywhere.
+  return reply.code(error.status).type('application/json').send(JSON.stringify(body))
+}
+
+export function toKnown(error: FastifyError, request: FastifyRequest): AppError {
+  const known = toAppError(error)
+  if (known) return known
+  if (hasZodFastifySchemaValidationErrors(error)) {
+    const fields = Object.fromEntries(
+      error.validation.map((issue) => [
+        issue.instancePath.split('/').filter(Boolean).join('.') || 'body',
+        issue.message ?? 'invalid',
+      ]),
+    )
+    return new AppError('bad-input', 'The request has a value that cannot be used.', { fields })
+  }
+  if (error.statusCode === 429) return new TooManyAttempts()
+  if (error.statusCode !== undefined && error.statusCode >= 400 && error.statusCode < 500)
+    return new AppError('bad-input', error.message, error.statusCode === 413 ? { reason: { key: 'too-large' } } : {})
+  request.log.error({ err: error, route: request.routeOptions.url }, 'a request failed unexpectedly')
+  return new AppError('internal', 'Something went wrong inside Steward. The log has the details under this request id.')
+}

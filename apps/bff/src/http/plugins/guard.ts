@@ -1,0 +1,56 @@
+import { routes } from '@steward/contracts'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { isLoopback, type Config } from '../../config.ts'
+import { AppError } from '../app-error.ts'
+import { ownNames } from './own-names.ts'
+
+/**
+ * The web app sends this header with every request. A foreign page cannot send it without a preflight, which Steward
+ * does not answer.
+ */
+const ownHeader = 'x-steward'
+
+/**
+ * Refuses requests that a foreign page could send in a signed-in person's name: writes and event streams must come from
+ * Steward's own origin. Without TLS, only the trusted proxy may connect from outside loopback.
+ */
+export function installGuard(app: FastifyInstance, config: Config, isCertified: (host: string) => boolean) {
+  const isOwn = ownNames(config.names, isCertified)
+  const behindProxy = config.tls.mode === 'off' && !isLoopback(config.host)
+  app.addHook('onRequest', async (request) => {
+    if (behindProxy && !isTrusted(config, request.socket.remoteAddress))
+      throw new AppError('origin-refused', 'Without TLS Steward only talks to its trusted proxy.')
+    if (!isVouched(config, request) && !isOwn(request.host))
+      throw new AppError(
+        'origin-refused',
+        'Steward does not know this host name as its own. Add it to STEWARD_NAMES, or use the IP address.',
+      )
+    // The method decides, not the address: "/%61pi/…" finds the same route.
+    const writes = request.method !== 'GET' && request.method !== 'HEAD'
+    // Event streams and consoles: browsers let any page open them, older ones with Steward's cookies.
+    const streams = request.routeOptions.url === routes.live.path || request.headers.upgrade !== undefined
+    if (writes && request.headers[ownHeader] === undefined)
+      throw new AppError('origin-refused', `Writes need the header ${ownHeader}.`)
+    if (writes || streams) checkOrigin(request)
+  })
+}
+
+function checkOrigin(request: FastifyRequest) {
+  const site = request.headers['sec-fetch-site']
+  if (site !== undefined && site !== 'same-origin' && site !== 'none')
+    throw new AppError('origin-refused', 'This request comes from another site.')
+  const origin = request.headers.origin
+  if (origin === undefined) return
+  const url = URL.parse(origin)
+  if (!url || url.host !== request.host) throw new AppError('origin-refused', 'This request comes from another site.')
+}
+
+/**
+ * Over TLS no foreign name can lead here, because there is no certificate for it. A trusted proxy is responsible for
+ * the names that it forwards, until they are listed.
+ */
+const isVouched = (config: Config, { socket }: FastifyRequest) =>
+  config.tls.mode !== 'off' || (config.names.length === 0 && isTrusted(config, socket.remoteAddress))
+
+const isTrusted = (config: Config, address: string | undefined) =>
+  address !== undefined && config.trustedProxy.includes(address.replace(/^::ffff:/, ''))

@@ -1,0 +1,63 @@
+import cookie from '@fastify/cookie'
+import rateLimit from '@fastify/rate-limit'
+import type { FastifyInstance } from 'fastify'
+import type { Config } from '../../config.ts'
+import type { OwnDataArea } from '../../data/own-data/area.ts'
+import type { AuditLog } from '../../data/store/tables/audit.ts'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import type { AccessKeeper } from '../../users/access/access-keeper.ts'
+import { TooManyAttempts } from '../app-error.ts'
+import type { ServerCertificate } from '../certificate/service.ts'
+import type { OwnAddresses } from '../own-address.ts'
+import type { RequestAuth } from '../routes/auth.ts'
+import { installCompression } from './compression.ts'
+import { installDepthLimit } from './depth-limit.ts'
+import { installErrors } from './errors.ts'
+import { installFreshAccess } from './fresh-access.ts'
+import { installFullDisk } from './full-disk.ts'
+import { installGuard } from './guard.ts'
+import { installHeaders } from './headers.ts'
+import { addressBelow } from './own-path.ts'
+import { installPersonLimit } from './person-limit.ts'
+import { createRefusalNotes } from './refusals.ts'
+import { installSlowBodies } from './slow-bodies.ts'
+import { installUsedAddress } from './used-address.ts'
+
+type Deps = {
+  config: Config
+  clock: Clock
+  log: Log
+  audit: AuditLog
+  certificate: ServerCertificate | null
+  requestAuth: RequestAuth
+  registry: Registry
+  access: AccessKeeper
+  ownAddresses: OwnAddresses
+  ownData: Pick<OwnDataArea, 'disk'>
+}
+
+/** The checks that each request passes before its route. The order matters: errors, limits, guards, rights. */
+export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<void> {
+  const { config, clock, certificate, requestAuth, registry, access, ownAddresses } = deps
+  installErrors(app, createRefusalNotes(deps), config.dataDir)
+  await app.register(cookie)
+  await app.register(rateLimit, {
+    global: true,
+    max: 900,
+    timeWindow: '1 minute',
+    // The app's own files cost little, and a household behind one address may open it on every screen at once.
+    allowList: (request) => !request.url.startsWith('/api/'),
+    errorResponseBuilder: () => new TooManyAttempts(),
+  })
+  await installHeaders(app, config.tls.mode === 'files' && config.port === 443)
+  installCompression(app)
+  installGuard(app, config, (host) => certificate?.isFor(host) ?? false)
+  installFullDisk(app, deps.ownData.disk, config.dataDir)
+  installSlowBodies(app)
+  installDepthLimit(app)
+  installPersonLimit(app, { requestAuth, clock })
+  installUsedAddress(app, { requestAuth, ownAddresses, addressOf: addressBelow(config.path) })
+  installFreshAccess(app, { requestAuth, registry, access })
+}

@@ -1,0 +1,61 @@
+import type { ErrorCode } from '@steward/contracts'
+import type { FastifyRequest } from 'fastify'
+import { z } from 'zod'
+import type { AuditLog } from '../../data/store/tables/audit.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { TooManyAttempts, type AppError } from '../app-error.ts'
+
+/** Errors that guessing or a foreign page causes. */
+const watched = new Set<ErrorCode>([
+  'sign-in-refused',
+  'second-factor-refused',
+  'terminal-code-wrong',
+  'setup-code-wrong',
+  'origin-refused',
+])
+/**
+ * At most this many a minute are written to the audit log. A flood appears only in the server's log and must not fill
+ * the disk.
+ */
+const auditedPerMinute = 60
+
+const Account = z.object({ username: z.string(), realm: z.string() })
+const accountIn = (body: unknown) => {
+  const { data } = Account.safeParse(body)
+  return data ? `${data.username}@${data.realm}`.slice(0, 100) : ''
+}
+
+/**
+ * Records refused access: a line in the log that fail2ban reads (docs/fail2ban), and a row in the audit log. A
+ * locked-out person is recorded once a minute.
+ */
+export function createRefusalNotes({ clock, log, audit }: { clock: Clock; log: Log; audit: AuditLog }) {
+  let minute = 0
+  let audited = 0
+  const lockedOut = new Set<string>()
+  return (error: AppError, request: FastifyRequest) => {
+    const isLockedOut = error instanceof TooManyAttempts
+    if (!isLockedOut && !watched.has(error.code)) return
+    const now = Math.floor(clock.monotonic() / 60_000)
+    if (now !== minute) {
+      minute = now
+      audited = 0
+      lockedOut.clear()
+    }
+    const address = request.ip.replace(/^::ffff:/, '')
+    if (isLockedOut) {
+      if (lockedOut.has(address)) return
+      lockedOut.add(address)
+    }
+    const user = accountIn(request.body)
+    // The order matters: the filter reads the line from its beginning, which must not contain text from the request.
+    log.warn({ refused: error.code, address, user }, 'access refused')
+    audited += 1
+    if (audited > auditedPerMinute) return
+    const entry = { at: seconds(clock), cluster: null, user, address, action: error.code, calls: [] }
+    audit
+      .append({ ...entry, outcome: 'refused', detail: `${request.method} ${request.routeOptions.url ?? ''}`.trim() })
+      .catch((failure: unknown) => log.error({ err: failure }, 'a refusal could not be written down'))
+  }
+}

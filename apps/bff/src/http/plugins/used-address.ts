@@ -1,0 +1,13 @@
+import type { FastifyInstance } from 'fastify'
+import type { OwnAddresses } from '../own-address.ts'
+import type { RequestAuth } from '../routes/auth.ts'
+import type { OwnAddress } from './own-path.ts'
+
+type Deps = { requestAuth: RequestAuth; ownAddresses: OwnAddresses; addressOf: OwnAddress }
+
+/** Learns the addresses that people use, only from signed-in people, because anybody can send any host name. */
+export function installUsedAddress(app: FastifyInstance, { requestAuth, ownAddresses, addressOf }: Deps): void {
+  app.addHook('preHandler', async (request) => {
+    if (requestAuth.session(request)) await ownAddresses.note(addressOf(request))
+  })
+}

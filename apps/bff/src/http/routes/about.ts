@@ -1,0 +1,103 @@
+import { createReadStream, rmSync, statSync } from 'node:fs'
+import { statfs } from 'node:fs/promises'
+import { join } from 'node:path'
+import process from 'node:process'
+import { backupPath, type AboutFacts } from '@steward/contracts'
+import type { FastifyInstance } from 'fastify'
+import type { OwnBackups } from '../../data/store/backup/own-backup.ts'
+import { backupName } from '../../data/store/backup/write-backup.ts'
+import type { Database } from '../../data/store/database.ts'
+import { writeOrDefer } from '../../data/store/deferred-writes.ts'
+import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import { installationOf, restoreCommand, type Started } from '../../installation.ts'
+import type { Releases } from '../../outbound/internet/releases.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import { build, version } from '../../version.ts'
+import { AppError } from '../app-error.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = {
+  requestAuth: RequestAuth
+  backups: OwnBackups
+  releases: Releases
+  config: Started
+  isDemo: boolean
+  note: SettingsNotes
+  clock: Clock
+  database: Database
+}
+
+export function aboutHandlers({
+  requestAuth,
+  backups,
+  releases,
+  config,
+  isDemo,
+  note,
+  database,
+}: Deps): Pick<Handlers, 'readAbout' | 'saveReleaseFeed' | 'makeBackup'> {
+  const { dataDir } = config
+  const sizeOf = (file: string) => statSync(join(dataDir, file), { throwIfNoEntry: false })?.size ?? 0
+  const startedAt = Math.floor(Date.now() / 1000 - process.uptime())
+  let last = { at: performance.now(), used: process.cpuUsage() }
+  let cpu = 0
+  function load(): number {
+    const at = performance.now()
+    // Two requests at the same time must not share an interval that is too short to measure.
+    if (at - last.at < 2000) return cpu
+    const { user, system } = process.cpuUsage(last.used)
+    cpu = (user + system) / 1000 / (at - last.at)
+    last = { at, used: process.cpuUsage() }
+    return cpu
+  }
+  return {
+    async readAbout(_args, { request }): Promise<AboutFacts> {
+      requestAuth.requireAllSettings(request)
+      const { bavail, bsize } = await statfs(dataDir)
+      return {
+        version,
+        build: build?.stamp ?? null,
+        committedAt: build?.committedAt ?? null,
+        installation: installationOf(isDemo, config),
+        node: process.versions.node,
+        startedAt,
+        cpu: load(),
+        memoryBytes: process.memoryUsage.rss(),
+        databaseBytes: sizeOf('steward.db') + sizeOf('steward.db-wal'),
+        freeBytes: bavail * bsize,
+        dataDir,
+        restore: restoreCommand(dataDir),
+        releases: releases.read(),
+      }
+    },
+    saveReleaseFeed({ body }, { request }) {
+      return releases.save(body, requestAuth.requireAllSettings(request))
+    },
+    async makeBackup({ body }, { request }) {
+      const actor = requestAuth.requireAllSettings(request)
+      const made = await backups.make(body.password)
+      await writeOrDefer(database, `backup/${made.id}`, () => note('backup-made', actor, `${made.bytes} bytes`))
+      return made
+    },
+  }
+}
+
+/** The browser downloads the backup as a file, once. */
+export function installBackupRoute(
+  app: FastifyInstance,
+  { requestAuth, backups, clock }: Pick<Deps, 'requestAuth' | 'backups' | 'clock'>,
+) {
+  app.get<{ Params: { id: string } }>(backupPath(':id'), (request, reply) => {
+    requestAuth.requireAllSettings(request)
+    const file = backups.find(request.params.id)
+    if (file === null) throw new AppError('not-found', 'This backup was fetched already. Make another one.')
+    const stream = createReadStream(file)
+    stream.once('close', () => rmSync(file, { force: true }))
+    return reply
+      .type('application/octet-stream')
+      .header('content-length', statSync(file).size)
+      .header('content-disposition', `attachment; filename="${backupName(clock.now())}"`)
+      .send(stream)
+  })
+}

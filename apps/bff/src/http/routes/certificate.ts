@@ -1,0 +1,74 @@
+import { X509Certificate } from 'node:crypto'
+import { rootFilePath, rootFiles, type RootFile } from '@steward/contracts'
+import type { FastifyInstance } from 'fastify'
+import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import { AppError } from '../app-error.ts'
+import { mobileConfig } from '../certificate/mobile-config.ts'
+import type { ServerCertificate } from '../certificate/service.ts'
+import { trustCommand } from '../certificate/trust-command.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; certificate: ServerCertificate | null; note: SettingsNotes }
+
+const endOf = ({ validToDate }: X509Certificate) => Math.floor(validToDate.getTime() / 1000)
+const rootOf = (certificate: ServerCertificate | null) => {
+  const pem = certificate?.root() ?? null
+  return pem === null ? null : new X509Certificate(pem)
+}
+
+export function certificateHandlers({
+  requestAuth,
+  certificate,
+  note,
+}: Deps): Pick<Handlers, 'readCertificate' | 'replaceRoot'> {
+  return {
+    // Without a sign-in: a phone needs the root certificate first, and it contains no secret.
+    async readCertificate(_args, { request }) {
+      if (!certificate) return { source: 'none', endsAt: null, isForHere: false, root: null }
+      // Behind NAT or in a container only visitors show the address. It is accepted only from signed-in people.
+      if (requestAuth.session(request)) await certificate.look(request.hostname)
+      const root = rootOf(certificate)
+      return {
+        source: root ? 'own' : 'given',
+        ...(certificate.isEarlier() && { earlier: true }),
+        endsAt: endOf(new X509Certificate(certificate.shown().cert)),
+        isForHere: certificate.isFor(request.hostname),
+        root: root && {
+          name: root.subject.replace(/^CN=/, ''),
+          command: trustCommand(root.toString()),
+          fingerprint: root.fingerprint256,
+          endsAt: endOf(root),
+        },
+      }
+    },
+    async replaceRoot(_args, { request }) {
+      const actor = requestAuth.requireAllSettings(request)
+      if (!certificate?.root() && !certificate?.isEarlier())
+        throw new AppError('not-found', 'Steward has no certificate authority of its own here.')
+      await certificate.replaceRoot(request.hostname)
+      await note('root-certificate-replaced', actor, rootOf(certificate)?.fingerprint256 ?? '')
+      return { ok: true }
+    },
+  }
+}
+
+const types: Readonly<Record<RootFile, string>> = {
+  crt: 'application/x-x509-ca-cert',
+  pem: 'application/x-pem-file',
+  mobileconfig: 'application/x-apple-aspen-config',
+}
+
+/** The root certificate in file formats that systems can install. */
+export function installRootFiles(app: FastifyInstance, certificate: ServerCertificate | null) {
+  for (const kind of rootFiles)
+    app.get(rootFilePath(kind), (_request, reply) => {
+      const root = rootOf(certificate)
+      if (!root) throw new AppError('not-found', 'Steward has no certificate authority of its own here.')
+      const body = { crt: root.raw, pem: root.toString(), mobileconfig: mobileConfig(root) }[kind]
+      return reply
+        .type(types[kind])
+        .header('content-disposition', `attachment; filename="steward-root.${kind}"`)
+        .send(body)
+    })
+}

@@ -1,0 +1,62 @@
+import type { ChannelReply } from '@steward/contracts'
+import { installLine, installScript, installScriptPath } from '../../changes/channel/install.ts'
+import type { Channel, ChannelService } from '../../changes/channel/service.ts'
+import { AppError } from '../app-error.ts'
+import type { OwnAddresses } from '../own-address.ts'
+import type { OwnAddress } from '../plugins/own-path.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
+
+type Names = 'readChannel' | 'setUpChannel' | 'confirmHostKey' | 'proveChannel' | 'removeChannel'
+
+export function channelHandlers({
+  requestAuth,
+  channel,
+  ownAddress,
+  ownAddresses,
+}: {
+  requestAuth: RequestAuth
+  channel: ChannelService
+  ownAddress: OwnAddress
+  ownAddresses: OwnAddresses
+}): Pick<Handlers, Names> {
+  /** Requires a signed-in person who may change the cluster's settings: the code of the first start is not enough here. */
+  const admin = (request: FastifyRequest, id: string) => {
+    const { cluster } = requestAuth.ticket(request, id)
+    return { cluster, actor: requestAuth.requireSettings(request, id) }
+  }
+  async function reply(request: FastifyRequest, result: Promise<Channel>): Promise<ChannelReply> {
+    const read = await result
+    const address = ownAddresses.forOthers(ownAddress(request))
+    return { ...read, installLine: address === null ? null : installLine(read.publicKey, address) }
+  }
+  return {
+    readChannel: ({ params }, { request }) => reply(request, channel.read(admin(request, params.cluster).cluster)),
+    setUpChannel({ params, body }, { request }) {
+      const { cluster, actor } = admin(request, params.cluster)
+      return reply(request, channel.setUp(cluster, params.node, body, actor))
+    },
+    confirmHostKey({ params, body }, { request }) {
+      const { cluster, actor } = admin(request, params.cluster)
+      return reply(request, channel.confirm(cluster, params.node, body.fingerprint, actor))
+    },
+    proveChannel({ params }, { request }) {
+      const { cluster, actor } = admin(request, params.cluster)
+      return reply(request, channel.prove(cluster, params.node, actor))
+    },
+    removeChannel({ params }, { request }) {
+      const { cluster, actor } = admin(request, params.cluster)
+      return reply(request, channel.remove(cluster, params.node, actor))
+    },
+  }
+}
+
+/** Without a sign-in, because a node downloads it: the script holds the dispatcher and the public key, and no secret. */
+export function installChannelScript(app: FastifyInstance, channel: ChannelService) {
+  app.get(installScriptPath, async (_request, reply) => {
+    const publicKey = await channel.publicKey()
+    if (publicKey === null) throw new AppError('not-found', 'Open the page for SSH access in Steward first.')
+    return reply.type('text/plain; charset=utf-8').send(installScript(publicKey))
+  })
+}

@@ -1,0 +1,93 @@
+import type { AuditLine } from '@steward/contracts'
+import { type AuditLog, runOf } from '../../data/store/tables/audit.ts'
+import type { RunStore } from '../../data/store/tables/runs.ts'
+import type { ConnectionService } from '../../pve/connections/service.ts'
+import type { OpenSession } from '../../users/sessions/open-session.ts'
+import { AppError } from '../app-error.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Names =
+  | 'listAudit'
+  | 'checkAudit'
+  | 'probeAddress'
+  | 'createConnection'
+  | 'listConnections'
+  | 'updateConnection'
+  | 'repinEndpoint'
+  | 'readWithSignIn'
+  | 'planReader'
+  | 'makeReader'
+  | 'pasteToken'
+  | 'planRemoval'
+  | 'removeConnection'
+
+export function connectionHandlers({
+  service,
+  requestAuth,
+  audit,
+  runs,
+  isDemo,
+  openSession,
+}: {
+  service: ConnectionService
+  requestAuth: RequestAuth
+  audit: AuditLog
+  runs: Pick<RunStore, 'titles'>
+  isDemo: boolean
+  openSession: OpenSession
+}): Pick<Handlers, Names> {
+  return {
+    probeAddress({ body }, { request }) {
+      requestAuth.requireSettings(request, null)
+      return service.probe(body.address, body.joins)
+    },
+    createConnection: ({ body }, { request }) => service.create(body, requestAuth.requireSettings(request, null)),
+    listConnections: (_args, { request }) => requestAuth.settled(request).map((cluster) => cluster.connection()),
+    updateConnection: ({ params, body }, { request }) =>
+      service.update(params.cluster, body, requestAuth.requireSettings(request, params.cluster)),
+    repinEndpoint: ({ params, body }, { request }) =>
+      service.repin(params.cluster, body, requestAuth.requireTrust(request, params.cluster)),
+    readWithSignIn: ({ params }, { request }) =>
+      service.readWithSignIn(params.cluster, requestAuth.requireSettings(request, params.cluster)),
+    planReader({ params }, { request }) {
+      requestAuth.requireSettings(request, params.cluster)
+      return service.planReader(params.cluster)
+    },
+    async makeReader({ params, body: { signIn, ...credentials } }, context) {
+      const actor = requestAuth.requireSettings(context.request, params.cluster)
+      const { ok, results, check, holder } = await service.makeReader(params.cluster, credentials, actor)
+      if (ok && signIn) await openSession(holder, context)
+      return { ok, results, check }
+    },
+    pasteToken: ({ params, body }, { request }) =>
+      service.pasteToken(params.cluster, body.token, requestAuth.requireSettings(request, params.cluster)),
+    planRemoval({ params }, { request }) {
+      requestAuth.requireSettings(request, params.cluster)
+      return service.planRemoval(params.cluster)
+    },
+    removeConnection({ params, body }, { request }) {
+      const actor = requestAuth.requireSettings(request, params.cluster)
+      // Without its simulated cluster, a demo would only have a set-up page that leads nowhere.
+      if (isDemo) throw new AppError('demo-keeps-cluster', 'The demo has only this cluster; it cannot be disconnected.')
+      const auth = requestAuth.session(request)?.holders.get(params.cluster)?.auth ?? null
+      return service.remove(params.cluster, body.removeReader, { actor, auth })
+    },
+    async listAudit({ query }, { request }): Promise<AuditLine[]> {
+      requestAuth.requireSettings(request, null)
+      const rows = await audit.list(query.before, query.text)
+      const own = new Set(requestAuth.settled(request).map(({ record }) => record.id))
+      const shown = rows.filter(({ cluster }) => cluster !== null && own.has(cluster))
+      const titles = await runs.titles(shown.flatMap((row) => runOf(row) ?? []))
+      return rows.map((row) => {
+        const id = runOf(row)
+        const title = id === null ? undefined : titles.get(id)
+        return id === null || !title ? row : { ...row, run: { id, title } }
+      })
+    },
+    checkAudit(_args, { request }) {
+      requestAuth.requireSettings(request, null)
+      return audit.check()
+    },
+  }
+}

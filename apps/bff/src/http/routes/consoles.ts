@@ -1,0 +1,48 @@
+import websocket from '@fastify/websocket'
+import type { FastifyInstance } from 'fastify'
+import type { Consoles } from '../../pve/pass-through/consoles.ts'
+import { AppError } from '../app-error.ts'
+import { notFound } from '../plugins/errors.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; consoles: Consoles }
+
+export function consoleHandlers({ requestAuth, consoles }: Deps): Pick<Handlers, 'openConsole'> {
+  return {
+    openConsole({ params, body }, { request }) {
+      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+      const session = requestAuth.require(request).idHash
+      const asked = { api: cluster.api(auth), session, isText: body.mode === 'text', serial: body.serial }
+      if (body.node !== undefined) return consoles.open({ ...asked, subject: { kind: 'node', node: body.node } })
+      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      const guest = clusterView.view.rows('guests').find(({ vmid }) => vmid === body.vmid)
+      if (!guest) throw new AppError('not-found', 'There is no such guest.')
+      const { kind, node, vmid } = guest
+      return consoles.open({ ...asked, subject: { kind, node, vmid } })
+    },
+  }
+}
+
+const consolePath = '/api/clusters/:cluster/consoles/:console'
+
+export async function installConsoleRoute(app: FastifyInstance, { requestAuth, consoles }: Deps) {
+  await app.register(websocket, { options: { maxPayload: 1024 * 1024 } })
+  // The plugin would accept a websocket at every address that can be read.
+  app.addHook('onRequest', async (request) => {
+    if (request.headers.upgrade !== undefined && request.routeOptions.url !== consolePath) throw notFound(request)
+  })
+  // Node no longer manages a connection that asked for another protocol, so a refusal must close it here.
+  app.addHook('onResponse', async (request) => {
+    if (request.headers.upgrade !== undefined) request.raw.socket.destroySoon()
+  })
+  // In its own scope, because the plugin must be loaded before its routes.
+  await app.register(async (scope) => {
+    scope.get<{ Params: { cluster: string; console: string } }>(
+      consolePath,
+      // Refused before there is a websocket, so that the browser gets the reason.
+      { websocket: true, preValidation: async (request) => void requestAuth.require(request) },
+      (socket, request) => consoles.connect(request.params.console, requestAuth.require(request).idHash, socket),
+    )
+  })
+}

@@ -1,0 +1,136 @@
+import type { FindingRow, RulesReply } from '@steward/contracts'
+import { askLockHolders } from '../../changes/channel/lock-holders.ts'
+import type { ChannelService } from '../../changes/channel/service.ts'
+import { mayUseChannel } from '../../changes/runs/person.ts'
+import type { AuditLog } from '../../data/store/tables/audit.ts'
+import type { ClusterView } from '../../pve/clusters/views.ts'
+import { readStuck } from '../../pve/diagnosis/stuck.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { AppError } from '../app-error.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+import type { FastifyRequest } from 'fastify'
+
+type Names =
+  | 'readStuck'
+  | 'listFindings'
+  | 'listRules'
+  | 'changeRules'
+  | 'snoozeFinding'
+  | 'markFinding'
+  | 'reopenFinding'
+type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog; channel: Pick<ChannelService, 'ask'> }
+
+export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): Pick<Handlers, Names> {
+  /** Notes about a finding are visible to everybody, so they need the right to change settings. */
+  async function note(
+    request: FastifyRequest,
+    cluster: string,
+    id: string,
+    change: (
+      held: FindingRow,
+      by: string,
+    ) => Pick<FindingRow, 'snooze' | 'onPurpose'> & { action: string; detail: string },
+  ) {
+    const actor = requestAuth.requireSettings(request, cluster)
+    const { clusterView } = requestAuth.clusterView(request, cluster)
+    const held = clusterView.diagnosis.findings().get(id)
+    if (!held) throw new AppError('not-found', 'This finding is not there any more.')
+    const { action, detail, ...values } = change(held, actor.user)
+    await clusterView.diagnosis.change(id, values)
+    clusterView.refresh()
+    await audit.append({
+      at: seconds(clock),
+      cluster,
+      user: actor.user,
+      address: actor.address,
+      action,
+      calls: [],
+      outcome: 'done',
+      detail: `${id} ${detail}`.trim(),
+    })
+    return { ok: true as const }
+  }
+
+  /** Names of nodes and guests that could not be checked are shown only to people who may see everything. */
+  function forAccess({ diagnosis, view }: ClusterView): RulesReply {
+    const reply = diagnosis.rules()
+    if (view.access.key === 'all') return reply
+    const rules = reply.rules.map((rule) => ({
+      ...rule,
+      findings: 0,
+      unseen: [],
+      why: rule.why ? { ...rule.why, message: '' } : null,
+    }))
+    return { ...reply, rules }
+  }
+
+  return {
+    listFindings: async ({ params }, { request }) =>
+      (await requestAuth.readingView(request, params.cluster)).view.bytes('findings'),
+    readStuck: async ({ params }, { request }) => {
+      const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
+      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      return readStuck({
+        clusterView,
+        api: cluster.api(auth),
+        rights: cluster.userAccess.get(user)?.rights ?? {},
+        vmid: params.vmid,
+        clock,
+        ...(mayUseChannel(user) && { lockHolders: (guest) => askLockHolders(channel, params.cluster, guest) }),
+      })
+    },
+    async listRules({ params }, { request }) {
+      const clusterView = await requestAuth.readingView(request, params.cluster)
+      const reply = forAccess(clusterView)
+      // The exceptions name guests and tags that other people may not see.
+      return clusterView.view.access.key === 'all' || requestAuth.maySet(request, params.cluster)
+        ? reply
+        : { ...reply, settings: { ...reply.settings, ignores: [] } }
+    },
+    async changeRules({ params, body }, { request }) {
+      const actor = requestAuth.requireSettings(request, params.cluster)
+      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      await clusterView.diagnosis.changeSettings(body)
+      clusterView.refresh()
+      await audit.append({
+        at: seconds(clock),
+        cluster: params.cluster,
+        user: actor.user,
+        address: actor.address,
+        action: 'rules-changed',
+        calls: [],
+        outcome: 'done',
+        detail: JSON.stringify(body).slice(0, 500),
+      })
+      return forAccess(clusterView)
+    },
+    snoozeFinding: ({ params, body }, { request }) => {
+      if (body.until <= seconds(clock))
+        throw new AppError('bad-input', 'The end of a snooze must be in the future.', {
+          reason: { key: 'end-in-past' },
+          fields: { until: 'in the past' },
+        })
+      return note(request, params.cluster, body.id, (held, by) => ({
+        snooze: { until: body.until, reason: body.reason, by },
+        onPurpose: held.onPurpose,
+        action: 'finding-snoozed',
+        detail: body.reason,
+      }))
+    },
+    markFinding: ({ params, body }, { request }) =>
+      note(request, params.cluster, body.id, (held, by) => ({
+        snooze: held.snooze,
+        onPurpose: { at: seconds(clock), reason: body.reason, by },
+        action: 'finding-on-purpose',
+        detail: body.reason,
+      })),
+    reopenFinding: ({ params, body }, { request }) =>
+      note(request, params.cluster, body.id, () => ({
+        snooze: null,
+        onPurpose: null,
+        action: 'finding-reopened',
+        detail: '',
+      })),
+  }
+}

@@ -1,0 +1,158 @@
+import type { FastifyInstance } from 'fastify'
+import type { ChannelService } from '../../changes/channel/service.ts'
+import type { Runs } from '../../changes/runs/area.ts'
+import type { Config } from '../../config.ts'
+import type { OwnDataArea } from '../../data/own-data/area.ts'
+import type { OwnBackups } from '../../data/store/backup/own-backup.ts'
+import type { Database } from '../../data/store/database.ts'
+import type { AuditLog } from '../../data/store/tables/audit.ts'
+import type { DraftStore } from '../../data/store/tables/drafts.ts'
+import type { HistoryStore } from '../../data/store/tables/history.ts'
+import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { Demo } from '../../demo/demo.ts'
+import { createImageNews } from '../../outbound/internet/image-news.ts'
+import type { Web } from '../../outbound/internet/outside.ts'
+import type { Releases } from '../../outbound/internet/releases.ts'
+import type { Notifications } from '../../outbound/notifications/area.ts'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ConnectionService } from '../../pve/connections/service.ts'
+import type { Hub } from '../../pve/live/hub.ts'
+import type { Consoles } from '../../pve/pass-through/consoles.ts'
+import type { Uploads } from '../../pve/pass-through/uploads.ts'
+import type { VersionReads } from '../../pve/versions/read.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Embeds } from '../../users/boards/embeds.ts'
+import type { BoardService } from '../../users/boards/service.ts'
+import { sessionOpener } from '../../users/sessions/open-session.ts'
+import { createOpenId } from '../../users/sessions/openid.ts'
+import type { Sessions } from '../../users/sessions/sessions.ts'
+import type { SetupDoor, TerminalCode } from '../../users/sessions/setup-door.ts'
+import type { SignInService } from '../../users/sessions/sign-in.ts'
+import { AppError } from '../app-error.ts'
+import type { ServerCertificate } from '../certificate/service.ts'
+import type { Cookies } from '../plugins/cookies.ts'
+import { addressBelow } from '../plugins/own-path.ts'
+import { aboutHandlers, installBackupRoute } from './about.ts'
+import type { RequestAuth } from './auth.ts'
+import { boardHandlers, installBoardSummary } from './boards.ts'
+import { certificateHandlers, installRootFiles } from './certificate.ts'
+import { channelHandlers, installChannelScript } from './channel.ts'
+import { connectionHandlers } from './connections.ts'
+import { consoleHandlers, installConsoleRoute } from './consoles.ts'
+import { draftHandlers } from './drafts.ts'
+import { findingHandlers } from './findings.ts'
+import { historyHandlers } from './history.ts'
+import { implement } from './implement.ts'
+import { installMetricsRoute } from './metrics.ts'
+import { nodeLogHandlers } from './node-log.ts'
+import { notificationHandlers } from './notifications.ts'
+import { installOpenIdReturn } from './openid.ts'
+import { ownDataHandlers } from './own-data.ts'
+import { installPictureRoutes, pictureHandlers } from './picture.ts'
+import { installPveNotificationsRoute } from './pve-notifications.ts'
+import { runHandlers } from './runs.ts'
+import { sessionHandlers } from './session.ts'
+import { summaryHandlers } from './summary.ts'
+import { templateHandlers } from './templates.ts'
+import { installFileRoute, uploadHandlers } from './uploads.ts'
+import { versionHandlers } from './versions.ts'
+import { worldFileHandlers } from './world-file.ts'
+
+type Parts = {
+  config: Config
+  clock: Clock
+  build: string
+  audit: AuditLog
+  note: SettingsNotes
+  requestAuth: RequestAuth
+  cookies: Cookies
+  registry: Registry
+  sessions: Sessions
+  signIn: SignInService
+  door: SetupDoor
+  terminal: TerminalCode
+  hub: Hub
+  /** null outside the demo. */
+  demo: Demo | null
+  service: ConnectionService
+  channel: ChannelService
+  runs: Runs
+  history: HistoryStore
+  versionReads: VersionReads
+  drafts: DraftStore
+  uploads: Uploads
+  consoles: Consoles
+  outside: Web
+  releases: Releases
+  backups: OwnBackups
+  database: Database
+  ownData: OwnDataArea
+  certificate: ServerCertificate | null
+  notifications: Notifications
+  boards: BoardService
+  embeds: Embeds
+}
+
+export async function installRoutes(app: FastifyInstance, parts: Parts): Promise<void> {
+  const { config, clock, requestAuth, demo, runs, history, outside, certificate, boards, notifications } = parts
+  const ownAddress = addressBelow(config.path)
+  const openSession = sessionOpener(parts)
+  implement(app, {
+    ...sessionHandlers({ ...parts, openSession, openId: createOpenId(parts), addressOf: ownAddress }),
+    ...connectionHandlers({ ...parts, openSession, runs: runs.store, isDemo: demo !== null }),
+    ...pictureHandlers(parts),
+    ...aboutHandlers({ ...parts, isDemo: demo !== null }),
+    ...ownDataHandlers(parts),
+    ...historyHandlers({ ...parts, store: history }),
+    ...summaryHandlers({ ...parts, store: history }),
+    ...versionHandlers(parts),
+    ...findingHandlers(parts),
+    ...worldFileHandlers(parts),
+    ...channelHandlers({ ...parts, ownAddress, ownAddresses: notifications.ownAddresses }),
+    ...runHandlers({ ...parts, ...runs, runs: runs.service }),
+    ...templateHandlers({ requestAuth, outside, imageNews: createImageNews({ outside, clock }) }),
+    ...boardHandlers(parts),
+    ...certificateHandlers(parts),
+    ...notificationHandlers({ ...notifications, requestAuth, ownAddress }),
+    ...consoleHandlers(parts),
+    ...nodeLogHandlers(parts),
+    ...draftHandlers(parts),
+    ...uploadHandlers(parts),
+    causeTrouble: async ({ body }, { request }) => {
+      requestAuth.require(request)
+      if (!demo) throw new AppError('not-found', 'This is not a demo.')
+      await demo.cause(body.trouble)
+      return { ok: true }
+    },
+    chooseScenario: async ({ body }, { request }) => {
+      requestAuth.require(request)
+      if (!demo) throw new AppError('not-found', 'This is not a demo.')
+      return { cluster: await demo.choose(body.scenario) }
+    },
+  })
+  installPictureRoutes(app, parts)
+  await installConsoleRoute(app, parts)
+  await installPveNotificationsRoute(app, notifications.pveMessages)
+  installRootFiles(app, certificate)
+  installChannelScript(app, parts.channel)
+  installOpenIdReturn(app, config.path)
+  installBoardSummary(app, boards)
+  installBackupRoute(app, parts)
+  installMetricsRoute(app, parts)
+  await installFileRoute(app, parts)
+  installHealth(app, parts)
+}
+
+function installHealth(app: FastifyInstance, { registry, ownData }: Parts) {
+  app.get('/healthz', { config: { rateLimit: false } }, () => ({ ok: true }))
+  app.get('/readyz', { config: { rateLimit: false } }, (_request, reply) => {
+    if (ownData.disk.isFull())
+      return reply.code(503).send({ ready: false, reason: 'The disk of the data folder is full. Free some space.' })
+    const ready = registry
+      .all()
+      .some((cluster) => cluster.sharedPoller()?.readAt() || cluster.record.reading === 'sign-in')
+    if (registry.all().some((cluster) => cluster.isStalled()))
+      return reply.code(503).send({ ready: false, reason: 'Reading has stalled. Restart Steward.' })
+    return reply.code(ready ? 200 : 503).send({ ready })
+  })
+}

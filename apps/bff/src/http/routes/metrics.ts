@@ -1,0 +1,37 @@
+import type { FastifyInstance } from 'fastify'
+import { metricsOf } from '../../outbound/metrics/metrics.ts'
+import { createTotals } from '../../outbound/metrics/totals.ts'
+import type { ClusterPoller } from '../../pve/readers/cluster-poller.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { sendPieces } from '../plugins/compression.ts'
+import type { RequestAuth } from './auth.ts'
+
+/** For Prometheus, which signs in with a PVE token and gets the data that this token may see. */
+export function installMetricsRoute(
+  app: FastifyInstance,
+  { requestAuth, clock }: { requestAuth: RequestAuth; clock: Clock },
+) {
+  const totals = new WeakMap<ClusterPoller, ReturnType<typeof createTotals>>()
+
+  app.get<{ Params: { cluster: string } }>('/api/clusters/:cluster/metrics', async (request, reply) => {
+    const clusterView = await requestAuth.readingView(request, request.params.cluster)
+    const { view, poller } = clusterView
+    await poller.membersNow()
+    const totalsOf = totals.get(poller) ?? createTotals()
+    totals.set(poller, totalsOf)
+    const measured = {
+      facts: clusterView.facts(),
+      guests: view.rows('guests'),
+      nodes: view.rows('nodes'),
+      storages: view.rows('storages'),
+      findings: view.rows('findings'),
+      readAt: poller.readAt(),
+      known: {
+        facts: poller.gathered().facts,
+        readings: poller.readings(),
+        totals: totalsOf(poller.picture().memory.guests),
+      },
+    }
+    return sendPieces(reply.type('text/plain; version=0.0.4; charset=utf-8'), metricsOf(measured, seconds(clock)))
+  })
+}

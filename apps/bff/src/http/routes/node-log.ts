@@ -1,0 +1,22 @@
+import { PveError } from '@steward/pve-client'
+import { readLog } from '../../pve/node-log/read-log.ts'
+import type { Sessions } from '../../users/sessions/sessions.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; sessions: Sessions }
+
+export function nodeLogHandlers({ requestAuth, sessions }: Deps): Pick<Handlers, 'readNodeLog'> {
+  return {
+    async readNodeLog({ params, query }, { request }) {
+      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+      try {
+        return await readLog({ api: cluster.api(auth), node: params.node, unit: query.unit }, query)
+      } catch (error) {
+        // Otherwise an open log would send the expired ticket again and again.
+        if (error instanceof PveError && error.kind === 'unauthorized') sessions.dropTicket(cluster.record.id, auth)
+        throw error
+      }
+    },
+  }
+}

@@ -1,0 +1,36 @@
+import type { OwnDataArea } from '../../data/own-data/area.ts'
+import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import { AppError } from '../app-error.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; ownData: OwnDataArea; note: SettingsNotes }
+type Names = 'readOwnData' | 'saveNightlyBackup' | 'runNightlyBackup' | 'dismissDataNotice' | 'replaceKey'
+
+export const ownDataHandlers = ({ requestAuth, ownData, note }: Deps): Pick<Handlers, Names> => ({
+  readOwnData(_args, { request }) {
+    requestAuth.requireAllSettings(request)
+    return ownData.read()
+  },
+  async saveNightlyBackup({ body: { password } }, { request }) {
+    const actor = requestAuth.requireAllSettings(request)
+    await ownData.nightly.setPassword(password)
+    await note(password === null ? 'nightly-backup-disabled' : 'nightly-backup-set', actor, '')
+    return ownData.read()
+  },
+  async runNightlyBackup(_args, { request }) {
+    requestAuth.requireAllSettings(request)
+    await ownData.nightly.runNow()
+    return ownData.read()
+  },
+  async dismissDataNotice({ params }, { request }) {
+    requestAuth.requireAllSettings(request)
+    await (params.notice === 'rollback' ? ownData.rollbacks.dismiss() : ownData.dismissLostSecrets())
+    return { ok: true }
+  },
+  // While the key is missing, own-data/key-recovery.ts answers instead.
+  replaceKey(_args, { request }) {
+    requestAuth.require(request)
+    throw new AppError('not-found', 'Steward has its key, so there is nothing to replace.')
+  },
+})

@@ -1,0 +1,179 @@
+import type { FastifyRequest } from 'fastify'
+import { copiedBy, nextLines, offersFor, offerTitle, runbooks, writtenBy, type Runbook } from '@steward/runbooks'
+import { treeOf } from '../../changes/runs/batch/tree.ts'
+import type { RootSignIn, RootTickets } from '../../changes/runs/execute/root-tickets.ts'
+import type { RunExecutor } from '../../changes/runs/execute/run-executor.ts'
+import type { Person, Viewer } from '../../changes/runs/person.ts'
+import { readConfig } from '../../changes/runs/reader/guest/guest-config.ts'
+import type { RunService } from '../../changes/runs/service.ts'
+import { decisionsFor } from '../../changes/runs/views.ts'
+import { inEnglish } from '../../changes/runs/words.ts'
+import type { AuditLog } from '../../data/store/tables/audit.ts'
+import type { RunStore } from '../../data/store/tables/runs.ts'
+import { listSavePoints } from '../../pve/lookups/save-points.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { AppError } from '../app-error.ts'
+import { personOf, type RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Names =
+  | 'listRunbooks'
+  | 'listOffers'
+  | 'listRuns'
+  | 'planRun'
+  | 'exportRun'
+  | 'startRun'
+  | 'readRun'
+  | 'decideRun'
+  | 'signInForRun'
+  | 'listSavePoints'
+  | 'changeFreeze'
+type Deps = {
+  requestAuth: RequestAuth
+  clock: Clock
+  runs: RunService
+  executor: RunExecutor
+  roots: RootTickets
+  store: Pick<RunStore, 'ofRunbooks'>
+  audit: AuditLog
+}
+
+export function runHandlers({ requestAuth, clock, runs, executor, roots, store, audit }: Deps): Pick<Handlers, Names> {
+  const viewerOf = (request: FastifyRequest, id: string): Viewer => {
+    const { session, cluster, clusterView } = requestAuth.clusterView(request, id)
+    return { cluster, clusterView, user: session.holders.get(id)?.user ?? 'terminal' }
+  }
+
+  /** Recorded in the audit log, whatever the result. */
+  async function signInAsRoot({ cluster, user, address }: Person, given: RootSignIn, detail: string) {
+    const note = (outcome: 'done' | 'refused') =>
+      audit.append({
+        at: seconds(clock),
+        cluster: cluster.record.id,
+        user,
+        address,
+        action: 'run-root-sign-in',
+        calls: [],
+        outcome,
+        detail,
+      })
+    try {
+      const auth = await roots.signIn(cluster, given, address)
+      await note('done')
+      return auth
+    } catch (error) {
+      if (error instanceof AppError && error.code === 'sign-in-refused') await note('refused')
+      throw error
+    }
+  }
+
+  return {
+    listRunbooks: ({ params }, { request }) => {
+      const { cluster, user } = viewerOf(request, params.cluster)
+      const own = cluster.userAccess.get(user)?.rights
+      const held = own && new Set(Object.values(own).flatMap((privileges) => Object.keys(privileges)))
+      const has = (privilege: string) =>
+        !held || held.has(privilege) || [...held].some((one) => one.startsWith(`${privilege}.`))
+      const isOffered = ({ rights = [] }: Runbook) =>
+        rights.every(({ privilege, or = privilege }) => has(privilege) || has(or))
+      return runbooks.filter(isOffered).map(({ id }) => id)
+    },
+    listOffers: ({ params, query: { guide, vmid = '', node, service, rule, snapshot } }, { request }) => {
+      const { clusterView } = viewerOf(request, params.cluster)
+      if (node !== undefined && service !== undefined)
+        return offersFor({ guide, subject: { kind: 'node', id: node }, params: { service } }).map((offer) => ({
+          ...offer,
+          title: offerTitle(offer, node),
+        }))
+      const row = clusterView.poller.picture().guests.get(vmid)
+      const guest = row ? clusterView.view.access.row.guests(row) : null
+      if (!guest) return []
+      const offers = offersFor({
+        guide,
+        subject: { kind: 'guest', id: vmid },
+        ...(rule !== undefined && { rule }),
+        ...(snapshot !== undefined && { params: { count: 1, snapshots: snapshot } }),
+      })
+      return offers.map((offer) => ({ ...offer, title: offerTitle(offer, guest.name ?? vmid) }))
+    },
+    listRuns: ({ params }, { request }) => runs.list(viewerOf(request, params.cluster)),
+    planRun: ({ params, body }, { request }) => runs.plan(personOf(requestAuth, request, params.cluster), body),
+    exportRun: async ({ params, body: { form, ...wanted } }, { request }) => {
+      const person = personOf(requestAuth, request, params.cluster)
+      const { title, runbook, steps, input } = await runs.plan(person, wanted)
+      const api = person.cluster.api(person.auth)
+      const concerned = [...copiedBy(steps).map((vm) => ({ ...vm, kind: 'qemu' as const })), ...writtenBy(steps)]
+      const read = await Promise.all(
+        concerned.map(async ({ kind, node, vmid }) => {
+          const config = await readConfig(api, { kind, node, vmid: Number(vmid) })
+          return [vmid, { ...nextLines(config), digest: config.digest }] as const
+        }),
+      )
+      const configs = Object.fromEntries(read)
+      // Few people export, and the libraries for it would stay in memory.
+      const { exportPlan } = await import('@steward/runbooks/export')
+      return { form, ...exportPlan(form, { title, runbook, steps, words: inEnglish, input, configs }) }
+    },
+    startRun: async ({ params, body: { root, ...body } }, { request }) => {
+      const person = personOf(requestAuth, request, params.cluster)
+      const auth = root && (await signInAsRoot(person, root, body.runbook))
+      return runs.start(person, { ...body, ...(auth && { root: auth }) })
+    },
+    readRun: ({ params }, { request }) => runs.read(viewerOf(request, params.cluster), Number(params.run)),
+    decideRun: async ({ params, body }, { request }) => {
+      const person = personOf(requestAuth, request, params.cluster)
+      await runs.decide(person, Number(params.run), body.what)
+      await audit.append({
+        at: seconds(clock),
+        cluster: params.cluster,
+        user: person.user,
+        address: person.address,
+        action: `run-decided-${body.what}`,
+        calls: [],
+        outcome: 'done',
+        detail: `R-${params.run}`,
+      })
+      return { ok: true }
+    },
+    signInForRun: async ({ params, body }, { request }) => {
+      const person = personOf(requestAuth, request, params.cluster)
+      const { user } = person
+      const id = Number(params.run)
+      const { record, plan } = await runs.find(person, id)
+      if (!decisionsFor(record, person).signInAsRoot)
+        throw new AppError('run-decision-late', 'This run does not wait for root.')
+      roots.put(treeOf(record), user, await signInAsRoot(person, body, `R-${id}`))
+      executor.go(record, plan)
+      // Other steps of the same run may wait for the same sign-in.
+      executor.wake()
+      return { ok: true }
+    },
+    listSavePoints: ({ params }, { request }) =>
+      listSavePoints({ person: personOf(requestAuth, request, params.cluster), store }),
+    changeFreeze: async ({ params, body }, { request }) => {
+      const { address } = requestAuth.requireSettings(request, params.cluster)
+      // A person may be signed in to several clusters with different names.
+      const { cluster, user } = requestAuth.ticket(request, params.cluster)
+      const now = seconds(clock)
+      if (body.frozen && body.until !== undefined && body.until !== null && body.until <= now)
+        throw new AppError('bad-input', 'The end of the freeze is already past.', {
+          reason: { key: 'end-in-past' },
+          fields: { until: 'past' },
+        })
+      const freeze = body.frozen ? { by: user, at: now, until: body.until ?? null, reason: body.reason ?? '' } : null
+      await cluster.changeFreeze(freeze)
+      await audit.append({
+        at: now,
+        cluster: params.cluster,
+        user,
+        address,
+        action: body.frozen ? 'freeze' : 'thaw',
+        calls: [],
+        outcome: 'done',
+        detail: body.reason ?? '',
+      })
+      if (!body.frozen) executor.wake()
+      return { ok: true }
+    },
+  }
+}

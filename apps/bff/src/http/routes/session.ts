@@ -1,0 +1,148 @@
+import { openIdReturnPath, type SessionState, type SignInReply } from '@steward/contracts'
+import type { Config } from '../../config.ts'
+import type { OwnDataArea } from '../../data/own-data/area.ts'
+import type { Demo } from '../../demo/demo.ts'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import type { Hub } from '../../pve/live/hub.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { createAddressLimit } from '../../users/sessions/address-limit.ts'
+import type { OpenSession } from '../../users/sessions/open-session.ts'
+import { openIdLifeMs, type OpenIdService } from '../../users/sessions/openid.ts'
+import type { LiveSession, Sessions } from '../../users/sessions/sessions.ts'
+import type { SetupDoor, TerminalCode } from '../../users/sessions/setup-door.ts'
+import type { SignInOutcome, SignInService } from '../../users/sessions/sign-in.ts'
+import { version } from '../../version.ts'
+import { AppError } from '../app-error.ts'
+import type { Cookies } from '../plugins/cookies.ts'
+import type { OwnAddress } from '../plugins/own-path.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Context, Handlers } from './implement.ts'
+import { readOpenIdAnswer } from './openid.ts'
+
+type Deps = {
+  config: Pick<Config, 'setupNode'>
+  clock: Clock
+  openSession: OpenSession
+  registry: Registry
+  sessions: Sessions
+  signIn: SignInService
+  openId: OpenIdService
+  addressOf: OwnAddress
+  door: SetupDoor
+  terminal: TerminalCode
+  cookies: Cookies
+  requestAuth: RequestAuth
+  demo: Demo | null
+  hub: Hub
+  ownData: Pick<OwnDataArea, 'notices'>
+}
+type Names =
+  | 'readSession'
+  | 'listRealms'
+  | 'signIn'
+  | 'answerSecondFactor'
+  | 'startOpenId'
+  | 'finishOpenId'
+  | 'useTerminalCode'
+  | 'signOut'
+  | 'signOutEverywhere'
+  | 'listSessions'
+  | 'endSession'
+  | 'unlockSetup'
+
+/** The beginning of the hash, which does not open a session either. */
+const shortId = ({ idHash }: LiveSession) => idHash.slice(0, 16)
+
+export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {
+  const { registry, sessions, cookies, requestAuth, door, openSession: open } = deps
+  const limited = createAddressLimit(deps.clock)
+
+  const conclude = async (outcome: SignInOutcome, context: Context): Promise<SignInReply> =>
+    outcome.kind === 'ticket' ? { kind: 'signed-in', session: await open(outcome.holder, context) } : outcome
+
+  return {
+    readSession(_args, { request }): SessionState {
+      const session = requestAuth.session(request)
+      const isOpen = door.isOpenFor(cookies.setup(request))
+      return {
+        now: seconds(deps.clock),
+        version,
+        setup: door.needed() ? (isOpen ? 'open' : 'needed') : 'done',
+        ...(isOpen && deps.config.setupNode && { setupNode: deps.config.setupNode }),
+        session: session ? requestAuth.facts(session) : null,
+        clusters: registry.choices(),
+        demo: deps.demo?.info() ?? null,
+        otherSessions: session ? sessions.others(session).length : 0,
+        replaced: session === null && sessions.wasReplaced(cookies.session(request)),
+        ...(session && { ownData: deps.ownData.notices() }),
+      }
+    },
+    listRealms: ({ params }) => deps.signIn.realms(registry.get(params.cluster)),
+    signIn: async ({ body }, context) =>
+      conclude(
+        await limited(context.request.ip, async () =>
+          deps.signIn.start(registry.get(body.cluster), body, context.request.ip),
+        ),
+        context,
+      ),
+    answerSecondFactor: async ({ body }, context) =>
+      conclude(
+        await limited(context.request.ip, () =>
+          deps.signIn.answer(body.challenge, body.method, body.response, context.request.ip),
+        ),
+        context,
+      ),
+    async useTerminalCode({ body }, context) {
+      if (door.needed()) throw new AppError('setup-required', 'Steward is not set up yet.')
+      deps.terminal.use(body.code)
+      return { kind: 'signed-in', session: await open(null, context) }
+    },
+    async startOpenId({ body: { cluster, realm, from = null } }, { request, reply }) {
+      const redirectUrl = `${deps.addressOf(request)}${openIdReturnPath}`
+      const { id, url } = await deps.openId.begin(registry.get(cluster), { realm, redirectUrl, from })
+      cookies.setOpenId(reply, id, openIdLifeMs / 1000)
+      return { url }
+    },
+    async finishOpenId({ body }, context) {
+      const id = cookies.openId(context.request)
+      cookies.clearOpenId(context.reply)
+      const { holder, from } = await limited(context.request.ip, async () =>
+        deps.openId.finish(id, readOpenIdAnswer(body.answer)),
+      )
+      return { session: await open(holder, context), cluster: holder.cluster, from }
+    },
+    async signOut(_args, { request, reply }) {
+      const session = requestAuth.session(request)
+      if (session) await sessions.end(session)
+      cookies.clearSession(reply)
+      return { ok: true }
+    },
+    async signOutEverywhere(_args, { request, reply }) {
+      const session = requestAuth.require(request)
+      for (const holder of session.holders.values()) await sessions.endAllOf(holder.cluster, holder.user)
+      await sessions.end(session)
+      cookies.clearSession(reply)
+      return { ok: true }
+    },
+    listSessions(_args, { request }) {
+      const session = requestAuth.require(request)
+      return [session, ...sessions.others(session)].map((one) => ({
+        id: shortId(one),
+        current: one === session,
+        ...one.place,
+        createdAt: Math.floor(one.createdAtMs / 1000),
+        lastSeenAt: Math.floor(one.lastSeenAtMs / 1000),
+        run: one.run,
+      }))
+    },
+    async endSession({ body }, { request }) {
+      const ended = sessions.others(requestAuth.require(request)).find((one) => shortId(one) === body.id)
+      if (ended) await sessions.end(ended)
+      return { ok: true }
+    },
+    unlockSetup({ body }, { reply }) {
+      cookies.setSetup(reply, door.unlock(body.code))
+      return { ok: true }
+    },
+  }
+}

@@ -1,0 +1,65 @@
+import type { FastifyRequest } from 'fastify'
+import type { HistoryStore } from '../../data/store/tables/history.ts'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import type { ClusterView } from '../../pve/clusters/views.ts'
+import { fillsFirst, jobsOf, stateOf } from '../../pve/summary/lookups.ts'
+import { createUpdatesWatch } from '../../pve/summary/updates.ts'
+import { type Clock, seconds } from '../../runtime/clock.ts'
+import { may } from '../../users/access/visibility.ts'
+import { AppError } from '../app-error.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; registry: Registry; clock: Clock; store: HistoryStore }
+
+/** Packages are installed in a node's shell, which PVE records as one of these tasks. */
+const changesPackages = new Set(['aptupdate', 'vncshell', 'spiceshell'])
+
+export function summaryHandlers(deps: Deps): Pick<Handlers, 'readSummary' | 'listClusterLines'> {
+  const { requestAuth, registry, clock, store } = deps
+  const watchUpdates = createUpdatesWatch(clock)
+
+  function updatesOf(request: FastifyRequest, id: string, { view, poller }: ClusterView, updatedAt = 0) {
+    const cluster = registry.get(id)
+    const { user = '', auth } = requestAuth.require(request).holders.get(id) ?? {}
+    const rights = cluster.userAccess.get(user)?.rights ?? {}
+    const tasks = [...poller.picture().tasks.values()]
+      .filter(({ type, endedAt }) => endedAt !== null && changesPackages.has(type))
+      .toSorted((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0))
+    return watchUpdates({
+      cluster: id,
+      nodes: view.rows('nodes'),
+      api: auth ? cluster.api(auth) : null,
+      mayList: (node) => may(rights, `/nodes/${node}`, 'Sys.Modify'),
+      lastTask: (node) => tasks.find((task) => task.node === node)?.id,
+      updatedAt,
+    })
+  }
+
+  function viewIfSignedIn(request: FastifyRequest, id: string): ClusterView | null {
+    try {
+      return requestAuth.clusterView(request, id).clusterView
+    } catch (error) {
+      if (error instanceof AppError && error.code === 'signed-out') return null
+      throw error
+    }
+  }
+
+  return {
+    async readSummary({ params: { cluster }, query }, { request }) {
+      const { clusterView } = requestAuth.clusterView(request, cluster)
+      return {
+        updates: updatesOf(request, cluster, clusterView, query.updatedAt),
+        jobs: jobsOf(clusterView),
+        fillsFirst: await fillsFirst({ clock, store, cluster, clusterView }),
+      }
+    },
+    listClusterLines(_, { request }) {
+      requestAuth.require(request)
+      return registry.all().map(({ record: { id, name } }) => {
+        const view = viewIfSignedIn(request, id)
+        return { id, name, state: view && stateOf(view, updatesOf(request, id, view), seconds(clock)) }
+      })
+    },
+  }
+}

@@ -1,0 +1,33 @@
+import type { ImageNewsKeeper } from '../../outbound/internet/image-news.ts'
+import { measureMirror } from '../../outbound/internet/mirror-speed.ts'
+import type { Web } from '../../outbound/internet/outside.ts'
+import { listTemplates } from '../../pve/lookups/templates.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; imageNews: ImageNewsKeeper; outside: Pick<Web, 'speed'> }
+
+export const templateHandlers = ({
+  requestAuth,
+  imageNews,
+  outside,
+}: Deps): Pick<Handlers, 'listTemplates' | 'readImageNews' | 'measureMirror'> => ({
+  measureMirror({ params: { cluster: id, node, mirror } }, { request }) {
+    const { cluster, auth } = requestAuth.ticket(request, id)
+    const api = cluster.api(auth)
+    return measureMirror(mirror, {
+      outside,
+      lookFromNode: (url, answerMs) => api.call('nodeQueryUrl', { node, url }, { answerMs }),
+    })
+  },
+  listTemplates({ params }, { request }) {
+    const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+    const { clusterView } = requestAuth.clusterView(request, params.cluster)
+    return listTemplates({ clusterView, api: cluster.api(auth) })
+  },
+  readImageNews({ params, query }, { request }) {
+    // Only people who are signed in to PVE may make Steward send requests to the internet.
+    requestAuth.ticket(request, params.cluster)
+    return imageNews.read(params.image, query)
+  },
+})

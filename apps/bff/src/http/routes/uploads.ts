@@ -1,0 +1,34 @@
+import { routes } from '@steward/contracts'
+import { contract } from '@steward/contracts/schemas'
+import type { FastifyInstance } from 'fastify'
+import type { Uploads } from '../../pve/pass-through/uploads.ts'
+import { personOf, type RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Names = 'announceUpload' | 'readUpload' | 'cancelUpload'
+type Deps = { requestAuth: RequestAuth; uploads: Uploads }
+
+export const uploadHandlers = (deps: Deps): Pick<Handlers, Names> => ({
+  announceUpload: ({ params, body }, { request }) =>
+    deps.uploads.announce(personOf(deps.requestAuth, request, params.cluster), body),
+  readUpload: ({ params }, { request }) =>
+    deps.uploads.find(deps.requestAuth.ticket(request, params.cluster), params.upload),
+  cancelUpload: ({ params }, { request }) =>
+    deps.uploads.cancel(deps.requestAuth.ticket(request, params.cluster), params.upload),
+})
+
+/** Other bodies are short and read before the route runs; this route gets the data as it arrives. */
+export async function installFileRoute(app: FastifyInstance, deps: Deps) {
+  await app.register(async (scope) => {
+    scope.removeAllContentTypeParsers()
+    scope.addContentTypeParser('application/octet-stream', (_request, payload, done) => done(null, payload))
+    scope.put<{ Params: { cluster: string; upload: string } }>(
+      routes.sendFile.path,
+      { schema: { params: contract.sendFile.params } },
+      (request) => {
+        const { cluster, upload } = request.params
+        return deps.uploads.receive(personOf(deps.requestAuth, request, cluster), upload, request.raw)
+      },
+    )
+  })
+}

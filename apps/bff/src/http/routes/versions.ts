@@ -1,0 +1,28 @@
+import type { FastifyRequest } from 'fastify'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import type { Asker, VersionReads } from '../../pve/versions/read.ts'
+import { may } from '../../users/access/visibility.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; registry: Registry; versionReads: VersionReads }
+
+export function versionHandlers(deps: Deps): Pick<Handlers, 'readVersions' | 'listVersions'> {
+  const { requestAuth, registry, versionReads } = deps
+  async function askerOf(request: FastifyRequest, id: string): Promise<Asker> {
+    const clusterView = await requestAuth.readingView(request, id)
+    const cluster = registry.get(id)
+    const { user = '', auth } = requestAuth.session(request)?.holders.get(id) ?? {}
+    const rights = cluster.userAccess.get(user)?.rights
+    const mayReadLog = may(rights ?? {}, '/', 'Sys.Syslog')
+    // PVE always lists these paths, unless the person has no right there. So nothing is inherited from "/".
+    const seesAccess = !rights || ['/access', '/access/groups'].every((path) => 'Sys.Audit' in (rights[path] ?? {}))
+    return { cluster, clusterView, seesAccess, logReader: auth && mayReadLog ? cluster.api(auth) : null }
+  }
+  return {
+    readVersions: async ({ params: { cluster, kind }, query: { id, fresh } }, { request }) =>
+      versionReads.read(await askerOf(request, cluster), { kind, id, fresh: fresh === '1' }),
+    listVersions: async ({ params: { cluster }, query: { about, group, before, fresh } }, { request }) =>
+      versionReads.list(await askerOf(request, cluster), { about, group, before, fresh: fresh === '1' }),
+  }
+}

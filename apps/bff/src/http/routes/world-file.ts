@@ -1,0 +1,18 @@
+import { writeWorld } from '../../pve/world-file/write-world.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { AppError } from '../app-error.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+
+type Deps = { requestAuth: RequestAuth; clock: Clock }
+
+export const worldFileHandlers = ({ requestAuth, clock }: Deps): Pick<Handlers, 'readWorld'> => ({
+  readWorld({ params }, { request }) {
+    // Configurations are shown only to people with their own ticket.
+    requestAuth.ticket(request, params.cluster)
+    const { view, poller } = requestAuth.clusterView(request, params.cluster).clusterView
+    if (view.access.key !== 'all') throw new AppError('pve-refused', 'This needs PVEAuditor on / of the cluster.')
+    if (poller.readAt() === null) throw new AppError('pve-away', 'This cluster has not been read yet.')
+    return writeWorld(poller, seconds(clock)).file
+  },
+})

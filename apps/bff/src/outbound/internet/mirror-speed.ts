@@ -1,0 +1,51 @@
+import type { MirrorSpeed } from '@steward/contracts'
+import { indexOf, packageMirrors } from '@steward/images'
+import { PveError } from '@steward/pve-client'
+import { OutsideError, say, sayOutside } from '@steward/runbooks'
+import { AppError } from '../../http/app-error.ts'
+import type { Web } from './outside.ts'
+
+/** PVE itself would wait longer for a host that does not answer. */
+const answerMs = 10_000
+
+type Asked = {
+  /** Makes the node request an address. */
+  lookFromNode: (url: string, answerMs: number) => Promise<unknown>
+  outside: Pick<Web, 'speed'>
+}
+
+/**
+ * Measures a package mirror. The node itself is asked, which can only report how long the answer took; if it cannot be
+ * asked, Steward reads the beginning of a file.
+ */
+export async function measureMirror(id: string, { lookFromNode, outside }: Asked): Promise<MirrorSpeed> {
+  const mirror = packageMirrors.find((one) => one.id === id)
+  if (!mirror) throw new AppError('not-found', 'There is no such mirror.')
+  const url = indexOf(mirror)
+  const { hostname } = new URL(url)
+  const begin = performance.now()
+  try {
+    await lookFromNode(url, answerMs)
+    return { from: 'node', ms: Math.round(performance.now() - begin), bytesPerSec: null, trouble: null }
+  } catch (error) {
+    if (!(error instanceof PveError)) throw error
+    if (error.kind === 'timeout') return failed('node', say('outside.slow', { host: hostname }))
+    const words = /^invalid server response: '(.*)'/s.exec(error.reason)?.[1]
+    if (words !== undefined) return failed('node', say('outside.unreachable', { host: hostname, words }))
+  }
+  try {
+    // Mirrors that PVE reads over plain HTTP also support TLS.
+    const { firstByteMs, bytesPerSec } = await outside.speed(url.replace(/^http:/, 'https:'))
+    return { from: 'steward', ms: Math.round(firstByteMs), bytesPerSec: Math.round(bytesPerSec), trouble: null }
+  } catch (error) {
+    if (error instanceof OutsideError) return failed('steward', sayOutside(error))
+    throw error
+  }
+}
+
+const failed = (from: MirrorSpeed['from'], trouble: MirrorSpeed['trouble']): MirrorSpeed => ({
+  from,
+  ms: null,
+  bytesPerSec: null,
+  trouble,
+})

@@ -1,0 +1,124 @@
+import type { Release, ReleaseFeed, ReleaseNews } from '@steward/contracts'
+import { OutsideError } from '@steward/runbooks'
+import { z } from 'zod'
+import { ageMs, seconds, type Clock } from '../../runtime/clock.ts'
+import type { OwnInput } from '@steward/diagnostics'
+import type { ReleaseStore } from '../../data/store/tables/releases.ts'
+import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import type { Actor } from '../../pve/connections/service.ts'
+import { safeText } from '../../pve/diagnosis/safe-text.ts'
+import { createOutside, isForbiddenHome } from './outside.ts'
+
+export type Releases = {
+  read(): ReleaseNews
+  /** Asks at once, so that the person who typed a wrong address sees it. */
+  save(feed: ReleaseFeed, actor: Actor): Promise<ReleaseNews>
+  look(): Promise<void>
+  /** The same object as before while nothing has changed. */
+  newer(): OwnInput['newerVersions']
+}
+
+type Deps = {
+  clock: Clock
+  store: ReleaseStore
+  note: SettingsNotes
+  proxy: string | null
+  version: string
+  /** Web address of Steward's repository, whose releases are proposed; null: none is known. */
+  repository: string | null
+}
+
+const everySec = 86_400
+
+/** As GitHub, Gitea and Forgejo answer `releases/latest`. */
+const Latest = z.object({
+  tag_name: z.string().regex(/^\D{0,20}\d[\w.+-]{0,60}$/),
+  html_url: z
+    .url({ protocol: /^https?$/ })
+    .max(500)
+    .nullable()
+    .catch(null),
+  published_at: z.iso.datetime({ offset: true }).nullable().catch(null),
+})
+
+export async function createReleases({ clock, store, note, proxy, version, repository }: Deps): Promise<Releases> {
+  let kept = (await store.read()) ?? {
+    isOn: false,
+    url: repository === null ? '' : feedOf(repository),
+    isPrivate: false,
+    askedAt: null,
+    newest: null,
+    trouble: null,
+  }
+  const isNewer = () => kept.isOn && kept.newest !== null && compare(kept.newest.version, version) > 0
+  const read = (): ReleaseNews => ({ ...kept, isNewer: isNewer() })
+  const part = (): OwnInput['newerVersions'] => ({
+    value: isNewer() && kept.newest ? [kept.newest.version] : [],
+    readAt: kept.askedAt ?? 0,
+    call: 'asked by Steward',
+  })
+  let shown = part()
+
+  async function ask() {
+    kept = { ...kept, askedAt: seconds(clock) }
+    const { url, isPrivate } = kept
+    const web = createOutside({
+      hosts: isPrivate ? [URL.parse(url)?.hostname ?? ''] : [],
+      proxy: isPrivate ? null : proxy,
+    })
+    const answer = await web.text(url).then(releaseIn, (error: unknown) => {
+      if (error instanceof OutsideError)
+        return { trouble: { answer: safeText(error.message, 200), isPrivate: !isPrivate && isForbiddenHome(error) } }
+      throw error
+    })
+    // The address may have been changed meanwhile.
+    if (kept.url !== url) return
+    kept = { ...kept, trouble: null, ...answer }
+    await store.save(kept)
+    shown = part()
+  }
+
+  return {
+    read,
+    async save(feed, actor) {
+      const isSame = feed.url === kept.url
+      const known = isSame ? kept : { newest: null, trouble: null }
+      // It is asked right below, so the daily check must not ask again.
+      kept = { ...known, ...feed, askedAt: feed.isOn ? seconds(clock) : null }
+      await store.save(kept)
+      await note('release-feed-saved', actor, feed.isOn ? feed.url : 'off')
+      if (feed.isOn) await ask()
+      shown = part()
+      return read()
+    },
+    async look() {
+      if (kept.isOn && ageMs(clock, (kept.askedAt ?? 0) * 1000) >= everySec * 1000) await ask()
+    },
+    newer: () => shown,
+  }
+}
+
+/** GitHub has a host for its API; Gitea and Forgejo have a path. */
+export function feedOf(repository: string): string {
+  const url = URL.parse(repository)
+  if (url?.protocol !== 'https:') return ''
+  const api = url.host === 'github.com' ? 'https://api.github.com' : `${url.origin}/api/v1`
+  return `${api}/repos${url.pathname}/releases/latest`
+}
+
+function releaseIn(text: string): { newest: Release } | { trouble: { answer: null } } {
+  try {
+    const { tag_name, html_url, published_at } = Latest.parse(JSON.parse(text))
+    return {
+      newest: {
+        version: tag_name.replace(/^\D+/, ''),
+        url: html_url,
+        publishedAt: published_at === null ? null : Math.floor(Date.parse(published_at) / 1000),
+      },
+    }
+  } catch {
+    return { trouble: { answer: null } }
+  }
+}
+
+const compare = (one: string, other: string) => one.localeCompare(other, 'en', { numeric: true })

@@ -1,0 +1,195 @@
+import { isEnabled } from '@steward/pve-format'
+import { whole } from '../../pve/readers/fact-store.ts'
+import { clusterId, guestId, type Measured } from './measured.ts'
+import { oneOf, samplesOf, type Metric, type Sample } from './text.ts'
+
+const guestStates =
+  'stopped request_stop request_start request_start_balance started fence recovery migrate relocate freeze error'
+const nodeStates = 'online maintenance unknown fence gone'
+const subscriptionStates = 'new notfound active invalid expired suspended'
+
+/** The metrics that prometheus-pve-exporter reads beyond PVE's list of resources, with its names and labels. */
+export const furtherMetrics = (measured: Measured): Metric[] => [
+  ...ofCluster(measured),
+  ...ofGuests(measured),
+  ...ofReplication(measured),
+  ...ofSubscriptions(measured),
+]
+
+/** People without rights on the cluster see only guests. */
+const seesCluster = ({ facts }: Measured) => facts.quorum.unknown !== 'no-right'
+
+function ofCluster(measured: Measured): Metric[] {
+  const id = clusterId(measured)
+  const { status, qdevice } = measured.known.readings
+  const seen = seesCluster(measured)
+  const row = seen ? status?.find(({ type }) => type === 'cluster') : undefined
+  const helper = seen && qdevice && Object.keys(qdevice).length > 0 ? qdevice : null
+  const said = (name: string) => {
+    const word = helper?.[name]
+    return typeof word === 'string' ? word : ''
+  }
+  return [
+    {
+      name: 'pve_cluster_info',
+      help: 'Size of the cluster and version of its configuration',
+      samples: row
+        ? [
+            [
+              {
+                id,
+                nodes: String(row.nodes ?? ''),
+                quorate: row.quorate ? '1' : '0',
+                version: String(row.version ?? ''),
+              },
+              1,
+            ],
+          ]
+        : [],
+    },
+    {
+      name: 'pve_qdevice_up',
+      help: 'Whether the QDevice is connected',
+      samples: helper ? [[{ id }, said('State') === 'Connected' ? 1 : 0]] : [],
+    },
+    {
+      name: 'pve_qdevice_info',
+      help: 'Settings of the QDevice',
+      samples: helper
+        ? [
+            [
+              {
+                id,
+                model: said('Model'),
+                algorithm: said('Algorithm'),
+                qnetd_host: said('QNetd host'),
+                tie_breaker: said('Tie-breaker'),
+                state: said('State'),
+              },
+              1,
+            ],
+          ]
+        : [],
+    },
+  ]
+}
+
+function* haStates({ guests, nodes }: Measured): Generator<Sample> {
+  for (const guest of guests)
+    if (guest.ha !== null) yield* oneOf({ id: guestId(guest) }, 'state', guestStates.split(' '), guest.ha)
+  for (const { name, state, maintenance } of nodes)
+    if (state === 'online')
+      yield* oneOf({ id: `node/${name}` }, 'state', nodeStates.split(' '), maintenance ? 'maintenance' : 'online')
+}
+
+function ofGuests(measured: Measured): Metric[] {
+  const { guests, known } = measured
+  const left = known.facts.notBackedUp.read.get(whole)?.value
+  const unsaved = new Set(left?.map(({ vmid }) => String(vmid)))
+  const seen = guests.filter(({ id }) => unsaved.has(id))
+  return [
+    {
+      name: 'pve_ha_state',
+      help: 'HA state of a guest that HA manages, and of a node',
+      samples: haStates(measured),
+    },
+    {
+      name: 'pve_onboot_status',
+      help: 'Whether the guest starts with its node',
+      samples: samplesOf(guests, (guest) => {
+        const config = known.facts.guestConfigs.read.get(guest.id)?.value.values
+        return [
+          { id: guestId(guest), node: guest.node, type: guest.kind },
+          config ? Number(isEnabled(config, 'onboot')) : null,
+        ]
+      }),
+    },
+    {
+      name: 'pve_not_backed_up_total',
+      help: 'Number of guests without a backup job',
+      samples: [[{ id: clusterId(measured) }, left ? seen.length : null]],
+    },
+    {
+      name: 'pve_not_backed_up_info',
+      help: 'Present for a guest without a backup job',
+      samples: samplesOf(seen, (guest) => [{ id: guestId(guest) }, 1]),
+    },
+  ]
+}
+
+function ofReplication({ guests, known }: Measured): Metric[] {
+  const rows = new Map(guests.map((guest) => [guest.id, guest]))
+  const all = [...known.facts.nodeReplication.read].flatMap(([node, { value }]) =>
+    value.flatMap((job) => {
+      const guest = rows.get(String(job.guest))
+      // After a migration, the former node's list may still contain the job.
+      return guest?.node === node ? [{ ...job, guest, node }] : []
+    }),
+  )
+  const each = (value: (job: (typeof all)[number]) => number | undefined): Sample[] =>
+    all.map((job) => [{ id: job.id }, value(job) ?? null])
+  return [
+    {
+      name: 'pve_replication_info',
+      help: 'Guest and target of a replication job',
+      samples: all.map(({ id, guest, node, target }) => [
+        { id, type: 'local', source: `node/${node}`, target: `node/${target}`, guest: guestId(guest) },
+        1,
+      ]),
+    },
+    {
+      name: 'pve_replication_duration_seconds',
+      help: 'Time that the last replication took',
+      samples: each(({ duration }) => duration),
+    },
+    {
+      name: 'pve_replication_last_sync_timestamp_seconds',
+      help: 'When it last succeeded',
+      samples: each((job) => job.last_sync),
+    },
+    {
+      name: 'pve_replication_last_try_timestamp_seconds',
+      help: 'When it last began',
+      samples: each((job) => job.last_try),
+    },
+    {
+      name: 'pve_replication_next_sync_timestamp_seconds',
+      help: 'When it is planned next',
+      samples: each((job) => job.next_sync),
+    },
+    {
+      name: 'pve_replication_failed_syncs',
+      help: 'Failures since it last succeeded',
+      samples: each((job) => job.fail_count),
+    },
+  ]
+}
+
+function ofSubscriptions(measured: Measured): Metric[] {
+  const found = seesCluster(measured)
+    ? measured.nodes.flatMap(({ name }) => {
+        const read = measured.known.facts.nodeSubscription.read.get(name)
+        return read ? [{ id: `node/${name}`, ...read.value }] : []
+      })
+    : []
+  return [
+    {
+      name: 'pve_subscription_info',
+      help: 'Level of the subscription of a node',
+      samples: found.map(({ id, level }) => [{ id, level: level ?? 'unknown' }, 1]),
+    },
+    {
+      name: 'pve_subscription_status',
+      help: 'Status of the subscription of a node',
+      samples: found.flatMap(({ id, status }) => oneOf({ id }, 'status', subscriptionStates.split(' '), status)),
+    },
+    {
+      name: 'pve_subscription_next_due_timestamp_seconds',
+      help: 'When the subscription of a node ends',
+      samples: found.map(({ id, nextduedate }) => {
+        const due = Date.parse(nextduedate ?? '')
+        return [{ id }, Number.isNaN(due) ? null : due / 1000]
+      }),
+    },
+  ]
+}

@@ -1,0 +1,96 @@
+import type { TargetChoices } from '@steward/contracts'
+import type { Config } from '../../config.ts'
+import type { Database } from '../../data/store/database.ts'
+import type { Seal } from '../../data/store/seal.ts'
+import type { HistoryStore } from '../../data/store/tables/history.ts'
+import { notificationStore } from '../../data/store/tables/notifications.ts'
+import { ownAddressStore } from '../../data/store/tables/own-address.ts'
+import { pushKeyStore } from '../../data/store/tables/push-keys.ts'
+import { pveMessageStore } from '../../data/store/tables/pve-messages.ts'
+import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import { createOwnAddresses } from '../../http/own-address.ts'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import { listChanges } from '../../pve/history/changes.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { createDeliver } from './deliver.ts'
+import { createNotifier } from './notifier.ts'
+import { createPushKeys } from './push.ts'
+import { createPveMessages } from './pve-messages.ts'
+import { linkFor } from './recipient.ts'
+import { createTargets } from './targets.ts'
+import { sensorsIn, sightOf, watchedOf } from './watched.ts'
+
+type Deps = {
+  clock: Clock
+  log: Log
+  config: Config
+  database: Database
+  seal: Seal
+  note: SettingsNotes
+  history: HistoryStore
+  /** The registry is created later. */
+  registry: () => Registry
+}
+
+/** Everything that sends notifications, and the messages that PVE sends to Steward. */
+export async function createNotifications({ clock, log, config, database, seal, note, history, registry }: Deps) {
+  const store = notificationStore(database, seal)
+  const pushKeys = createPushKeys(pushKeyStore(database, seal))
+  const deliver = createDeliver({ proxy: config.playedOutside, pushKeys })
+  const ownAddresses = await createOwnAddresses({ clock, store: ownAddressStore(database), url: config.url })
+  const linkOf = linkFor(ownAddresses)
+  const publications = async (choices: TargetChoices) => {
+    const sensors = registry()
+      .all()
+      .map((cluster) => sensorsIn(cluster, choices, { store: history, now: seconds(clock) }))
+    return (await Promise.all(sensors)).flat()
+  }
+  const notifier = await createNotifier({
+    linkOf,
+    clock,
+    log,
+    deliver,
+    store,
+    clusters: () =>
+      registry()
+        .all()
+        .flatMap((cluster) => watchedOf(cluster, seconds(clock)) ?? []),
+    isWell: () =>
+      registry()
+        .all()
+        .every((cluster) => cluster.isWell()),
+    publications,
+    reports: async ({ route: { clusters } }) => {
+      const wanted = registry()
+        .all()
+        .filter(({ record }) => clusters.length === 0 || clusters.includes(record.id))
+      const reports = wanted.map(async (cluster) => {
+        const clusterView = cluster.sharedPoller() && cluster.terminalView()
+        const { id, name } = cluster.record
+        if (!clusterView) return []
+        return [{ id, name, changes: await listChanges({ clock, store: history, cluster: id, clusterView }, 31) }]
+      })
+      return (await Promise.all(reports)).flat()
+    },
+  })
+  const pveMessages = await createPveMessages({
+    clock,
+    store: pveMessageStore(database, seal),
+    sightOf: (cluster) => sightOf(registry().find(cluster)),
+  })
+  const clusterOf = (id: string) => registry().get(id)
+  return {
+    notifier,
+    ownAddresses,
+    pushKeys,
+    pveMessages,
+    targets: createTargets({ note, deliver, notifier, publications, linkOf, store, clusterOf }),
+    async forget(cluster: string) {
+      await store.forget(cluster)
+      await pveMessages.forget(cluster)
+    },
+  }
+}
+
+export type Notifications = Awaited<ReturnType<typeof createNotifications>>

@@ -1,0 +1,131 @@
+import type { FindingRow, FindingSeverity, TargetChoices } from '@steward/contracts'
+import type { Locale } from '@steward/messages'
+import { sayIn, type Say } from '../../pve/diagnosis/say.ts'
+import type { Due } from './due.ts'
+import type { Publication } from './sensors.ts'
+import { notificationWords } from './words.ts'
+
+/** A notification as text, before it is converted to its service's format. */
+export type Message = {
+  title: string
+  lines: string[]
+  severity: FindingSeverity | 'resolved'
+  /** Opens the page of the problem; null if Steward does not know its own address. */
+  link: string | null
+  /** For machines, instead of text. */
+  publications?: readonly Publication[]
+}
+
+/** How much a message says: everything, the names of problems, or only their number. */
+export type Shape = 'full' | 'headline' | 'count'
+export type Place = { id: string; name: string; origin: string | null }
+
+/** More lines are not read on a phone. */
+const most = 12
+
+const speech = new Map<Locale, Promise<Say>>()
+
+export function speak(locale: Locale): Promise<Say> {
+  const known = speech.get(locale) ?? sayIn(locale, notificationWords[locale])
+  speech.set(locale, known)
+  return known
+}
+
+export async function compose(due: Due, locale: Locale, place: Place, shape: Shape = 'full'): Promise<Message> {
+  const { problems, resolved } = due
+  const say = await speak(locale)
+  if (shape === 'headline') return { ...(await compose(due, locale, place)), lines: [] }
+  const titleOf = ({ rule, params }: Pick<FindingRow, 'rule' | 'params'>) => say(`rules:${rule}.says`, params)
+  // A locked device cannot be unlocked: its problem only ends when it is removed.
+  const resolvedTitleOf = (row: Pick<FindingRow, 'rule' | 'params'>) =>
+    row.rule === 'board-device-locked'
+      ? say('notification:deviceRemoved', row.params)
+      : say('notification:resolved', { title: titleOf(row) })
+  const cluster = say('notification:cluster', { name: place.name })
+  const page = place.origin === null ? null : `${place.origin}/c/${place.id}/findings`
+  const [first] = problems
+  const [over] = resolved
+  const counts = [
+    problems.length > 0 && say('notification:problems', { count: problems.length }),
+    resolved.length > 0 && say('notification:resolvedCount', { count: resolved.length }),
+  ]
+  const all = { title: counts.filter(Boolean).join(', '), severity: first?.severity ?? 'resolved', link: page } as const
+  if (shape === 'count') return { ...all, lines: [] }
+  if (first && problems.length + resolved.length === 1)
+    return {
+      title: titleOf(first),
+      lines: [
+        say(`rules:${first.rule}.detail`, first.params),
+        ...(first.flaps > 0 ? [say('notification:again', { times: first.flaps + 1 })] : []),
+        ...(hasNamedCause(first)
+          ? []
+          : [say('notification:fix', { guide: say(`guides:${first.fix}.title`, first.params) })]),
+        cluster,
+      ],
+      severity: first.severity,
+      link: page && `${page}?id=${encodeURIComponent(first.id)}`,
+    }
+  if (over && problems.length + resolved.length === 1)
+    return {
+      title: resolvedTitleOf(over),
+      lines: [cluster],
+      severity: 'resolved',
+      link: page,
+    }
+  const lines = [
+    ...problems.map((row) =>
+      say('notification:line', { severity: say(`notification:${row.severity}`), title: titleOf(row) }),
+    ),
+    ...resolved.map(resolvedTitleOf),
+  ]
+  return {
+    ...all,
+    // A locked phone shows only the title, so it names the most severe problem.
+    title: [...(first ? [titleOf(first)] : []), all.title].join(' · '),
+    lines: [
+      ...lines.slice(0, most),
+      ...(lines.length > most ? [say('notification:more', { count: lines.length - most })] : []),
+      cluster,
+    ],
+  }
+}
+
+/** The guide only helps to find the cause, and the message already quotes it from PVE. */
+const hasNamedCause = ({ fix, params: { error = '–' } }: FindingRow) => fix === 'look-at-start' && error !== '–'
+
+/** Sent after an outage even if there is nothing to report: silence would look like the outage. */
+export async function composeBack(tries: number, { name, locale }: TargetChoices, origin: string | null) {
+  const say = await speak(locale)
+  return {
+    title: say('notification:back', { name }),
+    lines: [say('notification:backText', { count: tries })],
+    severity: 'resolved',
+    link: origin,
+  } satisfies Message
+}
+
+export const composeSensors = async (locale: Locale, publications: readonly Publication[]): Promise<Message> => ({
+  title: (await speak(locale))('notification:sensors'),
+  lines: [],
+  severity: 'notice',
+  link: null,
+  publications,
+})
+
+/** Only its title is shown, in the list of targets. */
+export async function composeHeartbeat(locale: Locale): Promise<Message> {
+  return { title: (await speak(locale))('notification:heartbeat'), lines: [], severity: 'notice', link: null }
+}
+
+export async function composeTest(
+  { name, locale, quiet }: Pick<TargetChoices, 'name' | 'locale' | 'quiet'>,
+  origin: string | null,
+): Promise<Message> {
+  const say = await speak(locale)
+  return {
+    title: say('notification:test'),
+    lines: [say('notification:testText', { name }), ...(quiet ? [say('notification:testQuiet', quiet)] : [])],
+    severity: 'notice',
+    link: origin,
+  }
+}

@@ -1,0 +1,59 @@
+import { createServer } from 'node:http'
+import { text } from 'node:stream/consumers'
+import { SMTPServer } from 'smtp-server'
+import { expect, test } from 'vitest'
+import { listen } from '../../testing/listen.ts'
+import type { Message } from './compose.ts'
+import { createDeliver } from './deliver.ts'
+
+// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- no push is sent here
+const deliver = createDeliver({ proxy: null, pushKeys: {} as never })
+const message: Message = { title: 'ash is offline', lines: [], severity: 'critical', link: null }
+
+test('a service in the private network gets no request until it is allowed, and the error names the setting', async () => {
+  const asked: string[] = []
+  const server = createServer((request, response) => {
+    asked.push(request.url ?? '')
+    response.end('ok')
+  })
+  const url = `http://127.0.0.1:${await listen(server)}/hook`
+  const send = (isPrivate: boolean) => deliver({ kind: 'webhook', typed: { url }, isPrivate }, message)
+  await expect(send(false)).rejects.toMatchObject({ isPrivate: true })
+  expect(asked).toEqual([])
+  await expect(send(true)).resolves.toContain('200')
+  server.close()
+})
+
+test('each message contains the keyword that bots may need, and scripts get the plain title', async () => {
+  const bodies: unknown[] = []
+  const server = createServer((request, response) => {
+    void text(request).then((body) => {
+      bodies.push(JSON.parse(body))
+      response.end('{"errcode":0}')
+    })
+  })
+  const url = `http://127.0.0.1:${await listen(server)}/hook`
+  for (const format of ['dingtalk', 'json'])
+    await deliver({ kind: 'webhook', typed: { url, format }, isPrivate: true }, message)
+  expect(bodies).toMatchObject([
+    { text: { content: '[Steward] ash is offline' } },
+    { title: 'ash is offline', from: 'Steward' },
+  ])
+  server.close()
+})
+
+test('if one of several mail recipients is refused, the error names them, and the others get the mail only once', async () => {
+  const smtp = new SMTPServer({
+    authOptional: true,
+    disabledCommands: ['STARTTLS'],
+    onRcptTo: ({ address }, _session, done) => done(address.startsWith('bad') ? new Error('no such user') : null),
+    onData: (stream, _session, done) => stream.on('end', done).resume(),
+  })
+  const port = String(await listen(smtp.server))
+  const typed = { host: '127.0.0.1', port, security: 'none', from: 'a@home.arpa', to: 'lena@home.arpa, bad@home.arpa' }
+  await expect(deliver({ kind: 'email', typed, isPrivate: true }, message)).rejects.toMatchObject({
+    isPartly: true,
+    message: expect.stringMatching(/250 .*bad@home\.arpa/),
+  })
+  smtp.close()
+})

@@ -1,0 +1,320 @@
+import { isForPrograms, type ProblemGroup } from '@steward/contracts'
+import type { FailingTarget, OwnInput } from '@steward/diagnostics'
+import type { Learned, NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { compose, composeBack, composeHeartbeat, composeSensors, type Message, type Shape } from './compose.ts'
+import { concerns, type Watched } from './concerns.ts'
+import { NotDelivered, type Deliver } from './deliver.ts'
+import { dueFor, isQuietAt, type Due, type KnownProblem } from './due.ts'
+import { groupsFor } from './problem-status.ts'
+import { addressOf, againIn, newReporting, type LinkOf, type Recipient } from './recipient.ts'
+import type { Report } from './report.ts'
+import { createReporter } from './reporter.ts'
+import type { Publication } from './sensors.ts'
+
+export type Notifier = {
+  /** Starts all due messages without waiting for them. */
+  round(): void
+  /** Called after a change of the targets. */
+  reload(): Promise<void>
+  /** The same object as before while nothing has changed. */
+  failing(): OwnInput['failingTargets']
+  /** The status of the open problems at each target. */
+  fates(): Promise<ProblemGroup[]>
+  /** Resolves when all messages under way have ended. */
+  settled(): Promise<void>
+  isBusy(): boolean
+  stop(): Promise<void>
+}
+
+type Deps = {
+  clock: Clock
+  /** Reports on the last month of the target's clusters. */
+  reports: (choices: StoredTarget['choices']) => Promise<Report[]>
+  /** Sensor values of the target's clusters. */
+  publications: (choices: StoredTarget['choices']) => Promise<Publication[]>
+  log: Log
+  store: NotificationStore
+  deliver: Deliver
+  clusters: () => readonly Watched[]
+  /** Whether everything that people rely on works in Steward. */
+  isWell: () => boolean
+  /** Steward's address for the other device; null if a link would not work there. */
+  linkOf: LinkOf
+}
+
+/** Problems that appear together share a message: a failed switch is one message, not forty. */
+const apartMs = { critical: 10_000, other: 60_000 }
+/** Two messages within this time may be separate problems; a third one shows that they belong together. */
+const troubleMs = 10 * 60_000
+/**
+ * A message that is refused for its form or length is shortened. If even the shortest is refused, the form was not the
+ * reason.
+ */
+const shapes: readonly Shape[] = ['full', 'headline', 'count']
+/** After this many refusals in a row, a target counts as failing. */
+const failingAfter = 3
+
+const isHeartbeat = ({ choices }: StoredTarget) => choices.kind === 'heartbeat'
+/** Figures are as new as PVE's own. */
+const sensorsMs = 20_000
+/** A stop of Steward waits no longer than this for a service. */
+const patienceMs = 3_000
+/** The time of the last heartbeat is saved only this often. */
+const notedMs = 600_000
+/** A requested waiting time applies only to that service. */
+const isSameService = (a: StoredTarget, b: StoredTarget) =>
+  JSON.stringify(addressOf(a)) === JSON.stringify(addressOf(b))
+const everyMs = ({ choices }: StoredTarget) => Math.max(1, Number(choices.settings['minutes'] ?? 5)) * 60_000
+
+export async function createNotifier({
+  clock,
+  publications,
+  reports,
+  log,
+  store,
+  deliver,
+  clusters,
+  isWell,
+  linkOf,
+}: Deps): Promise<Notifier> {
+  let recipients: Recipient[] = []
+  let failing: OwnInput['failingTargets'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
+  const atWork = new Set<Promise<void>>()
+  const removed = new WeakSet<Recipient>()
+  let isStopped = false
+  const report = createReporter({ clock, store, reports, hand, linkOf })
+
+  async function reload() {
+    const targets = await store.targets()
+    for (const one of recipients) if (!targets.some(({ id }) => id === one.id)) removed.add(one)
+    recipients = await Promise.all(
+      targets.map(async (target) => {
+        const before = recipients.find(({ id }) => id === target.id)
+        const known = before ?? (await recall(target.id))
+        // A change may have fixed the target, so it is tried at once.
+        if (known.failing) Object.assign(known.failing, { againMs: 0, forms: 0 })
+        if (before && !isSameService(before, target)) known.restsMs = 0
+        return Object.assign(known, target)
+      }),
+    )
+  }
+
+  /** A target that failed before a restart still counts as failing until it was tried. */
+  async function recall(target: string): Promise<Omit<Recipient, keyof StoredTarget>> {
+    const last = await store.lastOf(target)
+    const hasFailed = last?.state === 'failed' && last.id !== (await store.failedReport(target))
+    const failure = hasFailed ? { notification: last.id, tries: last.tries, answer: last.answer } : null
+    return {
+      told: new Map(),
+      isBusy: false,
+      sentMs: 0,
+      notedMs: 0,
+      warnedMs: [0, 0],
+      reporting: newReporting(null),
+      restsMs: 0,
+      entry: last?.id ?? null,
+      failing: failure && { ...failure, againMs: 0, forms: 0 },
+    }
+  }
+
+  async function knownProblems(recipient: Recipient, cluster: string): Promise<Map<string, KnownProblem>> {
+    const known = recipient.told.get(cluster)
+    if (known) return known
+    const told = new Map((await store.told(recipient.id, cluster)).map((one) => [one.id, one]))
+    recipient.told.set(cluster, told)
+    return told
+  }
+
+  async function serve(recipient: Recipient) {
+    if (isHeartbeat(recipient)) return beat(recipient)
+    if (recipient.choices.kind === 'homeassistant') return show(recipient)
+    const isAllTold = await tellAll(recipient)
+    const { choices, failing: failure } = recipient
+    if (!isAllTold) return
+    // Problems come first, and a report does not show whether they get through.
+    if (failure === null && choices.monthly) await report(recipient)
+    if (failure !== null && !isQuietAt(choices.quiet, seconds(clock)))
+      await send(recipient, await composeBack(failure.tries, choices, linkOf(recipient)))
+  }
+
+  /** Returns whether everything was sent. */
+  async function tellAll(recipient: Recipient): Promise<boolean> {
+    const { id: target, choices } = recipient
+    let isAllTold = true
+    for (const cluster of clusters()) {
+      const told = await knownProblems(recipient, cluster.id)
+      const due = dueFor({
+        concerns: concerns({ target, route: choices.route, cluster }),
+        choices,
+        told,
+        rows: cluster.findings,
+        now: seconds(clock),
+      })
+      if (due.dropped.length > 0) {
+        const ids = due.dropped.map(({ id }) => id)
+        await store.drop(recipient.id, cluster.id, ids)
+        for (const id of ids) told.delete(id)
+      }
+      if (due.problems.length + due.resolved.length === 0) continue
+      isAllTold = false
+      if (mayTell(recipient, due)) await tell(recipient, cluster, due)
+      // It would not accept the next one either.
+      if (recipient.failing) return false
+    }
+    return isAllTold
+  }
+
+  function mayTell({ warnedMs: [last, before], sentMs }: Recipient, { problems: [gravest] }: Due): boolean {
+    if (!gravest) return clock.monotonic() - sentMs >= apartMs.other
+    // The message that a problem is resolved must not delay a new problem.
+    const apart = gravest.severity === 'critical' ? apartMs.critical : apartMs.other
+    return clock.monotonic() - before >= troubleMs || clock.monotonic() - last >= apart
+  }
+
+  async function tell(recipient: Recipient, cluster: Watched, due: Due) {
+    const { id: target, choices } = recipient
+    const origin = linkOf(recipient)
+    const known = await knownProblems(recipient, cluster.id)
+    const shape = shapes[recipient.failing?.forms ?? 0] ?? 'full'
+    await send(recipient, await compose(due, choices.locale, { ...cluster, origin }, shape), (at) => {
+      if (due.problems.length > 0) recipient.warnedMs = [clock.monotonic(), recipient.warnedMs[0]]
+      const told = due.problems.map(({ id, rule, severity, params }) => ({ id, rule, severity, params, at }))
+      const over = due.resolved.map(({ id }) => id)
+      for (const id of over) known.delete(id)
+      for (const one of told) known.set(one.id, one)
+      return { target, cluster: cluster.id, told, over }
+    })
+  }
+
+  /** Called only while at least one target would get a problem: otherwise the missing heartbeat raises the alarm. */
+  async function beat(recipient: Recipient) {
+    const isDue = recipient.failing !== null || clock.monotonic() - recipient.sentMs >= everyMs(recipient)
+    if (!isDue || !isWell() || reachesNobody()) return
+    await send(recipient, await composeHeartbeat(recipient.choices.locale))
+  }
+
+  async function show(recipient: Recipient) {
+    if (recipient.failing === null && clock.monotonic() - recipient.sentMs < sensorsMs) return
+    const found = await publications(recipient.choices)
+    if (found.length > 0) await send(recipient, await composeSensors(recipient.choices.locale, found))
+  }
+
+  function reachesNobody(): boolean {
+    const targets = recipients.filter((one) => one.choices.enabled && !isForPrograms(one.choices.kind))
+    return (
+      targets.length > 0 && targets.every((one) => one.choices.isExpired || (one.failing?.tries ?? 0) >= failingAfter)
+    )
+  }
+
+  /** Sends once. Returns the service's answer or the error. */
+  async function hand(recipient: Recipient, message: Message): Promise<string | NotDelivered> {
+    try {
+      return await deliver(addressOf(recipient), message)
+    } catch (error) {
+      if (!(error instanceof NotDelivered)) throw error
+      if (error.isPartly) return error.message
+      recipient.restsMs = clock.monotonic() + error.waitSec * 1000
+      // The subscription has expired for good, and only the person can create a new one.
+      if (error.trouble === 'gone') await expire(recipient)
+      return error
+    }
+  }
+
+  async function expire(recipient: Recipient) {
+    const { id, secrets, origin } = recipient
+    recipient.choices = { ...recipient.choices, isExpired: true }
+    await store.save({ id, choices: recipient.choices, secrets, origin })
+  }
+
+  /** Sends once, and records the result. */
+  async function send(recipient: Recipient, message: Message, learn: (at: number) => Learned | null = () => null) {
+    const { id: target, choices, failing: before } = recipient
+    const entry = before?.notification ?? (isForPrograms(choices.kind) ? recipient.entry : null)
+    const attempt = { id: entry, target, title: message.title, tries: (before?.tries ?? 0) + 1 }
+    const answer = await hand(recipient, message)
+    // The log of a removed target has been deleted.
+    if (isStopped || removed.has(recipient)) return
+    const at = seconds(clock)
+    if (answer instanceof NotDelivered) {
+      const { tries } = attempt
+      const wait = againIn(tries)
+      const againMs = clock.monotonic() + (isHeartbeat(recipient) ? Math.min(wait, everyMs(recipient)) : wait)
+      const notification = await store.note({ ...attempt, at, state: 'failed', answer: answer.message }, null)
+      const forms = answer.trouble === 'form' ? (before?.forms ?? 0) + 1 : 0
+      recipient.failing = { notification, tries, againMs, answer: answer.message, forms }
+      if (tries === 1) log.warn({ target: choices.name, answer: answer.message }, 'a notification could not be sent')
+      return
+    }
+    Object.assign(recipient, { failing: null, sentMs: clock.monotonic() })
+    if (message.publications && before === null && clock.monotonic() - recipient.notedMs < notedMs) return
+    recipient.notedMs = clock.monotonic()
+    recipient.entry = await store.note({ ...attempt, at, state: 'sent', answer }, learn(at))
+  }
+
+  async function fates() {
+    const groups: ProblemGroup[] = []
+    for (const recipient of recipients)
+      for (const cluster of clusters()) {
+        const told = await knownProblems(recipient, cluster.id)
+        const isFailing = recipient.failing !== null
+        groups.push(...groupsFor({ target: recipient, isFailing, cluster, told, now: seconds(clock) }))
+      }
+    return groups
+  }
+
+  async function settled() {
+    await Promise.all(atWork)
+  }
+
+  await reload()
+  return {
+    reload,
+    failing() {
+      const value = recipients.flatMap(({ id, choices, failing: failure }): FailingTarget[] =>
+        choices.enabled && (failure || choices.isExpired)
+          ? [
+              {
+                id,
+                name: choices.name,
+                tries: failure?.tries ?? 1,
+                answer: failure?.answer ?? '',
+                ...(choices.isExpired && { isExpired: true }),
+              },
+            ]
+          : [],
+      )
+      if (JSON.stringify(value) !== JSON.stringify(failing.value))
+        failing = { ...failing, value, readAt: seconds(clock) }
+      return failing
+    },
+    round() {
+      for (const recipient of recipients) {
+        const { choices, failing: failure, restsMs, isBusy } = recipient
+        const rests = clock.monotonic() < Math.max(restsMs, failure?.againMs ?? 0)
+        if (isBusy || rests || !choices.enabled || choices.isExpired) continue
+        recipient.isBusy = true
+        const work: Promise<void> = serve(recipient)
+          .catch((error: unknown) => {
+            // After the stop there is no database to record late answers in.
+            if (!isStopped) log.error({ err: error }, 'notifications failed')
+          })
+          .finally(() => {
+            recipient.isBusy = false
+            atWork.delete(work)
+          })
+        atWork.add(work)
+      }
+    },
+    fates,
+    settled,
+    isBusy: () => atWork.size > 0,
+    async stop() {
+      recipients = []
+      // Messages that are accepted within this time are not sent again after the start.
+      await Promise.race([settled(), new Promise((done) => setTimeout(done, patienceMs).unref())])
+      isStopped = true
+    },
+  }
+}

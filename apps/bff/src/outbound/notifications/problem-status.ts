@@ -1,0 +1,47 @@
+import { isForPrograms, type ProblemFate, type ProblemGroup } from '@steward/contracts'
+import type { StoredTarget } from '../../data/store/tables/notifications.ts'
+import { concerns, type Watched } from './concerns.ts'
+import { fatesFor, type Fate, type KnownProblem } from './due.ts'
+type Asked = {
+  target: Pick<StoredTarget, 'id' | 'choices'>
+  isFailing: boolean
+  cluster: Watched
+  told: ReadonlyMap<string, KnownProblem>
+  now: number
+}
+
+/** More names are not read; the problems page has them all. */
+const most = 20
+const weight = { critical: 0, warning: 1, notice: 2 } as const
+const wouldBeTold = new Set<ProblemFate>(['due', 'quiet', 'brought-along', 'unconfirmed'])
+
+/** The status of a cluster's open problems at one target, judged as for sending. */
+export function groupsFor({ target: { id: target, choices }, isFailing, cluster, told, now }: Asked): ProblemGroup[] {
+  if (isForPrograms(choices.kind)) return []
+  // An unreadable cluster is not found by a rule, and every page shows it at the top.
+  const rows = [...cluster.findings.values()].filter(
+    ({ state, rule }) => state !== 'resolved' && !rule.startsWith('blind-'),
+  )
+  const question = { choices, told, now, rows: cluster.findings }
+  const fateOf = fatesFor({ ...question, concerns: concerns({ target, route: choices.route, cluster }) })
+  const shownOf = ({ fate, at }: Fate): Fate =>
+    !choices.enabled && wouldBeTold.has(fate)
+      ? { fate: 'disabled', at: null }
+      : choices.isExpired && wouldBeTold.has(fate)
+        ? { fate: 'expired', at: null }
+        : isFailing && fate === 'due'
+          ? { fate: 'failing', at: null }
+          : { fate, at: fate === 'quiet' || fate === 'brought-along' ? at : null }
+  const judged = rows.map((row) => ({ row, ...shownOf(fateOf(row)) }))
+  return [...Map.groupBy(judged, ({ fate }) => fate)].map(([fate, group]) => ({
+    target,
+    cluster: cluster.id,
+    fate,
+    until: group.reduce<number | null>((last, { at }) => (at === null ? last : Math.max(at, last ?? 0)), null),
+    count: group.length,
+    problems: group
+      .map(({ row: { id, rule, severity, params } }) => ({ id, rule, severity, params }))
+      .toSorted((a, b) => weight[a.severity] - weight[b.severity])
+      .slice(0, most),
+  }))
+}

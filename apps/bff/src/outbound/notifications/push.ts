@@ -1,0 +1,60 @@
+import type { PushKeyStore, VapidKeys } from '../../data/store/tables/push-keys.ts'
+import type { WebMessage } from '../internet/outside.ts'
+import type { Message } from './compose.ts'
+import { bytesOf, fitted } from './lengths.ts'
+import type { Typed } from './requests.ts'
+
+export type PushKeys = {
+  publicKey(): Promise<string>
+  /** Encrypted for one browser: the push service cannot read it. */
+  request(subscription: Typed, message: Message): Promise<WebMessage>
+}
+
+/** Push services accept 4096 bytes. Mozilla's counts them for Android after encryption and base64. */
+const mostBytes = 2800
+/** After a day, a newer message describes the state. */
+const keptSec = 86_400
+/** Push services want a contact for misbehaving senders, and some refuse domains that do not exist. */
+const contact = 'mailto:steward@example.org'
+
+export function createPushKeys(store: PushKeyStore): PushKeys {
+  let held: Promise<VapidKeys> | null = null
+  async function makeOrRead(): Promise<VapidKeys> {
+    const known = await store.read()
+    if (known) return known
+    const { generateVAPIDKeys } = await import('web-push')
+    const made = generateVAPIDKeys()
+    await store.save(made)
+    return made
+  }
+  const keys = () => (held ??= makeOrRead())
+
+  return {
+    publicKey: async () => (await keys()).publicKey,
+    async request({ endpoint = '', p256dh = '', auth = '' }, message) {
+      const { generateRequestDetails } = await import('web-push')
+      const { body, headers } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payloadOf(message), {
+        vapidDetails: { subject: contact, ...(await keys()) },
+        TTL: keptSec,
+        urgency: message.severity === 'critical' ? 'high' : 'normal',
+      })
+      const texts = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), String(value)])
+      return { url: endpoint, headers: Object.fromEntries(texts), body }
+    },
+  }
+}
+
+export function payloadOf(message: Message): string {
+  return payload(fitted(message, (short) => bytesOf(payload(short)) <= mostBytes))
+}
+
+const payload = ({ title, lines, severity, link }: Message) =>
+  JSON.stringify({
+    title,
+    body: lines.join('\n'),
+    // The address of Steward for the service worker.
+    link: link ?? './',
+    // A later message about the same subject replaces the earlier one.
+    tag: link ?? title,
+    isLoud: severity === 'critical',
+  })

@@ -1,0 +1,180 @@
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
+import type { PveMessage, PveSource, TaskRow } from '@steward/contracts'
+import { z } from 'zod'
+import { AppError } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { OwnInput } from '@steward/diagnostics'
+import type { PveMessageStore } from '../../data/store/tables/pve-messages.ts'
+import { safeText } from '../../pve/diagnosis/safe-text.ts'
+
+/** Receives PVE's own notifications and turns them into problems. */
+export type PveMessages = {
+  /** In base64, as PVE expects it. The key never changes, so that an existing target in PVE keeps working. */
+  keyOf(cluster: string): Promise<string>
+  /** @throws AppError if the key is wrong */
+  check(cluster: string, key: unknown): void
+  take(cluster: string, body: string): Promise<void>
+  /** Drops messages about events that Steward has found itself. */
+  settle(): Promise<void>
+  /** The same object as before while nothing has changed. */
+  of(cluster: string): OwnInput['pveMessages']
+  list(clusters: readonly string[]): PveSource[]
+  forget(cluster: string): Promise<void>
+}
+
+/** The parts of a cluster that Steward reads itself. */
+export type Sight = {
+  readAt: number | null
+  nodes: ReadonlySet<string>
+  tasks: Iterable<Pick<TaskRow, 'type' | 'node' | 'startedAt' | 'endedAt'>>
+  /** Nodes whose replication is read. */
+  replicating: ReadonlySet<string>
+}
+
+type Deps = { clock: Clock; store: PveMessageStore; sightOf: (cluster: string) => Sight | null }
+
+/** Within this time Steward has read everything itself, also after a restart. */
+const settleSec = 180
+const most = 100
+
+/** The format that the run configures in PVE (packages/runbooks/src/notifications). */
+const Sent = z.object({
+  title: z.string(),
+  message: z.string(),
+  severity: z.enum(['info', 'notice', 'warning', 'error', 'unknown']).catch('unknown'),
+  timestamp: z.number().nullable().catch(null),
+  fields: z.record(z.string(), z.string()).catch({}),
+})
+
+function read(body: string): z.infer<typeof Sent> {
+  try {
+    return Sent.parse(JSON.parse(body))
+  } catch {
+    throw new AppError('bad-input', 'This is not a notification as Steward has asked PVE for it.')
+  }
+}
+
+const short = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 12)
+
+export function toMessage(
+  { title, message, severity, timestamp, fields }: z.infer<typeof Sent>,
+  at: number,
+): PveMessage {
+  const kind = /^[a-z][a-z-]{0,39}$/.exec(fields['type'] ?? '')?.[0] ?? 'other'
+  const node = /^[A-Za-z0-9][A-Za-z0-9-]{0,62}(?=\.|$)/.exec(fields['hostname'] ?? '')?.[0] ?? null
+  const job = fields['job-id'] ?? ''
+  // A mail has no job, so its subject distinguishes the matters.
+  const matter = job === '' && !hasSeen.has(kind) ? title : job
+  return {
+    at,
+    sentAt: timestamp ?? at,
+    severity,
+    kind,
+    node,
+    topic: [node ?? '', kind, ...(matter === '' ? [] : [short(matter)])].join('/'),
+    title: safeText(title, 200),
+    text: safeText(message, 1000),
+    state: hasSeen.has(kind) && severity !== 'info' ? 'new' : 'told',
+  }
+}
+
+/** Whether Steward can see this very event itself, with rules that people may have changed. */
+const hasSeen = new Map<string, (message: PveMessage, sight: Sight) => boolean>([
+  [
+    'vzdump',
+    ({ node, sentAt }, { tasks }) =>
+      [...tasks].some(
+        (task) =>
+          task.type === 'vzdump' &&
+          task.node === node &&
+          task.startedAt <= sentAt + 60 &&
+          (task.endedAt === null || task.endedAt >= sentAt - 60),
+      ),
+  ],
+  ['replication', ({ node }, { replicating }) => node !== null && replicating.has(node)],
+  ['fencing', ({ node }, { nodes }) => node !== null && nodes.has(node)],
+])
+
+const isSeen = (message: PveMessage, sight: Sight | null): boolean =>
+  sight !== null && (sight.readAt ?? 0) >= message.at && (hasSeen.get(message.kind)?.(message, sight) ?? false)
+
+export async function createPveMessages({ clock, store, sightOf }: Deps): Promise<PveMessages> {
+  const keys = await store.keys()
+  const held = new Map<string, Map<string, PveMessage>>()
+  const parts = new Map<string, OwnInput['pveMessages']>()
+  for (const { cluster, message } of await store.messages()) messagesOf(cluster).set(message.topic, message)
+
+  function messagesOf(cluster: string): Map<string, PveMessage> {
+    const known = held.get(cluster) ?? new Map<string, PveMessage>()
+    held.set(cluster, known)
+    return known
+  }
+
+  async function keep(cluster: string, message: PveMessage) {
+    const messages = messagesOf(cluster)
+    // Moved to the end, because the oldest are removed first.
+    messages.delete(message.topic)
+    messages.set(message.topic, message)
+    parts.delete(cluster)
+    const surplus = [...messages.keys()].slice(0, Math.max(0, messages.size - most))
+    for (const topic of surplus) messages.delete(topic)
+    await store.save(cluster, message)
+    await store.drop(cluster, surplus)
+  }
+
+  return {
+    async keyOf(cluster) {
+      const known = keys.get(cluster)
+      if (known !== undefined) return btoa(known)
+      const key = randomBytes(24).toString('base64url')
+      keys.set(cluster, key)
+      await store.saveKey(cluster, key)
+      return btoa(key)
+    },
+    check(cluster, key) {
+      const hash = (text: string) => createHash('sha256').update(text).digest()
+      const known = keys.get(cluster)
+      // Also compared if there is no key, so that the duration reveals nothing.
+      const isRight = timingSafeEqual(hash(known ?? ''), hash(typeof key === 'string' ? key : ''))
+      if (known === undefined || !isRight)
+        throw new AppError('sign-in-refused', 'This is not the key of this cluster’s notifications.')
+    },
+    async take(cluster, body) {
+      const message = toMessage(read(body), seconds(clock))
+      const before = messagesOf(cluster).get(message.topic)
+      // A problem that is already reported must not disappear and return.
+      await keep(
+        cluster,
+        before?.state === 'told' && before.severity !== 'info' ? { ...message, state: 'told' } : message,
+      )
+    },
+    async settle() {
+      const now = seconds(clock)
+      for (const [cluster, messages] of held)
+        for (const message of [...messages.values()].filter(({ state }) => state === 'new')) {
+          const state = isSeen(message, sightOf(cluster)) ? 'seen' : now - message.at > settleSec ? 'told' : 'new'
+          if (state !== 'new') await keep(cluster, { ...message, state })
+        }
+    },
+    of(cluster) {
+      const known = parts.get(cluster)
+      if (known) return known
+      const value = [...messagesOf(cluster).values()].filter(({ state }) => state === 'told')
+      const part = { value, readAt: seconds(clock), call: 'sent by PVE' }
+      parts.set(cluster, part)
+      return part
+    },
+    list: (clusters) =>
+      clusters.map((cluster) => ({
+        cluster,
+        isSetUp: keys.has(cluster),
+        messages: [...messagesOf(cluster).values()].toReversed().slice(0, 20),
+      })),
+    async forget(cluster) {
+      keys.delete(cluster)
+      held.delete(cluster)
+      parts.delete(cluster)
+      await store.forget(cluster)
+    },
+  }
+}

@@ -1,0 +1,73 @@
+import type { StoredTarget } from '../../data/store/tables/notifications.ts'
+import type { OwnAddresses } from '../../http/own-address.ts'
+import type { Address } from './deliver.ts'
+import type { KnownProblem } from './due.ts'
+
+/** The progress of a target's monthly reports. */
+export type Reporting = {
+  /** The month of the last reports; null until it is read. */
+  month: string | null
+  /** Clusters whose report was sent or dropped. */
+  done: Set<string>
+  /** The entry of the report that was refused. */
+  entry: number | null
+  tries: number
+  refusals: number
+  againMs: number
+}
+
+export const newReporting = (month: string | null): Reporting => ({
+  month,
+  done: new Set(),
+  entry: null,
+  tries: 0,
+  refusals: 0,
+  againMs: 0,
+})
+
+type Failure = {
+  notification: number
+  tries: number
+  againMs: number
+  answer: string
+  /** How often in a row the service has refused the message, possibly for its form. */
+  forms: number
+}
+
+/** One target with the state that this process keeps. */
+export type Recipient = StoredTarget & {
+  /** The problems that the target knows, by cluster. */
+  told: Map<string, Map<string, KnownProblem>>
+  isBusy: boolean
+  /** When the last message was sent, and when one was last recorded (milliseconds). */
+  sentMs: number
+  notedMs: number
+  /** When problems were last sent, and the time before (milliseconds). */
+  warnedMs: [last: number, before: number]
+  reporting: Reporting
+  /** Until when the service asks to wait (milliseconds). */
+  restsMs: number
+  /** A heartbeat has a single entry among the notifications, which is updated. */
+  entry: number | null
+  failing: Failure | null
+}
+
+export type LinkOf = (target: Pick<StoredTarget, 'choices' | 'origin'>) => string | null
+
+/**
+ * A browser opens Steward at the address where it allowed the messages; other targets need an address that every device
+ * can open.
+ */
+export const linkFor =
+  (own: Pick<OwnAddresses, 'forOthers'>): LinkOf =>
+  ({ choices: { kind }, origin }) =>
+    kind === 'push' && origin !== null ? origin : own.forOthers(origin)
+
+export const addressOf = ({ choices: { kind, settings, isPrivate }, secrets }: StoredTarget): Address => ({
+  kind,
+  typed: { ...settings, ...secrets },
+  isPrivate,
+})
+
+const againAfterMs = [10_000, 30_000, 120_000, 600_000]
+export const againIn = (tries: number) => againAfterMs[Math.min(tries, againAfterMs.length) - 1] ?? 0

@@ -1,0 +1,144 @@
+import { createHmac } from 'node:crypto'
+import type { TargetKind } from '@steward/contracts'
+import type { WebMessage } from '../internet/outside.ts'
+import type { Message } from './compose.ts'
+import { bytesOf, fitted } from './lengths.ts'
+
+/** Targets whose request is made from the message alone. */
+export type PlainKind = Exclude<TargetKind, 'email' | 'push' | 'homeassistant'>
+/** The values that were typed for a target, including secrets. */
+export type Typed = Readonly<Record<string, string>>
+
+const textOf = ({ title, lines, link }: Message) => [title, ...lines, ...(link === null ? [] : [link])].join('\n')
+/** The whole message as one text of limited length, in the service's own unit. */
+const textWithin = (most: number, measure: (text: string) => number) => (message: Message) =>
+  textOf(fitted(message, (short) => measure(textOf(short)) <= most))
+const charsOf = (text: string) => text.length
+
+/** Priority 5 in ntfy, and 8 and above in Gotify, ring even if the phone is silent. */
+const priority = {
+  critical: { ntfy: 5, gotify: 8 },
+  warning: { ntfy: 4, gotify: 5 },
+  notice: { ntfy: 3, gotify: 4 },
+  resolved: { ntfy: 2, gotify: 2 },
+} as const
+
+const json = (url: string, body: object, headers: Record<string, string> = {}): WebMessage => ({
+  url,
+  headers: { 'content-type': 'application/json', ...headers },
+  body: JSON.stringify(body),
+})
+
+const below = (server: string, path: string) => `${server.replace(/\/+$/, '')}/${path}`
+
+/** Slack reads these three characters as markup: a guest's name must not notify everybody in the channel. */
+const escaped = (text: string) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
+/** Discord and Teams read Markdown: a text from PVE must not become a misleading link. */
+const withoutLinks = (text: string) => text.replaceAll('](', '] (')
+/** WeCom notifies people who are named like this. */
+const withoutMentions = (text: string) => text.replaceAll('<@', '< @')
+
+/** ntfy turns a message of 4096 bytes or more into a file, which most servers refuse. */
+const ntfyBytes = 4095
+const telegramChars = 4096
+const discordChars = 2000
+const wecomBytes = 2048
+/** DingTalk, Feishu and Teams accept about 20 KB in total. Matrix stores each text up to four times in 64 KB. */
+const roomyBytes = 12_000
+
+const asText = {
+  slack: textWithin(roomyBytes, bytesOf),
+  discord: textWithin(discordChars, (text) => charsOf(withoutLinks(text))),
+  dingtalk: textWithin(roomyBytes, bytesOf),
+  wecom: textWithin(wecomBytes, (text) => bytesOf(withoutMentions(text))),
+  feishu: textWithin(roomyBytes, bytesOf),
+  telegram: textWithin(telegramChars, charsOf),
+}
+
+/** The body in each service's format. Names in it can neither notify people nor create links. */
+const formats: Readonly<Record<string, (message: Message) => object>> = {
+  json: ({ title, lines, severity, link }) => ({ title, text: lines.join('\n'), severity, link, from: 'Steward' }),
+  slack: (message) => ({ text: escaped(asText.slack(message)) }),
+  discord: (message) => ({ content: withoutLinks(asText.discord(message)), allowed_mentions: { parse: [] } }),
+  teams(message) {
+    const { title, lines, link } = fitted(message, (short) => bytesOf(textOf(short)) <= roomyBytes)
+    const content = {
+      $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
+      type: 'AdaptiveCard',
+      version: '1.4',
+      body: [
+        { type: 'TextBlock', text: withoutLinks(title), weight: 'bolder', wrap: true },
+        ...lines.map((line) => ({ type: 'TextBlock', text: withoutLinks(line), wrap: true })),
+      ],
+      actions: link === null ? [] : [{ type: 'Action.OpenUrl', title: 'Steward', url: link }],
+    }
+    return { type: 'message', attachments: [{ contentType: 'application/vnd.microsoft.card.adaptive', content }] }
+  },
+  // Without `html` the text is read as Markdown, where a line break becomes a space.
+  matrix(message) {
+    const { title, lines, link } = fitted(message, (short) => bytesOf(textOf(short)) <= roomyBytes)
+    const address = link === null ? [] : [`<a href="${escaped(link).replaceAll('"', '&quot;')}">${escaped(link)}</a>`]
+    const html = [`<strong>${escaped(title)}</strong>`, ...lines.map(escaped), ...address].join('<br>')
+    return { text: textOf({ ...message, title, lines, link }), html }
+  },
+  dingtalk: (message) => ({ msgtype: 'text', text: { content: asText.dingtalk(message) } }),
+  wecom: (message) => ({ msgtype: 'text', text: { content: withoutMentions(asText.wecom(message)) } }),
+  feishu: (message) => ({ msg_type: 'text', content: { text: asText.feishu(message) } }),
+}
+
+const kinds: Readonly<Record<PlainKind, (typed: Typed, message: Message, nowMs: number) => WebMessage>> = {
+  // JSON sent to the server itself: headers can contain neither Chinese nor arbitrary names of guests.
+  ntfy({ server = '', topic, token = '' }, message) {
+    const { title, lines, severity, link } = fitted(message, (short) => bytesOf(short.lines.join('\n')) <= ntfyBytes)
+    return json(
+      below(server, ''),
+      { topic, title, message: lines.join('\n'), priority: priority[severity].ntfy, ...(link && { click: link }) },
+      token === '' ? {} : { authorization: `Bearer ${token}` },
+    )
+  },
+  gotify: ({ server = '', token = '' }, { title, lines, severity, link }) =>
+    json(
+      below(server, 'message'),
+      {
+        title,
+        message: lines.join('\n'),
+        priority: priority[severity].gotify,
+        ...(link && { extras: { 'client::notification': { click: { url: link } } } }),
+      },
+      { 'x-gotify-key': token },
+    ),
+  telegram: ({ token = '', chat }, message) =>
+    json(`https://api.telegram.org/bot${encodeURIComponent(token)}/sendMessage`, {
+      chat_id: chat,
+      text: asText.telegram(message),
+      link_preview_options: { is_disabled: true },
+    }),
+  // The address is called unchanged; only the call matters.
+  heartbeat: ({ url = '' }) => ({ url, headers: {}, body: null }),
+  webhook({ url = '', format = 'json', signing = '' }, message, nowMs) {
+    const body = (formats[format] ?? textOnly)(message)
+    if (signing === '') return json(url, body)
+    if (format === 'dingtalk') return json(signedForDingtalk(url, signing, nowMs), body)
+    return json(url, format === 'feishu' ? { ...signedForFeishu(signing, nowMs), ...body } : body)
+  },
+}
+const textOnly = (message: Message) => ({ text: textOf(message) })
+
+export const requestFor = (kind: PlainKind, typed: Typed, message: Message, nowMs: number): WebMessage =>
+  kinds[kind](typed, message, nowMs)
+
+const hmac = (key: string, text: string) => createHmac('sha256', key).update(text).digest('base64')
+
+/** The secret signs the time and itself; time and signature are added to the address. */
+function signedForDingtalk(address: string, secret: string, nowMs: number): string {
+  const url = new URL(address)
+  url.searchParams.set('timestamp', String(nowMs))
+  url.searchParams.set('sign', hmac(secret, `${nowMs}\n${secret}`))
+  return url.href
+}
+
+/** Time and secret form the key, which signs an empty text. */
+function signedForFeishu(secret: string, nowMs: number): { timestamp: string; sign: string } {
+  const timestamp = String(Math.floor(nowMs / 1000))
+  return { timestamp, sign: hmac(`${timestamp}\n${secret}`, '') }
+}

@@ -1,0 +1,141 @@
+import type { ClusterFacts, FindingRow, GuestRow, NodeRow, Route, StorageRow } from '@steward/contracts'
+import type { Locale } from '@steward/messages'
+import { safeText } from '../../pve/diagnosis/safe-text.ts'
+import { sensorWords } from './words.ts'
+
+/** One message to an MQTT broker, which keeps the last one of each topic for later clients. */
+export type Publication = { topic: string; payload: string }
+
+export type SensorSource = {
+  id: string
+  name: string
+  quorum: ClusterFacts['quorum']['state']
+  guests: readonly GuestRow[]
+  /** Objects that were removed in PVE. */
+  gone: readonly { kind: 'guest' | 'node' | 'storage'; id: string }[]
+  nodes: readonly NodeRow[]
+  storages: readonly StorageRow[]
+  findings: readonly FindingRow[]
+}
+
+type Value = 'ON' | 'OFF' | number | null
+type Sensor = { key: string; name: string; value: Value } & (
+  | { kind: 'binary_sensor'; device: 'running' | 'connectivity' | 'problem' }
+  | { kind: 'sensor'; unit: string | null }
+)
+
+/** Home Assistant lists each sensor separately. A cluster with more guests needs a tag that selects them. */
+const mostGuests = 200
+/** A larger number was hardly ever announced. */
+const mostRemoved = 1000
+/** After this time without news, the sensors become unavailable in Home Assistant. */
+const expireSec = 120
+
+const nameOf = (key: string) => key.replaceAll(/[^A-Za-z0-9_-]/g, '_')
+const isFigure = (key: string) => /^(storage\/|node\/[^/]+\/)/.test(key)
+const onOff = (isOn: boolean | null): Value => (isOn === null ? null : isOn ? 'ON' : 'OFF')
+const percent = (part: number | null, whole: number | null): Value =>
+  part === null || !whole ? null : Math.round((part / whole) * 100)
+
+/**
+ * A cluster as one device of Home Assistant, with its sensors and their values
+ * (https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload). Unknown values are null there too.
+ */
+export function publicationsOf(
+  source: SensorSource,
+  { route, locale }: { route: Route; locale: Locale },
+): Publication[] {
+  const sensors = sensorsOf(source, { route, locale })
+  const device = `steward_${source.id}`
+  const state = `steward/${source.id}/state`
+  const components = sensors.map((sensor) => [
+    nameOf(sensor.key),
+    {
+      platform: sensor.kind,
+      unique_id: `${device}_${sensor.key}`,
+      name: sensor.name,
+      state_topic: state,
+      value_template: `{{ value_json['${sensor.key}'] }}`,
+      expire_after: expireSec,
+      ...(sensor.kind === 'binary_sensor'
+        ? { device_class: sensor.device }
+        : sensor.unit !== null && { unit_of_measurement: sensor.unit, state_class: 'measurement' }),
+    },
+  ])
+  // Home Assistant removes a sensor only if its settings are sent empty; leaving it out would keep it for ever.
+  const removed = [
+    ...source.gone.flatMap(({ kind, id }) => [
+      `${kind}/${id}`,
+      ...(kind === 'node' ? [`node/${id}/cpu`, `node/${id}/memory`] : []),
+    ]),
+    // A changed tag, or a conversion to a template, may have removed a guest's sensor.
+    ...source.guests.map(({ id }) => `guest/${id}`),
+  ].map((key) => [nameOf(key), { platform: isFigure(key) ? 'sensor' : 'binary_sensor' }])
+  const config = {
+    device: { identifiers: [device], name: safeText(source.name, 60), manufacturer: 'Steward', model: 'Proxmox VE' },
+    origin: { name: 'Steward' },
+    components: Object.fromEntries([...removed.slice(0, mostRemoved), ...components]),
+  }
+  return [
+    { topic: `homeassistant/device/${device}/config`, payload: JSON.stringify(config) },
+    { topic: state, payload: JSON.stringify(Object.fromEntries(sensors.map(({ key, value }) => [key, value]))) },
+  ]
+}
+
+function sensorsOf(source: SensorSource, { route: { tags }, locale }: { route: Route; locale: Locale }): Sensor[] {
+  const words = sensorWords[locale]
+  const open = source.findings.filter(({ state, snooze, onPurpose }) => state === 'open' && !snooze && !onPurpose)
+  const grave = open.filter(({ severity }) => severity !== 'notice')
+  const guests = source.guests
+    .filter((guest) => !guest.template && (tags.length === 0 || guest.tags.some((tag) => tags.includes(tag))))
+    .slice(0, mostGuests)
+  const storages = new Map(source.storages.map((row) => [row.shared ? row.storage : row.id, row]))
+  const isKnown = source.quorum !== 'unknown'
+  return [
+    { kind: 'binary_sensor', key: 'problem', name: words.problem, device: 'problem', value: onOff(grave.length > 0) },
+    { kind: 'sensor', key: 'problems', name: words.problems, unit: null, value: grave.length },
+    {
+      kind: 'binary_sensor',
+      key: 'quorate',
+      name: words.quorum,
+      device: 'connectivity',
+      value: onOff(isKnown ? source.quorum === 'quorate' || source.quorum === 'single-node' : null),
+    },
+    ...source.nodes.filter(({ ghost }) => !ghost).flatMap((node) => ofNode(node, words)),
+    ...guests.map((guest): Sensor => ({
+      kind: 'binary_sensor',
+      key: `guest/${guest.id}`,
+      name: safeText(guest.name ?? guest.id, 60),
+      device: 'running',
+      value: onOff(guest.unknown === null ? guest.state === 'running' : null),
+    })),
+    ...[...storages].map(([id, { used, max, state }]): Sensor => ({
+      kind: 'sensor',
+      key: `storage/${id}`,
+      name: `${words.storage} ${id}`,
+      unit: '%',
+      value: state === 'available' ? percent(used, max) : null,
+    })),
+  ]
+}
+
+function ofNode({ name, state, cpu, memory, memoryMax }: NodeRow, words: (typeof sensorWords)[Locale]): Sensor[] {
+  const load = cpu === null ? null : Math.round(cpu * 100)
+  return [
+    {
+      kind: 'binary_sensor',
+      key: `node/${name}`,
+      name,
+      device: 'connectivity',
+      value: onOff(state === 'unknown' ? null : state === 'online'),
+    },
+    { kind: 'sensor', key: `node/${name}/cpu`, name: `${name} ${words.cpu}`, unit: '%', value: load },
+    {
+      kind: 'sensor',
+      key: `node/${name}/memory`,
+      name: `${name} ${words.memory}`,
+      unit: '%',
+      value: percent(memory, memoryMax),
+    },
+  ]
+}

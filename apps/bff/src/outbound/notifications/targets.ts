@@ -1,0 +1,172 @@
+import {
+  isForPrograms,
+  targetFields,
+  type Notification,
+  type ProblemGroup,
+  type NotificationTarget,
+  type TargetChoices,
+  type TargetField,
+  type TestReply,
+  type RefusalKey,
+} from '@steward/contracts'
+import type { NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
+import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import { AppError } from '../../http/app-error.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { Actor } from '../../pve/connections/service.ts'
+import { composeSensors, composeTest } from './compose.ts'
+import { NotDelivered, type Deliver } from './deliver.ts'
+import type { Notifier } from './notifier.ts'
+import { addressOf, type LinkOf } from './recipient.ts'
+import type { Publication } from './sensors.ts'
+
+export type TypedTarget = TargetChoices & { secrets: Record<string, string> }
+type Asking = { id: string; typed: TypedTarget; origin: string | null }
+
+export type TargetService = {
+  list(): Promise<NotificationTarget[]>
+  save(asking: Asking, actor: Actor): Promise<NotificationTarget>
+  remove(id: string, actor: Actor): Promise<void>
+  /** Tests the typed values, whether saved or not. */
+  test(asking: Asking, actor: Actor): Promise<TestReply>
+  notifications(): Promise<Notification[]>
+  fates(): Promise<ProblemGroup[]>
+  /** Sends the messages about a new cluster's existing problems now. */
+  tellNow(cluster: string, actor: Actor): Promise<void>
+}
+
+type Deps = {
+  publications: (choices: TargetChoices) => Promise<Publication[]>
+  note: SettingsNotes
+  store: NotificationStore
+  notifier: Notifier
+  deliver: Deliver
+  linkOf: LinkOf
+  clusterOf: (id: string) => Pick<Cluster, 'record' | 'tellNow'>
+}
+
+const most = 30
+
+export function createTargets({
+  note,
+  store,
+  notifier,
+  deliver,
+  publications,
+  linkOf,
+  clusterOf,
+}: Deps): TargetService {
+  const find = async (id: string) => (await store.targets()).find((one) => one.id === id) ?? null
+  const noteTarget = (action: string, actor: Actor, { choices: { name, kind, settings } }: StoredTarget) =>
+    note(action, actor, [name, kind, settings['server'] ?? settings['host'] ?? ''].filter(Boolean).join(' · '))
+  const shown = async ({ id, choices, secrets }: StoredTarget): Promise<NotificationTarget> => ({
+    ...choices,
+    id,
+    secrets: Object.keys(secrets),
+    last: await store.lastOf(id),
+  })
+
+  /** Secrets that were not typed again are kept, unless they would be sent to another server now. */
+  async function storedOf({ id, typed: { secrets: typed, ...choices }, origin }: Asking): Promise<StoredTarget> {
+    const fields: readonly TargetField[] = targetFields[choices.kind]
+    const before = await find(id)
+    // The address of a webhook is a secret itself.
+    const isSameUrl = (typed['url'] ?? '').trim() === '' || typed['url'] === before?.secrets['url']
+    const isSamePlace = before !== null && isSameUrl && serverOf(before.choices) === serverOf(choices)
+    const named = (wanted: boolean, values: Record<string, string>) =>
+      Object.fromEntries(
+        fields
+          .filter(({ name, secret = false }) => secret === wanted && (values[name] ?? '').trim() !== '')
+          .map(({ name }) => [name, (values[name] ?? '').trim()]),
+      )
+    const secrets = { ...(isSamePlace && before.secrets), ...named(true, typed) }
+    const settings = named(false, choices.settings)
+    refuseWrong(fields, { ...settings, ...secrets })
+    return { id, choices: { ...choices, settings }, secrets, origin }
+  }
+
+  /** Sends empty messages to the broker: otherwise the sensors would stay in Home Assistant for ever. */
+  async function removeSensors(target: StoredTarget) {
+    if (target.choices.kind !== 'homeassistant') return
+    const empty = (await publications(target.choices)).map(({ topic }) => ({ topic, payload: '' }))
+    await deliver(addressOf(target), await composeSensors(target.choices.locale, empty)).catch((error: unknown) => {
+      if (!(error instanceof NotDelivered)) throw error
+    })
+  }
+
+  return {
+    list: async () => Promise.all((await store.targets()).map(shown)),
+    async save(asking, actor) {
+      const target = await storedOf(asking)
+      const others = (await store.targets()).filter(({ id }) => id !== target.id)
+      if (others.length >= most)
+        throw new AppError('bad-input', `There can be ${most} notification targets at most.`, {
+          reason: { key: 'too-many-targets', params: { max: most } },
+        })
+      await store.save(target)
+      await notifier.reload()
+      await noteTarget('notification-target-saved', actor, target)
+      return shown(target)
+    },
+    async remove(id, actor) {
+      const target = await find(id)
+      if (!target) throw new AppError('not-found', 'There is no such notification target.')
+      await store.remove(id)
+      await notifier.reload()
+      await removeSensors(target)
+      await noteTarget('notification-target-removed', actor, target)
+    },
+    async test(asking, actor) {
+      const target = await storedOf(asking)
+      await noteTarget('notification-target-tested', actor, target)
+      const { locale } = target.choices
+      try {
+        const message =
+          target.choices.kind === 'homeassistant'
+            ? await composeSensors(locale, await publications(target.choices))
+            : await composeTest(target.choices, linkOf(target))
+        const answer = await deliver(addressOf(target), message)
+        // Messages that wait after a failure are sent now, too.
+        await notifier.reload()
+        return { sent: true, answer }
+      } catch (error) {
+        if (error instanceof NotDelivered) return { sent: false, answer: error.message, isPrivate: error.isPrivate }
+        throw error
+      }
+    },
+    fates: () => notifier.fates(),
+    async tellNow(id, actor) {
+      const cluster = clusterOf(id)
+      await cluster.tellNow()
+      await note('brought-along-told', actor, cluster.record.name, { cluster: id })
+    },
+    async notifications() {
+      const beats = new Set(
+        (await store.targets()).flatMap(({ id, choices }) => (isForPrograms(choices.kind) ? id : [])),
+      )
+      return (await store.list()).filter(({ target }) => !beats.has(target))
+    },
+  }
+}
+
+/** The server that gets the secrets: a person who may change the address must not learn the token that way. */
+const serverOf = ({ kind, settings: { server, host, port, security } }: TargetChoices) =>
+  [kind, server, host, port, security].join(' ')
+
+function refuseWrong(fields: readonly TargetField[], values: Readonly<Record<string, string>>) {
+  for (const { name, optional = false, choices } of fields) {
+    const value = values[name] ?? ''
+    const refuse = (key: RefusalKey, wrong: string) => {
+      throw new AppError('bad-input', `${name} ${wrong}.`, {
+        fields: { [name]: wrong },
+        reason: { key, params: { name } },
+      })
+    }
+    if (value === '') {
+      if (!optional) refuse('field-missing', 'is missing')
+    } else if (choices && !choices.includes(value)) refuse('field-choice', `must be one of ${choices.join(', ')}`)
+    else if (['server', 'url', 'endpoint'].includes(name) && !/^https?:$/.test(URL.parse(value)?.protocol ?? ''))
+      refuse('field-url', 'must be an address like https://…')
+    else if (name === 'port' && !/^[1-9]\d{0,4}$/.test(value)) refuse('field-port', 'must be a number')
+  }
+}

@@ -1,0 +1,86 @@
+import { spawn } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { connect } from 'node:net'
+import { join } from 'node:path'
+import type { FindingRow, NotificationTarget, TargetChoices } from '@steward/contracts'
+import { cluster, type RunWorld } from '../../changes/runs/testing/world.ts'
+import { freePort } from '../../testing/listen.ts'
+import { eventually, factsOf, pollInRealTime } from '../../testing/steward.ts'
+import type { TypedTarget } from './targets.ts'
+
+/** Starts an MQTT broker on this machine, and waits until it accepts connections. */
+export async function startMosquitto(program: string | null, folder: string) {
+  const port = await freePort()
+  const settings = join(folder, 'mosquitto.conf')
+  writeFileSync(settings, `listener ${port} 127.0.0.1\nallow_anonymous true\nuser root\n`)
+  const broker = spawn(program ?? '', ['-c', settings], { stdio: 'ignore' })
+  const accepts = () =>
+    new Promise<boolean>((done) => {
+      const socket = connect(port, '127.0.0.1', () => done(true)).on('error', () => done(false))
+      socket.once('connect', () => socket.destroy())
+    })
+  await pollInRealTime(accepts, 'the broker')
+  return { broker, port }
+}
+
+export async function forwardIn({ simulator, steward }: RunWorld, seconds: number): Promise<void> {
+  await simulator.advance(seconds)
+  steward.clock.jump(seconds)
+}
+
+/** Advances PVE's and Steward's time, and waits for the next reading and check. */
+export async function passIn(world: RunWorld, seconds: number): Promise<void> {
+  await forwardIn(world, seconds)
+  const from = world.steward.clock.now() / 1000 - 1
+  await eventually(async () => {
+    const { parts } = await factsOf(world.root, cluster)
+    if (parts.some(({ part, readAt }) => part === 'diagnosis' && (readAt ?? 0) >= from)) return true
+    await forwardIn(world, 1)
+    return false
+  }, 'a reading')
+}
+
+/** A target that gets every warning at once, as it is set up in a new installation. */
+export const choices: TargetChoices = {
+  name: 'Phone',
+  kind: 'ntfy',
+  settings: {},
+  isPrivate: true,
+  locale: 'en',
+  severity: 'warning',
+  route: { clusters: [], areas: [], tags: [] },
+  quiet: null,
+  repeatHours: null,
+  enabled: true,
+}
+
+export const saveTarget = (
+  { root }: Pick<RunWorld, 'root'>,
+  target: string,
+  more: Partial<TypedTarget>,
+): Promise<NotificationTarget> =>
+  root.call('saveTarget', { params: { target }, body: { ...choices, secrets: {}, ...more } })
+
+/** An open problem of a node; pass only the values that should differ. */
+export const problem = (id: string, more: Partial<FindingRow> = {}): FindingRow => ({
+  id,
+  rule: 'node-offline',
+  area: 'node',
+  severity: 'warning',
+  subject: { kind: 'node', id: 'ash' },
+  params: { node: 'ash' },
+  evidence: [],
+  fix: 'bring-node-back',
+  state: 'open',
+  under: null,
+  firstSeenAt: 0,
+  since: 0,
+  confirmedAt: 0,
+  severityChangedAt: null,
+  resolvedAt: null,
+  unseenSince: null,
+  snooze: null,
+  onPurpose: null,
+  flaps: 0,
+  ...more,
+})

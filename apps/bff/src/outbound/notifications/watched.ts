@@ -1,0 +1,75 @@
+import type { TargetChoices } from '@steward/contracts'
+import type { HistoryStore } from '../../data/store/tables/history.ts'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import { storageId } from '../../pve/history/follow.ts'
+import { blindRow } from './blind.ts'
+import type { Watched } from './concerns.ts'
+import type { Sight } from './pve-messages.ts'
+import { publicationsOf, type Publication } from './sensors.ts'
+
+/** The problems of a cluster that may be reported; null while the cluster is read only for signed-in people. */
+export function watchedOf(cluster: Cluster, now: number): Watched | null {
+  const { id, name } = cluster.record
+  const findings = cluster.sharedFindings()
+  if (!findings) return null
+  const blind = blindRow(id, name, cluster.connection().state, now)
+  return {
+    id,
+    name,
+    findings: blind ? new Map(findings).set(blind.id, blind) : findings,
+    guests: cluster.sharedPoller()?.picture().guests ?? new Map(),
+  }
+}
+
+/** The parts of a cluster that the reading token can see, to decide which events Steward finds itself. */
+export function sightOf(cluster: Cluster | null): Sight | null {
+  const poller = cluster?.sharedPoller()
+  if (!poller) return null
+  const { nodes, tasks } = poller.picture()
+  return {
+    readAt: poller.readAt(),
+    nodes: new Set(nodes.keys()),
+    tasks: tasks.values(),
+    replicating: new Set(poller.gathered().facts.nodeReplication.read.keys()),
+  }
+}
+
+const freshSec = 90
+
+/**
+ * Sensor values for Home Assistant. Nothing is sent while the readings are old, so that the sensors become unavailable
+ * there.
+ */
+export async function sensorsIn(
+  cluster: Cluster,
+  choices: TargetChoices,
+  { store, now }: { store: Pick<HistoryStore, 'comeAndGone'>; now: number },
+): Promise<Publication[]> {
+  const { id, name } = cluster.record
+  const { clusters } = choices.route
+  const poller = cluster.sharedPoller()
+  const isWanted = clusters.length === 0 || clusters.includes(id)
+  if (!poller || !isWanted || now - (poller.readAt() ?? 0) > freshSec) return []
+  // The history distinguishes removed guests from temporarily missing ones, also after a restart.
+  const known = await store.comeAndGone(id, 0)
+  const { guests, nodes, storages, quorum } = poller.picture()
+  const there = new Set([
+    ...[...guests.keys()].map((guest) => `guest/${guest}`),
+    ...[...nodes.values()].flatMap(({ name: node, ghost }) => (ghost ? [] : [`node/${node}`])),
+    ...[...storages.values()].map((storage) => `storage/${storageId(storage)}`),
+  ])
+  const gone = known.filter(({ kind, goneAt, subject }) => goneAt !== null && !there.has(`${kind}/${subject}`))
+  return publicationsOf(
+    {
+      id,
+      name,
+      quorum: quorum.state,
+      guests: [...guests.values()],
+      gone: gone.map(({ kind, subject }) => ({ kind, id: subject })),
+      nodes: [...nodes.values()],
+      storages: [...storages.values()],
+      findings: [...(cluster.sharedFindings()?.values() ?? [])],
+    },
+    choices,
+  )
+}

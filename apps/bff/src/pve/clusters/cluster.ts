@@ -1,0 +1,408 @@
+import type { ClusterFacts, Connection, ConnectionNews, FindingRow, Freeze, Realm } from '@steward/contracts'
+import type { OwnInput } from '@steward/diagnostics'
+import {
+  createApi,
+  createTransport,
+  type PveApi,
+  type PveAuth,
+  type PveTransport,
+  type TicketAuth,
+} from '@steward/pve-client'
+import type { RunRecord } from '@steward/runbooks'
+import PQueue from 'p-queue'
+import type { Renumbered } from '../../changes/runs/renumbered.ts'
+import type { ClusterStore } from '../../data/store/tables/clusters.ts'
+import type { StoredConnection } from '../../data/store/tables/connections.ts'
+import type { FindingStore } from '../../data/store/tables/findings.ts'
+import type { FreezeStore } from '../../data/store/tables/freezes.ts'
+import type { GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
+import type { WebPageStore } from '../../data/store/tables/web-pages.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { accessFilterOf, fullAccess, type AccessFilter } from '../../users/access/visibility.ts'
+import { isAllowedAddress } from '../connections/allowed-addresses.ts'
+import { readingsBehind } from '../diagnosis/recheck.ts'
+import type { Hub } from '../live/hub.ts'
+import { createRunNews } from '../live/run-news.ts'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { createBudget } from '../readers/scheduler/budget.ts'
+import { createHangGuard, type HangGuard } from '../readers/scheduler/hang-guard.ts'
+import { connectionOf, connectionState } from './connection-facts.ts'
+import { ownPurpose, reopenWhenBack, divideTransport } from './divide-requests.ts'
+import { createGuestIdentities, type GuestIdentities } from './guest-identities.ts'
+import { createNewObjects, type NewObjects } from './new-objects.ts'
+import { createPollers } from './pollers.ts'
+import { toStored, type UserAccess } from './user-access.ts'
+import { createClusterViews, type ClusterView } from './views.ts'
+import { createWebPages, type WebPages } from './web-pages.ts'
+
+const pictureSaveMs = 5 * 60_000
+const newsLifeMs = 30 * 24 * 3600_000
+
+export type ClusterDeps = {
+  clock: Clock
+  log: Log
+  hub: Hub
+  facts: ClusterStore
+  findings: FindingStore
+  freezes: FreezeStore
+  identities: GuestIdentityStore
+  webPages: WebPageStore
+  /** Another connected cluster that this single node has joined. */
+  joined(record: StoredConnection): { cluster: string; name: string } | null
+  /** Rule input from Steward itself, in addition to the token's readings. */
+  own(cluster: string): OwnInput
+  renumbered(cluster: string): Promise<readonly Renumbered[]>
+  /** Called when the rules have judged new readings: a problem may be due at once. */
+  onJudged(): void
+  /** The newest ticket of a user who is signed in to this cluster. */
+  ticketOf(cluster: string, user: string): TicketAuth | null
+}
+
+/** One connected cluster: its connection, its readers, and its views for people with different access. */
+export type Cluster = {
+  record: StoredConnection
+  readonly transport: PveTransport
+  readonly guard: HangGuard
+  api(auth: PveAuth): PveApi
+  userAccess: Map<string, UserAccess>
+  /** The cluster as this user may see it; null if nothing has been read for them (sign-in mode without a ticket). */
+  clusterView(user: string): ClusterView | null
+  /** The token's readings through the given access filter; null in sign-in mode. */
+  clusterViewWith(access: AccessFilter): ClusterView | null
+  /** Everything that is known, for the command line. */
+  terminalView(): ClusterView | null
+  setUserAccess(viewer: UserAccess, keep: boolean): Promise<void>
+  readonly newObjects: NewObjects
+  readonly identities: GuestIdentities
+  readonly webPages: WebPages
+  /** Shows new objects up to this count, after the access of everybody who watches has been read again. */
+  showNewObjects(upTo: number): void
+  /** The poller that the reading token fills; null in sign-in mode. */
+  sharedPoller(): ClusterPoller | null
+  /** The problems that the token's readings show; null in sign-in mode, where nothing is read while no page is open. */
+  sharedFindings(): ReadonlyMap<string, FindingRow> | null
+  /** Sends the messages about the cluster's existing problems now. */
+  tellNow(): Promise<void>
+  /** Whether readings, checks and saving work. A cluster that does not answer is not Steward's fault. */
+  isWell(): boolean
+  /** Steward has stopped asking PVE, whatever the reason. */
+  isStalled(): boolean
+  /** Notifies open pages when reading has stalled or resumed; a stalled poller sends nothing by itself. */
+  reportStall(): void
+  /** Replaces the readers, whose remembered times are wrong after the wall clock was set. */
+  restartReading(): Promise<void>
+  /** The nodes that the cluster lists, as far as it has been read. */
+  members(): string[]
+  /** In sign-in mode, the most that any user sees. */
+  guestCount(): number
+  /** PVE's API with the account that reads now: the token or a signed-in person. */
+  reader(): PveApi | null
+  /** Starts reading for a person in sign-in mode; ends when no session of that user is left. */
+  attend(user: string): void
+  dismiss(user: string): Promise<void>
+  connection(): Connection
+  realms: Realm[] | null
+  /** News about the connection for people who sign in. */
+  news(): ConnectionNews | null
+  noteNews(news: ConnectionNews): Promise<void>
+  /** Applies a changed record: endpoints, token, reading mode. */
+  apply(record: StoredConnection): Promise<void>
+  /** Reads everything soon, after a change to data that is read rarely. */
+  wake(): void
+  /** While a page is open: reads the data behind open problems again, so that a fixed one goes away. */
+  recheck(): Promise<void>
+  /** Set while all writes to it are stopped. */
+  readonly freeze: Freeze | null
+  changeFreeze(freeze: Freeze | null): Promise<void>
+  /** How many requests that can wait fit into the budget now. */
+  room(): number
+  /** Takes a guest's state that a run has just read to confirm its change. */
+  noteGuest(guest: { vmid: number; status: string }): void
+  /** A run has written to a guest, so earlier readings of it are outdated. */
+  noteWritten(vmid: string): void
+  /** Makes new pictures at once, after a change to data that Steward adds to the rows. */
+  showChange(): void
+  /** Sends a changed run to everybody who has this cluster open. */
+  publishRun(record: RunRecord): void
+  prune(): void
+  savePicture(): Promise<void>
+  stop(): Promise<void>
+}
+
+export async function createCluster(deps: ClusterDeps, initial: StoredConnection): Promise<Cluster> {
+  const { clock, hub, log } = deps
+  const { id } = initial
+  let record = initial
+  const budget = createBudget(budgetFor(initial))
+  const transport = createTransport({
+    endpoints: endpointsOf(initial),
+    now: () => clock.now(),
+    monotonic: () => clock.monotonic(),
+    onRequest: (request) => budget.note(clock.monotonic(), request.purpose === ownPurpose),
+    isAllowedAddress,
+  })
+  const guard = createHangGuard({
+    now: () => clock.now(),
+    known: await deps.facts.hangs(id),
+    save: (hangs) =>
+      void deps.facts
+        .saveHangs(id, hangs)
+        .catch((error: unknown) => log.error({ err: error }, 'what hangs could not be saved')),
+  })
+  const divided = divideTransport(transport, guard)
+  const userAccess = new Map<string, UserAccess>()
+  const newObjects = createNewObjects()
+  const joined = () => deps.joined(record)
+  const identities = await createGuestIdentities<ClusterPoller>({
+    cluster: id,
+    clock,
+    log,
+    store: deps.identities,
+    onReused(vmid, foundBy) {
+      for (const poller of new Set([foundBy, ...pollers.all()])) {
+        poller.forgetGuest(vmid)
+        pollers.diagnosisOf(poller).forgetGuest(vmid)
+      }
+    },
+  })
+  const guestSince = (vmid: string) => identities.reused().get(vmid) ?? 0
+  const webPages = await createWebPages(id, deps.webPages, guestSince)
+  const pollers = createPollers({
+    clock,
+    log,
+    hub,
+    store: deps.facts,
+    findings: deps.findings,
+    budget,
+    transport,
+    reading: divided.own,
+    newObjects,
+    userAccess,
+    confirmedPage: webPages.confirmed,
+    guestSince,
+    record: () => record,
+    own: () => deps.own(id),
+    renumbered: () => deps.renumbered(id),
+    ticketOf: (user) => deps.ticketOf(id, user),
+    askedAt: (poller) => views.askedAt(poller),
+    onPicture: publish,
+    onHistory: (prefix) => views.publish(prefix, { type: 'changed', topic: 'history' }),
+  })
+  const { sharedPrefix, personalPrefix } = pollers
+  const views = createClusterViews({
+    clock,
+    hub,
+    diagnosisOf: (poller) => pollers.diagnosisOf(poller),
+    refresh: publish,
+    originOf(poller, access, vmid) {
+      const seesAll = poller === pollers.shared() && access.key === 'all'
+      const isUnconfirmed = identities.unconfirmed(poller).has(vmid)
+      return isUnconfirmed && !seesAll ? { since: Infinity, lastRun: Infinity } : identities.originOf(vmid)
+    },
+    shownOf: (poller) => ({
+      ...poller.picture(),
+      unconfirmed: identities.unconfirmed(poller),
+      findings: pollers.diagnosisOf(poller).findings(),
+      ...(poller === pollers.shared() && { held: newObjects.held }),
+    }),
+    factsOf(poller): ClusterFacts {
+      const facts = poller.facts()
+      const connection = connectionState(record, { transport, joined: joined(), reading: facts.connection })
+      return { ...facts, connection, judgement: pollers.diagnosisOf(poller).judgement(), freeze: cluster.freeze }
+    },
+  })
+
+  /** Called for a new picture, and when only the time of reading has changed. */
+  function publish(poller: ClusterPoller) {
+    const { nodes, memory } = poller.picture()
+    budget.perMinute = budgetFor(record, nodes.size)
+    for (const { name, startedAt } of nodes.values()) {
+      const presence = memory.presence.get(name)
+      const returnedAt = presence?.online ? presence.since : null
+      const seen = { figuresMovedAt: poller.figuresMovedAt(name), startedAt, returnedAt }
+      guard.observe(name, seen)
+      reopenWhenBack(transport, name, seen)
+    }
+    identities.unconfirmed(poller)
+    pollers.diagnosisOf(poller).update(poller, identities.reused())
+    if (poller === pollers.shared()) deps.onJudged()
+    if (poller === pollers.shared()) newObjects.observe(poller.picture(), hub.watching(sharedPrefix) > 0)
+    views.update(poller)
+  }
+
+  let freeze = await deps.freezes.read(id)
+  let news = await deps.facts.news(id)
+  let savedAtMs = clock.monotonic()
+  let stalledLooks = 0
+  /** Restarts of the pollers run one after the other. */
+  const restarts = new PQueue({ concurrency: 1 })
+  const cluster: Cluster = {
+    get record() {
+      return record
+    },
+    transport,
+    guard,
+    userAccess,
+    realms: null,
+    newObjects,
+    identities,
+    webPages,
+    api: (auth) => createApi(divided.of(auth), auth),
+    reader: () => pollers.reader(),
+    attend: (user) => pollers.attend(user),
+    dismiss: (user) => pollers.dismiss(user),
+    sharedPoller: () => pollers.shared(),
+    sharedFindings() {
+      const shared = pollers.shared()
+      return shared && pollers.diagnosisOf(shared).findings()
+    },
+    async tellNow() {
+      const shared = pollers.shared()
+      if (shared) await pollers.diagnosisOf(shared).tellNow()
+    },
+    isWell() {
+      const shared = pollers.shared()
+      return !cluster.isStalled() && !(shared && pollers.diagnosisOf(shared).judgement().saveFailed)
+    },
+    isStalled: () => pollers.all().some((poller) => poller.isStalled()),
+    reportStall() {
+      const before = stalledLooks
+      stalledLooks = cluster.isStalled() ? before + 1 : 0
+      // After the whole process was suspended, reading is late for a moment and then catches up by itself.
+      if (stalledLooks === 3) log.error({ cluster: id }, 'reading has stalled')
+      else if (stalledLooks > 0 || before === 0) return
+      for (const poller of pollers.all()) views.update(poller)
+    },
+    restartReading: () =>
+      restarts.add(async () => {
+        const users = pollers.users()
+        await cluster.savePicture().catch((error: unknown) => log.warn({ err: error }, 'the picture was not saved'))
+        await pollers.stop()
+        views.close()
+        await pollers.startShared()
+        for (const user of users) pollers.attend(user)
+      }),
+    clusterView(user) {
+      const shared = pollers.shared()
+      if (shared)
+        return views.of(shared, sharedPrefix, userAccess.get(user)?.access ?? accessFilterOf(user, {}, new Set()))
+      const poller = pollers.of(user)
+      return poller ? views.of(poller, personalPrefix(user), fullAccess) : null
+    },
+    clusterViewWith(access) {
+      const shared = pollers.shared()
+      return shared && views.of(shared, sharedPrefix, access)
+    },
+    terminalView() {
+      const poller = pollers.any()
+      return poller && views.of(poller, pollers.shared() ? sharedPrefix : `${id}/terminal/`, fullAccess)
+    },
+    async setUserAccess(viewer, keep) {
+      const before = userAccess.get(viewer.user)
+      userAccess.set(viewer.user, viewer)
+      // An open stream keeps the access that it was opened with, so a withdrawn right must end it.
+      if (before?.access.key !== viewer.access.key) hub.closePerson({ cluster: id, user: viewer.user })
+      if (keep) await deps.facts.saveViewer(toStored(id, viewer))
+    },
+    showNewObjects(upTo) {
+      const shared = pollers.shared()
+      if (newObjects.release(upTo) && shared) publish(shared)
+    },
+    members: () =>
+      [...(pollers.any()?.picture().nodes.values() ?? [])]
+        .filter(({ ghost }) => !ghost)
+        .map(({ name }) => name)
+        .toSorted(),
+    guestCount: () => Math.max(0, ...pollers.all().map((poller) => poller.picture().guests.size)),
+    connection: () =>
+      connectionOf(record, {
+        transport,
+        facts: pollers.any()?.facts() ?? null,
+        realms: cluster.realms,
+        joined: joined(),
+        budget,
+        nowMs: clock.monotonic(),
+      }),
+    news: () => (news && clock.now() - news.at * 1000 < newsLifeMs ? news : null),
+    async noteNews(next) {
+      await deps.facts.saveNews(id, next)
+      news = next
+    },
+    async apply(next) {
+      const readingChanged = next.reading !== record.reading || next.token !== record.token
+      record = next
+      transport.update(endpointsOf(next))
+      budget.perMinute = budgetFor(next, pollers.any()?.picture().nodes.size)
+      if (!readingChanged) return cluster.wake()
+      await restarts.add(async () => {
+        await pollers.stop()
+        views.close()
+        await pollers.startShared()
+      })
+    },
+    wake() {
+      for (const poller of pollers.all()) poller.wake()
+    },
+    async recheck() {
+      const shared = pollers.shared()
+      if (shared?.facts().connection.state !== 'connected' || hub.watching(sharedPrefix) === 0) return
+      await shared.readNow(readingsBehind(pollers.diagnosisOf(shared).findings().values()))
+    },
+    get freeze() {
+      // A freeze ends by itself at its time.
+      return freeze?.until !== null && freeze !== null && freeze.until * 1000 <= clock.now() ? null : freeze
+    },
+    async changeFreeze(next) {
+      await deps.freezes.save(id, next)
+      freeze = next
+      for (const poller of pollers.all()) publish(poller)
+    },
+    room: () => budget.room(clock.monotonic()),
+    noteGuest(guest) {
+      for (const poller of pollers.all()) poller.noteGuest(guest)
+    },
+    noteWritten(vmid) {
+      for (const poller of pollers.all()) poller.noteWritten(vmid)
+    },
+    showChange() {
+      for (const poller of pollers.all()) poller.showNow()
+    },
+    publishRun: createRunNews((message) => views.publish('', message)),
+    prune() {
+      views.prune()
+      if (clock.monotonic() - savedAtMs <= pictureSaveMs) return
+      savedAtMs = clock.monotonic()
+      cluster
+        .savePicture()
+        .catch((error: unknown) => log.error({ err: error, cluster: id }, 'the picture could not be saved'))
+    },
+    savePicture: () => pollers.savePicture(),
+    async stop() {
+      await restarts.onIdle()
+      await cluster.savePicture()
+      await pollers.stop()
+      await identities.save()
+      views.close()
+      await transport.close()
+    },
+  }
+  await pollers.startShared()
+  return cluster
+}
+
+/**
+ * More nodes need more requests: the default allows a reading of every node and a slow sweep of the guests'
+ * configurations. Nodes without a known address count too, because they are read through the others.
+ */
+const budgetFor = ({ endpoints }: StoredConnection, members = 0) =>
+  120 + Math.max(0, endpoints.length - 3, members - 3) * 8
+
+export const endpointsOf = (record: StoredConnection) =>
+  record.endpoints.map((endpoint) => ({
+    name: endpoint.node ?? `${endpoint.host}:${endpoint.port}`,
+    host: endpoint.host,
+    port: endpoint.port,
+    fingerprint: endpoint.fingerprint,
+    aside: endpoint.removedAt !== undefined,
+  }))

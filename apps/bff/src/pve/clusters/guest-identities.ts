@@ -1,0 +1,224 @@
+import type { GuestRow, TaskRow } from '@steward/contracts'
+import { isSameGuest, nameIn, type ConfigValues } from '@steward/pve-format'
+import type { Picture } from '@steward/snapshot'
+import { identityText, type GuestIdentity, type GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { isThere } from '../readers/sources/own-views.ts'
+
+/** Data from before `since` (Unix seconds), and runs up to `lastRun`, belong to former guests with the same VMID. */
+export type GuestOrigin = { since: number; lastRun: number }
+
+/** Whether data that has been stored for an object since that time belongs to the present object with its id. */
+export const isOfPresent = (
+  view: { originOf: (vmid: string) => GuestOrigin },
+  { kind, subject, since }: { kind: string; subject: string; since: number },
+): boolean => kind !== 'guest' || since >= view.originOf(subject).since
+
+type Poller = Pick<ClusterPoller, 'picture' | 'readings' | 'gathered'>
+
+/**
+ * PVE gives the VMID of a removed guest to the next new one, and Steward stores everything by VMID. This decides when
+ * a VMID has passed to another guest, for all stored data.
+ */
+export type GuestIdentities<Source extends Poller = ClusterPoller> = {
+  /** Compares the poller's readings with the known guests. Returns those that may be new: their configuration will tell. */
+  unconfirmed(poller: Source): Pick<ReadonlySet<string>, 'has'>
+  /** Whether the lists suggest that the guest is new. Unlike `unconfirmed`, a start of Steward is no reason. */
+  isSuspect(poller: Source, vmid: string): boolean
+  originOf(vmid: string): GuestOrigin
+  /** The VMIDs that have passed to another guest, with the time. The same object until that happens again. */
+  reused(): ReadonlyMap<string, number>
+  save(): Promise<void>
+}
+
+/** `unobserved`: Steward was off, or the guest left the list or its pool. `removed`: a task says so. */
+type Cause = 'changed' | 'unobserved' | 'removed'
+type Config = { value: { values: ConfigValues }; readAt: number }
+/** `stale`: the configuration that was known when the doubt arose. */
+type Doubt = { at: number; cause: Cause; removedAt: number; stale: Config | undefined; isSuspect?: true }
+type Watch = {
+  guests: Picture['guests'] | null
+  basis: readonly unknown[]
+  doubts: Map<string, Doubt>
+  compared: WeakSet<Config>
+}
+
+type Deps<Source> = {
+  cluster: string
+  clock: Clock
+  log: Log
+  store: Pick<GuestIdentityStore, 'list' | 'save'>
+  /** Drops what is kept in memory about the former guest. */
+  onReused(vmid: string, foundBy: Source): void
+}
+
+export async function createGuestIdentities<Source extends Poller>(
+  deps: Deps<Source>,
+): Promise<GuestIdentities<Source>> {
+  const { cluster, clock, log, store } = deps
+  const known = new Map((await store.list(cluster)).map((guest) => [guest.vmid, guest]))
+  const unsaved = new Set<GuestIdentity>()
+  const watches = new WeakMap<Source, Watch>()
+  let reused = new Map([...known.values()].flatMap(({ vmid, since }) => (since > 0 ? [[vmid, since] as const] : [])))
+  let saving: Promise<void> | null = null
+
+  function keep(guest: GuestIdentity) {
+    const before = known.get(guest.vmid)
+    if (before) unsaved.delete(before)
+    known.set(guest.vmid, guest)
+    unsaved.add(guest)
+  }
+
+  async function write() {
+    while (unsaved.size > 0) {
+      const guests = [...unsaved]
+      const newest = await store.save(cluster, guests)
+      for (const guest of guests) {
+        guest.lastRun ??= newest
+        unsaved.delete(guest)
+      }
+    }
+  }
+  const save = () =>
+    (saving ??= write()
+      // It is tried again with the next reading.
+      .catch((error: unknown) => log.error({ err: error, cluster }, 'the identities of guests could not be saved'))
+      .finally(() => (saving = null)))
+
+  /** Makes the guest's configuration due if the lists suggest that it is another one. */
+  function suspect(poller: Source, watch: Watch, row: GuestRow, removedAt: number) {
+    const { id, kind, name, pool } = row
+    const last = known.get(id)
+    if (!last) return keep({ vmid: id, kind, name, pool, config: null, removedAt, since: 0, lastRun: 0 })
+    const open = watch.doubts.get(id)
+    const isChanged = last.kind !== kind || (name !== null && last.name !== name) || last.pool !== pool
+    const isBack = watch.guests !== null && !watch.guests.has(id)
+    const isRemoved = removedAt > (open?.removedAt ?? last.removedAt)
+    const { facts, outdatedAt, reportedAddresses } = poller.gathered()
+    if (!isRemoved && !isBack && (open || !isChanged)) {
+      // After a start, all configurations are read anyway. Those on a node that is off cannot be.
+      if (watch.guests === null && isThere(poller.picture().nodes.get(row.node)))
+        watch.doubts.set(id, { at: seconds(clock), cause: 'unobserved', removedAt: last.removedAt, stale: undefined })
+      return
+    }
+    const isUnobserved = isBack || watch.guests === null || last.pool !== pool
+    watch.doubts.set(id, {
+      at: open?.at ?? seconds(clock),
+      cause: isRemoved || open?.cause === 'removed' ? 'removed' : isUnobserved ? 'unobserved' : 'changed',
+      removedAt: Math.max(removedAt, last.removedAt),
+      stale: facts.guestConfigs.read.get(id),
+      isSuspect: true,
+    })
+    outdatedAt.set(id, Math.max(seconds(clock), (outdatedAt.get(id) ?? 0) + 1))
+    reportedAddresses.delete(id)
+  }
+
+  function confirm(poller: Source, watch: Watch, row: GuestRow) {
+    const { id, kind, name, pool } = row
+    const last = known.get(id)
+    const doubt = watch.doubts.get(id)
+    const read = poller.gathered().facts.guestConfigs.read.get(id)
+    const isNewer = read && read !== doubt?.stale && !watch.compared.has(read)
+    // PVE empties the configuration of a guest that it is removing.
+    const config = isNewer && read.value.values['lock'] !== 'destroyed' ? read : null
+    // The configurations of templates are not read.
+    if (!last || (!config && !(doubt && row.template))) return
+    // PVE's list keeps the removed guest's name for some seconds, and findings made meanwhile would show it.
+    const hasFormerName = last.config !== null && name === nameIn(JSON.parse(last.config))
+    if (doubt?.cause === 'removed' && hasFormerName && config && name !== nameIn(config.value.values)) return
+    if (config) watch.compared.add(config)
+    const text = config && identityText(config.value.values)
+    if (!doubt && text === last.config) return
+    watch.doubts.delete(id)
+    const isNew = isAnotherGuest(last, { kind, name, config: text }, doubt?.cause ?? 'changed')
+    const since = isNew ? Math.min(doubt?.at ?? Infinity, config?.readAt ?? Infinity) : last.since
+    const next = {
+      ...last,
+      kind,
+      name: name ?? last.name,
+      pool,
+      config: text ?? (isNew ? null : last.config),
+      removedAt: doubt?.removedAt ?? last.removedAt,
+      since,
+      lastRun: isNew ? null : last.lastRun,
+    }
+    if (JSON.stringify(next) !== JSON.stringify(last)) keep(next)
+    if (!isNew) return
+    reused = new Map(reused).set(id, since)
+    deps.onReused(id, poller)
+  }
+
+  return {
+    unconfirmed(poller) {
+      const watch: Watch = watches.get(poller) ?? {
+        guests: null,
+        basis: [],
+        doubts: new Map(),
+        compared: new WeakSet(),
+      }
+      watches.set(poller, watch)
+      const { guests, tasks } = poller.picture()
+      const basis = [guests, tasks, poller.gathered().facts.guestConfigs.version]
+      // The stored picture from before a restart is not a reading.
+      if (poller.readings().resources === null || basis.every((part, index) => part === watch.basis[index]))
+        return watch.doubts
+      watch.basis = basis
+      const removals = removalsIn(tasks)
+      for (const row of guests.values()) {
+        suspect(poller, watch, row, removals.get(row.id) ?? 0)
+        confirm(poller, watch, row)
+      }
+      watch.guests = guests
+      for (const id of watch.doubts.keys()) if (!guests.has(id)) watch.doubts.delete(id)
+      if (unsaved.size > 0) void save()
+      return watch.doubts
+    },
+    isSuspect: (poller, vmid) => watches.get(poller)?.doubts.get(vmid)?.isSuspect ?? false,
+    originOf(vmid) {
+      const { since = 0, lastRun = 0 } = known.get(vmid) ?? {}
+      return { since, lastRun: lastRun ?? Infinity }
+    },
+    reused: () => reused,
+    save,
+  }
+}
+
+/** When a task last removed the guest with each VMID, by PVE's clock. */
+function removalsIn(tasks: Picture['tasks']): Map<string, number> {
+  const removals = new Map<string, number>()
+  for (const { type, subject, state, endedAt } of tasks.values())
+    if (/^(qm|vz)destroy$/.test(type) && endedAt !== null && state !== 'failed')
+      removals.set(subject, Math.max(endedAt, removals.get(subject) ?? 0))
+  return removals
+}
+
+/** PVE goes on listing the tasks of a removed guest under its VMID. */
+export function withoutFormerGuests(tasks: Picture['tasks'], reused: ReadonlyMap<string, number>): Picture['tasks'] {
+  const removals = removalsIn(tasks)
+  const isFormer = ({ subject, startedAt }: TaskRow) =>
+    reused.has(subject) && startedAt < (removals.get(subject) ?? reused.get(subject) ?? 0)
+  return new Map([...tasks].filter(([, task]) => !isFormer(task)))
+}
+
+type Compared = Pick<GuestIdentity, 'kind' | 'name' | 'config'>
+
+/**
+ * A guest that is restored from its own backup stays the same one. A container has no identity but its MAC addresses,
+ * which users may change: without other evidence, it is only another one if it has another name too.
+ */
+export function isAnotherGuest(before: Compared, now: Compared, cause: Cause): boolean {
+  if (before.kind !== now.kind) return true
+  if (before.config === null || now.config === null)
+    return cause === 'removed' || (cause === 'unobserved' && now.name !== null && before.name !== now.name)
+  const [former, present]: [ConfigValues, ConfigValues] = [JSON.parse(before.config), JSON.parse(now.config)]
+  const differs = (key: string) =>
+    former[key] !== undefined && present[key] !== undefined && former[key] !== present[key]
+  // A successor may be given the same MAC address, to keep its IP address. `meta` has the time of a VM's creation.
+  if ((differs('smbios1') && differs('meta')) || (cause === 'removed' && differs('hostname'))) return true
+  const isSame = isSameGuest(former, present)
+  if (cause !== 'removed' && before.config === now.config) return false
+  if (cause === 'changed') return isSame === false && nameIn(former) !== nameIn(present)
+  return isSame !== true
+}

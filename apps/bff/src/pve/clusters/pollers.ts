@@ -1,0 +1,154 @@
+import type { OwnInput } from '@steward/diagnostics'
+import { createApi, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
+import type { Renumbered } from '../../changes/runs/renumbered.ts'
+import type { ClusterStore } from '../../data/store/tables/clusters.ts'
+import type { StoredConnection } from '../../data/store/tables/connections.ts'
+import type { FindingStore } from '../../data/store/tables/findings.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import { agentRights, may } from '../../users/access/visibility.ts'
+import { createDiagnosis, loadFindings, type Diagnosis } from '../diagnosis/diagnosis.ts'
+import type { Hub } from '../live/hub.ts'
+import { createClusterPoller, type ClusterPoller } from '../readers/cluster-poller.ts'
+import type { Budget } from '../readers/scheduler/budget.ts'
+import type { NewObjects } from './new-objects.ts'
+import { packPicture, unpackPicture } from './picture-store.ts'
+import type { UserAccess } from './user-access.ts'
+
+/** A program that reads figures asks again within this time. */
+const askedMs = 2 * 60_000
+
+type Deps = {
+  clock: Clock
+  log: Log
+  hub: Hub
+  store: ClusterStore
+  findings: FindingStore
+  budget: Budget
+  transport: PveTransport
+  /** The share of the connections for Steward's own reading. */
+  reading: PveTransport
+  newObjects: NewObjects
+  userAccess: ReadonlyMap<string, UserAccess>
+  record: () => StoredConnection
+  own(): OwnInput
+  renumbered(): Promise<readonly Renumbered[]>
+  confirmedPage: (vmid: string) => string | null
+  guestSince: (vmid: string) => number
+  ticketOf(user: string): PveAuth | null
+  /** When a user or a program last asked for the data of this poller (monotonic clock). */
+  askedAt(poller: ClusterPoller): number
+  onPicture(poller: ClusterPoller): void
+  onHistory(prefix: string): void
+}
+
+/** The pollers of a cluster: one that reads with the token for everybody, or one for each signed-in person. */
+export function createPollers(deps: Deps) {
+  const { clock, log, hub, store, record } = deps
+  const { id } = record()
+  const sharedPrefix = `${id}/token/`
+  const personalPrefix = (user: string) => `${id}/user/${user}/`
+  const personal = new Map<string, ClusterPoller>()
+  const diagnoses = new Map<ClusterPoller, Diagnosis>()
+  let shared: ClusterPoller | null = null
+  const all = () => [...(shared ? [shared] : []), ...personal.values()]
+
+  function makePoller(
+    auth: PveAuth | (() => PveAuth),
+    prefix: string,
+    restored: Parameters<typeof createClusterPoller>[0]['restored'],
+  ): ClusterPoller {
+    // In sign-in mode, a user never gets data that was read with another user's ticket.
+    const viewerOf = prefix === sharedPrefix ? signedInWith : () => null
+    const poller: ClusterPoller = createClusterPoller({
+      cluster: { id, name: record().name },
+      api: createApi(deps.reading, auth),
+      transport: deps.transport,
+      clock,
+      log,
+      budget: deps.budget,
+      watched: () => hub.watching(prefix) > 0,
+      awaited: () => hub.watching(prefix) > 0 || diagnoses.get(poller)?.judgement().complete === false,
+      figuresWanted: () => clock.monotonic() - deps.askedAt(poller) < askedMs,
+      onPicture: (from) => deps.onPicture(from),
+      wantedAt: () => diagnoses.get(poller)?.nextTurnAt() ?? Infinity,
+      backupViewerOf: (storage) => viewerOf(`/storage/${storage}`, ['Datastore.Allocate']),
+      agentViewerOf: (vmid) => viewerOf(`/vms/${vmid}`, agentRights),
+      confirmedPage: deps.confirmedPage,
+      guestSince: deps.guestSince,
+      isRuleOff: (rule) => diagnoses.get(poller)?.settings().switches[rule] === false,
+      renumbered: () => deps.renumbered(),
+      onHistory: () => deps.onHistory(prefix),
+      restored,
+    })
+    return poller
+  }
+
+  /** PVE's API with the session of a user who has one of these privileges, which the reading token lacks. */
+  function signedInWith(path: string, privileges: readonly string[]): PveApi | null {
+    for (const { user, rights } of deps.userAccess.values()) {
+      const auth = privileges.some((privilege) => may(rights, path, privilege)) ? deps.ticketOf(user) : null
+      if (auth) return createApi(deps.reading, auth)
+    }
+    return null
+  }
+
+  return {
+    sharedPrefix,
+    personalPrefix,
+    shared: () => shared,
+    of: (user: string) => personal.get(user),
+    users: () => [...personal.keys()],
+    any: () => all()[0] ?? null,
+    all,
+    diagnosisOf(poller: ClusterPoller): Diagnosis {
+      const diagnosis = diagnoses.get(poller)
+      if (!diagnosis) throw new Error('a poller without its diagnosis')
+      return diagnosis
+    },
+    async startShared() {
+      const { reading, token } = record()
+      if (reading !== 'token' || token === null) return
+      const stored = await store.picture(id)
+      const remembered = await loadFindings(deps.findings, id)
+      const restored = stored ? unpackPicture(stored, seconds(clock)) : null
+      if (restored) deps.newObjects.begin(restored.picture)
+      shared = makePoller({ kind: 'token', token }, sharedPrefix, restored)
+      diagnoses.set(shared, createDiagnosis({ cluster: id, clock, log, remembered, own: () => deps.own() }))
+      shared.start()
+    },
+    attend(user: string) {
+      if (record().reading !== 'sign-in' || personal.has(user)) return
+      const poller = makePoller(() => deps.ticketOf(user) ?? { kind: 'none' }, personalPrefix(user), null)
+      personal.set(user, poller)
+      diagnoses.set(poller, createDiagnosis({ cluster: id, clock, log, remembered: null }))
+      poller.start()
+    },
+    async dismiss(user: string) {
+      const poller = personal.get(user)
+      personal.delete(user)
+      await poller?.stop()
+      if (poller) diagnoses.delete(poller)
+    },
+    /** PVE's API with the account that reads now: the token or a signed-in person. */
+    reader(): PveApi | null {
+      const { token } = record()
+      if (token !== null) return createApi(deps.reading, { kind: 'token', token })
+      const auth = [...personal.keys()].map((user) => deps.ticketOf(user)).find((ticket) => ticket !== null)
+      return auth ? createApi(deps.reading, auth) : null
+    },
+    async savePicture() {
+      const readAt = shared?.readAt()
+      if (shared && readAt)
+        await store.savePicture(id, readAt, packPicture(shared.picture(), shared.gathered().guestConfigs))
+    },
+    async stop() {
+      await Promise.all(all().map((poller) => poller.stop()))
+      for (const diagnosis of diagnoses.values())
+        await diagnosis.save().catch((error: unknown) => log.error({ err: error }, 'findings could not be saved'))
+      diagnoses.clear()
+      shared = null
+      personal.clear()
+    },
+  }
+}

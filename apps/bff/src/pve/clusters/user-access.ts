@@ -1,0 +1,26 @@
+import type { StoredUserAccess } from '../../data/store/tables/clusters.ts'
+import { accessFilterOf, type AccessFilter, type Rights } from '../../users/access/visibility.ts'
+
+/** One person's rights in a cluster, as PVE reported them at `readAtMs`. */
+export type UserAccess = {
+  user: string
+  rights: Rights
+  denied: readonly string[]
+  access: AccessFilter
+  readAtMs: number
+}
+
+export const createUserAccess = (
+  user: string,
+  rights: Rights,
+  denied: readonly string[],
+  readAtMs: number,
+): UserAccess => ({ user, rights, denied, access: accessFilterOf(user, rights, new Set(denied)), readAtMs })
+
+export const toStored = (cluster: string, viewer: UserAccess): StoredUserAccess => ({
+  cluster,
+  user: viewer.user,
+  rights: viewer.rights,
+  denied: [...viewer.denied],
+  readAt: Math.floor(viewer.readAtMs / 1000),
+})

@@ -1,0 +1,104 @@
+import type { ClusterFacts, LiveMessage } from '@steward/contracts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { AccessFilter } from '../../users/access/visibility.ts'
+import type { Diagnosis } from '../diagnosis/diagnosis.ts'
+import type { Hub } from '../live/hub.ts'
+import { createView, type Shown, type View } from '../live/views.ts'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import type { GuestOrigin } from './guest-identities.ts'
+
+/** Views that have not been used for this long are dropped. */
+const viewLifeMs = 10 * 60_000
+
+/** A cluster as people with the same access see it: the source of their lists and live stream. */
+export type ClusterView = {
+  poller: ClusterPoller
+  view: View
+  group: string
+  diagnosis: Diagnosis
+  facts(): ClusterFacts
+  /** Where the stored data of the present guest begins. Nothing counts as its own while it may be a new one. */
+  originOf: (vmid: string) => GuestOrigin
+  /** Checks and publishes again after a change to a note or an ignored problem. */
+  refresh(): void
+}
+
+type Deps = {
+  clock: Clock
+  hub: Hub
+  shownOf: (poller: ClusterPoller) => Shown
+  factsOf: (poller: ClusterPoller) => ClusterFacts
+  diagnosisOf: (poller: ClusterPoller) => Diagnosis
+  refresh: (poller: ClusterPoller) => void
+  originOf: (poller: ClusterPoller, access: AccessFilter, vmid: string) => GuestOrigin
+}
+
+/** People with the same access share a view, whose messages are made only once. */
+export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, refresh, originOf }: Deps) {
+  /** `isBehind`: there were new pictures while no page was open; it takes the last one at the next request. */
+  const views = new Map<string, { view: View; poller: ClusterPoller; lastFacts: string; isBehind: boolean }>()
+  return {
+    of(poller: ClusterPoller, prefix: string, access: AccessFilter): ClusterView {
+      const group = `${prefix}${access.key}`
+      const held = views.get(group)
+      const view =
+        held && held.poller === poller ? held.view : createView(access, shownOf(poller), poller.readAt(), clock.now())
+      view.usedAt = clock.monotonic()
+      if (held?.view !== view) views.set(group, { view, poller, lastFacts: '', isBehind: false })
+      else if (held.isBehind) {
+        held.isBehind = false
+        view.update(shownOf(poller), poller.readAt())
+      }
+      return {
+        poller,
+        view,
+        group,
+        diagnosis: diagnosisOf(poller),
+        facts: () => access.cluster(factsOf(poller)),
+        originOf: (vmid) => originOf(poller, access, vmid),
+        refresh: () => refresh(poller),
+      }
+    },
+    /** When a user or a program last asked for the data of this poller (milliseconds). */
+    askedAt: (poller: ClusterPoller): number =>
+      Math.max(0, ...[...views.values()].flatMap((held) => (held.poller === poller ? [held.view.usedAt] : []))),
+    /** Sends each group its changes, or at least the new time. */
+    update(poller: ClusterPoller) {
+      const readAt = poller.readAt()
+      for (const [group, held] of views) {
+        if (held.poller !== poller) continue
+        held.isBehind = hub.watching(group) === 0
+        if (held.isBehind) continue
+        for (const patch of held.view.update(shownOf(poller), readAt)) hub.publish(group, { type: 'patch', ...patch })
+        const facts = held.view.access.cluster(factsOf(poller))
+        const text = lastingPart(facts)
+        if (text !== held.lastFacts) {
+          held.lastFacts = text
+          hub.publish(group, { type: 'cluster', cluster: facts })
+        }
+        if (readAt !== null) hub.publish(group, { type: 'read', readAt })
+      }
+    },
+    publish(prefix: string, message: LiveMessage) {
+      for (const group of views.keys()) if (group.startsWith(prefix)) hub.publish(group, message)
+    },
+    prune() {
+      for (const [group, { view }] of views)
+        if (clock.monotonic() - view.usedAt > viewLifeMs && hub.watching(group) === 0) views.delete(group)
+    },
+    close() {
+      for (const group of views.keys()) hub.closeGroup(group)
+      views.clear()
+    },
+  }
+}
+
+/** The facts that need a message of their own: all but the times of reading, which are sent as `read`. */
+const lastingPart = (facts: ClusterFacts) =>
+  JSON.stringify({
+    ...facts,
+    at: null,
+    requestsPerMinute: Math.round(facts.requestsPerMinute / 10),
+    quorum: { ...facts.quorum, views: facts.quorum.views.map((view) => ({ ...view, readAt: null })) },
+    parts: facts.parts.map(({ part, error }) => ({ part, error })),
+  })

@@ -1,0 +1,23 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { openDatabase } from '../../data/store/database.ts'
+import { webPageStore } from '../../data/store/tables/web-pages.ts'
+import { createWebPages } from './web-pages.ts'
+
+test('a confirmation is stored for one guest of one cluster, and not for the next guest with its VMID', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'steward-web-pages-'))
+  const database = await openDatabase(folder)
+  onTestFinished(async () => {
+    await database.destroy()
+    rmSync(folder, { recursive: true })
+  })
+  const open = (cluster: string, since: number) => createWebPages(cluster, webPageStore(database), () => since)
+  await (await open('home', 0)).confirm('100', 'http://films.lan/')
+  expect((await open('home', 0)).confirmed('100')).toBe('http://films.lan/')
+  expect((await open('office', 0)).confirmed('100')).toBeNull()
+  expect((await open('home', 500)).confirmed('100')).toBeNull()
+  await (await open('home', 0)).confirm('100', null)
+  expect((await open('home', 0)).confirmed('100')).toBeNull()
+})

@@ -1,0 +1,44 @@
+import { probeCertificate } from '@steward/pve-client'
+import { seconds } from '../../runtime/clock.ts'
+import type { Cluster } from '../clusters/cluster.ts'
+import { isAllowedAddress } from './allowed-addresses.ts'
+import { createAddresses } from './cluster-addresses.ts'
+import { learnEndpoints } from './learn-endpoints.ts'
+import { createReading } from './reading.ts'
+import { renewedCertificates } from './renewed-certificates.ts'
+import type { ConnectionDeps, ConnectionService, Note } from './service.ts'
+
+export function createConnections(deps: ConnectionDeps): ConnectionService {
+  const { registry, audit, clock } = deps
+  const note: Note = (entry, { user, address }) =>
+    audit.append({ at: seconds(clock), user, address, calls: [], ...entry })
+
+  async function learnNodes(cluster: Cluster): Promise<void> {
+    const reader = cluster.reader()
+    const { record } = cluster
+    const learned = reader && (await learnEndpoints(record, reader, seconds(clock)))
+    // Settings that a person has changed meanwhile must not be lost.
+    if (record !== cluster.record) return learnNodes(cluster)
+    if (learned) await registry.change(cluster.record.id, learned)
+  }
+
+  async function acceptRenewed(cluster: Cluster): Promise<void> {
+    const { record } = cluster
+    const renewed = await renewedCertificates(record.endpoints, ({ host, port }) =>
+      probeCertificate({ host, port, isAllowedAddress }),
+    )
+    if (record !== cluster.record) return acceptRenewed(cluster)
+    if (renewed.size === 0) return
+    const endpoints = record.endpoints.map((one) => ({ ...one, fingerprint: renewed.get(one) ?? one.fingerprint }))
+    await registry.change(record.id, { endpoints })
+    for (const [{ host, port }, fingerprint] of renewed) {
+      const detail = `${host}:${port} ${fingerprint}`
+      await note(
+        { cluster: record.id, action: 'certificate-confirmed', outcome: 'done', detail },
+        { user: 'Steward', address: 'localhost' },
+      )
+    }
+  }
+
+  return { ...createAddresses(deps, note), ...createReading(deps, note, learnNodes), learnNodes, acceptRenewed }
+}

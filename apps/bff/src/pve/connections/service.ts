@@ -1,0 +1,84 @@
+import type { CallResult, Connection, PermissionCheck, PlannedCall, ProbeReply, TrustProof } from '@steward/contracts'
+import type { PveAuth, TicketAuth } from '@steward/pve-client'
+import type { AuditEntry, AuditLog } from '../../data/store/tables/audit.ts'
+import type { Clock } from '../../runtime/clock.ts'
+import type { Holder } from '../../users/sessions/sessions.ts'
+import type { Cluster } from '../clusters/cluster.ts'
+import type { Registry } from '../clusters/registry.ts'
+
+/**
+ * The person who asks for a change, for the audit log. `rootTicket`: set if they are signed in to this cluster as
+ * root@pam.
+ */
+export type Actor = { user: string; address: string; isTerminal?: boolean; rootTicket?: TicketAuth }
+export type Credentials = { username: string; realm: string; password: string; otp?: string | undefined }
+
+export type AddressService = {
+  probe(address: string, joins?: boolean): Promise<ProbeReply>
+  create(
+    input: { host: string; port: number; trust: string; name?: string | undefined },
+    actor: Actor,
+  ): Promise<Connection>
+  update(
+    id: string,
+    change: {
+      name?: string | undefined
+      endpoints?: { node: string | null; host: string; port: number }[] | undefined
+      proof?: TrustProof | undefined
+    },
+    actor: Actor,
+  ): Promise<Connection>
+  repin(
+    id: string,
+    endpoint: { host: string; port: number; fingerprint: string; proof?: TrustProof | undefined },
+    actor: Actor,
+  ): Promise<Connection>
+  /** A node has joined this cluster: its address is added here, and its own connection ends. */
+  takeIn(id: string, joined: { node: string; host: string; port: number }, actor: Actor): Promise<void>
+}
+
+export type ReadingService = {
+  readWithSignIn(id: string, actor: Actor): Promise<Connection>
+  planReader(id: string): PlannedCall[]
+  /** `holder`: the administrator's sign-in, from which a session can be opened. It must not reach the browser. */
+  makeReader(
+    id: string,
+    credentials: Credentials,
+    actor: Actor,
+  ): Promise<{ ok: boolean; results: CallResult[]; check: PermissionCheck | null; holder: Holder }>
+  pasteToken(id: string, token: string, actor: Actor): Promise<PermissionCheck>
+  checkReader(id: string): Promise<PermissionCheck>
+  checkIdentity(cluster: Cluster, identity: string, auth: PveAuth): Promise<PermissionCheck>
+  planRemoval(id: string): PlannedCall[]
+  remove(
+    id: string,
+    removeReader: boolean,
+    by: { actor: Actor; auth: PveAuth | null },
+  ): Promise<{ ok: boolean; results: CallResult[] }>
+}
+
+export type ConnectionService = AddressService &
+  ReadingService & {
+    /** Learns the other nodes' addresses and certificates from the cluster itself, over the pinned connection. */
+    learnNodes(cluster: Cluster): Promise<void>
+    /** Pins new certificates that the system trusts for the names of their addresses. */
+    acceptRenewed(cluster: Cluster): Promise<void>
+  }
+
+export type ConnectionDeps = {
+  registry: Registry
+  audit: AuditLog
+  clock: Clock
+  /** Accepts the code from Steward's log; throws if it is wrong. */
+  useCode: (code: string) => void
+  /** Called when a cluster was removed. */
+  onRemoved(id: string): Promise<void>
+  /** Called when a person has changed the connection to an address that the cluster itself did not confirm. */
+  onMoved(id: string): Promise<void>
+}
+
+/** Writes to the audit log in the name of the person who made the request. */
+export type Note = (
+  entry: Pick<AuditEntry, 'cluster' | 'action' | 'outcome' | 'detail'> & { calls?: AuditEntry['calls'] },
+  actor: Actor,
+) => Promise<void>

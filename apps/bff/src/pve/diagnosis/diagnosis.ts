@@ -1,0 +1,380 @@
+import type { FindingRow, JudgementFacts, RuleRow, RuleSettings, RulesReply } from '@steward/contracts'
+import {
+  fold,
+  isOn,
+  rules,
+  runRule,
+  type AnyRule,
+  type Judged,
+  type Outcome,
+  type Unseen,
+  type InputName,
+  type Parts,
+  type RunSettings,
+  type OwnInput,
+} from '@steward/diagnostics'
+import type { FindingStore } from '../../data/store/tables/findings.ts'
+import { AppError } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { withNewNames } from './earlier-names.ts'
+import { beginLook, firstLookOf, finishedFirstLook, lookOn, tellFromOf } from './first-look.ts'
+import { clampFinding, clampFirstLook, clampObserved } from './future-times.ts'
+import { compileIgnores } from './ignores.ts'
+import { isLookedAt, uncheckedOf } from './judgement.ts'
+import { guestOf, live, nextTurn, type Life } from './life.ts'
+import { meterLimitsOf } from './meter-limits.ts'
+import { lookedAtOf, observe, packObserved, unpackObserved } from './observe.ts'
+import { newPartsMemory, partsOf } from './parts.ts'
+
+/** Some rules depend on the time, so all of them run again this often even when nothing has changed. */
+const rerunAllMs = 5 * 60_000
+const saveMs = 3 * 60_000
+/** If only the time has changed. */
+const saveAgainMs = 10 * 60_000
+/** Earlier findings remain valid for this long after a restart. */
+const lookHoldsSec = 24 * 3600
+
+const byId = new Map(rules.map((rule) => [rule.id, rule]))
+
+/** Applies the rules to one poller's readings and follows the findings over time. */
+export type Diagnosis = {
+  findings(): ReadonlyMap<string, FindingRow>
+  /** `reused`: when VMIDs have passed to other guests. */
+  update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>): void
+  /** Drops the findings of a guest whose VMID another one has now, with the notes on them. */
+  forgetGuest(vmid: string): void
+  /** When time alone may change the findings, so that a new picture is needed (Unix seconds). */
+  nextTurnAt(): number
+  /** A rule's newest result, including the subjects that the settings ignore. */
+  outcomeForPlans(rule: AnyRule): Outcome | undefined
+  rules(): RulesReply
+  judgement(): JudgementFacts
+  settings(): RuleSettings
+  /** Since when this lock has been seen on the guest (Unix seconds). */
+  lockSince(guest: string, lock: string | null): number | null
+  offlineSince(node: string): number | null
+  changeSettings(change: {
+    profile?: RuleSettings['profile'] | undefined
+    switches?: Record<string, boolean | null> | undefined
+    thresholds?: Record<string, number | null> | undefined
+    ignores?: string[] | undefined
+  }): Promise<void>
+  change(id: string, change: Pick<FindingRow, 'snooze' | 'onPurpose'>): Promise<void>
+  /** Sends the messages about a new cluster's existing problems now. */
+  tellNow(): Promise<void>
+  save(): Promise<void>
+}
+
+export const standardSettings: RuleSettings = { profile: 'home', switches: {}, thresholds: {}, ignores: [] }
+
+/** The state that is kept across restarts; null for a person's own reading, which stores nothing. */
+export type Remembered = {
+  store: FindingStore
+  rows: FindingRow[]
+  observed: string | null
+  settings: RuleSettings | null
+}
+
+export async function loadFindings(store: FindingStore, cluster: string): Promise<Remembered> {
+  return {
+    store,
+    rows: await store.list(cluster),
+    observed: await store.observed(cluster),
+    settings: await store.settings(cluster),
+  }
+}
+
+type Deps = { cluster: string; clock: Clock; log: Log; remembered: Remembered | null; own?: () => OwnInput }
+
+export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps): Diagnosis {
+  const store = remembered?.store ?? null
+  let settings = remembered?.settings ?? standardSettings
+  settings = { ...settings, thresholds: withNewNames(settings.thresholds) }
+  const limitsNow = () => meterLimitsOf(rules.map((rule) => ruleRow(rule, undefined, settings)))
+  let meters = limitsNow()
+  const startedAt = seconds(clock)
+  const storedRows = remembered?.rows ?? []
+  let life: Life = {
+    rows: new Map(storedRows.map((row) => [row.id, clampFinding(row, startedAt)])),
+    absences: new Map(),
+  }
+  let observed = clampObserved(unpackObserved(remembered?.observed ?? null), startedAt)
+  let savedObserved: typeof observed | null = null
+  let observedGuests: Parameters<typeof observe>[3]
+  let outcomes = new Map<string, Outcome>()
+  const lookedBefore = lookedAtOf(remembered?.observed ?? null)
+  let firstLook = clampFirstLook(firstLookOf(remembered?.observed ?? null), startedAt)
+  const memory = newPartsMemory()
+  const judgedOn = new Map<string, readonly unknown[]>()
+  let lastAllMs = 0
+  let lastSaveMs = 0
+  let checkedAt: number | null = null
+  let nextTurnAt = Infinity
+  let judgement: Omit<JudgementFacts, 'saveFailed'> = { complete: false, unchecked: [] }
+  let saved: Life['rows'] = new Map(storedRows.map((row) => [row.id, row]))
+  let saving = false
+  let saveFailed = false
+  const loggedCrashes = new Set<string>()
+  /** Runs a rule on the newest input without the ignored subjects left out; null if there are none. */
+  let withoutIgnores: ((rule: AnyRule) => Outcome) | null = null
+
+  /** Runs the rules whose input has changed, and returns whether a result has. */
+  function run(parts: Parts, runSettings: RunSettings, all: boolean): boolean {
+    let hasChanged = false
+    for (const rule of rules) {
+      const needs = [...rule.needs, ...(rule.wants ?? [])].map((name: InputName) => parts[name])
+      const before = judgedOn.get(rule.id)
+      const isSame = before !== undefined && needs.every((part, index) => part === before[index])
+      if (!all && isSame && againAtOf(outcomes.get(rule.id)) > runSettings.now) continue
+      judgedOn.set(rule.id, needs)
+      const outcome = runRule(rule, parts, runSettings)
+      if (outcome.state === 'crashed' && !loggedCrashes.has(rule.id)) {
+        loggedCrashes.add(rule.id)
+        log.error({ cluster, rule: rule.id, reason: outcome.message }, 'a rule failed')
+      }
+      const last = outcomes.get(rule.id)
+      if (last && isStillFine(last, outcome)) continue
+      outcomes.set(rule.id, outcome)
+      hasChanged = true
+    }
+    return hasChanged
+  }
+
+  function update(poller: ClusterPoller, reused?: ReadonlyMap<string, number>) {
+    const now = seconds(clock)
+    // A stored picture from before a restart does not count as a reading.
+    if (poller.readings().resources !== null) {
+      const picture = poller.picture()
+      const { guests } = memory.steadyOf(picture)
+      observed = observe(observed, { ...picture, guests }, now, observedGuests)
+      observedGuests = guests
+      firstLook ??= beginLook(now, rules)
+    }
+    // Guests are checked one by one, for hours: a problem that appears on a guest after its first check is news.
+    const before = judgement.complete && firstLook && firstLook.open.length > 0 ? new Map(outcomes) : null
+    const all = clock.monotonic() - lastAllMs >= rerunAllMs
+    if (all) lastAllMs = clock.monotonic()
+    const runSettings: RunSettings = {
+      profile: settings.profile,
+      now,
+      switches: new Map(Object.entries(settings.switches)),
+      thresholds: new Map(Object.entries(settings.thresholds)),
+      ignores: compileIgnores(settings.ignores, poller.picture().guests),
+    }
+    const parts = partsOf(poller, observed, memory, own?.(), reused)
+    const hasChanged = run(parts, runSettings, all)
+    withoutIgnores = settings.ignores.length === 0 ? null : runOnce(parts, { ...runSettings, ignores: () => false })
+    checkedAt = now
+    if (hasChanged || all || now >= nextTurnAt) follow(now, before)
+    if (store && !saving) void keep(poller)
+  }
+
+  /** Takes the results over into the findings. `before`: the earlier results, if new problems may be older ones. */
+  function follow(now: number, before: ReadonlyMap<string, Outcome> | null) {
+    judgement = {
+      complete: judgement.complete || isLookedAt(outcomes.values(), now - (lookedBefore ?? 0) < lookHoldsSec),
+      unchecked: uncheckedOf(outcomes.values()),
+    }
+    const look = firstLook
+    const found = [...outcomes.values()].flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
+    life = live(life, {
+      now,
+      outcomes: [...outcomes.values()],
+      under: underOf(found),
+      ruleOf: (id) => byId.get(id),
+      tellFrom: (finding) => look && tellFromOf(look, finding, before?.get(finding.rule)),
+    })
+    firstLook = look && lookOn(look, outcomes, judgement.complete)
+    // Saved at once, so that after a crash later problems do not count as existing ones.
+    if (firstLook !== look) lastSaveMs = 0
+    nextTurnAt = Math.min(
+      nextTurn(life, now, (id) => byId.get(id)),
+      ...[...outcomes.values()].map(againAtOf),
+    )
+  }
+
+  async function saveObserved() {
+    const text = packObserved(observed, judgement.complete ? checkedAt : lookedBefore, firstLook)
+    savedObserved = observed
+    await store?.saveObserved(cluster, text)
+  }
+
+  /** Writes only changes since the last successful save; the memory of locks and disk usage is written every three minutes. */
+  async function keep(poller: ClusterPoller) {
+    saving = true
+    const { rows } = life
+    try {
+      const changed = [...rows.values()].filter((row) => saved.get(row.id) !== row)
+      const gone = [...saved.keys()].filter((id) => !rows.has(id))
+      if (changed.length + gone.length > 0) await store?.save(cluster, changed, gone)
+      saved = rows
+      const sinceMs = clock.monotonic() - lastSaveMs
+      if (sinceMs > (observed === savedObserved ? saveAgainMs : saveMs) && poller.readAt() !== null) {
+        lastSaveMs = clock.monotonic()
+        await saveObserved()
+      }
+      saveFailed = false
+    } catch (error) {
+      // Saving is tried again with the next reading, and logged only once.
+      if (!saveFailed) log.error({ err: error, cluster }, 'findings could not be saved')
+      saveFailed = true
+    } finally {
+      saving = false
+    }
+  }
+
+  return {
+    findings: () => life.rows,
+    update,
+    forgetGuest(vmid) {
+      life = { ...life, rows: new Map([...life.rows].filter(([, row]) => guestOf(row) !== vmid)) }
+      lastAllMs = -Infinity
+    },
+    outcomeForPlans: (rule) => withoutIgnores?.(rule) ?? outcomes.get(rule.id),
+    nextTurnAt: () => nextTurnAt,
+    judgement: () => ({ ...judgement, saveFailed, meters }),
+    settings: () => settings,
+    offlineSince: (node) => observed.nodeOfflineSince.get(node) ?? null,
+    lockSince: (guest, lock) => observed.lockSince.get(`${guest}:${lock}`) ?? null,
+    rules: () => ({ checkedAt, settings, rules: rules.map((rule) => ruleRow(rule, outcomes.get(rule.id), settings)) }),
+    async changeSettings(given) {
+      const change = { ...given, thresholds: withNewNames(given.thresholds ?? {}) }
+      const unknown = Object.keys(change.switches ?? {}).find((id) => !byId.has(id))
+      if (unknown !== undefined)
+        throw new AppError('bad-input', `There is no rule "${unknown}".`, {
+          reason: { key: 'unknown-name', params: { name: unknown } },
+          fields: { switches: unknown },
+        })
+      for (const [name, value] of Object.entries(change.thresholds ?? {})) refuseOddThreshold(name, value)
+      settings = {
+        profile: change.profile ?? settings.profile,
+        switches: withChanges(settings.switches, change.switches),
+        thresholds: withChanges(settings.thresholds, change.thresholds),
+        ignores: change.ignores ?? settings.ignores,
+      }
+      meters = limitsNow()
+      outcomes = new Map()
+      judgedOn.clear()
+      lastAllMs = 0
+      await store?.saveSettings(cluster, settings)
+    },
+    async change(id, change) {
+      const held = life.rows.get(id)
+      if (!held) throw new AppError('not-found', 'This finding is not there any more.')
+      const row = { ...held, ...change }
+      life = { ...life, rows: new Map(life.rows).set(id, row) }
+      await store?.save(cluster, [row], [])
+    },
+    async tellNow() {
+      firstLook = finishedFirstLook
+      const now = seconds(clock)
+      const waiting = [...life.rows.values()].filter(({ tellFrom = 0 }) => tellFrom > now)
+      const reported = waiting.map((row) => ({ ...row, tellFrom: now }))
+      life = { ...life, rows: new Map([...life.rows, ...reported.map((row) => [row.id, row] as const)]) }
+      await store?.save(cluster, reported, [])
+      await saveObserved()
+    },
+    async save() {
+      await saveObserved()
+    },
+  }
+}
+
+/** A plan for many guests asks for the same rules again and again. */
+function runOnce(parts: Parts, settings: RunSettings): (rule: AnyRule) => Outcome {
+  const known = new Map<AnyRule, Outcome>()
+  return (rule) => {
+    const outcome = known.get(rule) ?? runRule(rule, parts, settings)
+    known.set(rule, outcome)
+    return outcome
+  }
+}
+
+/** The rule has found nothing both times, and could check the same. */
+function isStillFine(last: Outcome, next: Outcome): boolean {
+  if (last.state === 'off') return next.state === 'off'
+  if (last.state !== 'ok' || next.state !== 'ok' || againAtOf(last) !== againAtOf(next)) return false
+  return last.unseen.length === next.unseen.length && last.unseen.every((one, index) => one === next.unseen[index])
+}
+
+const againAtOf = (outcome: Outcome | undefined) =>
+  outcome?.state === 'ok' || outcome?.state === 'found' ? (outcome.againAt ?? Infinity) : Infinity
+
+/** A threshold is named `<rule>.<setting>` and stays within the rule's own limits. */
+function refuseOddThreshold(name: string, value: number | null) {
+  const cut = name.indexOf('.')
+  const setting = byId.get(name.slice(0, cut))?.settings?.[name.slice(cut + 1)]
+  if (!setting)
+    throw new AppError('bad-input', `There is no threshold "${name}".`, {
+      reason: { key: 'unknown-name', params: { name } },
+      fields: { thresholds: name },
+    })
+  if (value !== null && !(value >= setting.min && value <= setting.max))
+    throw new AppError('bad-input', `${name} must be from ${setting.min} to ${setting.max}.`, {
+      reason: { key: 'out-of-range', params: { min: setting.min, max: setting.max } },
+      fields: { [name]: `${setting.min} … ${setting.max}` },
+    })
+}
+
+/** null removes a choice. */
+function withChanges<T>(held: Record<string, T>, change: Record<string, T | null> | undefined): Record<string, T> {
+  const next = new Map(Object.entries(held))
+  for (const [key, value] of Object.entries(change ?? {})) {
+    if (value === null) next.delete(key)
+    else next.set(key, value)
+  }
+  return Object.fromEntries(next)
+}
+
+function underOf(found: readonly Judged[]): Map<string, string> {
+  return new Map(fold(found).flatMap(({ cause, folded }) => folded.map((finding) => [finding.id, cause.id] as const)))
+}
+
+/** At most this many are named: a thousand numbers help no reader, and all rules about guests would send the same ones. */
+const namedUnseen = 12
+
+function groupsOf(unseen: readonly Unseen[]): RuleRow['unseen'] {
+  const groups = Map.groupBy(unseen, ({ part, missing }) => `${part} ${missing.reason} ${missing.message}`)
+  return [...groups.values()].flatMap((group) => {
+    const [first] = group
+    if (!first) return []
+    const keys = group.slice(0, namedUnseen).map(({ key }) => key)
+    return [{ part: first.part, ...first.missing, count: group.length, keys }]
+  })
+}
+
+function ruleRow(rule: AnyRule, outcome: Outcome | undefined, settings: RuleSettings): RuleRow {
+  const state =
+    outcome?.state ??
+    (isOn(rule, { switches: new Map(Object.entries(settings.switches)), profile: settings.profile })
+      ? 'not-checked'
+      : 'off')
+  return {
+    id: rule.id,
+    area: rule.area,
+    severity: rule.severity,
+    state,
+    findings: outcome?.state === 'found' ? outcome.findings.length : 0,
+    needs: [...rule.needs],
+    why:
+      outcome?.state === 'not-checked'
+        ? { part: outcome.part, ...outcome.missing }
+        : outcome?.state === 'crashed'
+          ? { part: '', reason: 'crashed', message: outcome.message }
+          : null,
+    unseen: outcome?.state === 'ok' || outcome?.state === 'found' ? groupsOf(outcome.unseen) : [],
+    fix: rule.fix,
+    learnMore: rule.learnMore ?? null,
+    switchedByHand: rule.id in settings.switches,
+    settings: Object.entries(rule.settings ?? {}).map(([name, setting]) => ({
+      name,
+      unit: setting.unit,
+      value: settings.thresholds[`${rule.id}.${name}`] ?? setting[settings.profile],
+      standard: setting[settings.profile],
+      min: setting.min,
+      max: setting.max,
+    })),
+  }
+}

@@ -1,0 +1,201 @@
+import { execFileSync } from 'node:child_process'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { rules, subjectKey, type Judged, type Subject } from '@steward/diagnostics'
+import { describe, expect, test } from 'vitest'
+import { watch, type Judge, type Watcher, type WatchOptions } from '../../testing/watcher.ts'
+import type { Judgement } from './judge-once.ts'
+
+/**
+ * Compares the findings in each simulated world with golden/<name>.json. This shows a new rule that reports a problem
+ * where there is none, and an old one that has stopped reporting. After an intended change write the files again with
+ *
+ *   STEWARD_GOLDEN=write vitest run apps/bff/src/pve/diagnosis/golden.test.ts
+ *
+ * and read the difference before you commit it.
+ */
+const folder = join(import.meta.dirname, 'golden')
+const writing = process.env['STEWARD_GOLDEN'] === 'write'
+const hour = 3600
+const day = 86_400
+
+type Visit = WatchOptions & { looks: readonly Look[] }
+/** One reading. Readings without a name are not compared. */
+type Look = { name?: string; after?: number; first?: (watcher: Watcher) => Promise<unknown> }
+
+/**
+ * Every world is read at its start. Some are also read later, because PVE does not report since when a state has
+ * lasted.
+ */
+const later: Readonly<Record<string, readonly Look[]>> = {
+  'stale-locks': [
+    { name: 'stale-locks, 8 hours later', after: 8 * hour },
+    { name: 'stale-locks, 15 days later', after: 15 * day },
+  ],
+  // One more round of figures arrives, then none.
+  'dead-storage': [{ after: 20 }, { name: 'dead-storage, two minutes later', after: 100 }],
+  'half-repaired': [{ name: 'half-repaired, an hour later', after: hour }],
+  neglected: [
+    ...Array.from({ length: 7 }, () => ({ after: 12 * hour })),
+    { name: 'neglected, 4 days later', after: 12 * hour },
+  ],
+}
+
+/** Findings that depend on Steward's connection or PVE's version, or that pass within seconds. */
+const special: readonly Visit[] = [
+  { scenario: 'healthy', addresses: 1, looks: [{ name: 'healthy, by one address' }] },
+  {
+    scenario: 'healthy',
+    looks: [
+      { first: ({ simulator }) => simulator.event('guest-set', { vmid: 105, config: { onboot: null } }) },
+      { first: ({ simulator }) => simulator.event('node-power-off', { node: 'chestnut' }), after: 20 },
+      { first: ({ simulator }) => simulator.event('node-power-on', { node: 'chestnut' }), after: 200 },
+      // Its first figures have arrived.
+      { name: 'healthy, after a node has failed and come back', after: 30 },
+    ],
+  },
+  {
+    scenario: 'healthy',
+    looks: [
+      {},
+      {
+        name: 'healthy, with a dead pvedaemon',
+        first: ({ simulator }) => simulator.event('pvedaemon-stop', { node: 'beech' }),
+      },
+    ],
+  },
+  {
+    scenario: 'healthy',
+    looks: [
+      {},
+      {
+        name: 'healthy, with a dead pveproxy',
+        first: ({ simulator }) => simulator.event('pveproxy-stop', { node: 'beech' }),
+      },
+    ],
+  },
+  {
+    scenario: 'healthy',
+    looks: [
+      {
+        name: 'healthy, with a Ceph that lacks an OSD',
+        first: ({ simulator }) =>
+          simulator.event('ceph-set', { status: 'HEALTH_WARN', check: 'OSD_DOWN', message: '1 osds down', up: 5 }),
+      },
+    ],
+  },
+  {
+    scenario: 'healthy',
+    looks: [
+      {
+        first: async (watcher) => {
+          const root = await watcher.root()
+          await watcher.simulator.event('node-power-off', { node: 'chestnut' })
+          await watcher.simulator.advance(20)
+          await root.callRaw({ method: 'DELETE', path: '/cluster/config/nodes/chestnut' })
+          await watcher.simulator.event('node-power-on', { node: 'chestnut' })
+          watcher.setAside('chestnut')
+        },
+        after: 200,
+      },
+      { name: 'healthy, with a removed node that runs again' },
+    ],
+  },
+  { scenario: 'single-node', args: ['--pve', '8.4'], looks: [{ name: 'single-node, on 8.4' }] },
+  {
+    scenario: 'joinable',
+    // Creating a cluster takes three seconds; here it takes a minute.
+    args: ['--speed', '0.05'],
+    looks: [
+      {
+        name: 'joinable, while the cluster is made',
+        first: async (watcher) =>
+          (await watcher.root()).callRaw({ method: 'POST', path: '/cluster/config', args: { clustername: 'home' } }),
+      },
+    ],
+  },
+]
+
+/** The simulated load depends on the hour of the day, so these findings differ between runs. */
+const volatile = new Set(['node-cpu-high', 'node-iowait-high'])
+
+const scenarios = scenarioNames()
+const visits: readonly Visit[] = [
+  ...scenarios.map((scenario) => ({ scenario, looks: [{ name: scenario }, ...(later[scenario] ?? [])] })),
+  ...special,
+]
+const names = visits.flatMap(({ looks }) => looks.flatMap(({ name }) => name ?? []))
+const fileOf = (name: string) => join(folder, `${name.replaceAll(/[^\w.]+/g, '-')}.json`)
+
+/** The simulator runs as a process and lists its worlds itself. */
+function scenarioNames(): string[] {
+  const script = join(import.meta.dirname, '../../../../../packages/pve-simulator/src/main.ts')
+  const text = execFileSync(process.execPath, [script, '--help'], { encoding: 'utf8' })
+  return (
+    /Scenarios: (.*)/
+      .exec(text)?.[1]
+      ?.split(',')
+      .map((name) => name.trim()) ?? []
+  )
+}
+
+/** A UPID contains a process id and a time, which differ in each run. */
+const nameOf = (subject: Subject) =>
+  subjectKey(subject).replace(/UPID:([^:]*):[^:]*:[^:]*:[^:]*:([^:]*):([^:]*):.*/, 'UPID:$1:$2:$3')
+const line = ({ rule, subject, severity }: Judged) => `${rule} ${nameOf(subject)} ${severity}`
+const linesOf = ({ roots }: Judgement) =>
+  roots
+    .flatMap(({ cause, folded }) => [
+      line(cause),
+      ...folded.map((finding) => `${line(finding)}, follows from ${cause.rule} ${nameOf(cause.subject)}`),
+    ])
+    .filter((text) => !volatile.has(text.split(' ')[0] ?? ''))
+
+/** The findings at home, and those that production adds or judges more severely. */
+function findingLines(judge: Judge): string[] {
+  const home = judge('home')
+  const production = judge('production')
+  expect([...home.outcomes, ...production.outcomes].filter(({ state }) => state === 'crashed')).toEqual([])
+  const atHome = new Set(linesOf(home))
+  const more = linesOf(production).filter((text) => !atHome.has(text))
+  return [...atHome, ...more.map((text) => `${text}, in production`)].toSorted()
+}
+
+const goldenLines = (name: string): string[] => JSON.parse(readFileSync(fileOf(name), 'utf8'))
+
+describe('each simulated world', () => {
+  test.each(visits.map((visit) => [visit.looks.find(({ name }) => name !== undefined)?.name, visit] as const))(
+    '%s',
+    async (_, visit) => {
+      const watcher = await watch(visit)
+      try {
+        for (const { name, after = 0, first } of visit.looks) {
+          await first?.(watcher)
+          await watcher.wait(after)
+          const found = findingLines(await watcher.look())
+          if (name === undefined) continue
+          if (writing) writeFileSync(fileOf(name), `${JSON.stringify(found, null, 2)}\n`)
+          expect(found, name).toEqual(goldenLines(name))
+        }
+      } finally {
+        await watcher.end()
+      }
+    },
+  )
+})
+
+test('there is one file for each named reading', () => {
+  expect(scenarios.length).toBeGreaterThan(10)
+  expect(Object.keys(later).filter((scenario) => !scenarios.includes(scenario))).toEqual([])
+  expect(readdirSync(folder).toSorted()).toEqual(names.map((name) => fileOf(name).slice(folder.length + 1)).toSorted())
+})
+
+test('nothing is found in healthy worlds', () => {
+  expect(goldenLines('healthy')).toEqual([])
+})
+
+test('every rule finds a problem in at least one world', () => {
+  const fired = new Set(names.flatMap(goldenLines).map((text) => text.split(' ')[0]))
+  const expected = rules.filter(({ id, onlyInTests }) => onlyInTests === undefined && !volatile.has(id))
+  expect(expected.map(({ id }) => id).filter((id) => !fired.has(id))).toEqual([])
+})

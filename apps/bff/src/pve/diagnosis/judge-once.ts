@@ -1,0 +1,62 @@
+import {
+  fold,
+  rules,
+  runRules,
+  type AnyRule,
+  type Judged,
+  type Observed,
+  type Outcome,
+  type Profile,
+} from '@steward/diagnostics'
+import type { Source } from '../readers/cluster-poller.ts'
+import { nothingObserved, observe } from './observe.ts'
+import { newPartsMemory, partsOf } from './parts.ts'
+
+export type Root = { cause: Judged; folded: Judged[] }
+export type Judgement = { roots: Root[]; outcomes: Outcome[] }
+
+/** Rules that need several readings although they name no part for it. */
+const overTime = new Set(['node-statistics-stalled'])
+const needsMemory = (rule: AnyRule | undefined) =>
+  rule !== undefined && (rule.needs.includes('observed') || overTime.has(rule.id))
+
+const byId = new Map(rules.map((rule) => [rule.id, rule]))
+const weight = { critical: 0, warning: 1, notice: 2 } as const
+const worstFirst = (a: Judged, b: Judged) => weight[a.severity] - weight[b.severity] || (a.id < b.id ? -1 : 1)
+
+/**
+ * Checks one reading, and reports every problem at once instead of following it over time.
+ *
+ * @param now Unix seconds.
+ * @param before The results of earlier readings, if there are any.
+ */
+export function judgeOnce(
+  source: Source,
+  profile: Profile,
+  now: number,
+  before: Observed = nothingObserved,
+): Judgement {
+  const parts = partsOf(source, observe(before, source.picture(), now), newPartsMemory())
+  const none = new Map<string, never>()
+  const outcomes = runRules(rules, parts, {
+    profile,
+    now,
+    switches: none,
+    thresholds: none,
+    ignores: () => false,
+  }).map(withoutMemory)
+  const found = outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
+  const roots = fold(found).toSorted((a, b) => worstFirst(a.cause, b.cause))
+  for (const root of roots) root.folded.sort(worstFirst)
+  return { roots, outcomes }
+}
+
+/** Only a running server knows how long a state has lasted, so finding nothing in a single reading does not mean "fine". */
+function withoutMemory(outcome: Outcome): Outcome {
+  if (outcome.state !== 'ok' || !needsMemory(byId.get(outcome.rule))) return outcome
+  const missing = {
+    reason: 'not-read-yet',
+    message: 'needs several readings: only a running Steward knows since when something stands',
+  } as const
+  return { rule: outcome.rule, state: 'not-checked', part: 'observed', missing }
+}

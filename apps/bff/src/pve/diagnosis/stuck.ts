@@ -1,0 +1,193 @@
+import type { GuestRow, QuorumFacts, StuckReply } from '@steward/contracts'
+import {
+  agentEnabled,
+  dataDisksOf,
+  haStanceOf,
+  ignoredShutdown,
+  isMissing,
+  shutdownForecast,
+  whyStuck,
+  type ActiveTask,
+  type Current,
+  type PveHaRow,
+  type LockHolder,
+  type Missing,
+  type Read,
+  type StuckFacts,
+  type StuckVerdict,
+} from '@steward/diagnostics'
+import { PveError, type PveApi } from '@steward/pve-client'
+import { commandText } from '@steward/runbooks'
+import { AppError } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { may, type AccessFilter, type Rights } from '../../users/access/visibility.ts'
+import type { ClusterPoller } from '../readers/cluster-poller.ts'
+import { currentOf } from '../readers/current.ts'
+import { isThere } from '../readers/sources/own-views.ts'
+import type { Diagnosis } from './diagnosis.ts'
+
+/** The part of a cluster view that is needed here. */
+export type StuckView = {
+  poller: Pick<ClusterPoller, 'picture' | 'readings'>
+  view: { access: Pick<AccessFilter, 'row'> }
+  diagnosis: Pick<Diagnosis, 'lockSince'>
+  facts(): { quorum: QuorumFacts }
+}
+type Ask = {
+  clusterView: StuckView
+  api: Pick<PveApi, 'call'>
+  rights: Rights
+  vmid: string
+  clock: Pick<Clock, 'now' | 'monotonic'>
+  /** Asks the guest's node which processes hold the lock file; null if the node cannot be asked. */
+  lockHolders?: (guest: GuestRow) => Promise<readonly LockHolder[] | null>
+}
+const callMs = 9000
+
+/** Verdicts that may hide a process that PVE's API does not show. */
+const byApiAlone = new Set<StuckVerdict>(['not-stuck', 'lock-file-held', 'cleanup-after-stop', 'cannot-tell'])
+
+/** Reads the guest's present state with the person's own ticket, and explains why the guest is stuck. */
+export async function readStuck({ clusterView, api, rights, vmid, clock, lockHolders }: Ask): Promise<StuckReply> {
+  const picture = clusterView.poller.picture()
+  const row = picture.guests.get(vmid)
+  const guest = row ? clusterView.view.access.row.guests(row) : null
+  if (!guest) throw new AppError('not-found', `There is no guest ${vmid} that you may see.`)
+  const node = picture.nodes.get(guest.node) ?? null
+  const tasks = [...picture.tasks.values()].flatMap((task) => clusterView.view.access.row.tasks(task) ?? [])
+  const options = { answerMs: callMs }
+  const place = { node: guest.node, vmid: guest.vmid }
+  const answers = isThere(node)
+  const attempt = <T>(call: string, read: () => Promise<T>): Promise<Read<T> | Missing> =>
+    answers ? tried(call, read, clock) : Promise.resolve(away(guest.node))
+  const [activeTasks, current, config] = await Promise.all([
+    attempt(`GET /nodes/${guest.node}/tasks?source=active`, async () =>
+      (await api.call('nodeTasks', { node: guest.node, source: 'active', limit: 500 }, options)).data.map(toActive),
+    ),
+    attempt(`GET …/${guest.kind}/${vmid}/status/current`, () => readCurrent(api, guest, { options, clock })),
+    attempt(`GET …/${guest.kind}/${vmid}/config`, async (): Promise<Record<string, string>> =>
+      plain((await api.call(guest.kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', place, options)).data),
+    ),
+  ])
+  const wantsAgent =
+    guest.kind === 'qemu' &&
+    guest.state === 'running' &&
+    !isMissing(config) &&
+    agentEnabled({ values: config.value, pending: [] })
+  const agent = wantsAgent
+    ? await attempt(`POST …/qemu/${vmid}/agent/ping`, () => ping(api, place, options))
+    : ({ reason: 'not-read-yet', message: 'not asked' } as const)
+  const names = isMissing(config)
+    ? []
+    : dataDisksOf({ values: config.value, pending: [] }).flatMap((disk) => disk.storage ?? [])
+  const facts: StuckFacts = {
+    now: seconds(clock),
+    guest,
+    node,
+    quorum: clusterView.facts().quorum,
+    ha: haOf(clusterView, guest),
+    activeTasks,
+    seesAllTasks: may(rights, `/nodes/${guest.node}`, 'Sys.Audit'),
+    current,
+    config,
+    agent,
+    storages: [...picture.storages.values()].filter(
+      (storage) => storage.node === guest.node && names.includes(storage.storage),
+    ),
+    recent: tasks.filter((task) => task.subject === vmid),
+    elsewhere: tasks.filter((task) => task.state === 'running' && task.node !== guest.node),
+    seesElsewhere: may(rights, '/', 'Sys.Audit'),
+    awayNodes: [...picture.nodes.values()]
+      .filter((one) => one.state !== 'online' && !one.ghost)
+      .map(({ name }) => name),
+    lockSince: clusterView.diagnosis.lockSince(vmid, guest.lock),
+    lockHolders: null,
+  }
+  const seen = whyStuck(facts)
+  const holders = byApiAlone.has(seen.verdict) ? ((await lockHolders?.(guest)) ?? null) : null
+  if (holders)
+    facts.lockHolders = {
+      value: holders,
+      readAt: seconds(clock),
+      call: commandText({ name: 'lock-holders', kind: guest.kind, vmid: guest.vmid }),
+    }
+  const answer = holders ? whyStuck(facts) : seen
+  const ignored = ignoredShutdown(guest, facts.recent)
+  const forecast = shutdownForecast({
+    ignoredMinutesAgo:
+      ignored?.state === 'failed' ? Math.max(1, Math.round((facts.now - ignored.startedAt) / 60)) : null,
+    guest,
+    config: isMissing(config) ? null : config.value,
+    agentAnswers: isMissing(agent) ? null : agent.value.answers,
+    ha: haStanceOf(facts),
+    version: node?.version ?? null,
+  })
+  return {
+    checkedAt: facts.now,
+    ...answer,
+    params: { ...answer.params },
+    missing: [...answer.missing],
+    stations: answer.stations.map((station) => ({ ...station, params: { ...station.params } })),
+    forecast: { ...forecast, params: { ...forecast.params } },
+  }
+}
+
+async function tried<T>(call: string, read: () => Promise<T>, clock: Ask['clock']): Promise<Read<T> | Missing> {
+  try {
+    return { value: await read(), readAt: seconds(clock), call }
+  } catch (error) {
+    if (error instanceof PveError && error.kind === 'unauthorized') throw error
+    const message = error instanceof PveError ? error.reason : error instanceof Error ? error.message : String(error)
+    return { reason: error instanceof PveError && error.kind === 'forbidden' ? 'no-right' : 'read-failed', message }
+  }
+}
+
+const away = (node: string): Missing => ({ reason: 'read-failed', message: `${node} does not answer` })
+
+type PveTask = { upid: string; type: string; id?: string | undefined; user: string; starttime: number }
+const toActive = (task: PveTask): ActiveTask => ({
+  upid: task.upid,
+  type: task.type,
+  id: task.id ?? '',
+  user: task.user,
+  startedAt: task.starttime,
+  lastLine: null,
+})
+
+type Asking = { options: { answerMs: number }; clock: Ask['clock'] }
+async function readCurrent(api: Ask['api'], guest: GuestRow, { options, clock }: Asking): Promise<Current> {
+  const place = { node: guest.node, vmid: guest.vmid }
+  if (guest.kind === 'lxc') {
+    const { data } = await api.call('lxcStatus', place, options)
+    return { status: data.status, qmpstatus: null, qemuAnswers: true, lock: data.lock ?? null }
+  }
+  const askedAt = clock.monotonic()
+  const { data } = await api.call('qemuStatus', place, options)
+  return { ...currentOf(data, clock.monotonic() - askedAt), lock: data.lock ?? null }
+}
+
+async function ping(api: Ask['api'], place: { node: string; vmid: number }, options: { answerMs: number }) {
+  try {
+    await api.call('agentPing', place, options)
+    return { answers: true, message: null }
+  } catch (error) {
+    if (error instanceof PveError && error.kind === 'failed') return { answers: false, message: error.reason }
+    throw error
+  }
+}
+
+const plain = (config: Record<string, unknown>) =>
+  Object.fromEntries(
+    Object.entries(config).flatMap(([key, value]) => (typeof value === 'string' ? [[key, value]] : [])),
+  )
+
+function haOf(clusterView: StuckView, guest: GuestRow): StuckFacts['ha'] {
+  const { ha } = clusterView.poller.readings()
+  if (ha === null) return { reason: 'read-failed', message: 'the HA status could not be read' }
+  const sid = `${guest.kind === 'qemu' ? 'vm' : 'ct'}:${guest.vmid}`
+  const service: PveHaRow | undefined = ha.find((row) => row.type === 'service' && row.id === `service:${sid}`)
+  return {
+    service: service ?? null,
+    manager: ha.find((row) => row.type === 'lrm' && row.id === `lrm:${service?.node ?? guest.node}`) ?? null,
+  }
+}

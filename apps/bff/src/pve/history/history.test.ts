@@ -1,0 +1,79 @@
+import type { Past } from '@steward/contracts'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
+import { callAsRoot, eventually } from '../../testing/steward.ts'
+
+let world: RunWorld
+beforeAll(async () => {
+  world = await openWorld('home-lab', 20, ['--quiet'])
+})
+afterAll(() => world.end())
+
+const past = (id: string, kind: 'guest' | 'node' | 'storage' = 'guest') =>
+  world.root.call('readPast', { params: { cluster, kind }, query: { id, days: 30 } })
+const changes = () => world.root.call('listChanges', { params, query: { days: 1 } })
+const until = (what: string, id: string, fits: (found: Past) => boolean) =>
+  eventually(async () => {
+    // PVE is read every ten seconds.
+    world.steward.clock.jump(2)
+    const found = await past(id)
+    return found && fits(found) ? found : null
+  }, what)
+
+test('records a guest that is stopped and one that is removed', async () => {
+  await until('the first state', '110', ({ states }) => states.length > 0)
+  // Objects from the first minutes do not count as new.
+  expect(await changes()).toMatchObject({ changes: [] })
+  await callAsRoot(world.simulator, { method: 'POST', path: '/nodes/birch/qemu/110/status/stop' })
+  const stopped = await until('the stop', '110', ({ states }) => states[0]?.state === 'stopped')
+  expect(stopped).toMatchObject({ name: 'minecraft', goneAt: null, availability: { stops: 1 } })
+  expect((await changes()).changes).toMatchObject([
+    { kind: 'guest', id: '110', name: 'minecraft', what: 'state', from: 'running', to: 'stopped' },
+  ])
+
+  await callAsRoot(world.simulator, { method: 'DELETE', path: '/nodes/birch/qemu/110' })
+  const gone = await eventually(async () => {
+    world.steward.clock.jump(30)
+    const found = await past('110')
+    return found?.goneAt ? found : null
+  }, 'the guest to be gone')
+  expect(gone.name).toBe('minecraft')
+  expect((await changes()).changes).toMatchObject([{ id: '110', what: 'gone' }])
+})
+
+test('the history is kept across a restart', async () => {
+  const before = await past('101')
+  await world.restart()
+  await world.root.signIn(cluster)
+  const after = await until('the same guest', '101', ({ states }) => states.length > 0)
+  expect(after.since).toBe(before?.since)
+  expect(after.states.at(-1)).toEqual(before?.states.at(-1))
+  expect((await past('110'))?.goneAt).not.toBeNull()
+})
+
+test('records how full storages and file systems are, and the temperature of disks', async () => {
+  const storage = await eventually(() => past('alder/nas', 'storage'), 'the storage')
+  expect(storage.series).toMatchObject([
+    { unit: 'used', name: '', values: expect.arrayContaining([expect.any(Number)]) },
+  ])
+  const container = await until('the container’s disk', '102', ({ series }) => series.length > 0)
+  expect(container.series).toMatchObject([{ unit: 'used', name: '/' }])
+  const node = await eventually(async () => {
+    world.steward.clock.jump(30)
+    const found = await past('alder', 'node')
+    return found && found.series.length > 0 ? found : null
+  }, 'the disks of a node')
+  expect(node.series).toContainEqual(
+    expect.objectContaining({ unit: 'celsius', name: expect.stringContaining('Samsung') }),
+  )
+})
+
+test('a user who may see one guest sees its history, but no names of others', async () => {
+  const other = world.steward.browser()
+  await other.signIn(cluster, 'mia@pve')
+  const ask = (id: string) => other.refusal('readPast', { params: { cluster, kind: 'guest' }, query: { id, days: 30 } })
+  expect(await ask('105')).toMatchObject({ status: 404 })
+  expect(await ask('110')).toMatchObject({ status: 404 })
+  const seen = await other.call('listChanges', { params, query: { days: 1 } })
+  expect(seen).toMatchObject({ changes: [], problems: null, storages: [] })
+})

@@ -1,0 +1,78 @@
+import type { Agent, NodeDisk, Read } from '@steward/diagnostics'
+import { capacityOf } from '@steward/pve-format'
+import type { Temperature } from '@steward/runbooks'
+import type { Picture } from '@steward/snapshot'
+import type { Measured } from '../../data/store/tables/history.ts'
+import { keyOf, storageId } from './follow.ts'
+
+type Moment = { at: number; step: number }
+type Since = { since: number; step: number }
+type Reads<Value> = ReadonlyMap<string, Read<Value>>
+
+export function measuredStorages({ storages }: Picture, { at, step }: Moment): Measured[] {
+  const byId = new Map([...storages.values()].map((row) => [storageId(row), row]))
+  return [...byId].flatMap(([id, row]) =>
+    row.used === null || row.state !== 'available'
+      ? []
+      : [{ key: keyOf('storage', id), unit: 'used', name: '', step, at, value: row.used, max: capacityOf(row) }],
+  )
+}
+
+/** PVE itself reports a container's root disk. */
+export function measuredContainers({ guests }: Picture, { at, step }: Moment): Measured[] {
+  return [...guests.values()].flatMap(({ id, kind, state, unknown, diskUsed, diskMax }) =>
+    kind !== 'lxc' || state !== 'running' || unknown !== null || diskUsed === null
+      ? []
+      : [{ key: keyOf('guest', id), unit: 'used', name: '/', step, at, value: diskUsed, max: diskMax }],
+  )
+}
+
+export function measuredAgents(agents: Reads<Agent>, { since, step }: Since): Measured[] {
+  return newerThan(agents, since).flatMap(([id, { value, readAt: at }]) =>
+    (value.fileSystems ?? []).map(({ mount, used, max }) => ({
+      key: keyOf('guest', id),
+      unit: 'used',
+      name: mount,
+      step,
+      at,
+      value: used,
+      max,
+    })),
+  )
+}
+
+export function measuredDisks(
+  disks: Reads<readonly (NodeDisk & { celsius?: number | null })[]>,
+  { since, step }: Since,
+): Measured[] {
+  return newerThan(disks, since).flatMap(([node, { value, readAt: at }]) =>
+    value.flatMap(({ devpath, model, serial, celsius }) => {
+      // The path may change with the next boot.
+      const name = [model, serial].filter(Boolean).join(' ') || devpath
+      return typeof celsius === 'number'
+        ? [{ key: keyOf('node', node), unit: 'celsius' as const, name, step, at, value: celsius, max: null }]
+        : []
+    }),
+  )
+}
+
+const newerThan = <Value>(reads: Reads<Value>, since: number) => [...reads].filter(([, { readAt }]) => readAt > since)
+
+/** The sensors of a whole processor. Single cores add nothing. */
+const whole = /^(Package id \d+|Tctl|Tdie|Composite|CPU.*)$/
+/** PVE's own SMART values cover these. */
+const disks = new Set(['nvme', 'drivetemp'])
+
+export function chosenSensors(reported: readonly Temperature[]): { name: string; celsius: number }[] {
+  const chips = Map.groupBy(
+    reported.filter(({ chip }) => !disks.has(chip)),
+    ({ chip }) => chip,
+  )
+  return [...chips].flatMap(([chip, sensors]) => {
+    const main = sensors.filter(({ label }) => label !== null && whole.test(label))
+    return (main.length > 0 ? main : sensors.slice(0, 1)).map(({ label, celsius }) => ({
+      name: [chip, label].filter(Boolean).join(' '),
+      celsius,
+    }))
+  })
+}

@@ -1,0 +1,152 @@
+import type { FindingRow, CollectionName, Collections, Patch } from '@steward/contracts'
+import { diffRows, type Picture } from '@steward/snapshot'
+import type { AccessFilter } from '../../users/access/visibility.ts'
+import { guestOf } from '../diagnosis/life.ts'
+import { createRedactor, type Redactor } from './redact.ts'
+
+export const collectionNames: readonly CollectionName[] = ['guests', 'nodes', 'storages', 'tasks', 'findings']
+
+/** The data of the lists: the picture and the problems found in it. */
+export type Shown = Pick<Picture, 'guests' | 'nodes' | 'storages' | 'tasks'> & {
+  findings: ReadonlyMap<string, FindingRow>
+  /** New guests and storages (`guest/105`) that are not shown to anybody yet. */
+  held?: ReadonlySet<string>
+  /** VMIDs that may have passed to another guest: addresses and problems may be those of the former one. */
+  unconfirmed?: Pick<ReadonlySet<string>, 'has'>
+}
+const nothingRemembered = { address: null, addresses: [], webPage: null, proposedWebPage: null, lastBackup: null }
+
+type Lists = { [N in CollectionName]: ReadonlyMap<string, Collections[N]> }
+type AnyPatch = { collection: CollectionName; patch: Patch<Collections[CollectionName]> }
+
+/**
+ * The lists for people with the same access. They have their own versions, and each serialised list is kept until it
+ * changes, so that a thousand requests for 5,000 guests need one serialisation. A new time of reading does not need
+ * one.
+ */
+export type View = {
+  readonly access: AccessFilter
+  versions(): Record<CollectionName, number>
+  /** The complete list as JSON. */
+  bytes(name: CollectionName): Buffer
+  rows<N extends CollectionName>(name: N): Collections[N][]
+  /** Takes a new picture, and returns the changes for this access. */
+  update(shown: Shown, readAt: number | null): AnyPatch[]
+  usedAt: number
+}
+
+export function createView(access: AccessFilter, shown: Shown, readAt: number | null, now: number): View {
+  const redacted = new WeakMap<object, object | null>()
+  let unnamed = { key: '', rows: new WeakMap<object, object | null>() }
+  let lists = filterAll(shown)
+  let read = readAt
+  const versions: Record<CollectionName, number> = { guests: now, nodes: now, storages: now, tasks: now, findings: now }
+  const kept = new Map<CollectionName, { readAt: number | null; bytes: Buffer; rows: Buffer }>()
+
+  /** Unchanged rows remain the same objects between pictures, so their filtered versions can be kept. */
+  function filter<N extends CollectionName>(
+    name: N,
+    rows: ReadonlyMap<string, Collections[N]>,
+  ): ReadonlyMap<string, Collections[N]> {
+    if (access.key === 'all') return rows
+    const seen = new Map<string, Collections[N]>()
+    for (const [id, row] of rows) {
+      const visible = onceARow(redacted, row, access.row[name])
+      if (visible) seen.set(id, visible)
+    }
+    return seen
+  }
+  function filterAll(source: Shown): Lists {
+    const guests = withoutHeld('guest', filter('guests', source.guests), source.held)
+    const storages = withoutHeld('storage', filter('storages', source.storages), source.held)
+    const nodes = filter('nodes', source.nodes)
+    const tasks = filter('tasks', source.tasks)
+    if (access.key === 'all' && !source.held?.size) return { guests, storages, nodes, tasks, findings: source.findings }
+    const names = createRedactor(source, { guests, storages }, source.nodes.keys())
+    return {
+      guests: new Map(
+        [...guests].map(([id, row]) => [id, isUnconfirmed(source, id) ? { ...row, ...nothingRemembered } : row]),
+      ),
+      storages,
+      nodes,
+      tasks: new Map([...tasks].filter(([, task]) => !names.hides(task.subject))),
+      findings: findingsFor(source, names, guests),
+    }
+  }
+
+  function isUnconfirmed({ unconfirmed }: Shown, vmid: string): boolean {
+    return access.key !== 'all' && (unconfirmed?.has(vmid) ?? false)
+  }
+
+  function findingsFor(source: Shown, names: Redactor, guests: Lists['guests']): Shown['findings'] {
+    // The finding of a guest that is not listed may be that of a removed one, whose VMID the user has now.
+    const isOfAnother = (vmid: string | null) =>
+      access.key !== 'all' && vmid !== null && (!guests.has(vmid) || isUnconfirmed(source, vmid))
+    if (names.key !== unnamed.key) unnamed = { key: names.key, rows: new WeakMap() }
+    const shown = new Map<string, FindingRow>()
+    for (const [id, row] of filter('findings', source.findings))
+      if (!source.held?.has(`${row.subject.kind}/${row.subject.id}`) && !isOfAnother(guestOf(row))) {
+        const bare = onceARow(unnamed.rows, row, (one) => names.finding(one))
+        if (bare) shown.set(id, bare)
+      }
+    // The id of a finding's cause names the subject of that cause.
+    for (const [id, row] of shown)
+      if (row.under !== null && !shown.has(row.under)) shown.set(id, { ...row, under: null })
+    return shown
+  }
+
+  return {
+    access,
+    usedAt: now,
+    versions: () => ({ ...versions }),
+    bytes(name) {
+      const held = kept.get(name)
+      if (held?.readAt === read) return held.bytes
+      const rows = held?.rows ?? Buffer.from(JSON.stringify([...lists[name].values()]))
+      // A `CollectionReply`.
+      const start = `{"version":${versions[name]},"readAt":${read},"rows":`
+      const bytes = Buffer.concat([Buffer.from(start), rows, Buffer.from('}')])
+      kept.set(name, { readAt: read, bytes, rows: bytes.subarray(start.length, -1) })
+      return bytes
+    },
+    rows: (name) => [...lists[name].values()],
+    update(next, nextReadAt) {
+      const after = filterAll(next)
+      const patches: AnyPatch[] = []
+      for (const name of collectionNames) {
+        const diff = diffRows<Collections[CollectionName]>(lists[name], after[name])
+        if (!diff) continue
+        const from = versions[name]
+        versions[name] = from + 1
+        kept.delete(name)
+        patches.push({ collection: name, patch: { from, version: from + 1, readAt: nextReadAt, ...diff } })
+      }
+      lists = after
+      read = nextReadAt
+      return patches
+    },
+  }
+}
+
+function withoutHeld<Row>(
+  kind: 'guest' | 'storage',
+  rows: ReadonlyMap<string, Row>,
+  held: ReadonlySet<string> | undefined,
+): ReadonlyMap<string, Row> {
+  return held?.size ? new Map([...rows].filter(([id]) => !held.has(`${kind}/${id}`))) : rows
+}
+
+function onceARow<Row extends object>(
+  memory: WeakMap<object, object | null>,
+  row: Row,
+  look: (row: Row) => Row | null,
+): Row | null {
+  if (memory.has(row)) {
+    // Filled only below, with the result of `look` for this row.
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+    return (memory.get(row) ?? null) as Row | null
+  }
+  const seen = look(row)
+  memory.set(row, seen)
+  return seen
+}

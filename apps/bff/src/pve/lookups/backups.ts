@@ -1,0 +1,68 @@
+import type { GuestBackup, StorageRow } from '@steward/contracts'
+import { PveError, type PveApi } from '@steward/pve-client'
+import { presentVmid, type Renumbered } from '../../changes/runs/renumbered.ts'
+import type { AccessFilter } from '../../users/access/visibility.ts'
+
+type Asked = {
+  api: PveApi
+  storages: Iterable<StorageRow>
+  access: AccessFilter
+  /** Nodes that answer. */
+  alive: readonly string[]
+  renumbered: readonly Renumbered[]
+  /** Limits the list to one guest. */
+  vmid?: number
+  /** Whether PVE silently leaves out the backups on this storage for lack of rights. */
+  isHidden?: (storage: string) => boolean
+}
+export type Backups = { rows: (GuestBackup & { vmid: number })[]; unread: string[] }
+
+/** The backups on each storage, read from a node that can use it, as far as the person may see them. */
+export async function readBackups(asked: Asked): Promise<Backups> {
+  const { api, storages, access, alive, renumbered, vmid: of, isHidden } = asked
+  // PVE files a backup under the VMID that its guest had then.
+  const former = renumbered.flatMap(({ from, to }) => (to === of ? [from] : []))
+  const filters = of === undefined ? [{}] : [...new Set([of, ...former])].map((vmid) => ({ vmid }))
+  const places = new Map<string, StorageRow>()
+  for (const row of storages)
+    if (row.state === 'available' && row.content.includes('backup') && alive.includes(row.node))
+      places.set(row.shared ? row.storage : row.id, places.get(row.storage) ?? row)
+  const unread = new Set<string>()
+  const lists = await Promise.all(
+    [...places.values()].map(async (row) => {
+      const { node, storage } = row
+      const place = { node, storage, content: 'backup' }
+      try {
+        if (isHidden?.(storage)) unread.add('?')
+        const replies = await Promise.all(filters.map((filter) => api.call('storageContent', { ...place, ...filter })))
+        const files = replies.flatMap(({ data }) => data)
+        return files.flatMap(({ volid, vmid: filed, ctime, size, notes, encrypted, verification, ...more }) => {
+          if (filed === undefined || ctime === undefined) return []
+          const vmid = presentVmid({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
+          if (of !== undefined && vmid !== of) return []
+          return [
+            {
+              vmid,
+              ...(vmid !== filed && { formerVmid: filed }),
+              volid,
+              node,
+              storage,
+              takenAt: ctime,
+              bytes: size ?? null,
+              notes: notes ?? '',
+              isProtected: more.protected === 1,
+              isEncrypted: encrypted !== undefined,
+              verified: verification?.state ?? null,
+            },
+          ]
+        })
+      } catch (error) {
+        if (!(error instanceof PveError) || error.kind === 'unauthorized') throw error
+        // Everybody learns that a storage could not be read, but its name only with the right to see it.
+        unread.add(access.row.storages(row) ? storage : '?')
+        return []
+      }
+    }),
+  )
+  return { rows: lists.flat().toSorted((a, b) => b.takenAt - a.takenAt), unread: [...unread] }
+}

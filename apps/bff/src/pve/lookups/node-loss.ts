@@ -1,0 +1,118 @@
+import type { GuestRow, LostGuest, NodeLoss, StorageRow } from '@steward/contracts'
+import type { PveApi } from '@steward/pve-client'
+import type { FiledDisk, ReplicaNow } from '@steward/runbooks'
+import { disksOfConfig, ranReads, readFiledGuests, readLife, readReplicas } from '../../changes/runs/reader/away.ts'
+import type { Renumbered } from '../../changes/runs/renumbered.ts'
+import type { StoredConnection } from '../../data/store/tables/connections.ts'
+import type { ClusterView } from '../clusters/views.ts'
+import { type Backups, readBackups } from './backups.ts'
+
+type Asked = {
+  clusterView: ClusterView
+  api: PveApi
+  node: string
+  endpoints: StoredConnection['endpoints']
+  renumbered: readonly Renumbered[]
+}
+type Backup = NonNullable<LostGuest['backup']>
+
+/**
+ * The data that is still available from a node that does not answer. Its guests' configurations are in the cluster file
+ * system, and their disks may be visible to other nodes. This is a forecast: each run checks again.
+ */
+export async function readNodeLoss({ clusterView, api, node, endpoints, renumbered }: Asked): Promise<NodeLoss> {
+  const { poller, view, diagnosis } = clusterView
+  const picture = poller.picture()
+  const ran = ranReads(poller)
+  const seen = [...picture.guests.values()].flatMap((row) =>
+    row.node === node ? (view.access.row.guests(row) ?? []) : [],
+  )
+  const others = [...picture.nodes.values()].filter((one) => one.state === 'online' && one.name !== node)
+  // A node in HA's maintenance mode is better than none: it may be the only one left to repair the cluster from.
+  const alive = (others.every(({ maintenance }) => maintenance) ? others : others.filter((one) => !one.maintenance))
+    .toSorted((a, b) => free(b) - free(a))
+    .map(({ name }) => name)
+  const storages = [...picture.storages.values()].filter(({ state }) => state === 'available')
+  const [life, filed, replicas, backups] = await Promise.all([
+    readLife(api, node, picture.quorum.views, endpoints),
+    readFiledGuests(api),
+    readReplicas(api, clusterView),
+    readBackups({ api, storages, access: clusterView.view.access, alive, renumbered }),
+  ])
+  const last = poller.gathered().facts.guestConfigs.read
+  const { state } = picture.quorum
+  const answer = picture.quorum.views.find((one) => one.node === node)?.notAsked
+  return {
+    life,
+    ...(answer === 'no-file-system' && { stopped: 'pve-cluster' }),
+    ...(answer === 'no-daemon' && { stopped: 'pvedaemon' }),
+    since: diagnosis.offlineSince(node),
+    quorate: state === 'unknown' ? null : state !== 'lost',
+    unread: backups.unread,
+    alive,
+    guests: seen
+      .toSorted((a, b) => a.vmid - b.vmid)
+      .map((row) => {
+        const config = last.get(row.id)?.value.values
+        const { name = null, disks } = filed.get(row.vmid) ?? {}
+        const own = disks ?? (config ? disksOfConfig(config).filter(({ cdrom }) => !cdrom) : null)
+        return lostGuest(
+          { ...row, name: row.name ?? name },
+          {
+            disks: own,
+            ran: ran(row.id),
+            alive,
+            storages,
+            replicas: replicas.get(row.vmid) ?? [],
+            backup: newestOf(backups, row.vmid),
+          },
+        )
+      }),
+  }
+}
+
+/** The list starts with the newest backup. */
+function newestOf({ rows }: Backups, vmid: number): Backup | null {
+  const found = rows.find((one) => one.vmid === vmid)
+  if (!found) return null
+  const { node, storage, takenAt, volid, formerVmid } = found
+  return { node, storage, takenAt, ...(formerVmid !== undefined && { archive: volid }) }
+}
+
+const free = ({ memory, memoryMax }: { memory: number | null; memoryMax: number | null }): number =>
+  memory === null || memoryMax === null ? 0 : memoryMax - memory
+
+type About = {
+  disks: readonly FiledDisk[] | null
+  ran: boolean | null
+  alive: readonly string[]
+  storages: readonly StorageRow[]
+  replicas: readonly ReplicaNow[]
+  backup: Backup | null
+}
+
+function lostGuest(row: GuestRow, { disks, ran, alive, storages, replicas, backup }: About): LostGuest {
+  const storageOf = ({ volid }: FiledDisk) => volid.split(':')[0] ?? ''
+  const isShared = (disk: FiledDisk) => storages.some((one) => one.storage === storageOf(disk) && one.shared)
+  const local = disks?.filter((disk) => !isShared(disk)) ?? null
+  const reaches = (node: string) =>
+    (disks ?? []).every((disk) => storages.some((one) => one.node === node && one.storage === storageOf(disk)))
+  const targets = alive.flatMap((node): LostGuest['targets'] => {
+    if (local === null || !reaches(node)) return []
+    if (local.length === 0) return [{ node, replica: null }]
+    const replica = replicas.find(({ target }) => target === node)
+    return replica ? [{ node, replica: { syncedAt: replica.syncedAt } }] : []
+  })
+  return {
+    id: row.id,
+    vmid: row.vmid,
+    name: row.name,
+    kind: row.kind,
+    template: row.template,
+    ran,
+    ha: row.ha,
+    targets,
+    local: local?.map(({ volid }) => volid) ?? null,
+    backup,
+  }
+}

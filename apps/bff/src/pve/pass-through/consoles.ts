@@ -1,0 +1,119 @@
+import { randomBytes } from 'node:crypto'
+import type { ConsoleReply, SerialPort } from '@steward/contracts'
+import type { PveApi } from '@steward/pve-client'
+import type { WebSocket } from 'ws'
+import { AppError } from '../../http/app-error.ts'
+import type { Clock } from '../../runtime/clock.ts'
+
+/** PVE waits this long for a connection. */
+const offeredMs = 10_000
+const perSession = 8
+/** Without a code, pveproxy writes a warning to the node's log. */
+const normalClosure = 1000
+/** Browsers request each picture, so one with this much unread data no longer reads. */
+const unsentBytes = 32 * 1024 * 1024
+
+export type ConsoleSubject = { node: string } & ({ kind: 'qemu' | 'lxc'; vmid: number } | { kind: 'node' })
+type Asked = { api: PveApi; session: string; subject: ConsoleSubject; isText: boolean; serial?: SerialPort | undefined }
+
+export type Consoles = {
+  open(asked: Asked): Promise<ConsoleReply>
+  /** Connects the browser to a console that was opened, and forwards the data of both sides. */
+  connect(id: string, session: string, browser: WebSocket): void
+  endSession(session: string): void
+  endAll(): void
+}
+
+type Offered = {
+  api: PveApi
+  session: string
+  via: string
+  path: string
+  port: number
+  ticket: string
+  /** The first line of a text console. Steward sends it, so the ticket never reaches the browser. */
+  login: string | null
+  untilMs: number
+}
+
+/** Screens of guests and shells of nodes, opened with the person's own ticket. Steward does not read their content. */
+export function createConsoles(clock: Clock): Consoles {
+  const offered = new Map<string, Offered>()
+  /** Functions that close both sides, by session. */
+  const shown = new Map<string, Set<() => void>>()
+
+  const close = (session: string) => {
+    for (const end of shown.get(session) ?? []) end()
+    shown.delete(session)
+  }
+
+  return {
+    async open(asked) {
+      const { api, session, subject } = asked
+      for (const [id, { untilMs }] of offered) if (untilMs < clock.monotonic()) offered.delete(id)
+      const waiting = [...offered.values()].filter((one) => one.session === session)
+      if ((shown.get(session)?.size ?? 0) + waiting.length >= perSession)
+        throw new AppError('too-many-requests', `At most ${perSession} consoles can be open at a time. Close one.`)
+      const { node } = subject
+      const { password, ...offer } = await (asked.isText ? askForText(asked) : askForScreen(asked))
+      const path = subject.kind === 'node' ? `/nodes/${node}` : `/nodes/${node}/${subject.kind}/${subject.vmid}`
+      const id = randomBytes(18).toString('hex')
+      // The port is open on the node that answered, not on the guest's node.
+      offered.set(id, { api, session, path, ...offer, untilMs: clock.monotonic() + offeredMs })
+      return { console: id, password }
+    },
+    connect(id, session, browser) {
+      const one = offered.get(id)
+      offered.delete(id)
+      if (one?.session !== session) return browser.close(1008, 'there is no such console')
+      const all = shown.get(session) ?? new Set()
+      // Several may have been opened at the same moment.
+      if (all.size >= perSession) return browser.close(1013, 'too many consoles')
+      const { api, via, path, port, ticket, login } = one
+      const pve = api.socket(via, `${path}/vncwebsocket`, { port: String(port), vncticket: ticket })
+      const end = () => {
+        pve.close(normalClosure)
+        browser.close(1001, 'the session has ended')
+      }
+      shown.set(session, all.add(end))
+      pve.binaryType = 'arraybuffer'
+      if (login !== null) pve.addEventListener('open', () => pve.send(Buffer.from(login)))
+      pve.addEventListener('message', ({ data }: { data: unknown }) => {
+        if (browser.bufferedAmount > unsentBytes) return browser.terminate()
+        if (data instanceof ArrayBuffer) browser.send(Buffer.from(data))
+      })
+      pve.addEventListener('error', () => browser.close(1011, 'PVE has refused the console'))
+      pve.addEventListener('close', () => browser.close(1000))
+      browser.on('message', (data) => {
+        if (pve.bufferedAmount > unsentBytes) return browser.terminate()
+        if (pve.readyState === pve.OPEN && Buffer.isBuffer(data)) pve.send(data)
+      })
+      browser.on('close', () => {
+        all.delete(end)
+        pve.close(normalClosure)
+      })
+    },
+    endSession: close,
+    endAll() {
+      for (const session of shown.keys()) close(session)
+    },
+  }
+}
+
+async function askForScreen({ api, subject }: Asked) {
+  const { node } = subject
+  const { via, data } = await (subject.kind === 'node'
+    ? api.call('nodeShell', { node, websocket: true })
+    : api.call(subject.kind === 'qemu' ? 'qemuConsole' : 'lxcConsole', { node, vmid: subject.vmid, websocket: true }))
+  return { via, port: data.port, ticket: data.ticket, login: null, password: data.password ?? data.ticket }
+}
+
+async function askForText({ api, subject, serial }: Asked) {
+  const { node } = subject
+  const { via, data } = await (subject.kind === 'node'
+    ? api.call('nodeTerminal', { node })
+    : subject.kind === 'lxc'
+      ? api.call('lxcTerminal', { node, vmid: subject.vmid })
+      : api.call('qemuTerminal', { node, vmid: subject.vmid, serial }))
+  return { via, port: data.port, ticket: data.ticket, login: `${data.user}:${data.ticket}\n`, password: '' }
+}

@@ -1,0 +1,189 @@
+import { passThrough, type PassThroughName, type PassThroughReply } from '@steward/contracts'
+import { PveError, type PveApi, type PveReply } from '@steward/pve-client'
+import { type GuestInterface, type PassThroughReplies, withoutStorage } from '@steward/pve-format'
+import { AppError } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+
+type Params = { node: string; kind: 'qemu' | 'lxc'; vmid: number; storage: string; upid: string }
+type Query = Record<string, string>
+type Read<Data> = (api: PveApi, params: Params, query: Query, onAddress: OnAddress) => Promise<PveReply<Data>>
+/** Addresses that a user has just read from a guest are newer than those in the lists. */
+export type OnAddress = (vmid: number, devices: readonly GuestInterface[]) => void
+
+const timeframe = (query: Query) => {
+  const known = (['hour', 'day', 'week', 'month', 'year'] as const).find((name) => name === query['timeframe'])
+  return { timeframe: known ?? 'hour', cf: query['cf'] === 'MAX' ? ('MAX' as const) : ('AVERAGE' as const) }
+}
+const whole = (text: string | undefined, max: number) => {
+  const number = Number(text)
+  return text !== undefined && Number.isInteger(number) && number >= 0 ? Math.min(number, max) : undefined
+}
+
+/** The client's call for each path. A missing name does not compile. */
+const reads: { [Name in PassThroughName]: Read<PassThroughReplies[Name]> } = {
+  guestStatus: (api, { node, kind, vmid }) => api.call(kind === 'qemu' ? 'qemuStatus' : 'lxcStatus', { node, vmid }),
+  guestConfig: (api, { node, kind, vmid }) => api.call(kind === 'qemu' ? 'qemuConfig' : 'lxcConfig', { node, vmid }),
+  guestPending: (api, { node, kind, vmid }) => api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', { node, vmid }),
+  async cloudInitDump(api, { node, vmid }, query) {
+    const type = (['network', 'meta'] as const).find((name) => name === query['type']) ?? 'user'
+    const reply = await api.call('qemuCloudinitDump', { node, vmid, type })
+    // Older versions of PVE show the password's hash to everybody who may see the VM.
+    return { ...reply, data: reply.data.replaceAll(/^(\s*password:).*$/gm, '$1 **********') }
+  },
+  guestFeature: (api, { node, kind, vmid }, query) => {
+    const feature = (['snapshot', 'clone', 'copy'] as const).find((name) => name === query['feature']) ?? 'snapshot'
+    return api.call(kind === 'qemu' ? 'qemuFeature' : 'lxcFeature', { node, vmid, feature })
+  },
+  guestSnapshots: (api, { node, kind, vmid }) =>
+    api.call(kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots', { node, vmid }),
+  guestHistory: (api, { node, kind, vmid }, query) =>
+    api.call(kind === 'qemu' ? 'qemuRrd' : 'lxcRrd', { node, vmid, ...timeframe(query) }),
+  async guestAgentNetwork(api, { node, vmid }, _, onAddress) {
+    const reply = await api.call('agentNetworkInterfaces', { node, vmid })
+    // If the agent fails, the reply contains its error instead of a list.
+    if (Array.isArray(reply.data.result)) onAddress(vmid, reply.data.result)
+    return reply
+  },
+  guestAgentOs: (api, { node, vmid }) => api.call('agentOsinfo', { node, vmid }),
+  async containerInterfaces(api, { node, vmid }, _, onAddress) {
+    const reply = await api.call('lxcInterfaces', { node, vmid })
+    onAddress(vmid, reply.data ?? [])
+    return reply
+  },
+  guestTasks: (api, { node }, query) =>
+    api.call('nodeTasks', {
+      node,
+      limit: whole(query['limit'], 500) ?? 50,
+      start: whole(query['start'], 100_000),
+      vmid: whole(query['vmid'], 999_999_999),
+      source: (['archive', 'active', 'all'] as const).find((name) => name === query['source']),
+      errors: query['errors'] === '1' ? true : undefined,
+      typefilter: query['typefilter'],
+    }),
+  nodeStatus: (api, { node }) => api.call('nodeStatus', { node }),
+  nodeConfig: (api, { node }) => api.call('nodeConfig', { node }),
+  nodeServices: (api, { node }) => api.call('nodeServices', { node }),
+  // Health and wear need the disks themselves to answer, so this slow call is made only on demand.
+  nodeDisks: (api, { node }, query) => api.call('nodeDisks', { node, skipsmart: query['skipsmart'] === '1' }),
+  nodeTemplates: (api, { node }) => api.call('nodeTemplates', { node }),
+  nodeNetwork: (api, { node }, query) =>
+    api.call('nodeNetwork', { node, type: query['type'] === 'any_bridge' ? 'any_bridge' : undefined }),
+  nodeCertificates: (api, { node }) => api.call('nodeCertificates', { node }),
+  nodePackages: (api, { node }) => api.call('nodeAptVersions', { node }),
+  nodeUsb: (api, { node }) => api.call('nodeUsb', { node }),
+  nodePci: (api, { node }) => api.call('nodePci', { node }),
+  usbMappings: (api) => api.call('usbMappings', {}),
+  pciMappings: (api) => api.call('pciMappings', {}),
+  nodeUpdates: (api, { node }) => api.call('nodeAptUpdates', { node }),
+  packageChangelog: (api, { node }, query) =>
+    api.call('nodeAptChangelog', { node, name: query['name'] ?? '', version: query['version'] }),
+  nodeRepositories: (api, { node }) => api.call('nodeAptRepositories', { node }),
+  nodeSubscription: (api, { node }) => api.call('nodeSubscription', { node }),
+  nodeHistory: (api, { node }, query) => api.call('nodeRrd', { node, ...timeframe(query) }),
+  storageContent: (api, { node, storage }, query) =>
+    api.call('storageContent', { node, storage, content: query['content'], vmid: whole(query['vmid'], 999_999_999) }),
+  importMetadata: (api, { node, storage }, query) =>
+    api.call('storageImportMetadata', { node, storage, volume: withoutStorage(query['volume'] ?? '') }),
+  storageStatus: (api, { node, storage }) => api.call('storageStatus', { node, storage }),
+  storageHistory: (api, { node, storage }, query) => api.call('storageRrd', { node, storage, ...timeframe(query) }),
+  storageConfig: (api) => api.call('storageConfig', {}),
+  taskStatus: (api, { node, upid }) => api.call('taskStatus', { node, upid }),
+  taskLog: (api, { node, upid }, query) =>
+    api.call('taskLog', {
+      node,
+      upid,
+      start: whole(query['start'], 10_000_000),
+      limit: whole(query['limit'], 5000) ?? 500,
+    }),
+  haStatus: (api) => api.call('clusterHaStatus', {}),
+  haManager: (api) => api.call('clusterHaManager', {}),
+  clusterNodes: (api) => api.call('clusterConfigNodes', {}),
+  clusterTotem: (api) => api.call('clusterConfigTotem', {}),
+  nextVmid: (api) => api.call('clusterNextId', {}),
+  clusterOptions: (api) => api.call('clusterOptions', {}),
+  pools: (api) => api.call('pools', {}),
+  replicationJobs: (api) => api.call('clusterReplication', {}),
+  backupJobs: (api) => api.call('clusterBackup', {}),
+}
+
+const segment: Record<keyof Params, RegExp> = {
+  node: /^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/,
+  kind: /^(qemu|lxc)$/,
+  vmid: /^[1-9][0-9]{2,8}$/,
+  storage: /^[A-Za-z][A-Za-z0-9_.-]*$/,
+  upid: /^UPID:[A-Za-z0-9-]+:[0-9A-F]{8}:[0-9A-F]{8,9}:[0-9A-F]{8}:[^:\s/]+:[^:\s]*:[^:\s]+:$/,
+}
+
+type Match = { name: PassThroughName; params: Params }
+const names = Object.keys(passThrough).filter((name): name is PassThroughName => name in passThrough)
+const templates = names.map((name) => ({ name, parts: passThrough[name].path.split('/').slice(1) }))
+
+/** Finds the template of a path. Segments are decoded once, and each must have the format of its parameter. */
+export function matchPassThrough(path: string): Match | null {
+  const parts = decodeSegments(path)
+  if (!parts) return null
+  for (const { name, parts: template } of templates) {
+    const params = matchParts(template, parts)
+    if (params) return { name, params }
+  }
+  return null
+}
+
+function decodeSegments(path: string): string[] | null {
+  try {
+    return path.split('/').map(decodeURIComponent)
+  } catch {
+    return null
+  }
+}
+
+function matchParts(template: readonly string[], parts: readonly string[]): Params | null {
+  if (template.length !== parts.length) return null
+  const params: Params = { node: '', kind: 'qemu', vmid: 0, storage: '', upid: '' }
+  for (const [index, expected] of template.entries()) {
+    const part = parts[index] ?? ''
+    const key = /^\{(\w+)\}$/.exec(expected)?.[1]
+    if (key === undefined) {
+      if (part !== expected) return null
+    } else if (!take(params, key, part)) return null
+  }
+  return params
+}
+
+function take(params: Params, key: string, part: string): boolean {
+  if (!isKey(key) || !segment[key].test(part)) return false
+  if (key === 'vmid') params.vmid = Number(part)
+  else if (key === 'kind') params.kind = part === 'lxc' ? 'lxc' : 'qemu'
+  else params[key] = part
+  return true
+}
+const isKey = (key: string): key is keyof Params => key in segment
+
+/** Reads with the person's own ticket. */
+export async function readThrough(
+  api: PveApi,
+  request: { path: string; query: Query; clock: Clock; onAddress: OnAddress },
+): Promise<PassThroughReply> {
+  const match = matchPassThrough(request.path)
+  if (!match) throw new AppError('not-found', 'Steward does not pass this call on.')
+  const entry: { path: string; query?: readonly string[] } = passThrough[match.name]
+  const stray = Object.keys(request.query).find((key) => !entry.query?.includes(key))
+  if (stray !== undefined)
+    throw new AppError('bad-input', `The parameter "${stray.slice(0, 40)}" is not passed on.`, {
+      fields: { [stray.slice(0, 40)]: 'not allowed' },
+    })
+  const reply = await reads[match.name](api, match.params, request.query, request.onAddress).catch((error: unknown) => {
+    // A new guest has no RRD files yet: its history is empty, which is not an error.
+    if (error instanceof PveError && /^RRD error: .*No such file/.test(error.reason))
+      return { data: [], via: error.via ?? '', ms: 0 }
+    throw error
+  })
+  const extra: { total?: number; changes?: string } = 'total' in reply || 'changes' in reply ? reply : {}
+  return {
+    data: reply.data,
+    readAt: seconds(request.clock),
+    via: reply.via,
+    ...(extra.total === undefined ? {} : { total: extra.total }),
+    ...(extra.changes === undefined ? {} : { changes: extra.changes }),
+  }
+}

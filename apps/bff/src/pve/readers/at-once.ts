@@ -1,0 +1,44 @@
+import type { Clock } from '../../runtime/clock.ts'
+
+/** PVE has three API workers per node, and people need some of the connections to an endpoint. */
+const atOnce = 4
+/** The due readings are looked up again this often: an answer may have made something more important due. */
+const lookAgainMs = 1000
+
+type Deps<Item> = {
+  clock: Clock
+  signal: AbortSignal
+  /** Everything that is due now, by the node that has to answer, the most important first. */
+  due: () => Map<string, Item[]>
+  read: (item: Item) => Promise<void>
+  mayGoOn: () => boolean
+}
+
+/**
+ * Reads everything that is due as fast as PVE answers: a few nodes at a time, each with a single call, so that a node
+ * that hangs is asked once and delays only itself.
+ */
+export async function readAtOnce<Item>({ clock, signal, due, read, mayGoOn }: Deps<Item>): Promise<void> {
+  const asked = new Map<string, Promise<void>>()
+  const isAllowed = () => !signal.aborted && mayGoOn()
+  while (isAllowed()) {
+    const queues = due()
+    if (queues.size + asked.size === 0) return
+    let isCurrent = true
+    const later = clock.sleep(lookAgainMs, signal).then(() => void (isCurrent = false))
+    while (isCurrent && isAllowed() && queues.size + asked.size > 0) {
+      for (const [node, [next, ...rest]] of queues) {
+        if (asked.size >= atOnce) break
+        if (asked.has(node) || next === undefined) continue
+        // The others come first before it is this node's turn again.
+        queues.delete(node)
+        if (rest.length > 0) queues.set(node, rest)
+        asked.set(
+          node,
+          read(next).finally(() => void asked.delete(node)),
+        )
+      }
+      await Promise.race([...asked.values(), later])
+    }
+  }
+}

@@ -1,0 +1,312 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { PartName } from '@steward/contracts'
+import { PveError, type PveApi, type PveTransport } from '@steward/pve-client'
+import type { PveResource } from '@steward/pve-format'
+import type { Picture, Readings } from '@steward/snapshot'
+import { AppError, codeOf, messageOf } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import type { createConfirmedGuests } from './confirmed-guests.ts'
+import type { createConnection } from './connection.ts'
+import { readers, type Reader } from './definitions.ts'
+import type { Gathered } from './gathered.ts'
+import { createRestingGuests } from './guest-figures.ts'
+import { createLivePicture } from './live-picture.ts'
+import { emptyReadings, mainAnswer, notingVia } from './main-answer.ts'
+import { hasUnlistedGuest, outdatedLists } from './outdated-lists.ts'
+import { noticedBeforeSec, brokenServiceOf } from './rounds/view-rounds.ts'
+import { backoffMs, noRightRetryMs, refusedRetryMs } from './scheduler/backoff.ts'
+import type { Budget } from './scheduler/budget.ts'
+import { createPace, isCalm } from './scheduler/pace.ts'
+import type { PartState, PartStates } from './scheduler/section-states.ts'
+import { createLastBackups } from './sources/last-backups.ts'
+
+/** These parts change within seconds. */
+const volatile = new Set<PartName>(['resources', 'status', 'tasks'])
+
+export type ListDeps = {
+  cluster: { id: string; name: string }
+  api: PveApi
+  transport: PveTransport
+  clock: Clock
+  log: Log
+  budget: Budget
+  /** A person has a page of this cluster open. */
+  watched: () => boolean
+  /**
+   * A page is open, or the first look is not over. Otherwise most news waits for the next lists: with thousands
+   * of guests, a picture for each reading would take most of the processor time.
+   */
+  awaited(): boolean
+  /** A program has asked for the guests' figures lately, without a page open. */
+  figuresWanted(): boolean
+  /** When a fresh picture is needed, even if the next reading is due much later (Unix seconds). */
+  wantedAt(): number
+  /** The link to a guest's web page that a user has confirmed. */
+  confirmedPage?: (vmid: string) => string | null
+  /** When the guest replaced another one with its VMID (Unix seconds); 0 if it is the first. */
+  guestSince?: (vmid: string) => number
+  onPicture: () => void
+  restored: { picture: Picture; readAt: number } | null
+}
+
+/** A list that is due this soon is read now, because the next look would be later still. */
+const earlyMs = { awaited: 250, idle: 1000 }
+/** Both the resources and the status show the members. While a page is open, one of them is read this often. */
+const membersEveryMs = 2500
+/** While no page is open, a list that is due this soon is read together with another one. */
+const togetherMs = 4000
+/** While no page is open, the figures of guests are taken into the picture only this often. */
+const figuresEverySec = 42
+/** With thousands of guests, news waits this many times as long as the last picture took to make and judge. */
+const restFactor = 10
+
+/** `of`: what it changes, the picture itself or only what the rules judge. */
+type News = { of: 'picture' | 'rules'; canWait: boolean }
+
+type State = {
+  gathered: Gathered
+  parts: PartStates
+  connection: ReturnType<typeof createConnection>
+  confirmedGuests: ReturnType<typeof createConfirmedGuests>
+  signal: AbortSignal
+}
+
+/** Reads the lists that PVE has for the whole cluster, and makes the picture from them. */
+export function createClusterLists(deps: ListDeps, { gathered, parts, connection, confirmedGuests, signal }: State) {
+  const { clock, api } = deps
+  const nowSec = () => seconds(clock)
+  const lastBackup = createLastBackups({
+    gathered,
+    picture: (): Picture => picture.latest(),
+    restored: deps.restored?.picture,
+    since: deps.guestSince ?? (() => 0),
+  })
+  let readings: Readings = {
+    ...emptyReadings(gathered),
+    extras: { confirmedPage: deps.confirmedPage ?? (() => null), lastBackup },
+  }
+  /** The nodes that are online, and since when (Unix seconds). */
+  let membership = { online: '', since: 0 }
+  /** Why the node that was asked could not report on the cluster, if it gave a reason. */
+  let brokenService: ReturnType<typeof brokenServiceOf> = null
+  /** The parts that the rounds have read since the last picture. */
+  let news: News[] = []
+  let restsUntilMs = 0
+  const restingGuests = createRestingGuests()
+  /** When the figures of all guests were taken into the picture (Unix seconds); null: never. */
+  let figuresAt: number | null = null
+  let wasCorrected = false
+  const picture = createLivePicture({
+    clock,
+    transport: deps.transport,
+    parts,
+    gathered,
+    main: () =>
+      mainAnswer(readings, { status: parts.of('status'), ha: parts.of('ha'), since: membership.since, brokenService }),
+    before: deps.restored,
+    onPicture: deps.onPicture,
+  })
+  const everyMs = createPace(deps.watched, picture.latest)
+
+  async function readDue() {
+    const due = dueReaders()
+    if (due.length > 0) {
+      const { resources: before, tasks: tasksBefore } = readings
+      const done = await readAll(due)
+      await readAll(outdatedSince(before).filter((reader) => !due.includes(reader)))
+      if (readings.resources !== before) takeTurnsWithResources()
+      if (hasUnlistedGuest(tasksBefore, readings)) await readAll(readers.filter(({ part }) => part === 'resources'))
+      if (signal.aborted) return
+      followMembership()
+      publish(done.some(Boolean) || news.some((one) => one.of === 'picture'))
+    } else if (news.some(({ canWait }) => !canWait || (deps.awaited() && performance.now() >= restsUntilMs)))
+      publish(news.some((one) => one.of === 'picture'))
+  }
+
+  function takeTurnsWithResources() {
+    const status = parts.of('status')
+    if (deps.watched() && status.error === null) parts.readBy('status', clock.monotonic() + membersEveryMs)
+  }
+
+  /** Lists that no longer fit the resources that were just read, or that came from another node than these. */
+  function outdatedSince(before: typeof readings.resources): readonly Reader[] {
+    const outdated = outdatedLists(before, readings.resources)
+    if (parts.of('resources').via !== parts.of('status').via) outdated.push('status')
+    return readers.filter(({ part }) => parts.of(part).error === null && outdated.includes(part))
+  }
+
+  /** At once while a user waits for it, otherwise one after another over a single connection. */
+  async function readAll(due: readonly Reader[]): Promise<boolean[]> {
+    if (deps.awaited()) return Promise.all(due.map(readPart))
+    const done: boolean[] = []
+    for (const reader of due) if (!signal.aborted) done.push(await readPart(reader))
+    return done
+  }
+
+  function publish(isChanged: boolean) {
+    const fromMs = performance.now()
+    news = []
+    if (!isChanged) picture.show()
+    else if (readings.resources !== null) rebuild(readings.resources)
+    restsUntilMs = fromMs + (performance.now() - fromMs) * restFactor
+  }
+
+  const mayHoldFigures = () =>
+    figuresAt !== null &&
+    !deps.awaited() &&
+    !deps.figuresWanted() &&
+    deps.wantedAt() > nowSec() &&
+    nowSec() - figuresAt < figuresEverySec
+
+  function rebuild(resources: readonly PveResource[]) {
+    const rows = confirmedGuests.correct(resources)
+    const isCorrected = rows !== resources
+    // Neither a corrected row nor the next one without the correction is like the guest in the picture.
+    picture.rebuild(readings, rows, isCorrected || wasCorrected ? undefined : restingGuests.rests)
+    wasCorrected = isCorrected
+  }
+
+  /**
+   * After a node has left or returned, earlier reports of the HA manager no longer show the quorum, so it is asked at
+   * once.
+   */
+  function followMembership() {
+    const rows = readings.status?.filter((row) => row.type === 'node' && row.online) ?? []
+    const online = rows
+      .map(({ name }) => name)
+      .toSorted()
+      .join()
+    if (online === membership.online) return
+    // An edit of corosync.conf may be the reason.
+    if (membership.online !== '') parts.readBy('configNodes', clock.monotonic())
+    membership = { online, since: nowSec() }
+    parts.readBy('ha', clock.monotonic())
+  }
+
+  /** While PVE does not answer, only the resources are tried: one request instead of six. */
+  function dueReaders(): readonly Reader[] {
+    const isDueIn = (ms: number) => (reader: Reader) => {
+      const { nextAtMs, doneAtMs } = parts.of(reader.part)
+      // Since the last reading, a person may have come or a node may have left.
+      return Math.min(nextAtMs, (doneAtMs ?? Infinity) + everyMs(reader.everySec)) <= clock.monotonic() + ms
+    }
+    const isDue = isDueIn(deps.awaited() ? earlyMs.awaited : earlyMs.idle)
+    if (!connection.isUp()) return readers.filter((reader) => reader.part === 'resources' && isDue(reader))
+    const isNeeded = (reader: Reader) =>
+      isDue(reader) || isWanted(reader.part) || (reader.part === 'status' && awaitsLoss())
+    if (deps.awaited() || !readers.some(isNeeded)) return readers.filter(isNeeded)
+    return readers.filter((reader) => isNeeded(reader) || isDueIn(togetherMs)(reader))
+  }
+
+  /** A problem has lasted long enough to be reported: whether it still exists is read first. */
+  function isWanted(part: PartName): boolean {
+    const { readAt, error } = parts.of(part)
+    const wantedAt = deps.wantedAt()
+    return volatile.has(part) && error === null && wantedAt <= nowSec() && (readAt ?? 0) < wantedAt
+  }
+
+  /** A node has just stopped accepting connections: whether the cluster has lost it too is read each second. */
+  const awaitsLoss = () =>
+    parts.of('status').error === null &&
+    clock.monotonic() - (parts.of('status').doneAtMs ?? 0) >= 1000 - earlyMs.awaited &&
+    [...gathered.unreached.values(), ...gathered.hung.values()].some((at) => nowSec() - at <= noticedBeforeSec)
+
+  /** While all is well, the same members or tasks as before need no new picture, which is costly with many guests. */
+  const isSameAgain = ({ status, tasks }: Partial<Readings>) =>
+    isCalm(picture.latest()) &&
+    !picture.isUndecided() &&
+    (status ? isDeepStrictEqual(status, readings.status) : Boolean(tasks) && isDeepStrictEqual(tasks, readings.tasks))
+
+  /** Returns whether a new picture is needed. */
+  async function readPart(reader: Reader): Promise<boolean> {
+    const state = parts.of(reader.part)
+    const noting = notingVia({ ...api, call: callPreferred }, (via) => {
+      state.via = via
+    })
+    try {
+      const keepRow = reader.part === 'resources' && mayHoldFigures() ? restingGuests.begin() : undefined
+      const brought = await reader.read({ api: noting, signal, nowSec, keepRow })
+      const isSame = state.error === null && isSameAgain(brought)
+      readings = { ...readings, ...brought }
+      if (brought.resources) {
+        confirmedGuests.caughtUp(brought.resources)
+        if (keepRow === undefined) {
+          figuresAt = nowSec()
+          restingGuests.takeAll(brought.resources)
+        }
+      }
+      const doneAtMs = clock.monotonic()
+      const nextAtMs = doneAtMs + everyMs(reader.everySec)
+      Object.assign(state, { readAt: nowSec(), error: null, failures: 0, nextAtMs, doneAtMs })
+      if (reader.part === 'resources') connected()
+      return !isSame
+    } catch (error) {
+      if (!signal.aborted) failed(state, error, everyMs(reader.everySec))
+      return false
+    }
+  }
+
+  /** In a split the side that may decide is asked, or any other node if it does not answer. */
+  const callPreferred: PveApi['call'] = async (name, args, options) => {
+    const preferred = picture.preferred()
+    if (preferred === null) return api.call(name, args, options)
+    try {
+      return await api.call(name, args, { ...options, via: preferred })
+    } catch (error) {
+      // Every node would refuse the same, but a dead daemon concerns only this node.
+      if (!(error instanceof PveError) || error.kind === 'forbidden' || error.kind === 'unauthorized') throw error
+      picture.forgetPreferred()
+      return api.call(name, args, options)
+    }
+  }
+
+  function connected() {
+    if (connection.isUp()) return
+    deps.log.info({ cluster: deps.cluster.id }, 'the cluster answers')
+    connection.up()
+    // All other parts may be long overdue, so they are read now.
+    for (const { part, error, failures } of parts.all())
+      if (error === null || failures > 0) parts.readBy(part, clock.monotonic())
+  }
+
+  function failed(state: PartState, error: unknown, leastMs: number) {
+    const kind = error instanceof PveError ? error.kind : null
+    state.failures += 1
+    state.doneAtMs = null
+    const waitMs =
+      kind === 'forbidden' || kind === 'not-in-this-version'
+        ? noRightRetryMs
+        : kind === 'unauthorized'
+          ? refusedRetryMs(state.failures)
+          : backoffMs(state.failures)
+    state.nextAtMs = clock.monotonic() + Math.max(waitMs, leastMs)
+    noteError(state, error, nowSec())
+    if (state.failures === 1)
+      deps.log.warn(
+        { cluster: deps.cluster.id, part: state.part, kind, reason: messageOf(error) },
+        'a part could not be read',
+      )
+    if (state.part === 'status') brokenService = brokenServiceOf(error)
+    if (state.part === 'resources') connection.down(error, clock.now() + state.nextAtMs - clock.monotonic())
+  }
+
+  return {
+    picture,
+    readings: () => readings,
+    readDue,
+    noteNews(one: News) {
+      if (!news.some(({ of, canWait }) => of === one.of && canWait === one.canWait)) news.push(one)
+    },
+    /** A reply that no picture could be made from must not count as freshly read. */
+    notUnderstood() {
+      const resources = parts.of('resources')
+      resources.readAt = picture.resourcesReadAt()
+      failed(resources, new AppError('pve-garbled', 'The answer could not be understood.'), 5000)
+    },
+  }
+}
+
+export function noteError(state: PartState, error: unknown, nowSec: number) {
+  state.error = { code: codeOf(error), message: messageOf(error), since: state.error?.since ?? nowSec }
+}

@@ -1,0 +1,298 @@
+import type { ClusterFacts, NodeHistory } from '@steward/contracts'
+import { releaseOf, type Picture, type Readings } from '@steward/snapshot'
+import { quietMs, seconds } from '../../runtime/clock.ts'
+import { createClusterLists, noteError, type ListDeps } from './cluster-lists.ts'
+import { createConfigsNow, type GuestConfigs } from './configs-now.ts'
+import { createConfirmedGuests } from './confirmed-guests.ts'
+import { createConnection } from './connection.ts'
+import { readers } from './definitions.ts'
+import { forgetGuestFacts } from './fact-store.ts'
+import { nothingGathered, type Gathered } from './gathered.ts'
+import { localNode, reachable } from './main-answer.ts'
+import { createMembersNow } from './members-now.ts'
+import { rounds } from './rounds/rounds.ts'
+import { connectionRound, lostViewRound } from './rounds/view-rounds.ts'
+import { createPace } from './scheduler/pace.ts'
+import type { RoundContext } from './scheduler/round.ts'
+import { createRoundSchedule, type RoundSchedule } from './scheduler/round-schedule.ts'
+import { createPartStates } from './scheduler/section-states.ts'
+import { createPowerTasks } from './sources/power-tasks.ts'
+
+/** Seconds between two looks for something that is due. */
+const roundPauseSec = { watched: 0.4, idle: 1, calm: quietMs / 1000 }
+const hurriedPauseMs = 50
+/** How often to look for a list that is due, or for news that a user waits for. */
+const lookSec = { watched: 0.5, idle: 1, calm: quietMs / 1000 }
+/** People wait for the result of the first look. */
+const hurriedLookMs = 200
+/** Far longer than one turn of the reading loop takes, with all its time-outs and pauses. */
+const stalledMs = 2 * 60_000
+
+export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
+  /** Called for a new picture, and when only the time of reading has changed. */
+  onPicture(poller: ClusterPoller): void
+  onHistory(): void
+  backupViewerOf: RoundContext['backupViewerOf']
+  agentViewerOf?: RoundContext['agentViewerOf']
+  isRuleOff?: RoundContext['isRuleOff']
+  renumbered?: RoundContext['renumbered']
+  restored: { picture: Picture; readAt: number; gathered: Pick<Gathered, 'guestConfigs' | 'reportedAddresses'> } | null
+}
+
+/** Reads one cluster with one account and keeps the picture up to date, however many browsers are open. */
+export type ClusterPoller = {
+  picture(): Picture
+  readAt(): number | null
+  facts(): Omit<ClusterFacts, 'freeze' | 'judgement'>
+  history(): NodeHistory[]
+  /** When the figures of a node last moved (Unix seconds). */
+  figuresMovedAt(node: string): number | null
+  gathered(): Gathered
+  readings(): Readings
+  /** The loop that reads the cluster's lists has not come round for minutes. A PVE that does not answer is no stall. */
+  isStalled(): boolean
+  start(): void
+  /** A call has just confirmed this state, which PVE's list shows only seconds later. */
+  noteGuest(guest: { vmid: number; status: string }): void
+  /** The guests' configurations at this moment. */
+  configsNow(): Promise<GuestConfigs>
+  /** For a scrape: resolves when the picture shows which nodes are online now, or after a few seconds. */
+  membersNow(): Promise<void>
+  readNow: RoundSchedule['readNow']
+  /** A run has just written to this guest. */
+  noteWritten(vmid: string): void
+  /** Another guest has this VMID now: everything about it is read again. */
+  forgetGuest(vmid: string): void
+  /** Makes a new picture at once. */
+  showNow(): void
+  /** A page was opened: looks at once for lists that are due now. */
+  attend(): void
+  /** Reads soon, e.g. after the token or an address was changed. */
+  wake(): void
+  stop(): Promise<void>
+}
+
+/** Where readings come from: a poller that goes on reading, or one reading made at once. */
+export type Source = Pick<ClusterPoller, 'picture' | 'readings' | 'readAt' | 'gathered'> & {
+  facts(): Pick<ClusterFacts, 'parts'>
+}
+
+export function createClusterPoller(deps: PollerDeps): ClusterPoller {
+  const { clock, transport } = deps
+  const nowSec = () => seconds(clock)
+  const stop = new AbortController()
+  let wakeUp = new AbortController()
+  const endOfPause = () => AbortSignal.any([stop.signal, wakeUp.signal])
+  let pauseEnds = endOfPause()
+  const pause = (ms: number) => clock.sleep(ms, pauseEnds)
+  const gathered = nothingGathered()
+  const parts = createPartStates([...readers.map(({ part }) => part), ...rounds.flatMap(({ part }) => part ?? [])])
+  const connection = createConnection(transport, nowSec)
+  const confirmedGuests = createConfirmedGuests(() => clock.monotonic())
+  if (deps.restored) {
+    parts.of('resources').readAt = deps.restored.readAt
+    for (const [id, config] of deps.restored.gathered.guestConfigs) gathered.guestConfigs.set(id, config)
+    for (const [id, list] of deps.restored.gathered.reportedAddresses) gathered.reportedAddresses.set(id, list)
+  }
+  const lists = createClusterLists(
+    { ...deps, onPicture: () => deps.onPicture(poller) },
+    { gathered, parts, connection, confirmedGuests, signal: stop.signal },
+  )
+  const { picture } = lists
+  const everyMs = createPace(deps.watched, picture.latest)
+  const configs = createConfigsNow({
+    api: deps.api,
+    clock,
+    budget: deps.budget,
+    signal: stop.signal,
+    picture: picture.latest,
+    gathered,
+  })
+  const schedule = createRoundSchedule({
+    clock,
+    budget: deps.budget,
+    watched: deps.watched,
+    isConnected: connection.isUp,
+    picture: picture.latest,
+    hasLists: () => readers.every(({ part }) => parts.of(part).readAt !== null || parts.of(part).error !== null),
+    context: () => ({
+      api: deps.api,
+      backupViewerOf: deps.backupViewerOf,
+      agentViewerOf: deps.agentViewerOf,
+      isRuleOff: deps.isRuleOff,
+      renumbered: deps.renumbered,
+      signal: stop.signal,
+      nowSec,
+      picture: picture.latest(),
+      readAt: picture.resourcesReadAt() ?? nowSec(),
+      gathered,
+      ...reachable(transport),
+      mainEndpoint: parts.of('status').via,
+      showNow,
+    }),
+    onRead({ id, part }) {
+      if (part !== null) Object.assign(parts.of(part), { readAt: nowSec(), error: null, failures: 0 })
+      if (part === 'history') deps.onHistory()
+      else if (id === lostViewRound.id) showNow()
+      else lists.noteNews({ of: part === 'diagnosis' ? 'rules' : 'picture', canWait: true })
+    },
+    onMostFailed: (part, error) => noteError(parts.of(part), error, nowSec()),
+  })
+  const powerTasks = createPowerTasks({
+    api: deps.api,
+    clock,
+    signal: stop.signal,
+    picture: picture.latest,
+    onState(vmid, status) {
+      if (picture.latest().guests.get(String(vmid))?.rawState === status) return
+      confirmedGuests.note(vmid, status)
+      showNow()
+    },
+  })
+  const members = createMembersNow({
+    clock,
+    signal: stop.signal,
+    readAtMs: () => (connection.isUp() ? membersShownAtMs : null),
+    isUndecided: picture.isUndecided,
+    requestReading() {
+      parts.readBy('status', clock.monotonic())
+      // A node that is known not to answer need not be asked again when the cluster has lost it.
+      void schedule.readNow([{ round: connectionRound.id, withinMs: connectionRound.everySec.watched * 1000 }])
+      lookNow()
+    },
+  })
+  /** When the members in the picture were read; null if they could not be. */
+  let membersShownAtMs: number | null = null
+  /** Something was asked for while the lists were being read, so the loop must not pause. */
+  let isLookWanted = false
+  const work: Promise<void>[] = []
+  let loopedAtMs = clock.monotonic()
+
+  /** Repeats a step until the end. An unexpected reply must not stop polling or crash the process. */
+  async function repeat(step: () => Promise<void>, onDefect: () => void = () => {}) {
+    while (!stop.signal.aborted) {
+      try {
+        await step()
+      } catch (error) {
+        deps.log.error({ err: error, cluster: deps.cluster.id }, 'a round of reading failed unexpectedly')
+        onDefect()
+        await pause(1000)
+      }
+    }
+  }
+  const afterPause = (step: () => Promise<void>) => async () => {
+    const isHurried = connection.isUp() && schedule.isHurried()
+    await pause(isHurried ? hurriedPauseMs : everyMs(roundPauseSec))
+    await step()
+  }
+
+  function endPauses() {
+    wakeUp.abort()
+    wakeUp = new AbortController()
+    pauseEnds = endOfPause()
+  }
+
+  function lookNow() {
+    isLookWanted = true
+    endPauses()
+  }
+
+  function showNow() {
+    lists.noteNews({ of: 'picture', canWait: false })
+    lookNow()
+  }
+
+  async function readDue() {
+    const wasConnected = connection.isUp()
+    const wasUndecided = picture.isUndecided()
+    const lookedMs = everyMs(lookSec)
+    const tasksBefore = lists.readings().tasks
+    isLookWanted = false
+    await lists.readDue()
+    loopedAtMs = clock.monotonic()
+    if (stop.signal.aborted) return
+    const { tasks } = lists.readings()
+    if (tasks !== null && tasks !== tasksBefore) powerTasks.follow(tasks)
+    membersShownAtMs = parts.of('status').doneAtMs
+    members.check()
+    // Something has happened in the cluster: the other loops must not wait for the end of a long pause.
+    if (everyMs(lookSec) < lookedMs || (picture.isUndecided() && !wasUndecided)) endPauses()
+    // After the first answer all other parts can be read at once.
+    if (!wasConnected && connection.isUp()) return schedule.hurry()
+    if (isLookWanted) return
+    const untilWanted = deps.wantedAt() * 1000 - clock.now()
+    const lookAgainMs = schedule.isHurried() ? hurriedLookMs : everyMs(lookSec)
+    await pause(untilWanted > 0 ? Math.min(lookAgainMs, untilWanted) : lookAgainMs)
+  }
+
+  const poller: ClusterPoller = {
+    picture: picture.shown,
+    readAt: () => parts.of('resources').readAt,
+    facts: () => ({
+      ...schedule.firstLook(),
+      id: deps.cluster.id,
+      at: clock.now(),
+      ...clusterOf(lists.readings(), picture.shown(), gathered),
+      parts: parts.all().map(({ part, readAt, error }) => ({ part, readAt, error })),
+      connection: connection.now(),
+      ...(poller.isStalled() && { isStalled: true }),
+      requestsPerMinute: deps.budget.lastMinute(clock.monotonic()),
+      requestBudget: deps.budget.perMinute,
+    }),
+    history: () => [...gathered.history].map(([node, history]) => ({ node, ...history })),
+    figuresMovedAt: (node) => picture.shown().memory.nodes.get(node)?.movedAt ?? null,
+    gathered: () => gathered,
+    readings: lists.readings,
+    isStalled: () => clock.monotonic() - loopedAtMs > stalledMs,
+    start: () =>
+      void work.push(
+        repeat(readDue, () => lists.notUnderstood()),
+        repeat(afterPause(schedule.quick)),
+        repeat(afterPause(schedule.slow)),
+        ...schedule.urgent.map((step) => repeat(afterPause(step))),
+      ),
+    noteGuest({ vmid, status }) {
+      confirmedGuests.note(vmid, status)
+      if (picture.latest().guests.get(String(vmid))?.rawState === status) return
+      lists.noteNews({ of: 'picture', canWait: false })
+      // The task shows who stopped the guest. A guest that is off without a task looks like a failure.
+      parts.readBy('tasks', clock.monotonic())
+    },
+    configsNow: () => configs.read(),
+    membersNow: () => members.read(),
+    readNow: schedule.readNow,
+    noteWritten: (vmid) => configs.noteWritten(vmid),
+    forgetGuest(vmid) {
+      forgetGuestFacts(gathered.facts, vmid)
+      gathered.reportedAddresses.delete(vmid)
+      schedule.forget(vmid)
+      lists.noteNews({ of: 'picture', canWait: false })
+    },
+    showNow,
+    attend: endPauses,
+    wake() {
+      for (const state of parts.all()) Object.assign(state, { nextAtMs: 0, failures: 0 })
+      schedule.clear()
+      endPauses()
+    },
+    async stop() {
+      stop.abort()
+      await Promise.all([...work, powerTasks.idle()])
+    },
+  }
+  return poller
+}
+
+function clusterOf(
+  readings: Readings,
+  { quorum, nodes }: Picture,
+  { nodeDetails }: Gathered,
+): Pick<ClusterFacts, 'name' | 'singleNode' | 'quorum' | 'version'> {
+  const asked = nodes.get(localNode(readings) ?? '')
+  return {
+    name: readings.status?.find((row) => row.type === 'cluster')?.name ?? null,
+    singleNode: quorum.state === 'single-node' ? true : quorum.state === 'unknown' ? null : false,
+    quorum,
+    version: asked?.version ?? releaseOf([...nodeDetails.values()][0]?.pveversion),
+  }
+}

@@ -1,0 +1,134 @@
+import type { GuestConfig, Read } from '@steward/diagnostics'
+import type { PveApi } from '@steward/pve-client'
+import type { Picture } from '@steward/snapshot'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Gathered } from './gathered.ts'
+import { changesConfig, configIn, isBeingMade } from './rounds/config-round.ts'
+import type { Budget } from './scheduler/budget.ts'
+import { isThere } from './sources/own-views.ts'
+
+/** By VMID, for the guests that exist. */
+export type GuestConfigs = ReadonlyMap<string, Read<GuestConfig>>
+
+export type ConfigsNow = {
+  /** The guests' configurations at this moment, for decisions that cannot be undone. */
+  read(): Promise<GuestConfigs>
+  /** Steward has just written to this guest. */
+  noteWritten(vmid: string): void
+}
+
+type Deps = {
+  api: PveApi
+  clock: Clock
+  budget: Budget
+  signal: AbortSignal
+  picture: () => Picture
+  gathered: Gathered
+}
+
+/** One reading serves all questions of a plan. */
+const lifeMs = 2000
+/** This many guests are read whatever the budget says, because a person is waiting. */
+const alwaysAsked = 20
+const atOnce = 6
+/** The clocks of nodes differ a little. */
+const skewSec = 10
+
+type Asked = { id: string; node: string; kind: 'qemu' | 'lxc' }
+
+/**
+ * PVE has no call that returns all configurations, and reading them in turn takes minutes. New guests and those that
+ * changed since their last reading come first, then those with the oldest reading, as far as the budget allows.
+ */
+export function createConfigsNow({ api, clock, budget, signal, picture, gathered }: Deps): ConfigsNow {
+  const own = new Map<string, Read<GuestConfig>>()
+  const written = new Set<string>()
+  /**
+   * The number of the request that each guest's configuration came from: a slow answer must not replace that of a later
+   * request.
+   */
+  const answered = new Map<string, number>()
+  let questions = 0
+  let held: { atMs: number; value: Promise<GuestConfigs> } | null = null
+
+  const lastOf = (id: string): Read<GuestConfig> | undefined => {
+    const [swept, asked] = [gathered.facts.guestConfigs.read.get(id), own.get(id)]
+    return swept && asked ? (swept.readAt > asked.readAt ? swept : asked) : (swept ?? asked)
+  }
+
+  async function readAll(): Promise<GuestConfigs> {
+    const guests = await listGuests()
+    const changed = await changedAt()
+    const isOld = ({ id }: Asked) => {
+      const last = lastOf(id)
+      return !last || written.has(id) || (changed.get(id) ?? 0) >= last.readAt - skewSec
+    }
+    const readable = guests.filter(({ node }) => isThere(picture().nodes.get(node)))
+    const byAge = readable.toSorted((a, b) => (lastOf(a.id)?.readAt ?? 0) - (lastOf(b.id)?.readAt ?? 0))
+    const inTurn = [...byAge.filter(isOld), ...byAge.filter((guest) => !isOld(guest))]
+    // The other half is left for readings that become due meanwhile.
+    const left = inTurn.slice(0, Math.max(alwaysAsked, Math.floor(budget.room(clock.monotonic()) / 2)))
+    const ask = async () => {
+      for (let next = left.shift(); next; next = left.shift()) await readOne(next)
+    }
+    await Promise.all(Array.from({ length: atOnce }, ask))
+    const there = new Set(guests.map(({ id }) => id))
+    for (const id of own.keys()) if (!there.has(id)) own.delete(id)
+    for (const id of answered.keys()) if (!there.has(id)) answered.delete(id)
+    return new Map(
+      guests.flatMap(({ id }) => {
+        const last = lastOf(id)
+        return last ? [[id, last] as const] : []
+      }),
+    )
+  }
+
+  /** If the list cannot be read, the last known guests are used. */
+  async function listGuests(): Promise<Asked[]> {
+    const reply = await api.call('clusterResources', { type: 'vm' }, { signal }).catch(() => null)
+    if (!reply) return [...picture().guests.values()].map(({ id, node, kind }) => ({ id, node, kind }))
+    return reply.data.flatMap(({ vmid, node, type }) =>
+      vmid !== undefined && node !== undefined && (type === 'qemu' || type === 'lxc')
+        ? [{ id: String(vmid), node, kind: type }]
+        : [],
+    )
+  }
+
+  async function changedAt(): Promise<Map<string, number>> {
+    const reply = await api.call('clusterTasks', {}, { signal }).catch(() => null)
+    const ends = (reply?.data ?? []).filter(({ type }) => changesConfig.test(type))
+    return new Map(
+      ends
+        .toSorted((a, b) => (a.endtime ?? 0) - (b.endtime ?? 0))
+        .map(({ id, endtime }) => [id ?? '', endtime ?? seconds(clock)]),
+    )
+  }
+
+  async function readOne({ id, node, kind }: Asked) {
+    const readAt = seconds(clock)
+    const question = (questions += 1)
+    written.delete(id)
+    try {
+      const at = { node, vmid: Number(id) }
+      const { data } = await api.call(kind === 'qemu' ? 'qemuPending' : 'lxcPending', at, { signal })
+      if ((answered.get(id) ?? 0) > question) return
+      answered.set(id, question)
+      const value = configIn(data)
+      own.set(id, { value, readAt, call: `GET /nodes/${node}/${kind}/${id}/pending` })
+      if (isBeingMade(value.values['lock'])) written.add(id)
+    } catch {
+      written.add(id)
+    }
+  }
+
+  return {
+    read() {
+      if (!held || clock.monotonic() - held.atMs > lifeMs) held = { atMs: clock.monotonic(), value: readAll() }
+      return held.value
+    },
+    noteWritten(vmid) {
+      written.add(vmid)
+      held = null
+    },
+  }
+}

@@ -1,0 +1,25 @@
+import type { ConnectionState } from '@steward/contracts'
+import { PveError, type PveTransport } from '@steward/pve-client'
+import { messageOf } from '../../http/app-error.ts'
+
+/** Whether the cluster answers, and if not, since when and why. */
+export function createConnection(transport: PveTransport, nowSec: () => number) {
+  let connection: ConnectionState = { state: 'connecting' }
+  return {
+    now: () => connection,
+    isUp: () => connection.state === 'connected',
+    up() {
+      connection = { state: 'connected', since: nowSec() }
+    },
+    down(error: unknown, nextTryMs: number) {
+      const since = 'since' in connection && connection.state !== 'connected' ? connection.since : nowSec()
+      const kind = error instanceof PveError ? error.kind : null
+      if (error instanceof PveError && (kind === 'certificate-changed' || kind === 'certificate-untrusted')) {
+        const pinned = transport.endpoints().find(({ name }) => name === error.via)?.fingerprint ?? ''
+        const seen = error.seenFingerprint ?? ''
+        connection = { state: 'certificate-changed', since, endpoint: error.via ?? '', seen, pinned }
+      } else if (kind === 'unauthorized') connection = { state: 'token-refused', since, message: messageOf(error) }
+      else connection = { state: 'away', since, nextTryAt: Math.ceil(nextTryMs / 1000), message: messageOf(error) }
+    },
+  }
+}

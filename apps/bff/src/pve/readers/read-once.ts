@@ -1,0 +1,138 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import type { PartFacts, PartName } from '@steward/contracts'
+import { PveError, type PveApi, type PveTransport } from '@steward/pve-client'
+import { assemble, emptyPicture, type Picture, type Readings } from '@steward/snapshot'
+import { codeOf, messageOf } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Source } from './cluster-poller.ts'
+import { readers, type Reader } from './definitions.ts'
+import { noteMissing } from './fact-store.ts'
+import type { FactName } from './facts.ts'
+import { nothingGathered, type Gathered } from './gathered.ts'
+import { emptyReadings, mainAnswer, notingVia, reachable } from './main-answer.ts'
+import { rounds } from './rounds/rounds.ts'
+import { versionRounds } from './rounds/version-rounds.ts'
+import type { Round, RoundContext, Target } from './scheduler/round.ts'
+import { ownViews } from './sources/own-views.ts'
+
+export type ReadOnceDeps = {
+  api: PveApi
+  transport: PveTransport
+  clock: Clock
+  /** At most this many guests are read one by one; a cluster with thousands would keep its nodes busy for minutes. */
+  guests: number
+  /** An earlier picture, needed to see which figures have moved since. */
+  before?: Picture
+}
+
+/** Four at once leave one of a node's three API workers free even if all of them reach the same node. */
+const atOnce = 4
+const ofGuests: readonly FactName[] = ['guestConfigs', 'snapshots', 'agents', 'cloudInit']
+/** The rules need none of these. */
+const unneeded = ['history', 'storageRoom', 'addresses', 'backupRuns']
+const wanted = rounds.filter((round) => !unneeded.includes(round.id) && !versionRounds.includes(round))
+
+/** Its calls have their own time limits. */
+const never = new AbortController().signal
+
+type Part = PartFacts & { via: string | null }
+type State = { readings: Readings; picture: Picture; gathered: Gathered; parts: Map<PartName, Part> }
+
+/**
+ * Reads everything that the rules may need once, with the readers of the running server.
+ *
+ * @throws PveError when not even the list of guests and nodes can be read.
+ */
+export async function readOnce(deps: ReadOnceDeps): Promise<Source> {
+  const gathered = nothingGathered()
+  const state: State = {
+    readings: emptyReadings(gathered),
+    picture: deps.before ?? emptyPicture,
+    gathered,
+    parts: new Map(),
+  }
+  await Promise.all(readers.map((reader) => readPart(reader, deps, state)))
+  assembleNow(deps, state)
+  for (const round of wanted) {
+    await readRound(round, deps, state)
+    // The picture decides which guests and nodes are read next.
+    if (round.part !== 'diagnosis') assembleNow(deps, state)
+  }
+  // Lowered votes are reported only after a second reading, and readings are distinguished by their second.
+  const status = readers.find(({ part }) => part === 'status')
+  if (status && state.picture.memory.loweredAt !== null) {
+    await wait(1000)
+    await readPart(status, deps, state)
+    assembleNow(deps, state)
+  }
+  const readAt = state.parts.get('resources')?.readAt ?? null
+  return {
+    picture: () => state.picture,
+    readings: () => state.readings,
+    readAt: () => readAt,
+    gathered: () => gathered,
+    facts: () => ({ parts: [...state.parts.values()] }),
+  }
+}
+
+async function readPart(reader: Reader, { api, clock }: ReadOnceDeps, state: State) {
+  const { part } = reader
+  let via: string | null = null
+  const noting = notingVia(api, (one) => {
+    via = one
+  })
+  try {
+    const brought = await reader.read({ api: noting, signal: never, nowSec: () => seconds(clock) })
+    state.readings = { ...state.readings, ...brought }
+    state.parts.set(part, { part, readAt: seconds(clock), error: null, via })
+  } catch (error) {
+    // Without this list there is nothing to check.
+    if (part === 'resources' || !(error instanceof PveError)) throw error
+    const told = { code: codeOf(error), message: messageOf(error), since: seconds(clock) }
+    state.parts.set(part, { part, readAt: null, error: told, via: null })
+  }
+}
+
+function assembleNow({ transport }: ReadOnceDeps, state: State) {
+  const { readings, parts, gathered, picture } = state
+  const main = mainAnswer(readings, { status: parts.get('status'), ha: parts.get('ha') })
+  const known = new Set(transport.endpoints().map(({ name }) => name))
+  const answers = ownViews(main, { picture, answers: gathered.answers, known })
+  state.picture = assemble({ ...readings, answers }, picture)
+}
+
+async function readRound(round: Round, deps: ReadOnceDeps, state: State) {
+  const context = (): RoundContext => ({
+    api: deps.api,
+    backupViewerOf: () => null,
+    signal: never,
+    nowSec: () => seconds(deps.clock),
+    picture: state.picture,
+    readAt: state.parts.get('resources')?.readAt ?? seconds(deps.clock),
+    gathered: state.gathered,
+    ...reachable(deps.transport),
+    mainEndpoint: state.parts.get('status')?.via ?? null,
+  })
+  const all = round.targets(context())
+  const perGuest = ofGuests.find((name) => name === round.id)
+  const few = perGuest ? all.slice(0, deps.guests) : all
+  await lanes(few, async (target) => {
+    // Each round notes its own failed readings; any other error is a defect.
+    await round.read(target, context()).catch((error: unknown) => {
+      if (error instanceof TypeError || error instanceof ReferenceError) throw error
+    })
+  })
+  if (perGuest === undefined) return
+  // If there is no guest to ask, the part is complete and empty.
+  const part = state.gathered.facts[perGuest]
+  const why = new Error(`only ${deps.guests} guests are read one by one`)
+  for (const { id } of all.slice(few.length)) noteMissing(part, id, why)
+}
+
+async function lanes(targets: readonly Target[], work: (target: Target) => Promise<void>) {
+  const queue = [...targets]
+  const lane = async () => {
+    for (let next = queue.shift(); next !== undefined; next = queue.shift()) await work(next)
+  }
+  await Promise.all(Array.from({ length: atOnce }, lane))
+}

@@ -1,0 +1,91 @@
+import type { PveApi } from '@steward/pve-client'
+import type { Renumbered } from '../../../changes/runs/renumbered.ts'
+import { noteRead } from '../fact-store.ts'
+import type { BackupRun } from '../gathered.ts'
+import { noRightRetryMs } from '../scheduler/backoff.ts'
+import type { Round } from '../scheduler/round.ts'
+import { isThere } from '../sources/own-views.ts'
+
+/** Per node: older tasks say nothing about the present. */
+const tasksAtMost = 40
+const logsAtMost = 4
+const linesAtOnce = 5000
+const pagesAtMost = 6
+
+/** Reads a node's backup tasks again when one has ended. */
+export const backupRunsRound: Round = {
+  id: 'backupRuns',
+  part: null,
+  everySec: { watched: 6 * 3600, idle: 6 * 3600 },
+  slow: true,
+  last: true,
+  early: true,
+  refusedRetryMs: noRightRetryMs * 15,
+  targets({ picture }) {
+    const ends = new Map<string, number>()
+    for (const { type, node, endedAt } of picture.tasks.values())
+      if (type === 'vzdump' && endedAt !== null) ends.set(node, Math.max(endedAt, ends.get(node) ?? 0))
+    return [...picture.nodes.values()]
+      .filter(isThere)
+      .map(({ id }) => (ends.has(id) ? { id, due: String(ends.get(id)) } : { id }))
+  },
+  async read({ id: node }, { api, signal, gathered: { backupRuns }, renumbered, nowSec }) {
+    const known = backupRuns.read.get(node)?.value ?? []
+    const value = await readBackupRuns(api, node, { known, renumbered: (await renumbered?.()) ?? [], signal })
+    noteRead(backupRuns, node, { value, readAt: nowSec(), call: `GET /nodes/${node}/tasks` })
+  },
+}
+
+/** `known`: tasks whose logs need not be read again. */
+type Options = { known: readonly BackupRun[]; renumbered: readonly Renumbered[]; signal?: AbortSignal }
+
+/**
+ * Finished backups of a node, the newest first. PVE names the guest of a task with a single backup; for several guests,
+ * only the task's log does.
+ */
+export async function readBackupRuns(api: PveApi, node: string, options: Options): Promise<BackupRun[]> {
+  const { known, renumbered, signal } = options
+  const call = signal ? { signal } : {}
+  const { data } = await api.call('nodeTasks', { node, typefilter: 'vzdump', limit: tasksAtMost }, call)
+  const runs: BackupRun[] = []
+  let logs = 0
+  for (const { upid, id, status, starttime: startedAt, endtime: at } of data) {
+    if (at === undefined || (!id && (logs += 1) > logsAtMost)) continue
+    const before = id ? undefined : known.find((run) => run.upid === upid)
+    if (before) {
+      runs.push(before)
+      continue
+    }
+    const isOk = status === 'OK' || (status?.startsWith('WARNINGS') ?? false)
+    const results = id ? new Map([[id, isOk]]) : await readLog(api, { node, upid }, call)
+    runs.push({ upid, startedAt, at, results: byPresentVmid(results, { node, at }, renumbered) })
+  }
+  return runs
+}
+
+async function readLog(api: PveApi, task: { node: string; upid: string }, call: { signal?: AbortSignal }) {
+  const results = new Map<string, boolean>()
+  for (let page = 0; page < pagesAtMost; page += 1) {
+    const { data } = await api.call('taskLog', { ...task, start: page * linesAtOnce, limit: linesAtOnce }, call)
+    for (const { t } of data) {
+      const [, done, failed] = /^(?:INFO: Finished Backup of VM (\d+)|ERROR: Backup of VM (\d+) failed)/.exec(t) ?? []
+      const vmid = done ?? failed
+      if (vmid !== undefined) results.set(vmid, done !== undefined)
+    }
+    if (data.length < linesAtOnce) break
+  }
+  return results
+}
+
+/** A node keeps its tasks when it joins a cluster, in which their VMIDs may belong to other guests. */
+const byPresentVmid = (
+  results: BackupRun['results'],
+  { node, at }: { node: string; at: number },
+  renumbered: readonly Renumbered[],
+): BackupRun['results'] =>
+  new Map(
+    [...results].map(([vmid, isOk]) => {
+      const moved = renumbered.find((one) => one.node === node && String(one.from) === vmid && at <= one.at)
+      return [moved ? String(moved.to) : vmid, isOk]
+    }),
+  )

@@ -1,0 +1,43 @@
+import type { StorageRow } from '@steward/contracts'
+import type { BrokenBackup } from '@steward/diagnostics'
+import type { Picture } from '@steward/snapshot'
+import { may } from '../../../users/access/visibility.ts'
+import { NotYet } from '../fact-store.ts'
+import type { RoundContext, Target } from '../scheduler/round.ts'
+
+/** Storages of Proxmox Backup Server by name, each with a row of a node that can use it, or null if none can. */
+export function backupServers({ storages }: Pick<Picture, 'storages'>): Map<string, StorageRow | null> {
+  const servers = new Map<string, StorageRow | null>()
+  for (const row of storages.values())
+    if (row.kind === 'pbs' && !servers.get(row.storage))
+      servers.set(row.storage, row.state === 'available' ? row : null)
+  return servers
+}
+
+/** A storage becomes due at once when a person signs in who may see its backups. */
+export const serversToRead = ({ picture, backupViewerOf }: RoundContext): Target[] =>
+  [...backupServers(picture)].flatMap(([storage, row]) => {
+    if (!row) return []
+    return backupViewerOf(storage) ? [{ id: storage, due: 'seen' }] : [{ id: storage }]
+  })
+
+/**
+ * PVE silently leaves out backups that the account may not see (pve-storage: src/PVE/Storage.pm, check_volume_access),
+ * so an empty list would look like one without failures.
+ */
+export async function listAllBackups({ node, storage }: StorageRow, { api, backupViewerOf, signal }: RoundContext) {
+  const seer = backupViewerOf(storage)
+  const rights = seer ? null : (await api.call('accessPermissions', {}, { signal })).data
+  if (rights && !may(rights, `/storage/${storage}`, 'Datastore.Allocate'))
+    throw new NotYet(`waits until somebody with Datastore.Allocate on ${storage} is signed in`)
+  return (await (seer ?? api).call('storageContent', { node, storage, content: 'backup' }, { signal })).data
+}
+
+/** Keeps only the damaged backups of a long list. */
+export async function readBrokenBackups(storage: string, context: RoundContext) {
+  const row = backupServers(context.picture).get(storage)
+  if (!row) return []
+  return (await listAllBackups(row, context)).flatMap(({ volid, vmid, ctime, verification }): BrokenBackup[] =>
+    verification?.state === 'failed' ? [{ volid, vmid: vmid ?? null, takenAt: ctime ?? null }] : [],
+  )
+}

@@ -1,0 +1,38 @@
+import type { StorageRow } from '@steward/contracts'
+import { storageId, type NewestBackups } from '@steward/diagnostics'
+import type { Picture } from '@steward/snapshot'
+import { presentVmid } from '../../../changes/runs/renumbered.ts'
+import type { RoundContext, Target } from '../scheduler/round.ts'
+import { listAllBackups } from './broken-backups.ts'
+
+/** Storages for backups, a shared one once, each with a row of a node that can use it, or null if none can. */
+export function backupStorages({ storages }: Pick<Picture, 'storages'>): Map<string, StorageRow | null> {
+  const found = new Map<string, StorageRow | null>()
+  for (const row of storages.values())
+    if (row.content.includes('backup') && !found.get(storageId(row)))
+      found.set(storageId(row), row.state === 'available' && row.unknown === null ? row : null)
+  return found
+}
+
+/** While a person is signed in who may see its backups, a storage is due at once, and again after each backup. */
+export function storagesToRead({ picture, backupViewerOf }: RoundContext): Target[] {
+  const backups = [...picture.tasks.values()].filter(({ type }) => type === 'vzdump')
+  return [...backupStorages(picture)].flatMap(([id, row]): Target[] => {
+    if (!row) return []
+    const ends = backups.map(({ node, endedAt }) => (row.shared || node === row.node ? (endedAt ?? 0) : 0))
+    return backupViewerOf(row.storage) ? [{ id, due: `seen ${Math.max(0, ...ends)}` }] : [{ id }]
+  })
+}
+
+export async function readNewestBackups(id: string, context: RoundContext): Promise<NewestBackups> {
+  const row = backupStorages(context.picture).get(id)
+  if (!row) return []
+  const renumbered = (await context.renumbered?.()) ?? []
+  const newest = new Map<number, number>()
+  for (const { vmid: filed, volid, ctime, verification } of await listAllBackups(row, context)) {
+    if (filed === undefined || ctime === undefined || verification?.state === 'failed') continue
+    const vmid = presentVmid({ vmid: filed, volid, takenAt: ctime }, row, renumbered)
+    newest.set(vmid, Math.max(ctime, newest.get(vmid) ?? 0))
+  }
+  return [...newest].map(([vmid, takenAt]) => ({ vmid, takenAt }))
+}

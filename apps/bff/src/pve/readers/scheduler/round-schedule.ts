@@ -1,0 +1,315 @@
+import type { ClusterFacts, PartName } from '@steward/contracts'
+import { PveError } from '@steward/pve-client'
+import type { Clock } from '../../../runtime/clock.ts'
+import { readAtOnce } from '../at-once.ts'
+import { TooEarly, whole } from '../fact-store.ts'
+import { factNames } from '../facts.ts'
+import { rounds } from '../rounds/rounds.ts'
+import { backoffMs } from './backoff.ts'
+import type { Budget } from './budget.ts'
+import { createDueQueue } from './due-queue.ts'
+import { CallPaused } from './hang-guard.ts'
+import { createPace } from './pace.ts'
+import { createProgress } from './progress.ts'
+import type { Round, RoundContext, Target } from './round.ts'
+
+type Deps = {
+  clock: Clock
+  budget: Budget
+  /** A person has a page of this cluster open. */
+  watched: () => boolean
+  isConnected: () => boolean
+  /** The lists for the whole cluster were read: they name the nodes and guests. */
+  hasLists: () => boolean
+  context: () => RoundContext
+  picture: () => RoundContext['picture']
+  onRead(round: Round): void
+  /** More than half of a part's nodes or guests cannot be read. */
+  onMostFailed(part: PartName, error: unknown): void
+}
+
+/** `target` defaults to all targets of the round. A reading newer than `withinMs` is reused. */
+export type OutOfTurn = { round: string; target?: string | undefined; withinMs: number }
+
+/** Decides which node, guest or storage is read next. Each function takes one step. */
+export type RoundSchedule = {
+  quick: () => Promise<void>
+  /** Rounds that need disks, storages or guests to answer run beside the others, which must not wait for them. */
+  slow: () => Promise<void>
+  /** One step for each urgent round: all its due targets are read at once. */
+  urgent: readonly (() => Promise<void>)[]
+  /**
+   * Begins a first look: whatever is due is read as fast as PVE answers, and what failed is tried again at once. After
+   * that, one target after the other is read as the budget allows.
+   */
+  hurry: () => void
+  /** Reads these targets out of turn. A person waits for it, so it resolves within seconds, while the rest goes on. */
+  readNow: (wanted: readonly OutOfTurn[]) => Promise<void>
+  isHurried: () => boolean
+  firstLook: () => Pick<ClusterFacts, 'firstLook'>
+  /** Makes everything due again, except what the guests have already answered. */
+  clear: () => void
+  /** Makes all readings of a target due. */
+  forget: (target: string) => void
+}
+
+const urgentTurnMs = 1000
+const fewGuests = 100
+const manyTargets = 1000
+const outOfTurnMs = 6000
+/** While no page is open, this many readings follow each other, because Steward wakes up less often. */
+const quietTurns = 10
+
+type RoundKind = 'quick' | 'slow'
+type Turn = { round: Round; target: Target }
+type Entry = {
+  nextAtMs: number
+  /** When it was last read, if its interval alone decides when it is due. */
+  readAtMs: number | null
+  failures: number
+  due: string | undefined
+}
+
+export function createRoundSchedule(deps: Deps): RoundSchedule {
+  const { clock, context } = deps
+  /** One entry for each node, guest or storage of each round. */
+  const entries = new Map<string, Entry>()
+  const keyOf = ({ round, target }: Turn) => `${round.id}/${target.id}`
+  const turnsOf = (round: Round, now: RoundContext): Turn[] => round.targets(now).map((target) => ({ round, target }))
+  /** null if it was never read, or if a new reason has made it due since. */
+  function entryOf(turn: Turn): Entry | null {
+    const entry = entries.get(keyOf(turn))
+    const { due } = turn.target
+    return entry && (due === undefined || due === entry.due) ? entry : null
+  }
+  const everyMs = createPace(deps.watched, deps.picture)
+  const intervalsOf = ({ everySec, everySecOfFew }: Round) =>
+    everySecOfFew && deps.picture().guests.size <= fewGuests ? everySecOfFew : everySec
+  function dueAt(turn: Turn): number {
+    const entry = entryOf(turn)
+    if (entry === null) return 0
+    // Since the last reading, a person may have come, who expects newer figures.
+    return Math.min(entry.nextAtMs, (entry.readAtMs ?? Infinity) + everyMs(intervalsOf(turn.round)))
+  }
+
+  /** The kinds of rounds whose first look is not over. */
+  const hurried = new Set<RoundKind>(['quick', 'slow'])
+
+  const ofKind = (kind: RoundKind) =>
+    rounds.filter((round) => !round.urgent && (round.slow ? 'slow' : 'quick') === kind)
+
+  const takeNext = (kind: RoundKind) => async () => {
+    if (!deps.isConnected()) return
+    if (hurried.has(kind)) return maySendAll(kind) ? readAllDue(kind) : undefined
+    if (kind === 'slow' && !hasReadEarly && hurried.size === 0) return readEarly()
+    const watched = deps.watched()
+    for (let left = watched ? 1 : quietTurns; left > 0 && deps.budget.hasRoom(clock.monotonic(), watched); left -= 1) {
+      const next = nextDue[kind]()
+      if (!next) return
+      await read(next)
+    }
+  }
+
+  let firstLook: RoundSchedule['firstLook'] = () => ({})
+
+  /** Slow calls wait for the quick ones: a node that freezes in the middle then holds one call, not two. */
+  const maySendAll = (kind: RoundKind) => deps.hasLists() && (kind === 'quick' || !hurried.has('quick'))
+
+  async function readAllDue(kind: RoundKind) {
+    const among = ofKind(kind).filter(({ last }) => !last)
+    const closeBudget = deps.budget.open()
+    const progress = createProgress(clock)
+    firstLook = () => progress.now()
+    try {
+      await readAtOnce({
+        clock,
+        signal: context().signal,
+        due() {
+          const now = context()
+          const due = among.flatMap((round) => dueOf(turnsOf(round, now)))
+          progress.note(due.map(({ round: { id } }) => factNames.find((name) => name === id) ?? 'nodes'))
+          return Map.groupBy(due, ({ target }) => nodeOf(target.id, now))
+        },
+        async read(turn) {
+          await read(turn)
+          progress.done()
+        },
+        mayGoOn: deps.isConnected,
+      })
+      if (deps.isConnected()) hurried.delete(kind)
+    } finally {
+      firstLook = () => ({})
+      closeBudget()
+    }
+  }
+
+  let hasReadEarly = false
+
+  /** Otherwise a new user would see empty columns in the list of guests for a minute. */
+  async function readEarly() {
+    hasReadEarly = true
+    if (deps.picture().guests.size > fewGuests) return
+    const closeBudget = deps.budget.open()
+    await readAtOnce({
+      clock,
+      signal: context().signal,
+      due() {
+        const now = context()
+        const due = rounds.flatMap((round) => (round.early ? dueOf(turnsOf(round, now)) : []))
+        return Map.groupBy(due, ({ target }) => nodeOf(target.id, now))
+      },
+      read,
+      mayGoOn: deps.isConnected,
+    }).finally(closeBudget)
+    context().showNow?.()
+  }
+
+  const dueOf = (turns: readonly Turn[]) => turns.filter((turn) => dueAt(turn) <= clock.monotonic())
+
+  /** Rounds are listed by importance: an earlier one that is due goes before a later one. */
+  const queueOf = (kind: RoundKind) =>
+    createDueQueue<Turn>({
+      clock,
+      watched: deps.watched,
+      picture: deps.picture,
+      look() {
+        const now = context()
+        return ofKind(kind)
+          .filter(({ last }) => !last || hurried.size === 0)
+          .flatMap((round) => dueOf(turnsOf(round, now)).toSorted((a, b) => dueAt(a) - dueAt(b)))
+      },
+      isDue: (turn) => dueAt(turn) <= clock.monotonic(),
+      nodeOf: ({ target }) => nodeOf(target.id, context()),
+    })
+  const nextDue = { quick: queueOf('quick'), slow: queueOf('slow') }
+
+  /** The readings that are on their way, by round and target. */
+  const atWork = new Map<string, Promise<void>>()
+  function read(turn: Turn): Promise<void> {
+    const key = keyOf(turn)
+    const work = readTarget(turn).finally(() => atWork.get(key) === work && atWork.delete(key))
+    atWork.set(key, work)
+    return work
+  }
+
+  async function readTarget(turn: Turn) {
+    const { round, target } = turn
+    const every = everyMs(intervalsOf(round))
+    const now = context()
+    // While it is read, only something new makes the target due again.
+    const nextAtMs = clock.monotonic() + every
+    const entry: Entry = { failures: entryOf(turn)?.failures ?? 0, nextAtMs, readAtMs: null, due: target.due }
+    entries.set(keyOf(turn), entry)
+    /** The last answer counts, also if it belongs to an earlier question than another one that is already there. */
+    const settle = (next: Partial<Entry>) => void entries.set(keyOf(turn), Object.assign(entry, next))
+    try {
+      await round.read(target, now)
+      settle({ nextAtMs: clock.monotonic() + every, readAtMs: clock.monotonic(), failures: 0 })
+      deps.onRead(round)
+    } catch (error) {
+      if (now.signal.aborted) return
+      if (error instanceof TooEarly) {
+        settle({ nextAtMs: clock.monotonic() + backoffMs(1), failures: 0 })
+        return
+      }
+      entry.failures += 1
+      const refused = error instanceof PveError && (error.kind === 'forbidden' || error.kind === 'unauthorized')
+      // An urgent target is never read less often than usual: otherwise its return would be noticed late.
+      // Nor is a quick one that was held back because of another call, and so has not failed itself.
+      const isSoon = round.urgent || (!round.slow && error instanceof CallPaused)
+      const again = (isSoon ? Math.min : Math.max)(every, backoffMs(entry.failures))
+      settle({ nextAtMs: clock.monotonic() + (refused ? round.refusedRetryMs : again) })
+      // A single guest or node that cannot be read is not a failure of the whole part.
+      if (round.part !== null && mostFail(round.part)) deps.onMostFailed(round.part, error)
+    }
+  }
+
+  async function readNow(wanted: readonly OutOfTurn[]) {
+    const now = context()
+    const turns = wanted.flatMap(({ round: id, target, withinMs }) => {
+      const all = rounds.filter((round) => round.id === id).flatMap((round) => turnsOf(round, now))
+      // Thousands of guests are only read in their turn.
+      const named =
+        target === undefined ? (all.length <= fewGuests ? all : []) : all.filter((one) => one.target.id === target)
+      return named.map((turn) => ({ turn, withinMs }))
+    })
+    const lanes = Map.groupBy(turns, ({ turn }) => `${nodeOf(turn.target.id, now)} ${turn.round.slow}`)
+    const all = [...lanes.values()].map(async (lane) => {
+      for (const { turn, withinMs } of lane) {
+        const key = keyOf(turn)
+        // An answer that is on its way may be older than the change that is looked for.
+        await atWork.get(key)
+        const { failures = 0, readAtMs = 0 } = entryOf(turn) ?? {}
+        // A target that fails keeps its back-off.
+        const isWanted = failures === 0 && readAtMs !== null && clock.monotonic() - readAtMs >= withinMs
+        await (atWork.get(key) ?? (isWanted && !now.signal.aborted ? read(turn) : undefined))
+      }
+    })
+    const waits = new AbortController()
+    await Promise.race([Promise.all(all), clock.sleep(outOfTurnMs, AbortSignal.any([now.signal, waits.signal]))])
+    waits.abort()
+  }
+
+  /** Counting all targets after each failure would block the server for minutes when thousands fail in a row. */
+  const verdicts = new Map<PartName, { isMost: boolean; failuresLeft: number }>()
+  function mostFail(part: PartName): boolean {
+    const last = verdicts.get(part)
+    if (last && last.failuresLeft > 0) {
+      last.failuresLeft -= 1
+      return last.isMost
+    }
+    const now = context()
+    const all = rounds.filter((round) => round.part === part).flatMap((round) => turnsOf(round, now))
+    const isMost = all.filter((turn) => (entryOf(turn)?.failures ?? 0) > 0).length * 2 > all.length
+    verdicts.set(part, { isMost, failuresLeft: all.length > manyTargets ? Math.floor(all.length / 20) : 0 })
+    return isMost
+  }
+
+  function hurry() {
+    for (const entry of entries.values()) if (entry.failures > 0) entry.nextAtMs = 0
+    hurried.add('quick').add('slow')
+  }
+
+  return {
+    quick: takeNext('quick'),
+    slow: takeNext('slow'),
+    // These few calls ignore the budget: Steward must always know which nodes are on, and why one has fallen silent.
+    urgent: rounds
+      .filter(({ urgent }) => urgent)
+      .map((round) => {
+        /** By target and reason: a node that falls silent is asked again while the last request still hangs. */
+        const asked = new Map<string, Promise<void>>()
+        return async () => {
+          if (!deps.isConnected()) return
+          const { signal } = context()
+          for (const turn of turnsOf(round, context())) {
+            const question = `${turn.target.id} ${turn.target.due}`
+            if (asked.has(question) || dueAt(turn) > clock.monotonic()) continue
+            asked.set(
+              question,
+              read(turn).finally(() => asked.delete(question)),
+            )
+          }
+          // A target that hangs for 20 s delays only itself.
+          if (asked.size > 0) await Promise.race([Promise.all(asked.values()), clock.sleep(urgentTurnMs, signal)])
+        }
+      }),
+    hurry,
+    readNow,
+    isHurried: () => hurried.size > 0,
+    firstLook: () => firstLook(),
+    forget(target) {
+      for (const { id } of rounds) entries.delete(`${id}/${target}`)
+    },
+    clear() {
+      const { guests } = context().picture
+      for (const [key, { failures }] of entries)
+        if (failures > 0 || !guests.has(key.slice(key.indexOf('/') + 1))) entries.delete(key)
+      hurry()
+    },
+  }
+}
+
+/** The node that has to answer; calls about the whole cluster are sent to one node. */
+const nodeOf = (id: string, { picture }: RoundContext) =>
+  picture.nodes.has(id) ? id : ((picture.guests.get(id) ?? picture.storages.get(id))?.node ?? whole)

@@ -1,0 +1,70 @@
+import type { PartName } from '@steward/contracts'
+import type { PveApi } from '@steward/pve-client'
+import type { Picture } from '@steward/snapshot'
+import type { Renumbered } from '../../../changes/runs/renumbered.ts'
+import type { Gathered } from '../gathered.ts'
+import type { Reach } from '../sources/own-views.ts'
+import type { Intervals } from './pace.ts'
+
+export type RoundContext = {
+  api: PveApi
+  /**
+   * PVE's API with the session of a signed-in person who may see all backups of a storage; a read-only token does not
+   * see them.
+   */
+  backupViewerOf: (storage: string) => PveApi | null
+  /** PVE's API with the session of a signed-in user who may ask this VM's guest agent. */
+  agentViewerOf?: ((vmid: string) => PveApi | null) | undefined
+  /** Whether a user has switched this rule off. */
+  isRuleOff?: ((rule: string) => boolean) | undefined
+  /** The guests that got another VMID when their node joined. */
+  renumbered?: (() => Promise<readonly Renumbered[]>) | undefined
+  signal: AbortSignal
+  nowSec: () => number
+  picture: Picture
+  /** When its figures were read (Unix seconds). */
+  readAt: number
+  gathered: Gathered
+  /** Names of the endpoints through which a node can be asked directly. */
+  endpoints: ReadonlySet<string>
+  /** Nodes that have answered Steward directly since it started: only their silence is a sign of trouble. */
+  answeredBefore: ReadonlySet<string>
+  /** Whether the node's proxy accepts a connection: if so, the node is on, whatever its API says. */
+  reaches: (node: string, reach: Reach) => Promise<boolean>
+  /** Nodes that were removed from the cluster and whose address is still known. */
+  removed: readonly string[]
+  /** Asks for a new picture at once, for news that arrives while a reading still waits for its answer. */
+  showNow?: () => void
+  /** The endpoint that answered the cluster-wide calls: its own view is already known. */
+  mainEndpoint: string | null
+}
+
+/**
+ * A node, guest or storage that a round reads. A `due` that differs from the last one makes the target due at once; without
+ * a `due` only the interval counts.
+ */
+export type Target = { id: string; due?: string }
+
+/** One part that is read target by target, each in its own interval. */
+export type Round = {
+  id: string
+  /** null: its failures are not reported, because each value shows its own age or that it is not known. */
+  part: PartName | null
+  everySec: Intervals
+  /** Instead, in a cluster with up to a hundred guests. */
+  everySecOfFew?: Intervals
+  /** Needs a disk, a storage or a guest to answer, and may take half a minute. */
+  slow?: true
+  /** Needed for the most urgent problems: all due targets are read at once, beside everything else. */
+  urgent?: true
+  /** Never read at once, but in its turn, after everything else: no user waits for it. */
+  last?: true
+  /** Although `last`, it is read at once after the first look in a cluster with up to a hundred guests. */
+  early?: true
+  targets(context: RoundContext): readonly Target[]
+  read(target: Target, context: RoundContext): Promise<void>
+  /** After PVE refused a target for lack of rights, it is tried again this much later. */
+  refusedRetryMs: number
+}
+
+export const targetsOf = (ids: readonly string[]): Target[] => ids.map((id) => ({ id }))

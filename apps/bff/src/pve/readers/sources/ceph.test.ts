@@ -1,0 +1,14 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { watch } from '../../../testing/watcher.ts'
+
+test('trouble of Ceph is found although the node that answers has no Ceph, without its muted checks', async () => {
+  const watcher = await watch({ scenario: 'small-firm' })
+  onTestFinished(() => watcher.end())
+  await watcher.simulator.event('node-power-off', { node: 'node4' })
+  await watcher.wait(20)
+  const { outcomes } = (await watcher.look())('home')
+  const found = outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : []))
+  const ceph = found.find(({ rule }) => rule === 'ceph-unhealthy')
+  expect(ceph?.params).toMatchObject({ up: 6, osds: 9 })
+  expect(ceph?.params['checks']).not.toContain('BLUESTORE')
+})

@@ -1,0 +1,39 @@
+import { mkdtempSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { openSimulator } from '../../../../../tools/open-simulator.ts'
+import type { Simulator } from '../../../../../tools/start-simulator.ts'
+import { environmentOf, eventually, guestsOf, startSteward, type TestSteward } from '../../testing/steward.ts'
+
+const params = { cluster: 'cluster' }
+let simulator: Simulator
+let steward: TestSteward
+
+beforeAll(async () => {
+  simulator = await openSimulator(['--scenario', 'healthy', '--quiet'])
+  const tokenFile = join(mkdtempSync(join(tmpdir(), 'steward-token-')), 'token')
+  writeFileSync(tokenFile, simulator.readingToken)
+  steward = await startSteward(environmentOf(simulator, tokenFile))
+})
+afterAll(async () => {
+  await steward.end()
+  await simulator.stop()
+})
+
+test('only users who may see the whole cluster get a copy of it', async () => {
+  const auditor = steward.browser()
+  await auditor.signIn(params.cluster, 'auditor@pve')
+  await eventually(async () => (await guestsOf(auditor, params.cluster)).length > 0, 'the first reading')
+  const file = await auditor.call('readWorld', { params })
+  expect(file).toMatchObject({ format: 'steward-world', pve: '9.2', world: { nodes: [{ name: 'node-1' }, {}, {}] } })
+  // Missing parts are named without texts from PVE.
+  expect(file.leftOut.map(({ part }) => part)).toContain('storage contents')
+
+  for (const person of ['mia@pve', 'nobody@pve']) {
+    const browser = steward.browser()
+    await browser.signIn(params.cluster, person)
+    expect((await browser.refusal('readWorld', { params })).code, person).toBe('pve-refused')
+  }
+  expect((await steward.browser().refusal('readWorld', { params })).code).toBe('signed-out')
+})

@@ -1,0 +1,220 @@
+import type { NodeRow, WorldFile } from '@steward/contracts'
+import type { PveHaRow } from '@steward/diagnostics'
+import { parseDisks } from '@steward/pve-format'
+import { nothingObserved } from '../diagnosis/observe.ts'
+import { partsOf, newPartsMemory } from '../diagnosis/parts.ts'
+import type { Source } from '../readers/cluster-poller.ts'
+import { given, writeGuest, type Part } from './guests.ts'
+import { leftOutOf } from './left-out.ts'
+import { oneOf, writeNode } from './nodes.ts'
+import { createRenaming, type Renaming } from './renaming.ts'
+import { keepOf, writeStorages } from './storages.ts'
+import { writeTask } from './tasks.ts'
+
+/**
+ * Writes the cluster, as far as it was read for the overview and the rules, to a file that the demo can load
+ * (docs/world-file.md). Only words that are known to be PVE's own are kept; names, addresses and everything that people
+ * have written are replaced.
+ *
+ * @param now Unix seconds.
+ */
+export function writeWorld(source: Source, now: number): { file: WorldFile; names: ReadonlyMap<string, string> } {
+  const picture = source.picture()
+  const readings = source.readings()
+  const { facts } = source.gathered()
+  const names = createRenaming(allTextIn(source))
+  const nodes = [...picture.nodes.values()].toSorted(byName)
+  const guests = [...picture.guests.values()].toSorted((a, b) => a.vmid - b.vmid)
+  const tasks = [...picture.tasks.values()].toSorted((a, b) => a.startedAt - b.startedAt)
+  const storages = [...picture.storages.values()]
+  const parts: Part = {
+    cluster: clusterOf(source, names),
+    nodes: nodes.map((row) => writeNode(row, { source, facts, names, now, guests, storages })),
+    storages: writeStorages({ source, names, now }),
+    guests: guests.map((row) => writeGuest(row, { facts, names, now, tasks, storages })),
+    access: {
+      pools: [...Map.groupBy(guests, ({ pool }) => pool)].flatMap(([pool, members]) =>
+        pool === null ? [] : [{ poolid: names.name('pool', pool), guests: members.map(({ vmid }) => vmid) }],
+      ),
+      users: (facts.users.read.get('*')?.value ?? [])
+        .filter(({ userid }) => userid !== 'root@pam')
+        .map(({ userid, enable, expire }) => ({
+          userid: names.name('user', userid),
+          ...(enable === 0 && { enable: false }),
+          ...(expire !== undefined && expire > 0 && { expire }),
+        })),
+    },
+    ha: haOf(source, now),
+    ceph: cephOf(source),
+    jobs: (facts.backupJobs.read.get('*')?.value ?? []).map((job) => ({
+      id: names.name('job', job.id),
+      schedule: scheduleOf(job.schedule),
+      storage: names.name('storage', job.storage ?? 'local'),
+      enabled: job.enabled !== 0,
+      ...(job.all === 1 && { all: true }),
+      ...given({ vmid: vmidsIn(job.vmid), exclude: vmidsIn(job.exclude) }),
+      ...(job.mode !== undefined && /^(snapshot|suspend|stop)$/.test(job.mode) && { mode: job.mode }),
+      more: given({
+        node: job.node === undefined ? null : names.name('node', job.node),
+        pool: job.pool === undefined ? null : names.name('pool', job.pool),
+        'prune-backups': keepOf(job['prune-backups']),
+        script: job.script === undefined ? null : '/usr/local/bin/backup-hook',
+      }),
+    })),
+    replications: [...facts.nodeReplication.read].flatMap(([node, { value }]) =>
+      value.flatMap(({ id, guest, target, schedule, disable, last_sync, last_try, fail_count, error }) =>
+        guest === undefined || target === undefined
+          ? []
+          : [
+              given({
+                id: /^\d{3,9}-\d{1,3}$/.test(id) ? id : names.name('job', id),
+                guest,
+                source: names.name('node', node),
+                target: names.name('node', target),
+                schedule: schedule !== undefined && /^\*\/\d{1,2}$/.test(schedule) ? schedule : null,
+                ...(disable === 1 && { disable: true }),
+                fail_count,
+                error: error === undefined ? null : 'failed',
+                // PVE uses 0 for "never".
+                lastSyncAge: last_sync === undefined ? null : now - last_sync,
+                lastTryAge: last_try === undefined ? null : now - last_try,
+              }),
+            ],
+      ),
+    ),
+    tasks: tasks.map((task) => writeTask(task, { names, now })),
+    cut: cutOf(source, names),
+  }
+  const world = given(parts)
+  const release = nodes.find(({ version }) => version !== null)?.version ?? '9.2'
+  const all = partsOf(source, nothingObserved, newPartsMemory())
+  return {
+    file: {
+      format: 'steward-world',
+      version: '1.0',
+      pve: /^\d+\.\d+/.exec(release)?.[0] ?? '9.2',
+      leftOut: leftOutOf(all),
+      world: { ...world, ...goneFrom(source, names, readings.ha ?? []) },
+    },
+    names: names.table(),
+  }
+}
+
+const byName = (a: NodeRow, b: NodeRow) => (a.name < b.name ? -1 : 1)
+
+/** Long parts without names that people chose. */
+const nameless = new Set(['nodePackages', 'nodeCertificates', 'nodeServices', 'nodeStatus'])
+
+/** All text that was read, without structure, to compare new names with. */
+function allTextIn(source: Source): string {
+  const facts = Object.entries(source.gathered().facts).flatMap(([name, { read }]) =>
+    nameless.has(name) ? [] : [...read.values()].map(({ value }) => value),
+  )
+  const { resources, status, tasks, ha, configNodes, qdevice } = source.readings()
+  return JSON.stringify([resources, status, tasks, ha, configNodes, qdevice, facts])
+}
+
+function clusterOf(source: Source, names: Renaming): Part | null {
+  const row = source.readings().status?.find(({ type }) => type === 'cluster')
+  if (!row) return null
+  const { quorum } = source.picture()
+  const host = quorum.qdevice?.host?.replace(/:\d+$/, '')
+  return given({
+    name: names.name('cluster', row.name),
+    version: row.version,
+    qdevice: quorum.qdevice && {
+      host: `${(host && names.address(host)) ?? '192.0.2.9'}:5403`,
+      connected: quorum.qdevice.state === 'Connected',
+    },
+    expected: quorum.expectedLowered ? quorum.present : null,
+  })
+}
+
+/** Groups of nodes that are on but cannot reach each other, according to their own views. */
+function cutOf(source: Source, names: Renaming): string[][] | null {
+  const groups = new Map<string, string[]>()
+  for (const { online } of source.picture().quorum.views)
+    if (online !== null) groups.set(online.toSorted().join(' '), online)
+  return groups.size < 2 ? null : [...groups.values()].map((group) => group.map((node) => names.name('node', node)))
+}
+
+function haOf(source: Source, now: number): Part | null {
+  const rows = source.readings().ha ?? []
+  const resources = source.gathered().facts.haResources.read.get('*')?.value ?? []
+  const services = rows.filter(({ type, sid }) => type === 'service' && sid !== undefined)
+  const known = new Map(services.map((row) => [row.sid ?? '', row]))
+  const sids = new Set(
+    [...known.keys(), ...resources.map(({ sid }) => sid)].filter((sid) => /^(vm|ct):\d{3,9}$/.test(sid)),
+  )
+  if (sids.size === 0) return null
+  const master = rows.find(({ type }) => type === 'master')
+  const silentFor = master?.timestamp === undefined ? 0 : now - master.timestamp
+  return {
+    ...(rows.some((row) => row['armed-state'] === 'disarmed') && { disarmed: true }),
+    ...(silentFor > 60 && { masterGoneFor: silentFor }),
+    resources: [...sids].map((sid) => {
+      const resource = resources.find((one) => one.sid === sid)
+      return given({
+        sid,
+        state: word(resource?.state ?? known.get(sid)?.request_state),
+        crm: word(known.get(sid)?.crm_state),
+        max_restart: resource?.max_restart,
+        max_relocate: resource?.max_relocate,
+      })
+    }),
+  }
+}
+function cephOf(source: Source): Part | null {
+  const held = source.gathered().facts.ceph.read.get('*')?.value
+  const health = oneOf(held?.health, ['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR'])
+  if (!held || health === null) return null
+  const { checks, osds, osdsUp } = held
+  return given({
+    health,
+    checks: checks.map(({ name }) => name).filter((name) => /^[A-Z_]{3,40}$/.test(name)),
+    osds,
+    osdsUp,
+  })
+}
+
+const word = (text: string | undefined) => (/^[a-z_]{3,20}$/.test(text ?? '') ? text : null)
+
+/** References to missing objects: the simulator refuses such a file unless they are listed. */
+function goneFrom(source: Source, names: Renaming, ha: readonly PveHaRow[]): Part {
+  const { guests, nodes, storages } = source.picture()
+  const { facts } = source.gathered()
+  const configs = facts.storageConfig.read.get('*')?.value ?? []
+  const jobs = facts.backupJobs.read.get('*')?.value ?? []
+  const replications = [...facts.nodeReplication.read.values()].flatMap(({ value }) => value)
+  const storagesHere = new Set([...configs, ...storages.values()].map(({ storage }) => storage))
+  const namedStorages = [
+    ...jobs.map(({ storage }) => storage ?? 'local'),
+    ...[...facts.guestConfigs.read.values()].flatMap(({ value }) =>
+      parseDisks(value.values).flatMap(({ storage }) => storage ?? []),
+    ),
+  ]
+  const namedNodes = [
+    ...replications.flatMap(({ target }) => target ?? []),
+    ...configs.flatMap((config) => config.nodes?.split(',') ?? []),
+  ]
+  const namedGuests = [
+    ...replications.flatMap(({ guest }) => guest ?? []),
+    ...[...ha, ...(facts.haResources.read.get('*')?.value ?? [])].flatMap(({ sid }) =>
+      /^(vm|ct):\d+$/.test(sid ?? '') ? [Number(sid?.slice(3))] : [],
+    ),
+  ]
+  const without = <One>(named: readonly One[], isHere: (one: One) => boolean) => [
+    ...new Set(named.filter((one) => !isHere(one))),
+  ]
+  const gone = {
+    nodes: without(namedNodes, (node) => nodes.has(node)).map((node) => names.name('node', node)),
+    storages: without(namedStorages, (storage) => storagesHere.has(storage)).map((name) => names.name('storage', name)),
+    guests: without(namedGuests, (vmid) => guests.has(String(vmid))),
+  }
+  return Object.values(gone).some((list) => list.length > 0) ? { gone } : {}
+}
+
+const vmidsIn = (text: string | undefined) => (text !== undefined && /^[\d,]+$/.test(text) ? text : null)
+
+const calendar = /^([\d\s*:,./-]|mon|tue|wed|thu|fri|sat|sun|minutely|hourly|daily|weekly|monthly|quarterly|yearly)+$/i
+const scheduleOf = (text: string | undefined) => (text !== undefined && calendar.test(text) ? text : '02:00')

@@ -1,0 +1,62 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
+import { eventually, factsOf, guestsOf } from '../steward.ts'
+
+let world: RunWorld
+beforeAll(async () => {
+  world = await openWorld('large', 20, ['--guests', '60'])
+})
+afterAll(() => world.end())
+
+test("one person's plans for fifty guests and calls to agents do not stop the monitoring", async () => {
+  const greedy = world.steward.browser()
+  await greedy.signIn(cluster, 'lena@pve')
+  const guests = (await guestsOf(greedy, cluster)).slice(0, 50)
+  expect(guests).toHaveLength(50)
+  // Agents that never answer block a worker of their node for as long as PVE waits for them.
+  for (const { vmid } of guests.slice(0, 10)) await world.simulator.event('guest-set', { vmid, agent: 'dead' })
+  const runs = guests.map(({ vmid }) => ({ runbook: 'guest-power', input: { vmid, action: 'reboot' } }))
+  let over = false
+  let rounds = 0
+  const flood = async () => {
+    while (!over) {
+      await Promise.all([
+        greedy.call('planRun', { params, body: { runbook: 'many', input: { runs } } }).catch(() => null),
+        ...guests.map(({ node, kind, vmid }) =>
+          greedy.get(`/api/clusters/${cluster}/pve/nodes/${node}/${kind}/${vmid}/agent/network-get-interfaces`),
+        ),
+      ])
+      rounds += 1
+    }
+  }
+  const flooding = Promise.all([flood(), flood()])
+  try {
+    for (let reading = 0; reading < 3; reading += 1) {
+      const before = (await guestsReadAt()) ?? 0
+      await eventually(async () => ((await guestsReadAt()) ?? 0) > before, 'the next reading during the flood')
+      expect((await factsOf(world.root, cluster)).connection.state).toBe('connected')
+    }
+  } finally {
+    over = true
+    await flooding
+  }
+  expect(rounds).toBeGreaterThan(0)
+})
+
+const guestsReadAt = async () => (await world.root.call('listGuests', { params })).readAt
+
+test('a user with many addresses has the same limit as with one', async () => {
+  const greedy = world.steward.browser()
+  await greedy.signIn(cluster, 'lena@pve')
+  const ask = (cookie: string, at: number) =>
+    world.steward.app.inject({
+      url: '/api/session',
+      remoteAddress: `198.51.100.${at % 250}`,
+      headers: { cookie, 'x-steward': '1' },
+    })
+  const answers = []
+  // A minute may end during the test, and then the count starts again.
+  for (let at = 0; at < 2500; at += 1) answers.push((await ask(greedy.cookie(), at)).statusCode)
+  expect(new Set(answers)).toEqual(new Set([200, 429]))
+  expect((await ask(world.root.cookie(), 1)).statusCode).toBe(200)
+})

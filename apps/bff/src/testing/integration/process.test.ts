@@ -1,0 +1,183 @@
+import { spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { connect } from 'node:tls'
+import { join } from 'node:path'
+import SQLite from 'better-sqlite3'
+import { sql, type Kysely } from 'kysely'
+import { expect, test } from 'vitest'
+import { readConfig } from '../../config.ts'
+import { openDatabase } from '../../data/store/database.ts'
+import { migrations } from '../../data/store/migrations/migrations.ts'
+import { openSeal } from '../../data/store/seal.ts'
+import { auditLog } from '../../data/store/tables/audit.ts'
+import { listen } from '../listen.ts'
+
+const folder = () => mkdtempSync(join(tmpdir(), 'steward-process-'))
+
+/** Runs the start command until it ends or reports that it listens. */
+function run(
+  env: Record<string, string>,
+): Promise<{ code: number | null; output: string; stop(): Promise<number | null> }> {
+  const child = spawn(process.execPath, [join(import.meta.dirname, 'main.ts')], {
+    env: {
+      PATH: process.env['PATH'] ?? '',
+      NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
+      STEWARD_LOG_LEVEL: 'warn',
+      ...env,
+    },
+  })
+  let output = ''
+  const ended = new Promise<number | null>((done) => child.once('exit', done))
+  return new Promise((settle) => {
+    const stop = () => {
+      child.kill('SIGTERM')
+      return ended
+    }
+    const collect = (chunk: Buffer) => {
+      output += chunk.toString()
+      if (output.includes('enter this code') && /[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}/.test(output))
+        settle({ code: null, output, stop })
+    }
+    child.stdout.on('data', collect)
+    child.stderr.on('data', collect)
+    void ended.then((code) => settle({ code, output, stop }))
+  })
+}
+
+test('the first start prints an address and a code, and stops cleanly on SIGTERM', async () => {
+  const started = await run({ STEWARD_DATA_DIR: folder(), STEWARD_PORT: '0' })
+  expect(started.output).toMatch(/Steward is at http:\/\/127\.0\.0\.1:\d+/)
+  expect(await started.stop()).toBe(0)
+})
+
+test('with its own TLS, the certificate is created once and kept', async () => {
+  const dataDir = folder()
+  const seen: string[] = []
+  for (let round = 0; round < 2; round += 1) {
+    const started = await run({ STEWARD_DATA_DIR: dataDir, STEWARD_PORT: '0', STEWARD_TLS: 'own' })
+    const port = Number(/https:\/\/127\.0\.0\.1:(\d+)/.exec(started.output)?.[1])
+    const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false })
+    await new Promise((done) => socket.once('secureConnect', done))
+    const certificate = socket.getPeerX509Certificate()
+    seen.push(certificate?.fingerprint256 ?? '')
+    expect(certificate?.subjectAltName).toContain('127.0.0.1')
+    socket.destroy()
+    expect(await started.stop()).toBe(0)
+  }
+  expect(seen[0]).not.toBe('')
+  expect(seen[0]).toBe(seen[1])
+})
+
+test('a port in use is reported with a solution', async () => {
+  const server = createServer()
+  const port = await listen(server)
+  const ended = await run({ STEWARD_DATA_DIR: folder(), STEWARD_PORT: String(port) })
+  server.close()
+  expect(ended.code).toBe(1)
+  expect(ended.output).toContain(`Port ${port} on 127.0.0.1 is already in use`)
+  expect(ended.output).not.toContain('    at ')
+})
+
+test('a second server with the same data is refused, also while the first one is busy with it', async () => {
+  const env = { STEWARD_DATA_DIR: folder(), STEWARD_PORT: '0' }
+  const first = await run(env)
+  const second = await run(env)
+  expect(second.code).toBe(1)
+  expect(second.output).toContain('Another Steward is running with the data in')
+  expect(second.output).not.toContain('    at ')
+  expect(await first.stop()).toBe(0)
+  const third = await run(env)
+  expect(third.code).toBeNull()
+  await third.stop()
+})
+
+test('a lock that cannot be written is not taken for another server', async () => {
+  const dataDir = folder()
+  mkdirSync(join(dataDir, 'steward.lock'))
+  const ended = await run({ STEWARD_DATA_DIR: dataDir, STEWARD_PORT: '0' })
+  expect(ended.code).toBe(1)
+  expect(ended.output).toContain('steward.lock cannot be written')
+  expect(ended.output).not.toContain('Another Steward')
+})
+
+test('a data folder that is a file is reported with a solution', async () => {
+  const file = join(folder(), 'file')
+  writeFileSync(file, 'not a folder')
+  chmodSync(file, 0o600)
+  const ended = await run({ STEWARD_DATA_DIR: file, STEWARD_PORT: '0' })
+  expect(ended).toMatchObject({ code: 1 })
+  expect(ended.output).toContain('STEWARD_DATA_DIR')
+})
+
+test('a damaged database and one of a newer version are refused and not changed', async () => {
+  const damaged = folder()
+  writeFileSync(join(damaged, 'steward.db'), 'this is no database at all, and long enough to be looked at '.repeat(20))
+  await expect(openDatabase(damaged)).rejects.toThrow(/cannot be opened/)
+
+  const newer = folder()
+  const database = await openDatabase(newer)
+  await database.destroy()
+  const sqlite = new SQLite(join(newer, 'steward.db'))
+  sqlite.prepare("insert into kysely_migration (name, timestamp) values ('9999-future', '2030')").run()
+  sqlite.close()
+  await expect(openDatabase(newer)).rejects.toThrow(/newer Steward/)
+})
+
+test('an older database is backed up before it is changed', async () => {
+  const dataDir = folder()
+  await (await openDatabase(dataDir)).destroy()
+  const later = {
+    ...migrations,
+    '9999-later': {
+      up: async (db: Kysely<never>) => void (await sql`create table later (id integer) strict`.execute(db)),
+    },
+  }
+  await (await openDatabase(dataDir, later)).destroy()
+  expect(readdirSync(dataDir)).toContain('steward.db.before-9999-later')
+  const backup = new SQLite(join(dataDir, 'steward.db.before-9999-later'), { readonly: true })
+  expect(backup.prepare("select count(*) from sqlite_master where name = 'later'").pluck().get()).toBe(0)
+  backup.close()
+})
+
+test('invalid settings are refused with their name', () => {
+  expect(() => readConfig({ STEWARD_PORT: '99999' })).toThrow('STEWARD_PORT')
+  expect(() => readConfig({ STEWARD_HOST: '0.0.0.0', STEWARD_TLS: 'off' })).toThrow('STEWARD_TRUSTED_PROXY')
+  expect(() => readConfig({ STEWARD_PVE_URL: 'http://pve:8006' })).toThrow('STEWARD_PVE_URL')
+  expect(() => readConfig({ STEWARD_DEMO_CONTROL_URL: 'http://10.0.0.1:1' })).toThrow('this machine')
+  expect(readConfig({ STEWARD_HOST: '0.0.0.0' }).tls).toEqual({ mode: 'own' })
+  expect(readConfig({ STEWARD_HOST: '0.0.0.0', STEWARD_TRUSTED_PROXY: '10.0.0.2' }).tls).toEqual({ mode: 'off' })
+})
+
+test('a sealed text opens only for its own purpose', () => {
+  const seal = openSeal(folder(), null)
+  const sealed = seal.seal('secret', 'a')
+  expect(sealed).not.toContain(createHash('sha256').update('secret').digest('base64'))
+  expect(seal.open(sealed, 'a')).toBe('secret')
+  expect(() => seal.open(sealed, 'b')).toThrow()
+})
+
+test('the audit log reveals a row that was changed or removed', async () => {
+  const dataDir = folder()
+  const database = await openDatabase(dataDir)
+  const audit = auditLog(database)
+  const entry = {
+    at: 1,
+    cluster: null,
+    user: 'root@pam',
+    address: '::1',
+    action: 'test',
+    calls: [],
+    outcome: 'done' as const,
+    detail: '',
+  }
+  await Promise.all([1, 2, 3].map((at) => audit.append({ ...entry, at })))
+  expect((await audit.check()).firstBroken).toBeNull()
+  await database.updateTable('audit').set({ user: 'somebody' }).where('seq', '=', 2).execute()
+  expect((await audit.check()).firstBroken).toBe(2)
+  await database.deleteFrom('audit').where('seq', '=', 2).execute()
+  expect((await audit.check()).firstBroken).toBe(3)
+  await database.destroy()
+})

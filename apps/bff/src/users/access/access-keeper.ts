@@ -1,0 +1,245 @@
+import { isDeepStrictEqual } from 'node:util'
+import { PveError, type PveApi, type PveAuth } from '@steward/pve-client'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import { createUserAccess, type UserAccess } from '../../pve/clusters/user-access.ts'
+import type { Hub } from '../../pve/live/hub.ts'
+import { ageMs, type Clock } from '../../runtime/clock.ts'
+import type { Log } from '../../runtime/log.ts'
+import type { Sessions } from '../sessions/sessions.ts'
+import { isOutdatedKey, may, outdatedKey } from './visibility.ts'
+import type { GuestRow } from '@steward/contracts'
+import type { PveResource } from '@steward/pve-format'
+
+/** A person's known rights may be this old when something is shown to them: a withdrawn right ends within a minute. */
+const accessLifeMs = 55_000
+/** When one person's rights are due, those of all others are read too if they are this old: they share one request. */
+const togetherMs = 20_000
+/** A user without any rights has none to lose, so an open page only waits for new ones. */
+const emptyLifeMs = 5 * 60_000
+/** So long, people share what was read for all of them. */
+const sharedLifeMs = 3_000
+/** After a failed check the person sees no new objects, and PVE is not asked again for a while. */
+const retryMs = 10_000
+const answerMs = 8_000
+
+export async function readOwnAccess(cluster: Cluster, user: string, api: PveApi, clock: Clock): Promise<UserAccess> {
+  const viewer = await readAccess(cluster, user, api, clock)
+  await cluster.setUserAccess(viewer, true)
+  return viewer
+}
+
+/**
+ * A person's rights, and the guests and storages that PVE leaves out of their own list although the rights seem to
+ * allow them (docs/pve-behaviour.md §3.6: NoAccess paths are not listed). Stores nothing, so it also serves scripts'
+ * tokens.
+ */
+export async function readAccess(cluster: Cluster, user: string, api: PveApi, clock: Clock): Promise<UserAccess> {
+  return withOwnList({ cluster, user, api, clock, rights: await readRights(api) })
+}
+
+type Asked = { cluster: Cluster; user: string; api: PveApi; clock: Clock; rights: UserAccess['rights'] }
+
+async function withOwnList({ cluster, user, api, clock, rights }: Asked): Promise<UserAccess> {
+  const poller = cluster.sharedPoller()
+  const denied: string[] = []
+  // Without a shared poller people see only their own readings, so nothing must be hidden.
+  if (poller) {
+    const own = new Map((await api.call('clusterResources', {}, { answerMs })).data.map((row) => [row.id, row]))
+    const known = poller.picture()
+    for (const guest of known.guests.values()) {
+      const listed = own.get(`${guest.kind}/${guest.vmid}`)
+      if (!listed) denied.push(`guest/${guest.id}`)
+      else if (mayBeAnother(guest, listed)) denied.push(outdatedKey(guest))
+    }
+    for (const storage of known.storages.values())
+      if (!own.has(`storage/${storage.id}`)) denied.push(`storage/${storage.id}`)
+  }
+  return createUserAccess(user, rights, onlyUnexpected(denied, rights), clock.now())
+}
+
+/** PVE leaves out the name of a guest on a node that is off, and a pool that the user may not see. */
+const mayBeAnother = (known: GuestRow, { name, pool }: Pick<PveResource, 'name' | 'pool'>) =>
+  (name !== undefined && name !== known.name) || (pool !== undefined && pool !== known.pool)
+
+const readRights = async (api: PveApi) => withRoots((await api.call('accessPermissions', {}, { answerMs })).data)
+
+/**
+ * PVE always checks these paths and lists them unless there is no right at all (pve-access-control: RPCEnvironment.pm,
+ * get_effective_permissions). So a missing path takes away the rights that come from above it.
+ */
+const withRoots = (rights: UserAccess['rights']): UserAccess['rights'] => ({
+  '/nodes': {},
+  '/storage': {},
+  '/vms': {},
+  ...rights,
+})
+
+/** Objects that the rights deny anyway are left out, so that people with equal rights share a view. */
+function onlyUnexpected(denied: readonly string[], rights: UserAccess['rights']): string[] {
+  return denied.filter((id) => {
+    if (isOutdatedKey(id)) return true
+    const [kind, ...rest] = id.split('/')
+    return kind === 'guest'
+      ? may(rights, `/vms/${rest[0]}`, 'VM.Audit')
+      : may(rights, `/storage/${rest[1]}`, 'Datastore.Audit')
+  })
+}
+
+/**
+ * Keeps access in step with PVE: about one small call a minute for each person with a page open and one for all of them
+ * together, none for others.
+ */
+export type AccessKeeper = {
+  /** Called before each answer to this person. */
+  freshen(cluster: Cluster, user: string): Promise<void>
+  /** Called every second or so for people with a page open, whose view may change without a request. */
+  round(): Promise<void>
+}
+
+type Deps = {
+  clock: Clock
+  log: Log
+  registry: Registry
+  hub: Pick<Hub, 'people'>
+  sessions: Pick<Sessions, 'ticketOf' | 'dropTicket'>
+}
+type Judged = {
+  /** Up to which count of new objects the person's access was read. */
+  count: number
+  /** The paths with rules of their own when the person's list was last read; null if it has to be read again. */
+  paths: string | null
+  failedAtMs: number
+  busy: Promise<void> | null
+}
+
+export function createAccessKeeper({ clock, log, registry, hub, sessions }: Deps): AccessKeeper {
+  const known = new WeakMap<Cluster, Map<string, Judged>>()
+  const shared = new WeakMap<Cluster, { atMs: number; paths: Promise<string | null> }>()
+
+  function judgedOf(cluster: Cluster, user: string): Judged {
+    const people = known.get(cluster) ?? new Map<string, Judged>()
+    known.set(cluster, people)
+    const judged = people.get(user) ?? { count: 0, paths: null, failedAtMs: -retryMs, busy: null }
+    people.set(user, judged)
+    return judged
+  }
+
+  /**
+   * The paths for which PVE has rules. It checks the same ones for everybody and leaves out those without any right
+   * (pve-access-control: src/PVE/RPCEnvironment.pm, get_effective_permissions). The token has a right to all that it
+   * shows, so a NoAccess for a user is among its own paths.
+   */
+  function pathsOf(cluster: Cluster): Promise<string | null> {
+    const held = shared.get(cluster)
+    if (held && clock.monotonic() - held.atMs < sharedLifeMs) return held.paths
+    const asked = cluster.reader()?.call('accessPermissions', {}, { answerMs })
+    const paths = asked?.then(
+      ({ data }) => Object.keys(data).toSorted().join('\n'),
+      () => null,
+    )
+    const next = { atMs: clock.monotonic(), paths: paths ?? Promise.resolve(null) }
+    shared.set(cluster, next)
+    return next.paths
+  }
+
+  function isDue(cluster: Cluster, user: string, lifeMs: number): boolean {
+    const judged = judgedOf(cluster, user)
+    const viewer = cluster.userAccess.get(user)
+    // Without PVE nothing new can appear, so the last known rights stay with the last known state.
+    if (cluster.sharedPoller()?.facts().connection.state !== 'connected') return false
+    if (clock.monotonic() - judged.failedAtMs < retryMs) return false
+    // Root may do everything, whatever the access list contains.
+    if (viewer && user === 'root@pam') return false
+    return !viewer || judged.count !== cluster.newObjects.count || ageMs(clock, viewer.readAtMs) > lifeMs
+  }
+
+  /** The person's own list is long, and cannot change while neither their rights nor the paths have changed. */
+  async function lookAsPerson(cluster: Cluster, user: string, judged: Judged, auth: PveAuth) {
+    const { count } = cluster.newObjects
+    // Asked first: what changes from now on is noticed the next time.
+    const paths = await pathsOf(cluster)
+    const api = cluster.api(auth)
+    const rights = await readRights(api)
+    const viewer = cluster.userAccess.get(user)
+    const isSame = paths !== null && paths === judged.paths && count === judged.count
+    const next =
+      viewer && isSame && isDeepStrictEqual(rights, viewer.rights)
+        ? { ...viewer, readAtMs: clock.now() }
+        : await withOwnList({ cluster, user, api, clock, rights })
+    await cluster.setUserAccess(next, true)
+    judged.paths = paths
+  }
+
+  async function look(cluster: Cluster, user: string, judged: Judged) {
+    const { count } = cluster.newObjects
+    const auth = sessions.ticketOf(cluster.record.id, user)
+    try {
+      if (auth) await lookAsPerson(cluster, user, judged, auth)
+      else await lookFromOutside(cluster, user, judged)
+    } catch (error) {
+      judged.failedAtMs = clock.monotonic()
+      const kind = error instanceof PveError ? error.kind : null
+      log.info({ cluster: cluster.record.id, kind }, 'the rights of a person could not be read')
+      if (auth && kind === 'unauthorized') {
+        // PVE no longer accepts this ticket: from now on the token reads the person's rights.
+        sessions.dropTicket(cluster.record.id, auth)
+        judged.failedAtMs = -retryMs
+      }
+      await hideNewObjects(cluster, user, judged)
+    }
+    judged.count = count
+  }
+
+  /** For a person without a ticket, the reading token asks for their rights but cannot read as that person. */
+  async function lookFromOutside(cluster: Cluster, user: string, judged: Judged) {
+    const { data } = (await cluster.reader()?.call('accessPermissions', { userid: user }, { answerMs })) ?? {}
+    if (data) await hideNewObjects(cluster, user, judged, withRoots(data))
+  }
+
+  async function hideNewObjects(cluster: Cluster, user: string, judged: Judged, rights?: UserAccess['rights']) {
+    judged.paths = null
+    const viewer = cluster.userAccess.get(user)
+    const denied = new Set([...(viewer?.denied ?? []), ...cluster.newObjects.since(judged.count)])
+    const held = rights ?? viewer?.rights ?? {}
+    // Without the user's own list, a guest that they have just been given may be the successor of the known one.
+    for (const guest of viewer && rights ? (cluster.sharedPoller()?.picture().guests.values() ?? []) : [])
+      if (`/vms/${guest.id}` in held && !viewer?.access.row.guests(guest)) denied.add(outdatedKey(guest))
+    const readAtMs = rights ? clock.now() : (viewer?.readAtMs ?? 0)
+    await cluster.setUserAccess(createUserAccess(user, held, onlyUnexpected([...denied], held), readAtMs), false)
+  }
+
+  async function freshen(cluster: Cluster, user: string, lifeMs = accessLifeMs) {
+    const judged = judgedOf(cluster, user)
+    if (!judged.busy && !isDue(cluster, user, lifeMs)) return
+    judged.busy ??= look(cluster, user, judged).finally(() => {
+      judged.busy = null
+    })
+    await judged.busy
+  }
+
+  /** How old the rights of a user with an open page may be. `isTurn`: the rights of another person are due. */
+  function lifeOf(cluster: Cluster, user: string, isTurn: boolean): number {
+    const rights = cluster.userAccess.get(user)?.rights
+    const isEmpty = rights && Object.values(rights).every((one) => Object.keys(one).length === 0)
+    // Read a little earlier with the others, whose rights would be read out of turn otherwise.
+    if (isEmpty) return isTurn ? emptyLifeMs - accessLifeMs - retryMs : emptyLifeMs
+    return isTurn ? togetherMs : accessLifeMs
+  }
+
+  return {
+    freshen: (cluster, user) => freshen(cluster, user),
+    async round() {
+      const people = hub.people()
+      await Promise.all(
+        registry.all().map(async (cluster) => {
+          const { count } = cluster.newObjects
+          const here = people.filter((person) => person.cluster === cluster.record.id)
+          const isTurn = here.some(({ user }) => isDue(cluster, user, lifeOf(cluster, user, false)))
+          await Promise.all(here.map(({ user }) => freshen(cluster, user, lifeOf(cluster, user, isTurn))))
+          cluster.showNewObjects(count)
+        }),
+      )
+    },
+  }
+}

@@ -1,0 +1,85 @@
+import type { PveApi } from '@steward/pve-client'
+import { shellWord, toWire, type Act } from '@steward/runbooks'
+import { createUser, plan, quiet, type AccountStep } from '../../pve/connections/reader-account.ts'
+import type { Rights } from '../access/visibility.ts'
+
+/** The owner of all boards' tokens. It has no password, and each token has only its own rights. */
+const user = 'steward-board@pve'
+const role = 'StewardBoard'
+const privileges = ['VM.Audit', 'VM.PowerMgmt']
+const comment = 'household boards of Steward'
+
+export const isBoardToken = (identity: string): boolean => identity.startsWith(`${user}!`)
+
+/** The calls that create a token which may only start and shut down these guests. */
+export function tokenSteps(tokenId: string, guests: readonly string[]): AccountStep[] {
+  const token = `${user}!${tokenId}`
+  const privs = privileges.join(',')
+  return [
+    {
+      planned: plan(
+        'create-power-role',
+        'POST',
+        '/access/roles',
+        { roleid: role, privs },
+        `pveum role add ${role} --privs ${privs}`,
+      ),
+      run: async (api) => quiet(api.call('roleCreate', { roleid: role, privs: privileges })),
+    },
+    createUser(user, comment),
+    {
+      planned: plan(
+        'create-token',
+        'POST',
+        `/access/users/${user}/token/${tokenId}`,
+        { privsep: '1', comment },
+        `pveum user token add ${user} ${tokenId} --privsep 1 --comment '${comment}'`,
+      ),
+      async run(api) {
+        const made = await api.call('tokenCreate', { userid: user, tokenid: tokenId, privsep: true, comment })
+        return { message: null, token: `${made.data['full-tokenid']}=${made.data.value}` }
+      },
+    },
+    ...guests.map((guest): AccountStep => {
+      const path = `/vms/${guest}`
+      return {
+        // A token has only rights that its user has too.
+        planned: plan(
+          'grant-guest',
+          'PUT',
+          '/access/acl',
+          { path, users: user, tokens: token, roles: role },
+          `pveum acl modify ${path} --users ${user} --tokens ${shellWord(token)} --roles ${role}`,
+        ),
+        run: async (api) => quiet(api.call('aclUpdate', { path, users: [user], tokens: [token], roles: [role] })),
+      }
+    }),
+  ]
+}
+
+export const removeToken = (api: PveApi, identity: string) =>
+  api.call('tokenDelete', { userid: user, tokenid: identity.slice(user.length + 1) })
+
+/** The rights that the token lacks on these guests, and those it has beyond them. */
+export function compare(rights: Rights, guests: readonly string[]): { missing: string[]; excess: string[] } {
+  const wanted = new Set(guests.map((guest) => `/vms/${guest}`))
+  const missing = guests.filter((guest) => !privileges.every((name) => name in (rights[`/vms/${guest}`] ?? {})))
+  const excess = Object.entries(rights).flatMap(([path, held]) =>
+    Object.keys(held).some((name) => !wanted.has(path) || !privileges.includes(name)) ? [path] : [],
+  )
+  return { missing, excess }
+}
+
+/**
+ * PVE's right to start and shut down includes stop and reset, so Steward decides here which calls a board's token
+ * sends.
+ */
+export function mayBoardSend(act: Act): boolean {
+  if (act.kind !== 'pve' || act.method !== 'POST') return false
+  const { path, parameters } = toWire(act, () => '')
+  // Shutdown with `forceStop` ends in a stop.
+  return (
+    /^\/nodes\/[^/]+\/(qemu|lxc)\/\d+\/status\/(start|shutdown|reboot)$/.test(path) &&
+    Object.keys(parameters).length === 0
+  )
+}

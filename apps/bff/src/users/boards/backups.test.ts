@@ -1,0 +1,60 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { callAsRoot, eventually } from '../../testing/steward.ts'
+import { openBoardWorld, shownOn, tile, type BoardWorld } from './testing.ts'
+
+let world: BoardWorld
+const job = 'backup-of-two'
+beforeAll(async () => {
+  world = await openBoardWorld()
+})
+afterAll(() => world.end())
+
+const day = 86_400
+const night = (node: string, vmid: string, storage = 'nas') => ({
+  method: 'POST' as const,
+  path: `/nodes/${node}/vzdump`,
+  args: { vmid, storage },
+})
+
+test('a tile shows the last backup, and a job is broken after a failure or a missed night', async () => {
+  const [one, two] = await eventually(async () => {
+    const running = (await world.guests()).filter(({ state }) => state === 'running')
+    // PVE lists them in any order.
+    return [...Map.groupBy(running, ({ node }) => node).values()].find((here) => here.length > 1) ?? false
+  }, 'two guests of a node')
+  if (!one || !two) throw new Error('too few guests run')
+  await callAsRoot(world.simulator, {
+    method: 'POST',
+    path: '/cluster/backup',
+    args: { id: job, schedule: '02:00', storage: 'nas', vmid: `${one.vmid},${two.vmid}` },
+  })
+  const backup = { cluster: 'cluster', kind: 'backup' as const, id: job }
+  await world.saveBoard({ tiles: [tile('1', 'Films', one.id), tile('2', 'Backups', '', { watches: [backup] })] })
+  const tablet = await world.paired('Kitchen')
+  const until = (wanted: string) =>
+    eventually(async () => {
+      await world.simulator.advance(10)
+      world.steward.clock.jump(10)
+      const [films, backups] = shownOn(await tablet.call('readBoard')).tiles
+      return `${backups?.state} ${films?.backupAt !== null}` === wanted && films?.backupAt
+    }, wanted)
+
+  expect(shownOn(await tablet.call('readBoard')).tiles.map(({ state, backupAt }) => [state, backupAt])).toEqual([
+    ['works', null],
+    ['unknown', null],
+  ])
+  // One task for both guests: only its log names them.
+  await callAsRoot(world.simulator, night(one.node, `${one.vmid},${two.vmid}`))
+  const at = await until('works true')
+  expect(Math.abs(Number(at) - Math.floor(Date.now() / 1000))).toBeLessThan(day)
+
+  await world.simulator.event('guest-set', { vmid: two.vmid, lock: 'migrate' })
+  await callAsRoot(world.simulator, night(two.node, `${two.vmid}`))
+  await until('broken true')
+  await world.simulator.event('guest-set', { vmid: two.vmid, lock: null })
+  await callAsRoot(world.simulator, night(two.node, `${two.vmid}`))
+  await until('works true')
+
+  world.steward.clock.jump(2 * day)
+  await until('broken true')
+})

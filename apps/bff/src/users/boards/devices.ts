@@ -1,0 +1,205 @@
+import { createHash, randomBytes, randomInt } from 'node:crypto'
+import PQueue from 'p-queue'
+import { AppError, TooManyAttempts } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { OwnInput } from '@steward/diagnostics'
+import { isWriteFailure } from '../../data/store/deferred-writes.ts'
+import type { Seal } from '../../data/store/seal.ts'
+import type { BoardStore, StoredDevice } from '../../data/store/tables/boards.ts'
+import { generationOf, newDeviceKey } from './device-keys.ts'
+
+/** Without characters that look alike from three metres away. */
+const signs = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789'
+const waitsSec = 15 * 60
+/** More tablets than this are never paired at a time, from one address and in all; more codes would be abuse. */
+const waitingAtMost = { each: 5, all: 200 }
+/** An answer may still be on its way when the next key is already in use. */
+const graceSec = 60
+
+export type Devices = {
+  /** Called at each visit; returns the device and its new key. */
+  open(key: string | undefined, address: string): Promise<{ device: StoredDevice; key: string }>
+  /** Called between visits; null if the device no longer exists. */
+  find(key: string | undefined): Promise<StoredDevice | null>
+  approve(code: string, name: string, board: string): Promise<StoredDevice>
+  /** Checks a PIN that was typed on a device, one at a time however many arrive at once. */
+  tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinAnswer>
+  remove(id: string): Promise<void>
+  /** After Steward's data has gone back in time. Returns the names of the devices that were paired. */
+  unpairAll(): Promise<string[]>
+  /** Devices whose key was copied, as rule input: the same object while nothing has changed. */
+  locked(): OwnInput['lockedDevices']
+}
+export type PinAnswer =
+  | { isRight: true }
+  | { isRight: false; triesLeft: number }
+  /** `isNew`: this attempt has locked the device. */
+  | { isRight: false; until: number; isNew: boolean }
+
+/** After this many wrong PINs the device is locked, twice as long after each further one. */
+const freeTries = 5
+const firstLockSec = 5 * 60
+const longestLockSec = 86_400
+
+const hash = (key: string) => createHash('sha256').update(key).digest('hex')
+const newCode = () => Array.from({ length: 6 }, () => signs[randomInt(signs.length)]).join('')
+
+type Deps = {
+  store: BoardStore
+  clock: Clock
+  seal: Seal
+  /** A device has shown a key that is newer than the stored one, and all devices were unpaired. */
+  onRollback: (unpaired: string[]) => Promise<void>
+}
+
+/**
+ * Tablets on a wall. Each visit changes a tablet's key. If an older key is used again, it was copied, and both devices
+ * are locked until an administrator has checked. A newer key than the stored one means that Steward's data has gone back
+ * in time instead.
+ */
+export function createDevices({ store, clock, seal, onRollback }: Deps): Devices {
+  let locked: OwnInput['lockedDevices'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
+  async function noteLocked() {
+    const value = (await store.devices()).flatMap(({ id, name, isLocked }) => (isLocked ? [{ id, name }] : []))
+    if (value.map(({ id }) => id).join() !== locked.value.map(({ id }) => id).join())
+      locked = { ...locked, value, readAt: seconds(clock) }
+  }
+  // One at a time: a read that began before the key changed, or before an administrator unlocked the device, would
+  // write the old state back.
+  const turns = new PQueue({ concurrency: 1 })
+
+  async function known(key: string | undefined): Promise<StoredDevice | null> {
+    if (key === undefined) return null
+    const [now, hashed] = [seconds(clock), hash(key)]
+    const all = await store.devices()
+    const device = all.find(({ id }) => key.startsWith(`${id}.`))
+    if (!device || (device.board === null && now - device.createdAt > waitsSec)) return null
+    if (generationOf(seal, key) > device.keyGeneration) {
+      await onRollback(await unpairAll())
+      return null
+    }
+    const isOld = device.keyHash !== hashed
+    const isLate = device.oldKeyHash === hashed && (device.keyUsedAt === null || now - device.keyUsedAt <= graceSec)
+    const isCopied = isOld && !isLate
+    return {
+      ...device,
+      lastSeenAt: now,
+      keyUsedAt: isOld ? device.keyUsedAt : (device.keyUsedAt ?? now),
+      isLocked: device.isLocked || isCopied,
+    }
+  }
+
+  void turns.add(noteLocked)
+  return {
+    locked: () => locked,
+    open: (key, address) => turns.add(() => open(key, address)),
+    find: (key) => turns.add(() => find(key)),
+    approve: (code, name, board) => turns.add(() => approve(code, name, board)),
+    tryPin: (id, isRight) => turns.add(() => tryPin(id, isRight)),
+    unpairAll: () => turns.add(unpairAll),
+    // Also in turn: a read that is under way would bring the device back.
+    remove: (id) =>
+      turns.add(async () => {
+        await store.removeDevice(id)
+        await noteLocked()
+      }),
+  }
+
+  /** All of them: a device that was lost and removed in the meantime would be paired again otherwise. */
+  async function unpairAll(): Promise<string[]> {
+    const all = await store.devices()
+    for (const { id } of all) await store.removeDevice(id)
+    await noteLocked()
+    return all.flatMap(({ board, name }) => (board === null ? [] : [name]))
+  }
+
+  /** On a full disk the board is still shown. Returns whether the device was saved. */
+  async function trySave(device: StoredDevice): Promise<boolean> {
+    try {
+      await store.saveDevice(device)
+      return true
+    } catch (error) {
+      if (isWriteFailure(error)) return false
+      throw error
+    }
+  }
+
+  async function tryPin(id: string, isRight: () => Promise<boolean>): Promise<PinAnswer> {
+    const device = (await store.devices()).find((one) => one.id === id)
+    if (!device) throw new AppError('signed-out', 'This device is not paired any more.')
+    const now = seconds(clock)
+    // A clock that was set back must not lock a device for ever.
+    if (device.pinLockedUntil > now && device.pinLockedUntil <= now + longestLockSec)
+      return { isRight: false, until: device.pinLockedUntil, isNew: false }
+    if (await isRight()) {
+      if (device.wrongPins > 0) await store.saveDevice({ ...device, wrongPins: 0, pinLockedUntil: 0 })
+      return { isRight: true }
+    }
+    const wrongPins = device.wrongPins + 1
+    const lockSec = Math.min(firstLockSec * 2 ** (wrongPins - freeTries), longestLockSec)
+    const pinLockedUntil = wrongPins < freeTries ? 0 : now + lockSec
+    await store.saveDevice({ ...device, wrongPins, pinLockedUntil })
+    return pinLockedUntil === 0
+      ? { isRight: false, triesLeft: freeTries - wrongPins }
+      : { isRight: false, until: pinLockedUntil, isNew: true }
+  }
+
+  async function open(key: string | undefined, address: string) {
+    const before = await known(key)
+    const now = seconds(clock)
+    const id = before?.id ?? randomBytes(12).toString('hex')
+    const keyGeneration = (before?.keyGeneration ?? 0) + 1
+    const next = newDeviceKey(seal, id, keyGeneration)
+    if (before) {
+      // A locked device gets no new key.
+      const device = before.isLocked
+        ? before
+        : { ...before, keyHash: hash(next), oldKeyHash: hash(key ?? ''), keyGeneration, keyUsedAt: null }
+      const isSaved = await trySave(device)
+      if (device.isLocked) await noteLocked()
+      return { device, key: before.isLocked || !isSaved ? (key ?? next) : next }
+    }
+    const waiting = (await store.devices()).filter(({ board }) => board === null)
+    const old = waiting.filter(({ createdAt }) => now - createdAt > waitsSec)
+    for (const one of old) await store.removeDevice(one.id)
+    const left = waiting.filter((one) => !old.includes(one))
+    if (left.length >= waitingAtMost.all || left.filter((one) => one.address === address).length >= waitingAtMost.each)
+      throw new TooManyAttempts('Too many devices wait to be paired. Try again in 15 minutes.')
+    const device: StoredDevice = {
+      id,
+      createdAt: now,
+      name: '',
+      board: null,
+      code: newCode(),
+      keyHash: hash(next),
+      oldKeyHash: null,
+      keyGeneration,
+      keyUsedAt: null,
+      lastSeenAt: now,
+      isLocked: false,
+      address,
+      wrongPins: 0,
+      pinLockedUntil: 0,
+    }
+    await store.saveDevice(device)
+    return { device, key: next }
+  }
+
+  async function find(key: string | undefined) {
+    const device = await known(key)
+    if (device) await trySave(device)
+    if (device?.isLocked) await noteLocked()
+    return device
+  }
+
+  async function approve(code: string, name: string, board: string) {
+    const typed = code.toUpperCase().replaceAll(/[^A-Z0-9]/g, '')
+    const now = seconds(clock)
+    const device = (await store.devices()).find((one) => one.board === null && one.code === typed)
+    if (!device || now - device.createdAt > waitsSec)
+      throw new AppError('not-found', 'No device shows this code. Open /board there again.')
+    const approved = { ...device, name, board }
+    await store.saveDevice(approved)
+    return approved
+  }
+}

@@ -1,0 +1,72 @@
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
+import type { BoardEmbed } from '@steward/contracts'
+import type { BoardStore, StoredEmbed } from '../../data/store/tables/boards.ts'
+import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
+import { AppError } from '../../http/app-error.ts'
+import type { Actor } from '../../pve/connections/service.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+
+/** Boards inside other pages, each at an address with its own key. */
+export type Embeds = {
+  list(board: string): Promise<BoardEmbed[]>
+  /** The key is returned only here. */
+  create(
+    wanted: { board: string; name: string; origins: string[] },
+    actor: Actor,
+  ): Promise<BoardEmbed & { key: string }>
+  remove(id: string, actor: Actor): Promise<void>
+  /** The board that this key shows; throws for any other. */
+  boardOf(id: string, key: string | undefined): Promise<string>
+  originsOf(id: string): Promise<readonly string[]>
+}
+
+const most = 30
+/** The last visit is only shown to people; writing it at each visit would wear out a home server's disk. */
+const seenEverySec = 600
+
+const hash = (key: string) => createHash('sha256').update(key).digest('hex')
+const shown = ({ id, name, origins, createdAt, lastSeenAt }: StoredEmbed): BoardEmbed => ({
+  id,
+  name,
+  origins,
+  createdAt,
+  lastSeenAt,
+})
+
+type Deps = { clock: Clock; note: SettingsNotes; store: BoardStore }
+
+export function createEmbeds({ clock, note, store }: Deps): Embeds {
+  const find = async (id: string) => (await store.embeds()).find((one) => one.id === id) ?? null
+  return {
+    list: async (board) => (await store.embeds()).filter((one) => one.board === board).map(shown),
+    async create({ board, name, origins }, actor) {
+      if (!(await store.list()).some(({ id }) => id === board))
+        throw new AppError('not-found', 'There is no such board.')
+      if ((await store.embeds()).length >= most)
+        throw new AppError('bad-input', `Boards can be embedded in ${most} places at most.`, {
+          reason: { key: 'too-many-embeds', params: { max: most } },
+        })
+      const key = randomBytes(24).toString('base64url')
+      const id = randomBytes(12).toString('hex')
+      const embed = { id, board, name, origins, keyHash: hash(key), createdAt: seconds(clock), lastSeenAt: null }
+      await store.saveEmbed(embed)
+      await note('board-embed-created', actor, `${name}: ${origins.join(', ')}`)
+      return { ...shown(embed), key }
+    },
+    async remove(id, actor) {
+      const embed = await find(id)
+      if (!embed) throw new AppError('not-found', 'This is not there any more.')
+      await store.removeEmbed(id)
+      await note('board-embed-removed', actor, embed.name)
+    },
+    async boardOf(id, key = '') {
+      const embed = await find(id)
+      if (!embed || !timingSafeEqual(Buffer.from(hash(key)), Buffer.from(embed.keyHash)))
+        throw new AppError('signed-out', 'This address shows no board any more.')
+      const now = seconds(clock)
+      if (Math.abs(now - (embed.lastSeenAt ?? 0)) > seenEverySec) await store.saveEmbed({ ...embed, lastSeenAt: now })
+      return embed.board
+    },
+    originsOf: async (id) => (await find(id))?.origins ?? [],
+  }
+}

@@ -1,0 +1,48 @@
+import type { PveTransport, TransportRequest } from '@steward/pve-client'
+import { expect, test } from 'vitest'
+import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import { createOpenId } from './openid.ts'
+
+test.each(['during the call', 'later'])(
+  'finishes at the node that began, though its name is learnt %s',
+  async (when) => {
+    let name = '10.0.0.11:8006'
+    const asked: (string | undefined)[] = []
+    const transport = {
+      endpoints: () => [{ name, host: '10.0.0.11', port: 8006 }],
+      now: () => 0,
+      async send({ call, via }: TransportRequest) {
+        asked.push(via)
+        const ticket = {
+          username: 'lena@keycloak',
+          ticket: 'PVE:lena@keycloak:1::x',
+          CSRFPreventionToken: 'y',
+          cap: {},
+        }
+        const data = call === 'openIdAuthUrl' ? 'https://id.example.org/?state=s1' : ticket
+        const body = JSON.stringify({ data })
+        const reply = { status: 200, reason: 'OK', contentType: 'application/json', body, via: name, ms: 1, at: 0 }
+        if (when === 'during the call') name = 'alder'
+        return reply
+      },
+    }
+    // Only what a sign-in uses.
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+    const cluster = { record: { id: 'home' }, transport: transport as unknown as PveTransport } as Cluster
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+    const openId = createOpenId({
+      clock: { now: () => 0, monotonic: () => 0, sleep: async () => {} },
+      registry: { get: () => cluster } as unknown as Registry,
+    })
+    const { id } = await openId.begin(cluster, {
+      realm: 'keycloak',
+      redirectUrl: 'https://steward.lan/openid',
+      from: null,
+    })
+    name = 'alder'
+    const { holder } = await openId.finish(id, { code: 'c', state: 's1' })
+    expect(holder.user).toBe('lena@keycloak')
+    expect(asked).toEqual([undefined, 'alder'])
+  },
+)

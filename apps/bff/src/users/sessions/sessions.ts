@@ -1,0 +1,309 @@
+import { createHash, randomBytes } from 'node:crypto'
+import type { TicketAuth } from '@steward/pve-client'
+import type { KeptSignInStore } from '../../data/store/tables/kept-sign-ins.ts'
+import type { SessionStore } from '../../data/store/tables/sessions.ts'
+import { AppError } from '../../http/app-error.ts'
+import type { Clock } from '../../runtime/clock.ts'
+
+const minute = 60_000
+export const sessionLimits = {
+  idleMs: 12 * 60 * minute,
+  absoluteMs: 7 * 24 * 60 * minute,
+  knownMs: 24 * 60 * minute,
+  perUser: 12,
+  total: 1000,
+  /** The stored time of the last use may be this old. */
+  seenLagMs: 5 * minute,
+}
+
+/**
+ * The session's user in one cluster. Without `auth` only the name is known: the ticket has expired or was lost in a
+ * restart.
+ */
+export type Holder = { cluster: string; user: string; auth: TicketAuth | null; ticketAtMs: number }
+
+export type LiveSession = {
+  idHash: string
+  createdAtMs: number
+  lastSeenAtMs: number
+  absoluteEndMs: number
+  holders: Map<string, Holder>
+  /** Opened with the code from the terminal: may read the last known state of every cluster and change nothing. */
+  terminal: boolean
+  place: Place
+  /** Belongs to no browser: it is kept for this planned run. */
+  run: number | null
+}
+/** The origin of a sign-in, for the person's own list of sessions. */
+export type Place = { address: string | null; device: string | null }
+
+/** PVE's own limit, which starts again with each renewal. */
+export const ticketLifeMs = 2 * 60 * minute
+
+/**
+ * Server-side sessions. The browser has a random 256-bit id, of which only the hash is stored here. The PVE tickets of
+ * browsers are kept only in memory; after a restart the person is still known, but read-only. A session for a planned
+ * run survives with its ticket, sealed (docs/decisions/0020-planned-changes-keep-a-sign-in.md).
+ */
+export type Sessions = {
+  /**
+   * Opens a session and returns the id for the cookie. Replaces `previous` (rotation at sign-in), keeping its other
+   * holders.
+   */
+  open(holder: Holder | null, previous: LiveSession | null, place: Place): Promise<{ id: string; session: LiveSession }>
+  /** `used`: a person caused the request. Requests that a page sends by itself do not extend a session. */
+  find(id: string | undefined, used: boolean): LiveSession | null
+  /** Whether the session was ended because its user opened too many. */
+  wasReplaced(id: string | undefined): boolean
+  end(session: LiveSession): Promise<void>
+  /** Ends all sessions of this user on this cluster. */
+  endAllOf(cluster: string, user: string): Promise<void>
+  /** The other sessions of the same person. */
+  others(session: LiveSession): readonly LiveSession[]
+  all(): readonly LiveSession[]
+  /**
+   * The newest ticket of this user for this cluster; null if there is none. Requests of a `run` never use a ticket that
+   * is kept for another run.
+   */
+  ticketOf(cluster: string, user: string, run?: number): TicketAuth | null
+  /**
+   * Keeps people signed in for one run, independent of their browsers and of this process. The session is in their list
+   * and ends when they end all sessions. @throws AppError when one of them is not signed in
+   */
+  keepFor(run: number, people: readonly Pick<Holder, 'cluster' | 'user'>[], untilMs: number): Promise<void>
+  /**
+   * `signed-out`: Steward was off for longer than a ticket is valid, or PVE refuses it; the next sign-in of the person
+   * renews it. `ended`: the session was ended by a person.
+   */
+  kept(run: number): 'signed-in' | 'signed-out' | 'ended'
+  release(run: number): Promise<void>
+  dropTicket(cluster: string, auth: TicketAuth): void
+  /** Removes a cluster from all sessions. `ending` also ends sessions that had no other cluster. */
+  forgetCluster(cluster: string, ending?: 'ending'): Promise<void>
+  expire(): Promise<void>
+  /** Saves from time to time when sessions were last used, so that a restart does not end them as unused. */
+  saveSeen(): Promise<void>
+  save(session: LiveSession): Promise<void>
+}
+
+export async function createSessions(deps: {
+  store: SessionStore
+  keptStore: KeptSignInStore
+  clock: Clock
+  /** Called after a sign-in: runs that waited for a ticket may continue. */
+  onOpen?(): void
+  onEnd(session: LiveSession): void
+}): Promise<Sessions> {
+  const { clock, store, keptStore } = deps
+  const sessions = new Map<string, LiveSession>()
+  const replaced = new Set<string>()
+  const savedSeen = new WeakMap<LiveSession, number>()
+  for (const stored of await store.list()) {
+    const holders = new Map(stored.holders.map((holder) => [holder.cluster, { ...holder, auth: null, ticketAtMs: 0 }]))
+    sessions.set(stored.idHash, {
+      idHash: stored.idHash,
+      createdAtMs: stored.createdAt * 1000,
+      lastSeenAtMs: stored.lastSeenAt * 1000,
+      absoluteEndMs: stored.absoluteEnd * 1000,
+      holders,
+      terminal: false,
+      place: { address: stored.address, device: stored.device },
+      run: null,
+    })
+  }
+  for (const { run, until, holders } of await keptStore.list())
+    putKept(
+      run,
+      until * 1000,
+      holders.map(({ cluster, user, ticket, ticketAt }) => {
+        const isOld = clock.now() - ticketAt * 1000 >= ticketLifeMs
+        return { cluster, user, auth: isOld ? null : ticket, ticketAtMs: ticketAt * 1000 }
+      }),
+    )
+
+  const isOver = (session: LiveSession) => {
+    const now = clock.now()
+    if (session.run !== null) return now > session.absoluteEndMs
+    // A clock that was set back must not extend a session by the size of the jump.
+    session.lastSeenAtMs = Math.min(session.lastSeenAtMs, now)
+    session.absoluteEndMs = Math.min(session.absoluteEndMs, now + sessionLimits.absoluteMs)
+    const known = ![...session.holders.values()].some((holder) => holder.auth !== null)
+    return (
+      now > session.absoluteEndMs ||
+      now - session.lastSeenAtMs >
+        (known ? Math.min(sessionLimits.knownMs, sessionLimits.idleMs) : sessionLimits.idleMs)
+    )
+  }
+
+  async function drop(ended: readonly LiveSession[]) {
+    for (const session of ended) {
+      sessions.delete(session.idHash)
+      deps.onEnd(session)
+    }
+    await store.remove(ended.map((session) => session.idHash))
+    for (const { run } of ended) if (run !== null) await keptStore.remove(run)
+  }
+
+  function putKept(run: number, untilMs: number, holders: readonly Holder[]): LiveSession {
+    const now = clock.now()
+    const session: LiveSession = {
+      idHash: hash(randomBytes(32).toString('base64url')),
+      createdAtMs: now,
+      lastSeenAtMs: now,
+      absoluteEndMs: untilMs,
+      holders: new Map(holders.map((holder) => [holder.cluster, holder])),
+      terminal: false,
+      place: { address: null, device: null },
+      run,
+    }
+    sessions.set(session.idHash, session)
+    return session
+  }
+
+  /** The newest ticket is valid longest, and replaces one that PVE may already refuse. */
+  async function renewKept({ cluster, user, auth, ticketAtMs }: Holder) {
+    for (const session of ofUser(cluster, user))
+      if (session.run !== null) {
+        session.holders.set(cluster, { cluster, user, auth, ticketAtMs })
+        await api.save(session)
+      }
+  }
+
+  const api: Sessions = {
+    async open(holder, previous, place) {
+      await api.expire()
+      if (sessions.size >= sessionLimits.total)
+        throw new AppError('too-many-sessions', 'Too many people are signed in at once. Try again later.')
+      const id = randomBytes(32).toString('base64url')
+      const now = clock.now()
+      const session: LiveSession = {
+        idHash: hash(id),
+        createdAtMs: now,
+        lastSeenAtMs: now,
+        absoluteEndMs: now + sessionLimits.absoluteMs,
+        holders: new Map(previous && !previous.terminal ? previous.holders : []),
+        terminal: holder === null,
+        place,
+        run: null,
+      }
+      if (holder) session.holders.set(holder.cluster, holder)
+      sessions.set(session.idHash, session)
+      if (previous) await drop([previous])
+      if (holder) {
+        const oldest = oldestBeyondLimit(holder)
+        for (const { idHash } of oldest) replaced.add(idHash)
+        for (const idHash of replaced) if (replaced.size > sessionLimits.total) replaced.delete(idHash)
+        await drop(oldest)
+      }
+      await api.save(session)
+      if (holder) await renewKept(holder)
+      deps.onOpen?.()
+      return { id, session }
+    },
+    wasReplaced: (id) => id !== undefined && replaced.has(hash(id)),
+    find(id, used) {
+      if (id === undefined) return null
+      const session = sessions.get(hash(id))
+      if (!session || isOver(session)) return null
+      if (used) session.lastSeenAtMs = clock.now()
+      return session
+    },
+    end: (session) => drop([session]),
+    endAllOf: (cluster, user) => drop(ofUser(cluster, user)),
+    others(session) {
+      const own = new Set([...session.holders.values()].map((holder) => `${holder.cluster}/${holder.user}`))
+      return [...sessions.values()].filter(
+        (other) =>
+          other !== session &&
+          !isOver(other) &&
+          [...other.holders.values()].some((holder) => own.has(`${holder.cluster}/${holder.user}`)),
+      )
+    },
+    all: () => [...sessions.values()],
+    ticketOf: (cluster, user, run) => newestOf(cluster, user, run)?.auth ?? null,
+    async keepFor(run, people, untilMs) {
+      const holders = people.map(({ cluster, user }) => {
+        const held = newestOf(cluster, user, run)
+        if (!held) throw new AppError('signed-out', 'Sign in first: this run would wait for you.')
+        return { ...held }
+      })
+      await api.release(run)
+      await api.save(putKept(run, untilMs, holders))
+    },
+    kept(run) {
+      const session = keptFor(run)
+      if (!session || isOver(session)) return 'ended'
+      return [...session.holders.values()].every(({ auth }) => auth !== null) ? 'signed-in' : 'signed-out'
+    },
+    async release(run) {
+      const session = keptFor(run)
+      if (session) await drop([session])
+    },
+    dropTicket(cluster, auth) {
+      for (const session of sessions.values()) {
+        const holder = session.holders.get(cluster)
+        if (holder?.auth?.ticket === auth.ticket) holder.auth = null
+      }
+    },
+    async forgetCluster(cluster, ending) {
+      const concerned = [...sessions.values()].filter((session) => session.holders.delete(cluster))
+      const over = ending ? concerned.filter((session) => session.holders.size === 0) : []
+      await drop(over)
+      for (const session of concerned) if (!over.includes(session)) await api.save(session)
+    },
+    expire: () => drop([...sessions.values()].filter(isOver)),
+    async saveSeen() {
+      for (const session of sessions.values())
+        if (Math.abs(session.lastSeenAtMs - (savedSeen.get(session) ?? 0)) > sessionLimits.seenLagMs)
+          await api.save(session)
+    },
+    async save(session) {
+      if (session.terminal) return
+      // A session that has just ended is not saved again.
+      if (session.run !== null) return sessions.has(session.idHash) ? saveKept(session, session.run) : undefined
+      savedSeen.set(session, session.lastSeenAtMs)
+      const holders = [...session.holders.values()].map(({ cluster, user }) => ({ cluster, user }))
+      await store.save({
+        idHash: session.idHash,
+        createdAt: sec(session.createdAtMs),
+        lastSeenAt: sec(session.lastSeenAtMs),
+        absoluteEnd: sec(session.absoluteEndMs),
+        holders,
+        ...session.place,
+      })
+    },
+  }
+
+  const saveKept = ({ holders, absoluteEndMs }: LiveSession, run: number) =>
+    keptStore.save({
+      run,
+      until: sec(absoluteEndMs),
+      holders: [...holders.values()].map(({ cluster, user, auth, ticketAtMs }) => ({
+        cluster,
+        user,
+        ticket: auth,
+        ticketAt: sec(ticketAtMs),
+      })),
+    })
+  function ofUser(cluster: string, user: string): LiveSession[] {
+    return [...sessions.values()].filter((session) => session.holders.get(cluster)?.user === user)
+  }
+  const keptFor = (run: number) => [...sessions.values()].find((session) => session.run === run)
+  function newestOf(cluster: string, user: string, run?: number): Holder | undefined {
+    return ofUser(cluster, user)
+      .filter((session) => run === undefined || session.run === null || session.run === run)
+      .flatMap((session) => session.holders.get(cluster) ?? [])
+      .filter((holder) => holder.auth !== null)
+      .toSorted((a, b) => b.ticketAtMs - a.ticketAtMs)[0]
+  }
+  function oldestBeyondLimit(holder: Holder): LiveSession[] {
+    const own = ofUser(holder.cluster, holder.user)
+      .filter(({ run }) => run === null)
+      .toSorted((a, b) => a.lastSeenAtMs - b.lastSeenAtMs)
+    return own.slice(0, Math.max(0, own.length - sessionLimits.perUser))
+  }
+  return api
+}
+
+const sec = (ms: number) => Math.floor(ms / 1000)
+const hash = (id: string) => createHash('sha256').update(id).digest('hex')

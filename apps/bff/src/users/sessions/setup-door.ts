@@ -1,0 +1,58 @@
+import { randomBytes } from 'node:crypto'
+import { AppError } from '../../http/app-error.ts'
+import { newCode, sameCode } from './codes.ts'
+
+/**
+ * The first start: a code from the terminal opens the set-up page for one browser. Set-up ends when a cluster is
+ * connected. If the last cluster is disconnected, it opens again with a new code.
+ */
+export type SetupDoor = {
+  /** The code to print at the start; null if set-up is complete. */
+  code(): string | null
+  needed(): boolean
+  unlock(code: string): string
+  isOpenFor(key: string | undefined): boolean
+  /** Called when the last cluster was removed: earlier set-up sessions lose their access, and a new code is printed. */
+  reopen(): void
+}
+
+export function createSetupDoor(isDone: () => boolean, announce: (code: string) => void): SetupDoor {
+  let code = newCode()
+  const keys = new Set<string>()
+  return {
+    code: () => (isDone() ? null : code),
+    needed: () => !isDone(),
+    unlock(typed) {
+      if (isDone()) throw new AppError('setup-done', 'Steward is already set up. Sign in instead.')
+      if (!sameCode(typed, code))
+        throw new AppError('setup-code-wrong', 'This is not the code that Steward printed at its start.')
+      const key = randomBytes(24).toString('base64url')
+      keys.add(key)
+      return key
+    },
+    isOpenFor: (key) => key !== undefined && !isDone() && keys.has(key),
+    reopen() {
+      keys.clear()
+      code = newCode()
+      announce(code)
+    },
+  }
+}
+
+/**
+ * A code for times when signing in to PVE is impossible: it opens a read-only view of the last known state, and is
+ * renewed after each use.
+ */
+export type TerminalCode = { current(): string; use(typed: string): void }
+
+export function createTerminalCode(announce: (code: string) => void): TerminalCode {
+  let code = newCode()
+  return {
+    current: () => code,
+    use(typed) {
+      if (!sameCode(typed, code)) throw new AppError('terminal-code-wrong', 'This is not the code in Steward’s log.')
+      code = newCode()
+      announce(code)
+    },
+  }
+}
