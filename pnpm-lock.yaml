@@ -220,9 +220,9 @@ importers:
       '@steward/runbooks':
         specifier: workspace:*
         version: link:../../packages/runbooks
-      '@steward/snapshot':
+      '@steward/cluster-state':
         specifier: workspace:*
-        version: link:../../packages/snapshot
+        version: link:../../packages/cluster-state
       better-sqlite3:
         specifier: 'catalog:'
         version: 13.2.0
@@ -433,9 +433,9 @@ importers:
       '@steward/pve-format':
         specifier: workspace:*
         version: link:../packages/pve-format
-      '@steward/snapshot':
+      '@steward/cluster-state':
         specifier: workspace:*
-        version: link:../packages/snapshot
+        version: link:../packages/cluster-state
       autocannon:
         specifier: 'catalog:'
         version: 9.0.0
@@ -581,7 +581,7 @@ importers:
         specifier: ^1.0.3
         version: 1.0.3
 
-  packages/snapshot:
+  packages/cluster-state:
     dependencies:
       '@steward/contracts':
         specifier: workspace:*
@@ -620,9 +620,9 @@ importers:
       '@steward/runbooks':
         specifier: workspace:*
         version: link:../packages/runbooks
-      '@steward/snapshot':
+      '@steward/cluster-state':
         specifier: workspace:*
-        version: link:../packages/snapshot
+        version: link:../packages/cluster-state
     devDependencies:
       '@types/better-sqlite3':
         specifier: 'catalog:'

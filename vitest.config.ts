@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { basename } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { compileCache } from './tools/compile-cache.ts'
+import { compileCache } from './tools/testing/compile-cache.ts'
 
 const packages = [
   'contracts',
@@ -13,7 +13,7 @@ const packages = [
   'pve-format',
   'pve-simulator',
   'runbooks',
-  'snapshot',
+  'cluster-state',
 ]
 
 /** What an attacker would try has a command of its own, `attack`; all else is `unit`. */

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test as base, type Page } from '@playwright/test'
-import { endWithUs } from '../tools/end-with-us.ts'
-import { openSimulator } from '../tools/open-simulator.ts'
-import type { Simulator } from '../tools/start-simulator.ts'
+import { endWithUs } from '../tools/testing/end-with-parent.ts'
+import { openSimulator } from '../tools/testing/open-simulator.ts'
+import type { Simulator } from '../tools/testing/start-simulator.ts'
 
 export { expect } from '@playwright/test'
 

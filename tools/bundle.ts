@@ -1,10 +1,10 @@
 import { copyFileSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'vite'
-import { asciiCode } from './ascii-code.ts'
+import { asciiCode } from './packaging/ascii-code.ts'
 import './build-web.ts'
-import { rebuild } from './made-of.ts'
-import { readRelease } from './release.ts'
+import { rebuild } from './packaging/made-of.ts'
+import { readRelease } from './packaging/release.ts'
 
 /**
  * Makes dist/steward: one folder with everything that runs. All packages are made of it, and `start` and `demo` use it.
@@ -27,7 +27,7 @@ const sources = [
   'package.json',
   'steward.mjs',
   'tsconfig.base.json',
-  'tools/ascii-code.ts',
+  'tools/packaging/ascii-code.ts',
   'tools/bundle.ts',
   'tools/unused-compiler.cjs',
 ]

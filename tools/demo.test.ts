@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { endWithUs } from './end-with-us.ts'
+import { endWithUs } from './testing/end-with-parent.ts'
 
 const script = join(import.meta.dirname, 'demo.ts')
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { aptGet } from './apt-get.ts'
+import { aptGet } from './packaging/apt-get.ts'
 
 /** Installs ansible-core and proxmoxer, with which exported plans are run. Without them, these tests are skipped. */
 const works = (command: string, ...args: string[]) => spawnSync(command, args).status === 0

@@ -1,4 +1,4 @@
-import { findProgram, getProgram } from './find-program.ts'
+import { findProgram, getProgram } from './testing/find-program.ts'
 
 /**
  * Finds OpenSSH's server, which the tests of the node channel start on loopback. As a program, it also installs one.

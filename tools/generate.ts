@@ -2,8 +2,8 @@ import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'no
 import { basename, dirname, join, sep } from 'node:path'
 import { errorCodes, passThrough, routes } from '@steward/contracts'
 import { calls, innerChecks, versionDifferences } from '@steward/pve-client'
-import { rulesPage } from './generate-rules-page.ts'
-import { code, page, table } from './markdown.ts'
+import { code, page, table } from './generate/markdown.ts'
+import { rulesPage } from './generate/rules-page.ts'
 
 /**
  * Writes the lists in docs/generated, the list of rules, and the version in the files for deployment. With `--check` it

@@ -1,8 +1,8 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { normalizeModes } from './file-modes.ts'
+import { normalizeModes } from './packaging/file-modes.ts'
+import { readRelease } from './packaging/release.ts'
 import { writeProgram } from './program-folder.ts'
-import { readRelease } from './release.ts'
 
 /**
  * Makes dist/home-assistant: a repository of apps for Home Assistant with Steward in it, which Home Assistant builds

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import { parseArgs } from 'node:util'
-import { aptGet } from './apt-get.ts'
-import { writeChecksums } from './checksums.ts'
+import { aptGet } from './packaging/apt-get.ts'
+import { writeChecksums } from './packaging/checksums.ts'
 
 /**
  * Builds a container template for Proxmox VE in dist/: Debian 13 with Steward's package, which needs no internet when a

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { gzipSync } from 'node:zlib'
-import { writeChecksums } from './checksums.ts'
-import { normalizeModes } from './file-modes.ts'
-import { fetchOfficialNode } from './official-node.ts'
+import { writeChecksums } from './packaging/checksums.ts'
+import { normalizeModes } from './packaging/file-modes.ts'
+import { fetchOfficialNode } from './packaging/official-node.ts'
+import { readRelease } from './packaging/release.ts'
 import { writeProgram } from './program-folder.ts'
-import { readRelease } from './release.ts'
 
 /**
  * Builds the Debian package and the archive in dist/, each with everything in it, including Node, and their checksums. The

@@ -1,7 +1,7 @@
 import { chmodSync, cpSync, globSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import './bundle.ts'
-import { normalizeModes } from './file-modes.ts'
+import { normalizeModes } from './packaging/file-modes.ts'
 
 /**
  * A folder that runs anywhere on Linux: the bundle with SQLite, and with a Node of its own if wanted. The Debian package,

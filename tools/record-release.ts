@@ -5,8 +5,8 @@ import { gzipSync } from 'node:zlib'
 import { namesIn } from '../apps/bff/src/testing/compatibility/names.ts'
 import { play, type Step } from '../apps/bff/src/testing/compatibility/play.ts'
 import { type Shape, shapeOf } from '../apps/bff/src/testing/compatibility/shape.ts'
-import { dataSteps, programSteps } from './record-steps.ts'
-import { createSend, givenBy, startProgram } from './release-session.ts'
+import { dataSteps, programSteps } from './testing/record-steps.ts'
+import { createSend, givenBy, startProgram } from './testing/release-session.ts'
 
 /**
  * Records a release for the tests that hold later ones against it (apps/bff/src/testing/compatibility): what a program was answered, and

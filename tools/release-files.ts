@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { about as english } from '../apps/web/src/messages/en/about.ts'
 import { about as chinese } from '../apps/web/src/messages/zh-CN/about.ts'
 import { news } from '../apps/web/src/pages/about/news.ts'
-import { writeChecksums } from './checksums.ts'
-import { readRelease, type Release } from './release.ts'
+import { writeChecksums } from './packaging/checksums.ts'
+import { readRelease, type Release } from './packaging/release.ts'
 
 /**
  * Completes a folder of built packages for publishing: adds the node's scripts and the checksums, and prints the release

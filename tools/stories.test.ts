@@ -1,5 +1,5 @@
 import type { CallName } from '@steward/pve-client'
-import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/snapshot'
+import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/cluster-state'
 import { describe, expect, test } from 'vitest'
 import { dataOf, exists, recordingOf, refusalOf, secondsOf } from './replay/recordings.ts'
 

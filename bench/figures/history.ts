@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { emptyPicture } from '@steward/snapshot'
+import { emptyPicture } from '@steward/cluster-state'
 import { openDatabase, type Database } from '../../apps/bff/src/data/store/database.ts'
 import { historyStore } from '../../apps/bff/src/data/store/tables/history.ts'
 import { blockSec } from '../../apps/bff/src/pve/history/blocks.ts'

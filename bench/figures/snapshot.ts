@@ -1,6 +1,6 @@
 import { calls } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, diffRows, emptyPicture, type Picture } from '@steward/snapshot'
+import { assemble, diffRows, emptyPicture, type Picture } from '@steward/cluster-state'
 import { createView } from '../../apps/bff/src/pve/live/views.ts'
 import { fullAccess } from '../../apps/bff/src/users/access/visibility.ts'
 import { alternate, atMost, type Benchmark } from '../figure.ts'

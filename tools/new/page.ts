@@ -12,7 +12,7 @@ export function newPage({ create, before }: Edit, [id = '']: readonly string[]):
     `${web}/pages/${id}/${Name}Page.tsx`,
     `import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { FactsFrame, useClusterId, useNodes } from '../../facts/index.ts'
+import { FactsFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, PageHead, Quote, Section } from '../../ui/index.ts'

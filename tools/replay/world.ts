@@ -11,7 +11,7 @@ import {
 } from '@steward/diagnostics'
 import type { CallName } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/snapshot'
+import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/cluster-state'
 import { nothingObserved, observe } from '../../apps/bff/src/pve/diagnosis/observe.ts'
 import { newPartsMemory, partsOf } from '../../apps/bff/src/pve/diagnosis/parts.ts'
 import { whole, type FactPart, type FactStore } from '../../apps/bff/src/pve/readers/fact-store.ts'

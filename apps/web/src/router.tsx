@@ -9,10 +9,10 @@ import {
 } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { notePageChange, onSignedOut, ownPath, readSession, refreshSession, resumeAfterSignIn } from './api/index.ts'
-import { currentCluster, readAhead, rememberCluster } from './facts/index.ts'
+import { currentCluster, readAhead, rememberCluster } from './cluster/index.ts'
 import { withPageTexts } from './messages/index.ts'
-import { KnownCluster, Missing, PageBroken, RootLayout } from './shell/index.ts'
 import { notePlace, paths, resume, search } from './routes/index.ts'
+import { KnownCluster, Missing, PageBroken, RootLayout } from './shell/index.ts'
 
 const root = createRootRoute({ component: RootLayout, errorComponent: PageBroken, notFoundComponent: Missing })
 

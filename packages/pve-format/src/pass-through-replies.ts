@@ -1,6 +1,6 @@
-import type { ImportMetadata } from './appliance.ts'
-import type { ConfigValues } from './config.ts'
-import type { MappingRow, PciRow, UsbRow } from './devices.ts'
+import type { ImportMetadata } from './guest/appliance.ts'
+import type { ConfigValues } from './guest/config.ts'
+import type { MappingRow, PciRow, UsbRow } from './guest/devices.ts'
 import type {
   BackupJob,
   Certificate,

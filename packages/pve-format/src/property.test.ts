@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { parseBootOrder, printBootOrder } from './boot-order.ts'
+import { parseBootOrder, printBootOrder } from './guest/boot-order.ts'
 import { isOn, parseProperty, printProperty, withOption } from './property.ts'
 
 test.each([

@@ -1,6 +1,6 @@
-import { parseBootOrder } from './boot-order.ts'
-import type { ConfigValues } from './config.ts'
-import { isDiskKey, isHostPath, parseDisk, parseDisks } from './disks.ts'
+import { parseBootOrder } from './guest/boot-order.ts'
+import type { ConfigValues } from './guest/config.ts'
+import { isDiskKey, isHostPath, parseDisk, parseDisks } from './guest/disks.ts'
 import { hiddenLine, isRawKey, keptLine, type KeptSettings } from './kept-settings.ts'
 import { withOption } from './property.ts'
 

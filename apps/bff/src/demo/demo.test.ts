@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '../../../../tools/start-simulator.ts'
+import { startSimulator, type Simulator } from '../../../../tools/testing/start-simulator.ts'
 import { eventually, guestsOf, startSteward, type TestSteward } from '../testing/steward.ts'
 
 let simulator: Simulator
@@ -10,7 +10,7 @@ beforeAll(async () => {
     '--speed',
     '50',
     '--dispatcher',
-    join(import.meta.dirname, 'channel/steward-dispatch.sh'),
+    join(import.meta.dirname, '../changes/channel/steward-dispatch.sh'),
   ])
   steward = await startSteward({ STEWARD_DEMO_CONTROL_URL: simulator.control })
 })

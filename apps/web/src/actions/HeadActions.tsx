@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { useId } from 'react'
-import { useOverdueShutdown } from '../facts/index.ts'
+import { useOverdueShutdown } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { cleanText } from '../ui/index.ts'
 import { type Action, type ActionContext, inHead } from './action.ts'

@@ -1,5 +1,5 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
-import { useOverdueShutdown } from '../facts/index.ts'
+import { useOverdueShutdown } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { cleanText, cx } from '../ui/index.ts'
 import { type Action, type ActionContext, inHead } from './action.ts'

@@ -1,7 +1,7 @@
 import type { FindingRow, GuestRow, NodeRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
-import { isOverdue } from '../facts/index.ts'
+import { isOverdue } from '../cluster/index.ts'
 import { type ActionContext, inHead } from './action.ts'
 import { bulkActions, guestActions } from './guest-actions.ts'
 import { testContext } from './test-context.ts'

@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { isAway, whyUnknown } from '../facts/index.ts'
+import { isAway, whyUnknown } from '../cluster/index.ts'
 import { cleanText } from '../ui/index.ts'
 import { type Action, type ActionContext, openInPve, whyForbidden } from './action.ts'
 import { type GuestVerb, guestVerbs } from './guest-verbs.ts'

@@ -10,7 +10,7 @@ import {
   useOwnFindings,
   useStorages,
   useTasks,
-} from '../facts/index.ts'
+} from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import type { ActionContext } from './action.ts'
 

@@ -1,6 +1,6 @@
 import { useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
-import { useClusterId } from '../facts/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { confirmRun, startOrConfirm } from '../runs/index.ts'
 import type { Target } from './action.ts'
 

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { useTasks } from '../facts/index.ts'
+import { useTasks } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import type { ChartEvent } from './ChartMarks.tsx'
 

@@ -1,7 +1,7 @@
 import type { DraftRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { api, invalidate, q } from '../api/index.ts'
-import { useClusterId, useGuests } from '../facts/index.ts'
+import { useClusterId, useGuests } from '../cluster/index.ts'
 import { formatMoment } from '../format/index.ts'
 import { useSpeech } from '../messages/index.ts'
 import { Button, Notice, Quote } from '../ui/index.ts'

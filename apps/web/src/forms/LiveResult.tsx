@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import type { About, RunForm } from '@steward/runbooks/forms'
 import { useId } from 'react'
-import { errorWords } from '../facts/index.ts'
+import { errorWords } from '../cluster/index.ts'
 import { formatSize } from '../format/index.ts'
 import { useT } from '../messages/index.ts'
 import { Checks } from '../runs/index.ts'

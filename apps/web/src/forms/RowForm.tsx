@@ -12,7 +12,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } fro
 import { useForm } from 'react-hook-form'
 import { useT } from '../messages/index.ts'
 import { Disclosure } from '../ui/index.ts'
-import { FormField } from './FormField.tsx'
+import { FormField } from './fields/FormField.tsx'
 import { aboutOf, judge, type Known, useKnown, type Values } from './known.ts'
 import { suggestAll } from './use-run-form.ts'
 

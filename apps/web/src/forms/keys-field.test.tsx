@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/re
 import { useState } from 'react'
 import { afterEach, expect, test } from 'vitest'
 import { loadRunTexts, loadTexts, LocaleProvider } from '../messages/index.ts'
-import { KeysField } from './KeysField.tsx'
+import { KeysField } from './fields/KeysField.tsx'
 
 afterEach(cleanup)
 

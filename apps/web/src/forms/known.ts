@@ -2,7 +2,7 @@ import { type About, fieldsOf, fillIn, type RunForm, type Typed } from '@steward
 import { useMemo } from 'react'
 import type { Resolver } from 'react-hook-form'
 import { useSession } from '../api/index.ts'
-import { useNodes, useGuests, useStorages } from '../facts/index.ts'
+import { useNodes, useGuests, useStorages } from '../cluster/index.ts'
 import type { T } from '../messages/index.ts'
 import { sayRun } from '../runs/index.ts'
 

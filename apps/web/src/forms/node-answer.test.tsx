@@ -7,9 +7,9 @@ import { useForm } from 'react-hook-form'
 import { afterEach, expect, test, vi } from 'vitest'
 import * as z from 'zod'
 import { queryClient } from '../api/index.ts'
-import { ClusterContext } from '../facts/index.ts'
+import { ClusterContext } from '../cluster/index.ts'
 import { loadRunTexts, loadTexts, LocaleProvider } from '../messages/index.ts'
-import { FormField } from './FormField.tsx'
+import { FormField } from './fields/FormField.tsx'
 import type { Values } from './known.ts'
 
 afterEach(() => {

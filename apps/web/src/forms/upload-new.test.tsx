@@ -3,9 +3,9 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { queryClient } from '../api/index.ts'
-import { ClusterContext } from '../facts/index.ts'
+import { ClusterContext } from '../cluster/index.ts'
 import { loadRunTexts, loadTexts, LocaleProvider } from '../messages/index.ts'
-import { UploadNew } from './UploadNew.tsx'
+import { UploadNew } from './upload/UploadNew.tsx'
 
 afterEach(() => {
   cleanup()

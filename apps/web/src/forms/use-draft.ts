@@ -1,7 +1,7 @@
 import { type RunForm, withoutSecrets } from '@steward/runbooks/forms'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { api, invalidate, toApiError } from '../api/index.ts'
-import { useClusterId } from '../facts/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { newKey } from '../runs/index.ts'
 import type { Values } from './known.ts'
 import { keepUnsaved } from './unsaved.ts'

@@ -1,7 +1,7 @@
 import { fieldsOf, fillIn, isShown, type FormField, type RunForm } from '@steward/runbooks/forms'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { api, q, queryClient, toApiError, useSubmit } from '../api/index.ts'
-import { useClusterId } from '../facts/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { sayRun, type Wanted } from '../runs/index.ts'
 import { aboutOf, guestField } from './known.ts'
 import { usePatience } from './use-patience.ts'

@@ -3,7 +3,7 @@ import { type About, fieldsOf, fillIn, type RunForm } from '@steward/runbooks/fo
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { type ApiError, api, toApiError } from '../api/index.ts'
-import { useClusterId } from '../facts/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 
 const typingMs = 700
 /** The checks only ask whether there is a password, so the typed one stays in the browser until the plan is requested. */

@@ -10,14 +10,14 @@ import {
 } from '@steward/runbooks/forms'
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { useForm } from 'react-hook-form'
+import { useSession } from '../api/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { imageIn, type NamedImage, useInside } from './inside.ts'
 import { aboutOf, guestField, guestsField, judge, type Known, useKnown, type Values } from './known.ts'
+import { readUnsaved } from './unsaved.ts'
+import { imageIn, type NamedImage, useInside } from './upload/image-contents.ts'
 import { useDraft } from './use-draft.ts'
 import { useGiven } from './use-way.ts'
-import { readUnsaved } from './unsaved.ts'
-import { useSession } from '../api/index.ts'
-import { useClusterId } from '../facts/index.ts'
 
 export type FormStart = {
   form: RunForm

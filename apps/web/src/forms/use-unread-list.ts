@@ -1,6 +1,6 @@
 import type { FormField } from '@steward/runbooks/forms'
-import { useGuests, useNodes, useStorages } from '../facts/index.ts'
-import type { ChoiceProps } from './ChoiceField.tsx'
+import { useGuests, useNodes, useStorages } from '../cluster/index.ts'
+import type { ChoiceProps } from './fields/ChoiceField.tsx'
 
 /** Whether the list that a field takes its options from has not arrived, which is not the same as an empty one. */
 export function useUnreadList(kind: FormField['kind']): ChoiceProps['unread'] {

@@ -1,15 +1,15 @@
 import { Link, useNavigate } from '@tanstack/react-router'
 import { type KeyboardEvent, memo, type MouseEvent, type PointerEvent, useMemo, useRef, useState } from 'react'
-import { type Picture, useClusterId } from '../facts/index.ts'
+import { type Picture, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { cx } from '../ui/index.ts'
 import { FrameDrawing } from './FrameDrawing.tsx'
 import { layOut } from './layout.ts'
-import { cellOrigin, type MapShape, type Spot, spotAt } from './shape.ts'
-import { Tank } from './Tank.tsx'
 import { drawCells } from './paths.ts'
 import { sayCell, sayFrame } from './say.ts'
+import { cellOrigin, type MapShape, type Spot, spotAt } from './shape.ts'
+import { Tank } from './Tank.tsx'
 
 type Props = { picture: Picture; busy: ReadonlySet<string>; width: number }
 

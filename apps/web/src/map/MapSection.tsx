@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { Picture } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import type { Picture } from '../facts/index.ts'
 import { Empty, Section, Segmented } from '../ui/index.ts'
 import { ClusterMap } from './ClusterMap.tsx'
 import { MapTable } from './MapTable.tsx'

@@ -7,7 +7,7 @@ import {
   NodeStateText,
   type Picture,
   useClusterId,
-} from '../facts/index.ts'
+} from '../cluster/index.ts'
 import { formatCount, percentFigure } from '../format/index.ts'
 import { type T, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'

@@ -1,4 +1,4 @@
-import { type FoldedStorage, useOwnFindings } from '../facts/index.ts'
+import { type FoldedStorage, useOwnFindings } from '../cluster/index.ts'
 import { percentFigure } from '../format/index.ts'
 import { cx, inSentence } from '../ui/index.ts'
 import { fitText } from './fit-text.ts'

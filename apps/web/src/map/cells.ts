@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { isInError } from '../facts/index.ts'
+import { isInError } from '../cluster/index.ts'
 
 /** How a guest is drawn. Running is ink in three steps of load. */
 export type CellLook = 'low' | 'mid' | 'high' | 'busy' | 'stopped' | 'off' | 'paused' | 'unknown' | 'warn' | 'critical'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { testGuest, testNode, testQuorum, testStorage } from '../facts/test-world.ts'
+import { testGuest, testNode, testQuorum, testStorage } from '../cluster/testing/world.ts'
 import { toCells } from './cells.ts'
 import { layOut } from './layout.ts'
 import { drawCells } from './paths.ts'

@@ -1,5 +1,5 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
-import { type FoldedStorage, foldStorages, mayHideGuests } from '../facts/index.ts'
+import { type FoldedStorage, foldStorages, mayHideGuests } from '../cluster/index.ts'
 import { sortRows } from '../ui/index.ts'
 import { toCells } from './cells.ts'
 import { drawGround } from './ground.ts'

@@ -7,7 +7,7 @@ import {
   nodeState,
   sayMemory,
   whyUnknown,
-} from '../facts/index.ts'
+} from '../cluster/index.ts'
 import { formatPercent } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
 import { inSentence } from '../ui/index.ts'

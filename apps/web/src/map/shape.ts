@@ -1,5 +1,5 @@
 import type { GuestRow, NodeRow, QuorumFacts, StorageRow } from '@steward/contracts'
-import type { FoldedStorage } from '../facts/index.ts'
+import type { FoldedStorage } from '../cluster/index.ts'
 import type { Cell } from './cells.ts'
 
 export type MapInput = {

@@ -1,7 +1,7 @@
 import { useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../api/index.ts'
-import { FormError, useClusterId } from '../facts/index.ts'
+import { FormError, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { isHarmless, isOver, newKey, toSearch } from '../runs/index.ts'

@@ -1,5 +1,5 @@
 import type { PastProblem } from '@steward/contracts'
-import { flagOf, sayRule } from '../facts/index.ts'
+import { flagOf, sayRule } from '../cluster/index.ts'
 import { formatDuration } from '../format/index.ts'
 import { useSpeech } from '../messages/index.ts'
 import { State } from '../ui/index.ts'

@@ -1,5 +1,5 @@
 import { useNow, useSession } from '../api/index.ts'
-import { useClusterId, useOverdueShutdown } from '../facts/index.ts'
+import { useClusterId, useOverdueShutdown } from '../cluster/index.ts'
 import { formatDuration } from '../format/index.ts'
 import { useSpeech, useT } from '../messages/index.ts'
 import { Button, RunTexts, State } from '../ui/index.ts'

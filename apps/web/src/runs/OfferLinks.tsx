@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { q } from '../api/index.ts'
-import { useClusterId } from '../facts/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { ButtonLink, Icon } from '../ui/index.ts'

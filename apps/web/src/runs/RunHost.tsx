@@ -1,8 +1,8 @@
 import { useRouter } from '@tanstack/react-router'
 import { lazy, Suspense, useEffect } from 'react'
-import { ClusterContext } from '../facts/index.ts'
+import { ClusterContext } from '../cluster/index.ts'
 import { RunTexts } from '../ui/index.ts'
-import { AskedPlan } from './AskedPlan.tsx'
+import { AskedPlan } from './plan/AskedPlan.tsx'
 import { closeConfirmation, followRun, useRunHostState } from './run-host-state.ts'
 
 const ProgressBar = lazy(async () => ({ default: (await import('./ProgressBar.tsx')).ProgressBar }))

@@ -1,9 +1,9 @@
 import { useState } from 'react'
-import { useClusterId } from '../facts/index.ts'
+import { useAdministers, useSession } from '../api/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { Button, RunTexts } from '../ui/index.ts'
-import { useAdministers, useSession } from '../api/index.ts'
-import { AskedPlan } from './AskedPlan.tsx'
+import { AskedPlan } from './plan/AskedPlan.tsx'
 import { useRunHere } from './use-run-here.ts'
 import { useOffered } from './use-runs.ts'
 

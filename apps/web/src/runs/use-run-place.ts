@@ -1,6 +1,6 @@
 import { useLocation, useSearch } from '@tanstack/react-router'
 import { useHasOwnGuests } from '../api/index.ts'
-import { useClusterId } from '../facts/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { currentPlace, paths, type Place, placesOf } from '../routes/index.ts'
 
 /** The place of the navigation that the open form, plan or run belongs to. */

@@ -1,7 +1,7 @@
 import type { RunRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { q, toApiError, useAdministers, useSession } from '../api/index.ts'
-import { useClusterId } from '../facts/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { needsPerson } from './run-states.ts'
 
 const none: readonly RunRow[] = []

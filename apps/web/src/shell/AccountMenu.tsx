@@ -1,6 +1,6 @@
 import { Link, useRouter } from '@tanstack/react-router'
 import { leave, useSession, useSubmit, signInHere } from '../api/index.ts'
-import { errorWords, useCurrentClusterId } from '../facts/index.ts'
+import { errorWords, useCurrentClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { Icon, Popover, popoverItem, Quote } from '../ui/index.ts'

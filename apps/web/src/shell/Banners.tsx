@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useAdministers, useAsTimeGoes, useIsTerminal, useNow, useSession, useStreamState } from '../api/index.ts'
-import { SignInLink, useCluster, useLastRead } from '../facts/index.ts'
+import { SignInLink, useCluster, useLastRead } from '../cluster/index.ts'
 import { formatAge, formatClock, formatMoment } from '../format/index.ts'
 import { useSpeech, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'

@@ -1,9 +1,9 @@
 import { Link } from '@tanstack/react-router'
-import { useCluster } from '../facts/index.ts'
+import { useAdministers, useSession } from '../api/index.ts'
+import { useCluster } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { Icon, Logo, Mark, Popover, popoverItem, Quote } from '../ui/index.ts'
-import { useAdministers, useSession } from '../api/index.ts'
 
 const look =
   'flex h-9 min-w-0 flex-none items-center gap-2.5 pe-4 ps-gutter font-semibold max-lg:h-touch max-lg:shrink lg:ps-5'

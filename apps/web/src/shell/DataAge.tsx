@@ -1,5 +1,5 @@
 import { useNow, useStreamState } from '../api/index.ts'
-import { staleAfterSeconds, useLastRead } from '../facts/index.ts'
+import { staleAfterSeconds, useLastRead } from '../cluster/index.ts'
 import { formatAge, formatClock } from '../format/index.ts'
 import { useSpeech } from '../messages/index.ts'
 import { cx } from '../ui/index.ts'

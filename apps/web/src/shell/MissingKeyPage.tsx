@@ -2,10 +2,10 @@ import type { MissingKey } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
 import { api, q, useSubmit } from '../api/index.ts'
-import { FormError } from '../facts/index.ts'
+import { FormError } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { PlainPage } from './PlainPage.tsx'
 import { AddressLine, Button, PageHead, Section, TextField } from '../ui/index.ts'
+import { PlainPage } from './PlainPage.tsx'
 
 /** Takes the place of every page while Steward cannot decrypt its secrets, and gives way when it can. */
 export function MissingKeyPage({ missing: { file, problem } }: { missing: MissingKey }) {

@@ -1,5 +1,5 @@
 import { useNow } from '../api/index.ts'
-import { openProblems, useFindings, useSummary } from '../facts/index.ts'
+import { openProblems, useFindings, useSummary } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import type { PlaceKey } from '../routes/index.ts'
 import { useNeedsMe, useRuns } from '../runs/index.ts'

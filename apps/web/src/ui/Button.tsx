@@ -1,8 +1,8 @@
 import { createLink } from '@tanstack/react-router'
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { cx } from './cx.ts'
-import { Icon, type IconName } from './Icon.tsx'
-import { Mark } from './Mark.tsx'
+import { Icon, type IconName } from './graphics/Icon.tsx'
+import { Mark } from './graphics/Mark.tsx'
 
 const looks = {
   plain: 'border-line-control text-ink hover:bg-hover',

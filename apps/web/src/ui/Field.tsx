@@ -1,7 +1,7 @@
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { cx } from './cx.ts'
-import { Icon } from './Icon.tsx'
-import { Mark } from './Mark.tsx'
+import { Icon } from './graphics/Icon.tsx'
+import { Mark } from './graphics/Mark.tsx'
 
 type Frame = { label: ReactNode; hint?: ReactNode; error?: string | null | undefined }
 

@@ -1,7 +1,7 @@
 import { lazy, Suspense, useRef, useState } from 'react'
 import { buttonClass } from './Button.tsx'
 import { cx } from './cx.ts'
-import { Icon, type IconName } from './Icon.tsx'
+import { Icon, type IconName } from './graphics/Icon.tsx'
 
 export type MenuItem = {
   icon?: IconName

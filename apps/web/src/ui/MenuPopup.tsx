@@ -1,7 +1,7 @@
 import { Menu as Base } from '@base-ui/react/menu'
 import type { RefObject } from 'react'
 import { cx } from './cx.ts'
-import { Icon } from './Icon.tsx'
+import { Icon } from './graphics/Icon.tsx'
 import type { MenuItem, MenuPart } from './Menu.tsx'
 
 type Props = {

@@ -2,9 +2,9 @@ import type { ReactNode } from 'react'
 import { useT } from '../messages/index.ts'
 import { CodeLine } from './CodeLine.tsx'
 import { cx } from './cx.ts'
-import { Icon } from './Icon.tsx'
-import { State } from './Mark.tsx'
-import { Card } from './Section.tsx'
+import { Icon } from './graphics/Icon.tsx'
+import { State } from './graphics/Mark.tsx'
+import { Card } from './page/Section.tsx'
 
 const edges = { plain: 'border-line-2', warn: 'border-warn-fill', critical: 'border-critical-fill' }
 

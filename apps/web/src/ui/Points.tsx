@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Mark, type MarkName } from './Mark.tsx'
+import { Mark, type MarkName } from './graphics/Mark.tsx'
 
 /** Short sentences, each with its mark. */
 export const Points = ({ children }: { children: ReactNode }) => <ul className="text-sm leading-[1.4]">{children}</ul>

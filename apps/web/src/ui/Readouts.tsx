@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { toneText } from './Mark.tsx'
+import { toneText } from './graphics/Mark.tsx'
 
 /** The few figures that a page begins with, side by side. `old`: as they were last read. */
 export function Readouts({ old = false, children }: { old?: boolean; children: ReactNode }) {

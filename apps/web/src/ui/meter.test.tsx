@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, render } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
-import { MeterPair } from './Meter.tsx'
+import { MeterPair } from './graphics/Meter.tsx'
 
 afterEach(cleanup)
 

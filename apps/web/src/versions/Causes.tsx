@@ -1,5 +1,5 @@
 import { q, useNow } from '../api/index.ts'
-import { useClusterId } from '../facts/index.ts'
+import { useClusterId } from '../cluster/index.ts'
 import { loadVersionTexts, useT } from '../messages/index.ts'
 import { Disclosure, Entries, LateTexts } from '../ui/index.ts'
 import { changesBefore } from './changes-before.ts'

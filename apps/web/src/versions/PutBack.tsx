@@ -1,7 +1,7 @@
 import { cameOrWent, type ObjectVersion } from '@steward/contracts'
 import { useState } from 'react'
 import { useAdministers, useSession } from '../api/index.ts'
-import { useClusterId, useGuests } from '../facts/index.ts'
+import { useClusterId, useGuests } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { toSearch, useOffered } from '../runs/index.ts'

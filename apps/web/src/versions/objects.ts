@@ -1,5 +1,5 @@
 import type { VersionKind } from '@steward/contracts'
-import { guestName, useClusterId, useGuests } from '../facts/index.ts'
+import { guestName, useClusterId, useGuests } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { inSentence } from '../ui/index.ts'

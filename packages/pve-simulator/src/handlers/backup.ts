@@ -10,7 +10,7 @@ import { hash, hex } from '../sim/random.ts'
 import type { BackupJobDescription } from '../world/description.ts'
 import { drivesOf, nameOf } from '../world/guest.ts'
 import { isOnNode, volumesOn, type Storage } from '../world/storage.ts'
-import { refuseRootOnly } from './power-qemu.ts'
+import { refuseRootOnly } from './guest/power-qemu.ts'
 
 type Row = Record<string, unknown>
 

@@ -1,5 +1,18 @@
+import {
+  container,
+  day,
+  gib,
+  homeNode,
+  hour,
+  local,
+  localLvm,
+  machine,
+  mib,
+  minute,
+  nas,
+  tib,
+} from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
-import { container, day, gib, homeNode, hour, local, localLvm, machine, mib, minute, nas, tib } from './parts.ts'
 
 const rightToLeft = '\u202Etxt.exe\u202C'
 const longNote =

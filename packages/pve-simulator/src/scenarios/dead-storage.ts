@@ -1,4 +1,4 @@
-import { container, day, homeNode, local, localLvm, machine, nas } from './parts.ts'
+import { container, day, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /** The NAS stopped answering 30 seconds ago. PVE does not show it yet, but every call to the NAS hangs. */

@@ -1,6 +1,6 @@
 import type { GuestDescription } from '../world/description.ts'
+import { backupsOf, container, day, gib, homeNode, local, localLvm, machine, tib } from './builders/common.ts'
 import { installerNetwork } from './networks.ts'
-import { backupsOf, container, day, gib, homeNode, local, localLvm, machine, tib } from './parts.ts'
 import type { Scenario } from './scenario.ts'
 
 const apps = `adguard nginxproxymanager vaultwarden jellyfin sonarr radarr prowlarr qbittorrent paperless-ngx immich

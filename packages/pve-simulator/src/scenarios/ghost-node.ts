@@ -1,4 +1,4 @@
-import { container, day, homeNode, local, localLvm, machine, nas } from './parts.ts'
+import { container, day, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /**

@@ -1,5 +1,5 @@
+import { day, homeNode, hour, local, localLvm, machine } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
-import { day, homeNode, hour, local, localLvm, machine } from './parts.ts'
 
 /**
  * An unfinished repair: one of two nodes is in pieces, and the vote, HA and the replication are still disabled. A lock

@@ -1,4 +1,4 @@
-import { backupsOf, container, day, homeNode, local, localLvm, machine, nas } from './parts.ts'
+import { backupsOf, container, day, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /** No problems at all: a rule that finds something here is wrong. */

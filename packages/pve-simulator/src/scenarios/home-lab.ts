@@ -1,5 +1,3 @@
-import { withNotes } from './home-lab-notes.ts'
-import type { Scenario } from './scenario.ts'
 import {
   backupsOf,
   container,
@@ -13,7 +11,9 @@ import {
   minute,
   nas,
   updates,
-} from './parts.ts'
+} from './builders/common.ts'
+import { withNotes } from './builders/home-lab-notes.ts'
+import type { Scenario } from './scenario.ts'
 
 /** A template as Steward creates it. Its vendor has published a newer build since. */
 const debianNotes = [

@@ -1,4 +1,4 @@
-import { container, day, homeNode, local, localLvm, machine } from './parts.ts'
+import { container, day, homeNode, local, localLvm, machine } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /** Guests that ignore their shutdown: the tasks wait and hold the lock, so every further attempt fails. */

@@ -1,4 +1,4 @@
-import { container, day, homeNode, local, localLvm, machine } from './parts.ts'
+import { container, day, homeNode, local, localLvm, machine } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /** Three separate nodes, one with guests and two freshly installed, that can become a cluster. */

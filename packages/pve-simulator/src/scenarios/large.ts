@@ -1,7 +1,7 @@
 import { noise } from '../sim/random.ts'
 import type { GuestDescription } from '../world/description.ts'
+import { container, gib, homeNode, local, localLvm, machine, nas, tib } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
-import { container, gib, homeNode, local, localLvm, machine, nas, tib } from './parts.ts'
 
 const nodeCount = 32
 const defaultGuests = 5000

@@ -1,4 +1,4 @@
-import { backupsOf, container, day, homeNode, hour, local, localLvm, machine, nas, updates } from './parts.ts'
+import { backupsOf, container, day, homeNode, hour, local, localLvm, machine, nas, updates } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 const guests = [

@@ -1,8 +1,8 @@
 import type { TaskDescription } from '../world/description.ts'
+import { day, gib, homeNode, hour, local, localLvm, minute, verifiedBackup } from './builders/common.ts'
+import { neglectedCloudInit } from './builders/neglected-cloud-init.ts'
+import { neglectedGuests } from './builders/neglected-guests.ts'
 import type { Scenario } from './scenario.ts'
-import { neglectedCloudInit } from './neglected-cloud-init.ts'
-import { neglectedGuests } from './neglected-guests.ts'
-import { day, gib, homeNode, hour, local, localLvm, minute, verifiedBackup } from './parts.ts'
 
 const card = { type: 'eth', active: 1, exists: 1, method: 'manual', method6: 'manual' } as const
 const bridge = {

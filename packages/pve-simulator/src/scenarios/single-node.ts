@@ -1,5 +1,5 @@
+import { container, day, homeNode, local, localLvm, machine } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
-import { container, day, homeNode, local, localLvm, machine } from './parts.ts'
 
 /** A single node outside of any cluster: no cluster row, no quorum, no second place for backups. */
 export const singleNode: Scenario = () => ({

@@ -1,7 +1,18 @@
 import { demoPassword } from '../world/accounts.ts'
 import type { NodeDescription } from '../world/description.ts'
+import {
+  backupsOf,
+  container,
+  gib,
+  homeNode,
+  hour,
+  local,
+  localLvm,
+  machine,
+  tib,
+  verifiedBackup,
+} from './builders/common.ts'
 import { bondedNetwork } from './networks.ts'
-import { backupsOf, container, gib, homeNode, hour, local, localLvm, machine, tib, verifiedBackup } from './parts.ts'
 import type { Scenario } from './scenario.ts'
 
 function server(name: string, at: number): NodeDescription {

@@ -1,4 +1,4 @@
-import { day, homeNode, local, localLvm, machine, nas } from './parts.ts'
+import { day, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /** The network is cut: two nodes still reach each other, and the third considers both offline. */

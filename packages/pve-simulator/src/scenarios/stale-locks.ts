@@ -1,4 +1,4 @@
-import { container, day, homeNode, hour, local, localLvm, machine, minute } from './parts.ts'
+import { container, day, homeNode, hour, local, localLvm, machine, minute } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 const lost = 'unexpected status'

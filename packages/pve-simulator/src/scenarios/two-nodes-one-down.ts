@@ -1,4 +1,4 @@
-import { container, day, hour, homeNode, local, localLvm, machine, minute } from './parts.ts'
+import { container, day, hour, homeNode, local, localLvm, machine, minute } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
 /**

@@ -1,7 +1,7 @@
+import { backupsOf, gib, local, machine, nas } from './builders/common.ts'
+import { localZfs, zfsContainer, zfsNode } from './builders/zfs.ts'
 import { installerNetwork } from './networks.ts'
-import { backupsOf, gib, local, machine, nas } from './parts.ts'
 import type { Scenario } from './scenario.ts'
-import { localZfs, zfsContainer, zfsNode } from './zfs-parts.ts'
 
 /** Two nodes and a QDevice. HA guests are on local ZFS, and are replicated to the other node. */
 export const twoNodes: Scenario = () => {

@@ -1,6 +1,6 @@
 import type { GuestDescription, NodeDescription } from '../world/description.ts'
+import { backupsOf, container, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
 import { handWrittenNetwork } from './networks.ts'
-import { backupsOf, container, homeNode, local, localLvm, machine, nas } from './parts.ts'
 import type { Scenario } from './scenario.ts'
 
 /** A VM as PVE 6 wrote it. */

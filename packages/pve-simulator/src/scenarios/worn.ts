@@ -1,5 +1,5 @@
+import { day, gib, homeNode, hour, local, localLvm, machine, minute, nas } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
-import { day, gib, homeNode, hour, local, localLvm, machine, minute, nas } from './parts.ts'
 
 const noManager = { 'pve-ha-crm': 'dead' } as const
 

@@ -1,6 +1,6 @@
-import { backupsOf, day, gib, hour, local, machine, tib, verifiedBackup } from './parts.ts'
+import { backupsOf, day, gib, hour, local, machine, tib, verifiedBackup } from './builders/common.ts'
+import { localZfs, rootPool, zfsContainer, zfsNode } from './builders/zfs.ts'
 import type { Scenario } from './scenario.ts'
-import { localZfs, rootPool, zfsContainer, zfsNode } from './zfs-parts.ts'
 
 const tank = {
   name: 'tank',

@@ -1,5 +1,5 @@
 import type { ClusterFacts, FindingRow, GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import type { Picture, Readings } from '@steward/snapshot'
+import type { Picture, Readings } from '@steward/cluster-state'
 import type { FactStore } from '../../pve/readers/fact-store.ts'
 
 /** The part of a cluster that a user may see. `known` holds everything that was read; only data of these rows may be output. */

@@ -1,4 +1,4 @@
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 
 type Guests = Picture['memory']['guests']
 type Motion = Guests extends ReadonlyMap<string, infer One> ? One : never

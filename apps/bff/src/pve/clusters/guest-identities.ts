@@ -1,6 +1,6 @@
 import type { GuestRow, TaskRow } from '@steward/contracts'
 import { isSameGuest, nameIn, type ConfigValues } from '@steward/pve-format'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import { identityText, type GuestIdentity, type GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'

@@ -1,4 +1,4 @@
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 
 type Rows = Pick<Picture, 'guests' | 'storages'>
 

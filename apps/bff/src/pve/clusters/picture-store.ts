@@ -1,4 +1,4 @@
-import { emptyPicture, type GuestConfigFacts, type Picture } from '@steward/snapshot'
+import { emptyPicture, type GuestConfigFacts, type Picture } from '@steward/cluster-state'
 import { type GuestRow, type NodeRow, type StorageRow, type TaskRow, upgradeGuestRow } from '@steward/contracts'
 import { z } from 'zod'
 

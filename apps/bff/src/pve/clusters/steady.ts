@@ -1,5 +1,5 @@
 import { guestFigures, nodeFigures, type SteadyGuest, type SteadyNode } from '@steward/contracts'
-import { isSameBut, type Picture } from '@steward/snapshot'
+import { isSameBut, type Picture } from '@steward/cluster-state'
 
 /** The guests and nodes without the figures that change all the time. */
 export type Steady = {

@@ -1,6 +1,6 @@
 import type { SteadyGuest } from '@steward/contracts'
 import type { Observed } from '@steward/diagnostics'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import type { FirstLook } from './first-look.ts'
 
 const storageStepSec = 3600

@@ -1,4 +1,4 @@
-import { assemble, emptyPicture, type Picture } from '@steward/snapshot'
+import { assemble, emptyPicture, type Picture } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import type { FactName } from '../readers/facts.ts'
 import { nothingGathered, type Gathered } from '../readers/gathered.ts'

@@ -1,6 +1,6 @@
 import type { NodeRow } from '@steward/contracts'
 import { disksOf, type Missing } from '@steward/diagnostics'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import type { FactPart } from '../readers/fact-store.ts'
 import { facts, type FactName, type FactPer } from '../readers/facts.ts'
 import type { Gathered } from '../readers/gathered.ts'

@@ -1,4 +1,4 @@
-import { emptyPicture, type Picture } from '@steward/snapshot'
+import { emptyPicture, type Picture } from '@steward/cluster-state'
 import type { GuestRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'

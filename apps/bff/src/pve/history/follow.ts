@@ -1,5 +1,5 @@
 import type { GuestRow, HistoryKind, NodeRow, StorageRow } from '@steward/contracts'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 
 /** An object's last known state, and since when it has had it (Unix seconds). */
 export type Followed = {

@@ -1,7 +1,7 @@
 import type { Agent, NodeDisk, Read } from '@steward/diagnostics'
 import { capacityOf } from '@steward/pve-format'
 import type { Temperature } from '@steward/runbooks'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import type { Measured } from '../../data/store/tables/history.ts'
 import { keyOf, storageId } from './follow.ts'
 

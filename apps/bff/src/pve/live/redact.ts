@@ -1,5 +1,5 @@
 import type { FindingRow } from '@steward/contracts'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 
 type Rows = Pick<Picture, 'guests' | 'storages'>
 /** Removes names of hidden guests and storages from a finding. */

@@ -1,6 +1,6 @@
 import { applyPatch, type FindingRow, type CollectionReply, type GuestRow, type Patch } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyPicture, type Picture } from '@steward/snapshot'
+import { assemble, emptyPicture, type Picture } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { accessFilterOf, fullAccess } from '../../users/access/visibility.ts'
 import { createView } from './views.ts'

@@ -1,5 +1,5 @@
 import type { FindingRow, CollectionName, Collections, Patch } from '@steward/contracts'
-import { diffRows, type Picture } from '@steward/snapshot'
+import { diffRows, type Picture } from '@steward/cluster-state'
 import type { AccessFilter } from '../../users/access/visibility.ts'
 import { guestOf } from '../diagnosis/life.ts'
 import { createRedactor, type Redactor } from './redact.ts'

@@ -1,4 +1,4 @@
-import { emptyPicture } from '@steward/snapshot'
+import { emptyPicture } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { guestsByBridge } from './bridge-guests.ts'
 

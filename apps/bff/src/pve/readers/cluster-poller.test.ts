@@ -1,5 +1,5 @@
 import type { PveApi, PveTransport } from '@steward/pve-client'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import { describe, expect, test } from 'vitest'
 import { createClusterPoller } from './cluster-poller.ts'
 import { createBudget } from './scheduler/budget.ts'

@@ -1,5 +1,5 @@
 import type { ClusterFacts, NodeHistory } from '@steward/contracts'
-import { releaseOf, type Picture, type Readings } from '@steward/snapshot'
+import { releaseOf, type Picture, type Readings } from '@steward/cluster-state'
 import { quietMs, seconds } from '../../runtime/clock.ts'
 import { createClusterLists, noteError, type ListDeps } from './cluster-lists.ts'
 import { createConfigsNow, type GuestConfigs } from './configs-now.ts'

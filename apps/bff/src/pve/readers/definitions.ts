@@ -1,6 +1,6 @@
 import type { PartName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import type { Readings } from '@steward/snapshot'
+import type { Readings } from '@steward/cluster-state'
 import type { Intervals } from './scheduler/pace.ts'
 
 export type ReadContext = {

@@ -1,7 +1,7 @@
 import type { GuestAddress } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import type { PveNodeStatus, PveTask } from '@steward/pve-format'
-import type { GuestConfigFacts, NodeAnswer } from '@steward/snapshot'
+import type { GuestConfigFacts, NodeAnswer } from '@steward/cluster-state'
 import { createFactStore, emptyPart, type FactPart, type FactStore } from './fact-store.ts'
 
 /** Lists that are read for their versions, by their calls. */

@@ -1,6 +1,6 @@
 import type { PveTransport } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/snapshot'
+import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/cluster-state'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Gathered } from './gathered.ts'
 import { localNode } from './main-answer.ts'

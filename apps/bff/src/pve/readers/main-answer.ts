@@ -1,6 +1,6 @@
 import type { PartFacts } from '@steward/contracts'
 import type { PveApi, PveTransport } from '@steward/pve-client'
-import type { NodeAnswer, Readings } from '@steward/snapshot'
+import type { NodeAnswer, Readings } from '@steward/cluster-state'
 import type { Gathered } from './gathered.ts'
 import type { brokenServiceOf } from './rounds/view-rounds.ts'
 import type { RoundContext } from './scheduler/round.ts'

@@ -1,6 +1,6 @@
 import type { PartName } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
-import type { Readings } from '@steward/snapshot'
+import type { Readings } from '@steward/cluster-state'
 
 type Rows = readonly PveResource[] | null
 

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { PartFacts, PartName } from '@steward/contracts'
 import { PveError, type PveApi, type PveTransport } from '@steward/pve-client'
-import { assemble, emptyPicture, type Picture, type Readings } from '@steward/snapshot'
+import { assemble, emptyPicture, type Picture, type Readings } from '@steward/cluster-state'
 import { codeOf, messageOf } from '../../http/app-error.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Source } from './cluster-poller.ts'

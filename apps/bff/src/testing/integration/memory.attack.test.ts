@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '../../../../../tools/start-simulator.ts'
+import { startSimulator, type Simulator } from '../../../../../tools/testing/start-simulator.ts'
 import { environmentOf } from '../steward.ts'
 
 /** The memory limits of the container and of `start`. */
@@ -18,7 +18,7 @@ beforeEach(async () => {
   const folder = mkdtempSync(join(tmpdir(), 'steward-memory-'))
   const tokenFile = join(folder, 'token')
   writeFileSync(tokenFile, simulator.readingToken)
-  child = spawn(process.execPath, [...memoryFlags, join(import.meta.dirname, 'main.ts')], {
+  child = spawn(process.execPath, [...memoryFlags, join(import.meta.dirname, '../../main.ts')], {
     env: {
       PATH: process.env['PATH'] ?? '',
       STEWARD_DATA_DIR: folder,

@@ -21,7 +21,7 @@ const folder = () => mkdtempSync(join(tmpdir(), 'steward-process-'))
 function run(
   env: Record<string, string>,
 ): Promise<{ code: number | null; output: string; stop(): Promise<number | null> }> {
-  const child = spawn(process.execPath, [join(import.meta.dirname, 'main.ts')], {
+  const child = spawn(process.execPath, [join(import.meta.dirname, '../../main.ts')], {
     env: {
       PATH: process.env['PATH'] ?? '',
       NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],

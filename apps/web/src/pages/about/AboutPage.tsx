@@ -1,8 +1,8 @@
 import type { Session, SessionState } from '@steward/contracts'
-import { useT } from '../../messages/index.ts'
 import { useSession } from '../../api/index.ts'
-import { CopyCommand, CopyDownload } from '../../copy/index.ts'
+import { useT } from '../../messages/index.ts'
 import { KeyValues, Level, PageHead, Section, State } from '../../ui/index.ts'
+import { CopyCommand, CopyDownload } from '../../world-file/index.ts'
 import { ServerSections } from './ServerSections.tsx'
 
 export function AboutPage() {

@@ -1,7 +1,7 @@
 import type { ReleaseNews } from '@steward/contracts'
 import { type FormEvent, useState } from 'react'
 import { api, invalidate, useNow, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { formatDay, formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { Button, CheckField, Mark, Quote, Section, TextField } from '../../ui/index.ts'

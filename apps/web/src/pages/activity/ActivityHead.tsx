@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useHasOwnGuests } from '../../api/index.ts'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { tabsOfActivity } from '../../routes/index.ts'
 import { PageHead, PageTabs } from '../../ui/index.ts'

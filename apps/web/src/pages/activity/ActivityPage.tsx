@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { FactsFrame, OwnTasksNote, useClusterId } from '../../facts/index.ts'
+import { FactsFrame, OwnTasksNote, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, DataTable, Empty, Sums } from '../../ui/index.ts'

@@ -1,6 +1,6 @@
 import type { TaskLogLine } from '@steward/pve-format'
 import { memo, useLayoutEffect, useRef, useState } from 'react'
-import { ErrorNotice } from '../../facts/index.ts'
+import { ErrorNotice } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, CopyButton, cx, Loading, Mark, Quote, saveAs } from '../../ui/index.ts'
 import { lineTone } from './progress.ts'

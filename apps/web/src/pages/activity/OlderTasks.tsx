@@ -1,7 +1,7 @@
 import { useQueries } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { pve, toApiError } from '../../api/index.ts'
-import { ErrorNotice, type GuestNames, useClusterId, useNodes } from '../../facts/index.ts'
+import { ErrorNotice, type GuestNames, useClusterId, useNodes } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, DataTable, inSentence, Loading, PickBox, Section, sortRows, Unknown } from '../../ui/index.ts'

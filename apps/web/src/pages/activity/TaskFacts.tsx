@@ -1,6 +1,6 @@
 import type { TaskRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { type GuestNames, useClusterId } from '../../facts/index.ts'
+import { type GuestNames, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

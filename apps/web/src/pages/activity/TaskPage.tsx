@@ -1,7 +1,15 @@
 import type { TaskRow } from '@steward/contracts'
 import { parseUpid, type TaskLogLine, type Upid } from '@steward/pve-format'
 import { Link, useParams } from '@tanstack/react-router'
-import { ErrorNotice, type GuestNames, nameInTask, TaskStateText, useClusterId, whyUnknown } from '../../facts/index.ts'
+import {
+  ErrorNotice,
+  type GuestNames,
+  nameInTask,
+  TaskStateText,
+  useClusterId,
+  whyUnknown,
+} from '../../cluster/index.ts'
+import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ForceStop, StopTask } from '../../runs/index.ts'
@@ -19,17 +27,16 @@ import {
   Section,
   Unknown,
 } from '../../ui/index.ts'
+import { meaningOf } from './exit-words.ts'
 import { guestOf, stateOf } from './filter.ts'
 import { LogView } from './LogView.tsx'
+import { parseProgress } from './progress.ts'
 import { TaskFacts } from './TaskFacts.tsx'
 import { typeWord } from './TaskWord.tsx'
 import { Took } from './Times.tsx'
 import { useTask } from './use-task.ts'
 import { useTaskLog } from './use-task-log.ts'
 import { useGuestNames } from './use-task-view.ts'
-import { meaningOf } from './exit-words.ts'
-import { formatSize } from '../../format/index.ts'
-import { parseProgress } from './progress.ts'
 
 export function TaskPage() {
   const t = useT()

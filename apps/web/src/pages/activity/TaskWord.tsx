@@ -1,6 +1,6 @@
 import type { TaskRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { type GuestNames, nameInTask, useClusterId } from '../../facts/index.ts'
+import { type GuestNames, nameInTask, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { inSentence, Quote } from '../../ui/index.ts'

@@ -1,6 +1,6 @@
 import type { TaskRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { type GuestNames, TaskStateText } from '../../facts/index.ts'
+import { type GuestNames, TaskStateText } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { StopTask } from '../../runs/index.ts'

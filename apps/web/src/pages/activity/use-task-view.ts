@@ -1,6 +1,6 @@
 import type { TaskRow } from '@steward/contracts'
 import { useDeferredValue, useMemo } from 'react'
-import { guestNames, type GuestNames, nameInTask, useGuests, useTasks } from '../../facts/index.ts'
+import { guestNames, type GuestNames, nameInTask, useGuests, useTasks } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { fromSort, toSort, useAddress } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'

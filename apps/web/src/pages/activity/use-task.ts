@@ -2,7 +2,7 @@ import type { TaskRow } from '@steward/contracts'
 import type { TaskStatus, Upid } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pve, toApiError } from '../../api/index.ts'
-import { useClusterId, useNodes, useTasks } from '../../facts/index.ts'
+import { useClusterId, useNodes, useTasks } from '../../cluster/index.ts'
 import { endState } from './node-tasks.ts'
 
 const everyMs = 2000

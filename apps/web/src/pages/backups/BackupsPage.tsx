@@ -1,4 +1,4 @@
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { backupTabs, paths, tabsOfBackups, useTab } from '../../routes/index.ts'
 import { useOffered } from '../../runs/index.ts'

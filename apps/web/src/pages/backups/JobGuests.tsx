@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, Quote, sortRows } from '../../ui/index.ts'

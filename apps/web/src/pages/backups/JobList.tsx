@@ -2,12 +2,12 @@ import type { GuestRow } from '@steward/contracts'
 import type { BackupJob } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pve, useNow } from '../../api/index.ts'
-import { PvePart, rootRight, useClusterId, useGuests } from '../../facts/index.ts'
+import { PvePart, rootRight, useClusterId, useGuests } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { type T, useSpeech, useT } from '../../messages/index.ts'
 import { Dotted, Empty, inSentence, Quote, Section, State } from '../../ui/index.ts'
-import { JobGuests } from './JobGuests.tsx'
 import { guestsOfJob } from './job-guests.ts'
+import { JobGuests } from './JobGuests.tsx'
 
 export function JobList() {
   const t = useT()

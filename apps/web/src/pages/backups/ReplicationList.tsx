@@ -2,7 +2,15 @@ import type { GuestRow } from '@steward/contracts'
 import type { PassThroughReplies } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pve, useNow } from '../../api/index.ts'
-import { GuestLinks, PvePart, rootRight, shownState, useClusterId, useFindings, useGuests } from '../../facts/index.ts'
+import {
+  GuestLinks,
+  PvePart,
+  rootRight,
+  shownState,
+  useClusterId,
+  useFindings,
+  useGuests,
+} from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { type Column, DataTable, Empty, Quote, State } from '../../ui/index.ts'
 import { OwnProblems } from '../findings/index.ts'

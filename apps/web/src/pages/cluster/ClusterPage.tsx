@@ -1,5 +1,5 @@
 import type { ClusterFacts } from '@steward/contracts'
-import { ErrorNotice, useCluster, useClusterId, useNodes } from '../../facts/index.ts'
+import { ErrorNotice, useCluster, useClusterId, useNodes } from '../../cluster/index.ts'
 import { loadQuorumTexts, useT } from '../../messages/index.ts'
 import { type ClusterTab, clusterTabs, tabsOfCluster, useTab } from '../../routes/index.ts'
 import { LateTexts, Loading, PageHead, PageTabs } from '../../ui/index.ts'

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query'
-import { PvePart, rootRight, useClusterId } from '../../facts/index.ts'
+import { pve } from '../../api/index.ts'
+import { PvePart, rootRight, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { KeyValues, Quote, Section } from '../../ui/index.ts'
-import { pve } from '../../api/index.ts'
 
 /** PVE's own keys: each option is a property string of its own, so they are shown as they are. */
 export function OptionsSection({ name }: { name: string | null }) {

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { pve } from '../../api/index.ts'
-import { GuestLinks, PvePart, useClusterId, useGuests } from '../../facts/index.ts'
+import { GuestLinks, PvePart, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Entries, Entry, Quote, Section, sortRows } from '../../ui/index.ts'
 

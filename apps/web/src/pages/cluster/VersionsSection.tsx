@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { FactsFrame, UpFor, useClusterId, useNodes } from '../../facts/index.ts'
+import { FactsFrame, UpFor, useClusterId, useNodes } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, Quote, Section, sortRows } from '../../ui/index.ts'

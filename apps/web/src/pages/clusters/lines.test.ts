@@ -1,6 +1,6 @@
 import type { ClusterFacts, ClusterLine, FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { testFinding, testPicture } from '../../facts/test-world.ts'
+import { testFinding, testPicture } from '../../cluster/testing/world.ts'
 import { judgeLines } from './lines.ts'
 
 const now = 5000

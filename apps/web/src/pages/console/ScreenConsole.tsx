@@ -1,5 +1,5 @@
 import { type ReactNode, useRef, useState } from 'react'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button } from '../../ui/index.ts'
 import { type ConsoleProps, ConnectionStatus } from './ConnectionStatus.tsx'

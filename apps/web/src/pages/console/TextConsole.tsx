@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { AreaField, Button, Dialog, Notice } from '../../ui/index.ts'
 import { ConnectionStatus, type ConsoleProps } from './ConnectionStatus.tsx'

@@ -1,7 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
 import { pve } from '../../api/index.ts'
-import { useClusterId, useGuests, useStorages } from '../../facts/index.ts'
+import { useClusterId, useGuests, useStorages } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

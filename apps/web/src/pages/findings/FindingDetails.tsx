@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
-import { flagOf, guideLines, guideTitle, sayRule, useClusterId, useGuests } from '../../facts/index.ts'
+import { flagOf, guideLines, guideTitle, sayRule, useClusterId, useGuests } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -1,7 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { useState } from 'react'
 import { useNow } from '../../api/index.ts'
-import { useCluster } from '../../facts/index.ts'
+import { useCluster } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { evidenceInChinese, loadHelpTexts, useSpeech } from '../../messages/index.ts'
 import { Button, CheckField, KeyValues, Quote, saveAs } from '../../ui/index.ts'

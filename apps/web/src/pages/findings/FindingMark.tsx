@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { toneOf, useClusterId } from '../../facts/index.ts'
+import { toneOf, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Mark } from '../../ui/index.ts'

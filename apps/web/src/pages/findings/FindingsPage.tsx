@@ -10,10 +10,10 @@ import {
   useClusterId,
   useFindings,
   worstCauseFirst,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { ButtonLink, Button, Empty, FilterBar, PageHead, PickBox, RuleTexts, SearchBox } from '../../ui/index.ts'
 import { paths, useAddress } from '../../routes/index.ts'
+import { ButtonLink, Button, Empty, FilterBar, PageHead, PickBox, RuleTexts, SearchBox } from '../../ui/index.ts'
 import { BundleButtons } from './FindingEvidence.tsx'
 import { ProblemItem } from './ProblemItem.tsx'
 

@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useClusterId, useNodes } from '../../facts/index.ts'
+import { useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { inSentence } from '../../ui/index.ts'

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
-import { problemsOf, useFindings } from '../../facts/index.ts'
 import { useNow } from '../../api/index.ts'
+import { problemsOf, useFindings } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Section } from '../../ui/index.ts'
 import { ProblemList } from './ProblemList.tsx'

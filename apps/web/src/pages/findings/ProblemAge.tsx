@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
-import { shownState } from '../../facts/index.ts'
+import { shownState } from '../../cluster/index.ts'
 import { formatAge, formatMoment } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
 

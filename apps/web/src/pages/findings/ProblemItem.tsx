@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { lazy, Suspense, useState } from 'react'
-import { flagOf, type Problem, sayProblem, sayRule } from '../../facts/index.ts'
+import { flagOf, type Problem, sayProblem, sayRule } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Badge, Button, Clauses, HelpTexts, Loading } from '../../ui/index.ts'
 import { FindingFrame } from './FindingFrame.tsx'

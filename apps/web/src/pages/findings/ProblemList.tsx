@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { lazy, Suspense } from 'react'
-import type { Problem } from '../../facts/index.ts'
+import type { Problem } from '../../cluster/index.ts'
 import { Loading, RuleTexts } from '../../ui/index.ts'
 
 const ProblemItem = lazy(() => import('./ProblemItem.tsx').then((module) => ({ default: module.ProblemItem })))

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useState } from 'react'
 import { useAdministers, useSession } from '../../api/index.ts'
-import { type Problem, sayProblem, useClusterId } from '../../facts/index.ts'
+import { type Problem, sayProblem, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Menu } from '../../ui/index.ts'
 import type { Choice } from './SnoozeDialog.tsx'

@@ -1,7 +1,7 @@
 import type { RuleRow, RuleSetting } from '@steward/contracts'
 import { useState } from 'react'
 import { useSubmit } from '../../api/index.ts'
-import { FormError, sayThreshold } from '../../facts/index.ts'
+import { FormError, sayThreshold } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { Button, TextField } from '../../ui/index.ts'
 import { useRuleChange } from './use-rule-change.ts'

@@ -2,7 +2,7 @@ import type { RuleRow, RulesReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { q, toApiError, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError, sayPart, sayRule, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, FormError, sayPart, sayRule, useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import {

@@ -1,7 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { useState } from 'react'
 import { api, serverNow, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../facts/index.ts'
+import { FormError, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Dialog, SelectField, TextField } from '../../ui/index.ts'
 

@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
 import { Link, type LinkOptions } from '@tanstack/react-router'
-import { nameOf, useClusterId } from '../../facts/index.ts'
+import { nameOf, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { inSentence } from '../../ui/index.ts'

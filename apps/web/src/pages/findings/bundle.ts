@@ -1,6 +1,6 @@
 import type { FindingRow } from '@steward/contracts'
+import { guideLines, sayRule } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
-import { guideLines, sayRule } from '../../facts/index.ts'
 import { createMask, withoutWords } from './mask.ts'
 
 /** Evidence for a forum post. */

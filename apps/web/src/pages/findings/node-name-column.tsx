@@ -1,6 +1,6 @@
 import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import type { OwnFindings } from '../../facts/index.ts'
+import type { OwnFindings } from '../../cluster/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, Quote } from '../../ui/index.ts'
 import { FindingMark } from './FindingMark.tsx'

@@ -1,5 +1,5 @@
 import type { FindingRow, GuestRow } from '@steward/contracts'
-import { type Problem, useGuests, withGuestNames } from '../../facts/index.ts'
+import { type Problem, useGuests, withGuestNames } from '../../cluster/index.ts'
 
 /** Every row asks, so all share one map. */
 const known = new WeakMap<readonly GuestRow[], ReadonlyMap<string, string | null>>()

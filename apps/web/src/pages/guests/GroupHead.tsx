@@ -1,6 +1,6 @@
 import type { GuestRow, NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { nodeState, useClusterId } from '../../facts/index.ts'
+import { nodeState, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

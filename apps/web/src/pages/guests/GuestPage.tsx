@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { FactsFrame, isAway, useOverdueShutdown, useOwnFindings } from '../../facts/index.ts'
+import { FactsFrame, isAway, useOverdueShutdown, useOwnFindings } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { PastSection } from '../../past/index.ts'
 import { type GuestTab, guestTabs, useTab } from '../../routes/index.ts'

@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { type KeyboardEvent, useMemo } from 'react'
-import { useNodes } from '../../facts/index.ts'
+import { useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { DataTable } from '../../ui/index.ts'
 import { groupOf } from './arrange.ts'

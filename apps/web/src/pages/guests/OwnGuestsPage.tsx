@@ -1,11 +1,11 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
+import { GuestActions } from '../../actions/index.ts'
 import { GuestAddress, GuestWebLink } from '../../addresses/index.ts'
 import { useSession } from '../../api/index.ts'
-import { countGuests, FactsFrame, GuestStateText, useClusterId, useGuests } from '../../facts/index.ts'
+import { countGuests, FactsFrame, GuestStateText, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { GuestActions } from '../../actions/index.ts'
 import { RunsNow } from '../../runs/index.ts'
 import { cleanText, Empty, Entries, Entry, PageHead, Quote, RunTexts, Section } from '../../ui/index.ts'
 

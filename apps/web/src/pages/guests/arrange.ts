@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
+import { bucketOf } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
-import { bucketOf } from '../../facts/index.ts'
 
 const groupings = ['node', 'pool', 'tag', 'state', 'none'] as const
 export type Grouping = (typeof groupings)[number]

@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { bucketOf } from '../../facts/index.ts'
+import { bucketOf } from '../../cluster/index.ts'
 
 /** The filter in the address: free words, and for each key a list of values, separated by commas. */
 export type GuestFilter = {

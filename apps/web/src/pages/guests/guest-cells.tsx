@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useAsTimeGoes } from '../../api/index.ts'
-import { sayMemory, share, toneOf, useClusterId, useGuestState, useOwnFindings } from '../../facts/index.ts'
+import { sayMemory, share, toneOf, useClusterId, useGuestState, useOwnFindings } from '../../cluster/index.ts'
 import { formatAge, formatMoment, formatPercent, formatSize, percentFigure, sizeFigure } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -3,7 +3,7 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { q, queryClient } from '../../api/index.ts'
-import { ClusterContext } from '../../facts/index.ts'
+import { ClusterContext } from '../../cluster/index.ts'
 import { loadRunTexts, loadTexts, LocaleProvider, withPageTexts } from '../../messages/index.ts'
 import { OwnGuestsPage } from './OwnGuestsPage.tsx'
 

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useCallback, useDeferredValue, useMemo } from 'react'
-import { bucketOf, toneOf, useClusterId, useGuests, useOwnFindings } from '../../facts/index.ts'
+import { bucketOf, toneOf, useClusterId, useGuests, useOwnFindings } from '../../cluster/index.ts'
 import { paths } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'
 import { arrangeGuests, fromSort, type Grouping, toGrouping, toSort } from './arrange.ts'

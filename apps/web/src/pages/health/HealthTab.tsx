@@ -9,12 +9,12 @@ import {
   useClusterId,
   useFindings,
   useNodes,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type MarkName, Quote, RuleTexts, Section, State, type Tone } from '../../ui/index.ts'
-import { ComputeLines, NetworkLines, StorageLines } from './lines.tsx'
 import { type Layer, layerOf, layers } from './layers.ts'
+import { ComputeLines, NetworkLines, StorageLines } from './lines.tsx'
 
 const lines: Readonly<Record<Layer, () => ReactNode>> = {
   compute: ComputeLines,

@@ -13,7 +13,7 @@ import {
   useNodes,
   useOwnFindings,
   useStorages,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { inSentence, MeterPair, Quote, sortRows, Unknown } from '../../ui/index.ts'

@@ -1,7 +1,7 @@
 import type { Changes, PastProblem } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { q, toApiError, useAsTimeGoes, useNow } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { loadHistoryTexts, useSpeech, useT } from '../../messages/index.ts'
 import { ProblemLine } from '../../past/index.ts'

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { ErrorNotice, FormError, MissingRight, Resting, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, FormError, MissingRight, Resting, useClusterId } from '../../cluster/index.ts'
 import { fromDateField, toDateField } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'

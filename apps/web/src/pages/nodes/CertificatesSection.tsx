@@ -1,7 +1,7 @@
 import type { Certificate } from '@steward/pve-format'
 import { useMemo } from 'react'
 import { serverNow } from '../../api/index.ts'
-import { PveAnswer } from '../../facts/index.ts'
+import { PveAnswer } from '../../cluster/index.ts'
 import { formatDay } from '../../format/index.ts'
 import { type T, useSpeech, useT } from '../../messages/index.ts'
 import { type Column, DataTable, Quote, Section, State } from '../../ui/index.ts'

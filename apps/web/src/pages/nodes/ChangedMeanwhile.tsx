@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -1,11 +1,11 @@
 import type { NodeDisk } from '@steward/pve-format'
 import { useMemo } from 'react'
-import { PveAnswer, rootRight } from '../../facts/index.ts'
+import { PveAnswer, rootRight } from '../../cluster/index.ts'
 import { formatPercent, sizeFigure } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { Button, type Column, DataTable, FigureText, Quote, Section, State } from '../../ui/index.ts'
-import type { NodeParts } from './use-node-parts.ts'
 import { isFailing } from './disk-health.ts'
+import type { NodeParts } from './use-node-parts.ts'
 
 export function DisksSection({ parts, node }: { parts: NodeParts; node: string }) {
   const t = useT()

@@ -1,4 +1,4 @@
-import { useClusterId, useNodes } from '../../facts/index.ts'
+import { useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toSearch } from '../../runs/index.ts'

@@ -1,7 +1,7 @@
 import type { LostGuest, NodeLoss } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../api/index.ts'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { formatDuration } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

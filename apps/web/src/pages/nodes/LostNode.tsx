@@ -2,7 +2,7 @@ import type { NodeLoss, NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { ownPlace, q, toApiError, useSession, signInHere } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -11,8 +11,8 @@ import { ButtonLink, inSentence, Loading, Notice, Section, Step, Steps } from '.
 import { useNetworkChange } from '../findings/index.ts'
 import { ChangedMeanwhile } from './ChangedMeanwhile.tsx'
 import { HaRecovery } from './HaRecovery.tsx'
-import { LostGuests } from './LostGuests.tsx'
 import { canStart, isGone, isManaged, spread } from './lost-guest.ts'
+import { LostGuests } from './LostGuests.tsx'
 
 /** A node that does not answer: what to do, in order, and what can be had now of each guest that it has. */
 export function LostNode({ node }: { node: NodeRow }) {

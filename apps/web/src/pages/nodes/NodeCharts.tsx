@@ -12,7 +12,7 @@ import {
   toTable,
   useBackupEvents,
 } from '../../charts/index.ts'
-import { PveAnswer, useClusterId } from '../../facts/index.ts'
+import { PveAnswer, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'

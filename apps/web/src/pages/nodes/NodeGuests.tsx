@@ -9,7 +9,7 @@ import {
   useClusterId,
   useGuests,
   whyUnknown,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -1,9 +1,9 @@
 import type { MeterKind, NodeRow } from '@steward/contracts'
 import type { ReactNode } from 'react'
+import { share, useOwnFindings, whyUnknown } from '../../cluster/index.ts'
 import { formatPercent, formatSize, percentFigure } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Dotted, Meter, Readout, Readouts, Unknown } from '../../ui/index.ts'
-import { share, useOwnFindings, whyUnknown } from '../../facts/index.ts'
 import type { NodeParts } from './use-node-parts.ts'
 
 /** The four main figures. Some come with the live list of nodes, the others only from the node itself. */

@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { FactsFrame, OwnTasksNote, useClusterId, useTasks } from '../../facts/index.ts'
+import { FactsFrame, OwnTasksNote, useClusterId, useTasks } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { DataTable, Section } from '../../ui/index.ts'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { q } from '../../api/index.ts'
-import { FactsFrame, useClusterId, useGuests, useNodes, useOwnFindings } from '../../facts/index.ts'
+import { FactsFrame, useClusterId, useGuests, useNodes, useOwnFindings } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { fromSort, paths, toSort, useAddress } from '../../routes/index.ts'

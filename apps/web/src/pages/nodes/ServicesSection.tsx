@@ -1,6 +1,6 @@
 import type { Service } from '@steward/pve-format'
 import { useMemo, useState } from 'react'
-import { PveAnswer, rootRight, useCluster } from '../../facts/index.ts'
+import { PveAnswer, rootRight, useCluster } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { OfferLinks } from '../../runs/index.ts'
 import {

@@ -1,6 +1,6 @@
 import { judgeKernel, type Package, type PveNodeStatus } from '@steward/pve-format'
 import { useMemo, useState } from 'react'
-import { PveAnswer } from '../../facts/index.ts'
+import { PveAnswer } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import {
   Button,

@@ -1,6 +1,6 @@
 import type { GuestRow, NodeHistory, NodeRow } from '@steward/contracts'
+import { share } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
-import { share } from '../../facts/index.ts'
 
 export const nodeFilters = ['online', 'cut-off', 'away', 'stalled', 'maintenance', 'ghost', 'unknown'] as const
 export type NodeFilterState = (typeof nodeFilters)[number]

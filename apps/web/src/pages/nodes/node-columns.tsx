@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { NodeRowActions } from '../../actions/index.ts'
 import { useNow } from '../../api/index.ts'
-import { nodeState, NodeStateText, type OwnFindings, share, UpFor } from '../../facts/index.ts'
+import { nodeState, NodeStateText, type OwnFindings, share, UpFor } from '../../cluster/index.ts'
 import { formatAge, formatCount, formatMoment, percentFigure } from '../../format/index.ts'
 import { type T, useSpeech } from '../../messages/index.ts'
 import { type Column, FigureText, inSentence, MeterPair, Quote, Sparkline } from '../../ui/index.ts'

@@ -3,7 +3,7 @@ import { maySleep } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { pve } from '../../api/index.ts'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import type { NodeTab } from '../../routes/index.ts'
 
 const minute = 60_000

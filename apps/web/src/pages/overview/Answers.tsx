@@ -10,7 +10,7 @@ import {
   useOwnFindings,
   useSummary,
   whyUnknown,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { cx, inSentence, Mark, Meter, Tag, toneText } from '../../ui/index.ts'

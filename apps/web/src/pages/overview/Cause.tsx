@@ -11,7 +11,7 @@ import {
   useFindings,
   VotesFigure,
   worstFirst,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

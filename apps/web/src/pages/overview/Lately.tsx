@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link, type LinkOptions } from '@tanstack/react-router'
 import { q } from '../../api/index.ts'
-import { OwnTasksNote, useClusterId, useGuests, useSummary, useTasks } from '../../facts/index.ts'
+import { OwnTasksNote, useClusterId, useGuests, useSummary, useTasks } from '../../cluster/index.ts'
 import { daysBetween, formatClock, formatDay } from '../../format/index.ts'
 import { loadHistoryTexts, loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
 import { sayChange } from '../../past/index.ts'

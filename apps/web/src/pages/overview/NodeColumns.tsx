@@ -10,7 +10,7 @@ import {
   useClusterId,
   useOwnFindings,
   whyUnknown,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { formatAge } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router'
 import { Suspense } from 'react'
-import { type Problem, sayProblem, sayRule, useClusterId } from '../../facts/index.ts'
+import { type Problem, sayProblem, sayRule, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Mark, RuleTexts } from '../../ui/index.ts'

@@ -11,7 +11,7 @@ import {
   sayRule,
   StaleNote,
   useClusterId,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { formatClock, formatCount, formatMoment } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -11,7 +11,7 @@ import {
   useNodes,
   useStorages,
   useTasks,
-} from '../../facts/index.ts'
+} from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { RunsNow } from '../../runs/index.ts'

@@ -1,6 +1,6 @@
 import type { JudgementFacts } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { type Problem, sayPart, useClusterId, useFindings } from '../../facts/index.ts'
+import { type Problem, sayPart, useClusterId, useFindings } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Badge, ButtonLink, Dotted, Quote } from '../../ui/index.ts'

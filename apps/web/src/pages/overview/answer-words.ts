@@ -1,5 +1,5 @@
 import type { BackupTally, QuorumFacts, UpdatesSummary } from '@steward/contracts'
-import { type FoldedStorage, sayNames, whyUnknown } from '../../facts/index.ts'
+import { type FoldedStorage, sayNames, whyUnknown } from '../../cluster/index.ts'
 import { formatAge, formatPercent, formatSize } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'

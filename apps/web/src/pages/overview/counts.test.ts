@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { countGuests, runningOf } from '../../facts/guest-counts.ts'
+import { countGuests, runningOf } from '../../cluster/guest-counts.ts'
+import { foldByName, foldStorages } from '../../cluster/storages.ts'
+import { testGuest, testNode, testStorage } from '../../cluster/testing/world.ts'
 import { memoryRoom } from './counts.ts'
-import { foldByName, foldStorages } from '../../facts/storages.ts'
-import { testGuest, testNode, testStorage } from '../../facts/test-world.ts'
 
 test('each guest is counted once, and only what PVE calls an error is one', () => {
   const guests = [

@@ -1,7 +1,7 @@
 import type { ClusterFacts, FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
+import { testFinding as row, testPicture } from '../../cluster/testing/world.ts'
 import { headlineOf } from './headline.ts'
-import { testFinding as row, testPicture } from '../../facts/test-world.ts'
 
 const facts = (more: Partial<ClusterFacts> = {}) => testPicture({ cluster: more }).cluster
 

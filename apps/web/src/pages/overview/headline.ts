@@ -1,5 +1,5 @@
 import type { ClusterFacts, FindingRow } from '@steward/contracts'
-import { openProblems, type Problem } from '../../facts/index.ts'
+import { openProblems, type Problem } from '../../cluster/index.ts'
 
 type Texts = 'endpoint' | 'cluster' | 'time'
 type Figures = 'online' | 'nodes' | 'running'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { testPicture } from '../../cluster/testing/world.ts'
 import { loadPageTexts, loadTexts } from '../../messages/load-texts.ts'
 import { filled } from './headline.ts'
-import { testPicture } from '../../facts/test-world.ts'
 import { leadOf, sayReading } from './lead.ts'
 
 test('names guests of unknown state beside those that run, and checks only while there are some', async () => {

@@ -1,6 +1,6 @@
 import type { ClusterFacts } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { sayPart } from '../../facts/index.ts'
+import { sayPart } from '../../cluster/index.ts'
 import { formatClock, formatDuration } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'

@@ -1,5 +1,5 @@
 import { cameOrWent, type GuestRow, type ObjectVersion, type PastChange, type TaskRow } from '@steward/contracts'
-import { guestNames, nameInTask } from '../../facts/index.ts'
+import { guestNames, nameInTask } from '../../cluster/index.ts'
 import { sizeFigure } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { q, toApiError, useAdministers } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Loading, PageHead, Section, Segmented } from '../../ui/index.ts'

@@ -1,6 +1,6 @@
 import type { PveConfigNode } from '@steward/pve-format'
 import { useState } from 'react'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toSearch } from '../../runs/index.ts'

@@ -2,13 +2,13 @@ import type { PveConfigNode } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { pve, useSession } from '../../api/index.ts'
-import { PvePart, rootRight, useClusterId } from '../../facts/index.ts'
+import { PvePart, rootRight, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { Button, CodeLine, type Column, DataTable, KeyValues, Quote, Section } from '../../ui/index.ts'
 import { type LinkedNode, linksOf, redundancyOf } from './links.ts'
 import { LinksEditor } from './LinksEditor.tsx'
-import { Remark } from './Remark.tsx'
 import { listNames } from './names.ts'
+import { Remark } from './Remark.tsx'
 
 /** The configured addresses of the nodes for each other. PVE's API does not report the state of these links. */
 export function LinksSection() {

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
-import { FactsFrame, useNodes } from '../../facts/index.ts'
+import { FactsFrame, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { inSentence, KeyValues, Quote, Section } from '../../ui/index.ts'
-import { Remark } from './Remark.tsx'
 import { listNames } from './names.ts'
+import { Remark } from './Remark.tsx'
 import { type Versions, versionsOf } from './versions.ts'
 
 /** Whether the members run the same PVE; the page of the cluster has the rest. */

@@ -1,12 +1,12 @@
 import type { QuorumFacts } from '@steward/contracts'
 import type { ReactNode } from 'react'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toSearch } from '../../runs/index.ts'
 import { ButtonLink, CodeLine, inSentence, KeyValues, Quote, Section, State } from '../../ui/index.ts'
-import { Remark } from './Remark.tsx'
 import { listNames } from './names.ts'
+import { Remark } from './Remark.tsx'
 
 /** Whether a vote from outside is there, whether it helps here, and the commands for exactly this cluster. */
 export function QdeviceSection({ quorum, isRead }: { quorum: QuorumFacts; isRead: boolean }) {

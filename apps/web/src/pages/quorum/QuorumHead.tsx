@@ -1,8 +1,8 @@
 import type { ClusterFacts } from '@steward/contracts'
-import { StaleNote, useNodes, VotesFigure, whyUnknown } from '../../facts/index.ts'
+import { StaleNote, useNodes, VotesFigure, whyUnknown } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
-import { Clauses, Crumbs, Mark, inSentence, PageHead } from '../../ui/index.ts'
 import { useT } from '../../messages/index.ts'
+import { Clauses, Crumbs, Mark, inSentence, PageHead } from '../../ui/index.ts'
 import { headOf, isUp } from './judge.ts'
 
 const levels = { fine: 'levelFine', critical: 'levelCritical', warn: 'levelWarn', unknown: 'levelUnknown' } as const

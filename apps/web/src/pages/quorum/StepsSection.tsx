@@ -1,7 +1,7 @@
 import type { QuorumFacts, QuorumStep } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { useClusterId, useFindings } from '../../facts/index.ts'
+import { useClusterId, useFindings } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -1,11 +1,11 @@
 import type { QuorumFacts, QuorumStep } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { TryOnCopy } from '../../copy/index.ts'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, Quote, Section, State } from '../../ui/index.ts'
+import { TryOnCopy } from '../../world-file/index.ts'
 import { isUp } from './judge.ts'
 
 type Voter = {

@@ -1,6 +1,6 @@
 import type { ClusterFacts, QuorumFacts } from '@steward/contracts'
 import { describe, expect, test } from 'vitest'
-import { testPicture, testQuorum } from '../../facts/test-world.ts'
+import { testPicture, testQuorum } from '../../cluster/testing/world.ts'
 import { headOf, sidesOf, stepsOf, unreadOf } from './judge.ts'
 
 const readParts = (['configNodes', 'qdevice', 'ha'] as const).map((part) => ({ part, readAt: 100, error: null }))

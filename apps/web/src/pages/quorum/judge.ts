@@ -1,5 +1,5 @@
 import type { ClusterFacts, PartFacts, QuorumFacts, QuorumStep } from '@steward/contracts'
-import { partOf } from '../../facts/index.ts'
+import { partOf } from '../../cluster/index.ts'
 
 const counted = ['configNodes', 'qdevice', 'ha'] as const
 type Unread = { name: (typeof counted)[number]; error: PartFacts['error'] }

@@ -4,7 +4,7 @@ import { cleanup, render, screen } from '@testing-library/react'
 import { guestRow } from '@steward/contracts/testing'
 import { afterEach, expect, test, vi } from 'vitest'
 import { pve, q, queryClient } from '../../api/index.ts'
-import { ClusterContext } from '../../facts/index.ts'
+import { ClusterContext } from '../../cluster/index.ts'
 import { loadQuorumTexts, loadTexts, LocaleProvider } from '../../messages/index.ts'
 import { RightNow } from './RightNow.tsx'
 

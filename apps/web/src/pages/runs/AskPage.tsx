@@ -1,13 +1,13 @@
 import { useSearch } from '@tanstack/react-router'
 import { lazy, Suspense } from 'react'
-import { FactsFrame, useGuests } from '../../facts/index.ts'
+import { FactsFrame, useGuests } from '../../cluster/index.ts'
 import { RunForm } from '../../forms/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { Loading, RunTexts } from '../../ui/index.ts'
 import { Planned } from './PlanPage.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
-import { StartedAlready } from './StartedAlready.tsx'
 import { useStartedHere } from './started-here.ts'
+import { StartedAlready } from './StartedAlready.tsx'
 
 const YamlForm = lazy(async () => ({ default: (await import('./YamlForm.tsx')).YamlForm }))
 

@@ -1,7 +1,7 @@
 import type { RunReply, RunRow } from '@steward/contracts'
 import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../facts/index.ts'
+import { FormError, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { isOver, pileOf } from '../../runs/index.ts'
 import { Button, MeterPair, Quote, Section } from '../../ui/index.ts'

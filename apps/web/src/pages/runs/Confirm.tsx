@@ -1,6 +1,6 @@
 import type { RunReply } from '@steward/contracts'
 import { useNow } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { sayRun } from '../../runs/index.ts'
 import { Button, Section } from '../../ui/index.ts'

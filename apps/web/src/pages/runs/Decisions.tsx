@@ -1,6 +1,6 @@
 import type { Cancelling, RunReply } from '@steward/contracts'
 import { api, invalidate, useNow, useSession, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../facts/index.ts'
+import { FormError, useClusterId } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT, type T } from '../../messages/index.ts'
 import { isUntouched, sayRun } from '../../runs/index.ts'

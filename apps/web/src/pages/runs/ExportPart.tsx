@@ -1,7 +1,7 @@
 import type { ExportForm, ExportReply } from '@steward/contracts'
 import { useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../facts/index.ts'
+import { FormError, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { sayRun, type Wanted } from '../../runs/index.ts'
 import { Button, CodeBlock } from '../../ui/index.ts'

@@ -1,7 +1,7 @@
 import type { Freeze } from '@steward/contracts'
 import { useState } from 'react'
 import { api, invalidate, serverNow, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Dialog, SelectField, TextField } from '../../ui/index.ts'
 

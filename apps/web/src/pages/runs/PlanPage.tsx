@@ -1,21 +1,8 @@
 import type { PlannedStep } from '@steward/contracts'
 import { Link, useRouter, useSearch } from '@tanstack/react-router'
 import { useMemo, useState } from 'react'
-import { TryOnCopy } from '../../copy/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import {
-  Button,
-  CheckField,
-  Clauses,
-  Loading,
-  Notice,
-  PageHead,
-  RunTexts,
-  Section,
-  SelectField,
-  Steps,
-} from '../../ui/index.ts'
 import { paths, useAddress } from '../../routes/index.ts'
 import {
   ableIn,
@@ -31,11 +18,24 @@ import {
   usePlan,
   type Wanted,
 } from '../../runs/index.ts'
+import {
+  Button,
+  CheckField,
+  Clauses,
+  Loading,
+  Notice,
+  PageHead,
+  RunTexts,
+  Section,
+  SelectField,
+  Steps,
+} from '../../ui/index.ts'
+import { TryOnCopy } from '../../world-file/index.ts'
 import { ExportPart } from './ExportPart.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { SaveFirst } from './SaveFirst.tsx'
-import { StartedAlready } from './StartedAlready.tsx'
 import { useStartedHere } from './started-here.ts'
+import { StartedAlready } from './StartedAlready.tsx'
 
 export function PlanPage() {
   return (

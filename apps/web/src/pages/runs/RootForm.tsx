@@ -1,7 +1,7 @@
 import type { RunReply } from '@steward/contracts'
 import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../../api/index.ts'
-import { FormError, useClusterId } from '../../facts/index.ts'
+import { FormError, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { noRoot, RootFields, type RootGiven, toRoot } from '../../runs/index.ts'
 import { Button, Section } from '../../ui/index.ts'

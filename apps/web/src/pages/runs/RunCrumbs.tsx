@@ -1,6 +1,6 @@
 import type { RunSubject } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useClusterId, useGuests } from '../../facts/index.ts'
+import { useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { runName, useRunPlace } from '../../runs/index.ts'

@@ -1,6 +1,6 @@
 import type { RunReply } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, inSentence, Section, State } from '../../ui/index.ts'

@@ -2,10 +2,10 @@ import type { RunReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { q, toApiError, useNow } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDuration, formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
-import { ButtonLink, Clauses, Badge, Icon, Loading, PageHead, Quote, RunTexts, Section, State } from '../../ui/index.ts'
+import { paths } from '../../routes/index.ts'
 import {
   Checks,
   drawnAs,
@@ -20,6 +20,7 @@ import {
   toSearch,
   useOffered,
 } from '../../runs/index.ts'
+import { ButtonLink, Clauses, Badge, Icon, Loading, PageHead, Quote, RunTexts, Section, State } from '../../ui/index.ts'
 import { ChildRuns } from './ChildRuns.tsx'
 import { Decision, HeadDecisions } from './Decisions.tsx'
 import { headOf, leadsOf } from './run-head.ts'
@@ -30,7 +31,6 @@ import { RunRail } from './RunRail.tsx'
 import { RunSteps } from './RunSteps.tsx'
 import { TaskPart } from './TaskPart.tsx'
 import { WaitsFor } from './WaitsFor.tsx'
-import { paths } from '../../routes/index.ts'
 
 /** The stream says what changed; this is for a stream that is lost. */
 const askAgainMs = 10_000

@@ -1,13 +1,13 @@
 import type { RunRow } from '@steward/contracts'
 import { lazy, Suspense, useState } from 'react'
-import { ErrorNotice, useCluster, useClusterId } from '../../facts/index.ts'
+import { useAdministers, useSession } from '../../api/index.ts'
+import { ErrorNotice, useCluster, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { Button, Empty, Loading, RunTexts, Section } from '../../ui/index.ts'
+import { useAddress } from '../../routes/index.ts'
 import { SavePoints, toPiles, useRuns } from '../../runs/index.ts'
+import { Button, Empty, Loading, RunTexts, Section } from '../../ui/index.ts'
 import { ActivityHead } from '../activity/index.ts'
 import { RunList } from './RunList.tsx'
-import { useAddress } from '../../routes/index.ts'
-import { useAdministers, useSession } from '../../api/index.ts'
 
 export function RunsPage() {
   return (

@@ -1,4 +1,4 @@
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { runName, sayRun, useRuns } from '../../runs/index.ts'

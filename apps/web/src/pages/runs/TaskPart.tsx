@@ -1,6 +1,6 @@
 import { parseUpid, type Upid } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -4,7 +4,7 @@ import { createMemoryHistory, createRootRoute, createRoute, createRouter, Router
 import { act, cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { q, queryClient } from '../../api/index.ts'
-import { ClusterContext } from '../../facts/index.ts'
+import { ClusterContext } from '../../cluster/index.ts'
 import { loadRunTexts, loadTexts, LocaleProvider } from '../../messages/index.ts'
 import { RunPage } from './RunPage.tsx'
 

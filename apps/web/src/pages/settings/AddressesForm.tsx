@@ -1,7 +1,7 @@
 import type { Connection, ConnectionEndpoint, TrustProof } from '@steward/contracts'
 import { type FormEvent, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Disclosure, Entries, Entry, Fingerprint, IconButton, Quote, State, TextField } from '../../ui/index.ts'
 import { ProofForm, wantsProof } from './ProofForm.tsx'

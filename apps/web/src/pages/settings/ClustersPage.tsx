@@ -2,13 +2,13 @@ import type { Connection } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { q, toApiError, useSession } from '../../api/index.ts'
-import { FactsFrame } from '../../facts/index.ts'
+import { FactsFrame } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, type Column, DataTable, Empty, Icon, PageHead, Quote, Section } from '../../ui/index.ts'
 import { ConnectionStateText } from './ConnectionStateText.tsx'
-import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 import { readingWords } from './reading-words.ts'
+import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 
 const columnsOf = (t: T): Column<Connection>[] => [
   {

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Dialog } from '../../ui/index.ts'
 

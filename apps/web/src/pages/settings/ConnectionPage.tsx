@@ -13,7 +13,8 @@ import {
   useNow,
   useSubmit,
 } from '../../api/index.ts'
-import { ErrorNotice, FormError } from '../../facts/index.ts'
+import { ErrorNotice, FormError } from '../../cluster/index.ts'
+import { formatAge, formatClock } from '../../format/index.ts'
 import { loadChannelTexts, type T, useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import {
@@ -29,15 +30,14 @@ import {
   State,
   TextField,
 } from '../../ui/index.ts'
-import { OpenIdAddress } from '../sign-in/index.ts'
 import { ReadingChoice } from '../setup/index.ts'
+import { OpenIdAddress } from '../sign-in/index.ts'
 import { AddressesForm } from './AddressesForm.tsx'
 import { ConnectionStateText } from './ConnectionStateText.tsx'
 import { NotAdmin } from './NotAdmin.tsx'
-import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 import { readingWords } from './reading-words.ts'
 import { Repin } from './Repin.tsx'
-import { formatAge, formatClock } from '../../format/index.ts'
+import { SettingsCrumbs } from './SettingsCrumbs.tsx'
 
 const route = getRouteApi('/inside/settings/clusters/$cluster')
 

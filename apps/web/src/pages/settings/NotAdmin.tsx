@@ -1,5 +1,5 @@
 import { useSession } from '../../api/index.ts'
-import { SignInLink } from '../../facts/index.ts'
+import { SignInLink } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Forbidden } from '../../ui/index.ts'
 

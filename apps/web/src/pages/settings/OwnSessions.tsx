@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { api, invalidate, q, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
 import { Button, Quote } from '../../ui/index.ts'

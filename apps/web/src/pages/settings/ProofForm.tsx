@@ -1,7 +1,7 @@
 import type { TrustProof } from '@steward/contracts'
 import { useState } from 'react'
 import type { ApiError } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Notice, SelectField, TextField } from '../../ui/index.ts'
 

@@ -1,12 +1,12 @@
 import { Link, type LinkOptions, useRouter } from '@tanstack/react-router'
+import { leave, useSession, useSubmit } from '../../api/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { LanguageChoice, ThemeChoice } from '../../shell/index.ts'
-import { leave, useSession, useSubmit } from '../../api/index.ts'
 import { Button, Icon, KeyValues, PageHead, Quote, Section } from '../../ui/index.ts'
 import { OwnSessions } from './OwnSessions.tsx'
-import { FormError } from '../../facts/index.ts'
 
 export function SettingsPage() {
   const { t, locale } = useSpeech()

@@ -1,7 +1,7 @@
 import type { Connection, PermissionCheck, ProbeReply, SetupNode } from '@steward/contracts'
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Loading, Quote, Section } from '../../ui/index.ts'
 import { AddressForm, forgetTypedAddress, typedAddress } from './AddressForm.tsx'

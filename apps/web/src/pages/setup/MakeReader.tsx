@@ -2,7 +2,7 @@ import type { CallResult, MakeReaderReply, PermissionCheck } from '@steward/cont
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
 import { api, q, toApiError, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError } from '../../facts/index.ts'
+import { ErrorNotice, FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Loading, Notice, TextField } from '../../ui/index.ts'
 import { CredentialFields, type Credentials, proposeUser, useTypedUser } from '../sign-in/index.ts'

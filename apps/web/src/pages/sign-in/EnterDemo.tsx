@@ -1,6 +1,6 @@
 import type { DemoInfo, Session } from '@steward/contracts'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, Disclosure, Section } from '../../ui/index.ts'
 import { DemoAccounts, type Filled } from './DemoAccounts.tsx'

@@ -1,7 +1,7 @@
 import { openIdReturnPath } from '@steward/contracts'
 import { useEffect, useRef, useState } from 'react'
 import { api, fullAddress, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { AddressLine, Button, Notice } from '../../ui/index.ts'
 import { useRealms } from './use-realms.ts'

@@ -1,7 +1,7 @@
 import type { ClusterChoice, ConnectionNews, Session } from '@steward/contracts'
 import { type FormEvent, useEffect, useState } from 'react'
 import { api, useSubmit } from '../../api/index.ts'
-import { FormError } from '../../facts/index.ts'
+import { FormError } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { Button, Notice, SelectField } from '../../ui/index.ts'

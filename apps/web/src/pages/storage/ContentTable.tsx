@@ -1,6 +1,6 @@
 import type { StorageVolume } from '@steward/pve-format'
 import { useMemo } from 'react'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { fromSort, toSort, useAddress } from '../../routes/index.ts'
 import { DataTable, FilterBar, inSentence, PickBox, SearchBox } from '../../ui/index.ts'

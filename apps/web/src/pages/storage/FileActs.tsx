@@ -1,5 +1,5 @@
 import type { StorageVolume } from '@steward/pve-format'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { toSearch, useOffered } from '../../runs/index.ts'

@@ -1,7 +1,7 @@
 import type { StorageVolume } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useMemo, useState } from 'react'
-import { type GuestNames, useClusterId } from '../../facts/index.ts'
+import { type GuestNames, useClusterId } from '../../cluster/index.ts'
 import { sizeFigure } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -3,9 +3,10 @@ import { capacityOf, filledPart } from '@steward/pve-format'
 import { Link, Navigate, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { StorageActions } from '../../actions/index.ts'
-import { FactsFrame, useClusterId, useOwnFindings, useStorages, whyUnknown } from '../../facts/index.ts'
+import { FactsFrame, useClusterId, useOwnFindings, useStorages, whyUnknown } from '../../cluster/index.ts'
 import { formatPercent, formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
+import { PastSection } from '../../past/index.ts'
 import { paths, storageTabs, tabsOfStorage, useAddress, useTab } from '../../routes/index.ts'
 import {
   Crumbs,
@@ -26,7 +27,6 @@ import {
   toneText,
   Unknown,
 } from '../../ui/index.ts'
-import { PastSection } from '../../past/index.ts'
 import { OwnProblems } from '../findings/index.ts'
 import { ContentSection } from './ContentSection.tsx'
 import { StorageChart } from './StorageChart.tsx'

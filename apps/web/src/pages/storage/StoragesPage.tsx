@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { FactsFrame, useClusterId } from '../../facts/index.ts'
+import { FactsFrame, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, DataTable, Empty, inSentence, PageHead, Sums } from '../../ui/index.ts'

@@ -1,5 +1,5 @@
 import type { StorageRow } from '@steward/contracts'
-import { type FoldedStorage, foldStorages, type OwnFindings } from '../../facts/index.ts'
+import { type FoldedStorage, foldStorages, type OwnFindings } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
 /** A storage as people count them, with what each node says about it. */

@@ -1,6 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { type OwnFindings, whyUnknown } from '../../facts/index.ts'
+import { type OwnFindings, whyUnknown } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

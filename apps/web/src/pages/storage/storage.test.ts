@@ -1,8 +1,8 @@
 import type { StorageRow } from '@steward/contracts'
 import { guestRow as guest } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
+import { ownFindings } from '../../cluster/own-findings.ts'
 import { arrangeVolumes, filterVolumes, ownerOf, shortName, totalsOf } from './content.ts'
-import { ownFindings } from '../../facts/own-findings.ts'
 import { arrangeLines, filterLines, stateOf, toLines } from './lines.ts'
 
 const row = (node: string, storage: string, given: Partial<StorageRow> = {}): StorageRow => ({

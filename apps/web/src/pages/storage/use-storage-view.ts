@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { useOwnFindings, useStorages } from '../../facts/index.ts'
+import { useOwnFindings, useStorages } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { fromSort, toSort, useAddress } from '../../routes/index.ts'
 import type { Sort } from '../../ui/index.ts'

@@ -1,6 +1,6 @@
 import type { TemplateRow } from '@steward/contracts'
 import { GuestRowActions } from '../../actions/index.ts'
-import { useGuests } from '../../facts/index.ts'
+import { useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'
 

@@ -1,10 +1,10 @@
 import type { GuestRow } from '@steward/contracts'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, KeyValues, Loading, RunTexts, Section } from '../../ui/index.ts'
-import { useTemplates } from './use-templates.ts'
 import { Age, Clones, News, Origin } from './about.tsx'
+import { useTemplates } from './use-templates.ts'
 
 /** On a template's own page: the same as in the list of all of them, and the way there. */
 export function TemplateSection({ guest }: { guest: GuestRow }) {

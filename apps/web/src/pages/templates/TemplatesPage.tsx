@@ -1,13 +1,13 @@
 import type { TemplateRow } from '@steward/contracts'
 import { useMemo } from 'react'
 import { toApiError, useSession } from '../../api/index.ts'
-import { FactsFrame, useClusterId } from '../../facts/index.ts'
+import { FactsFrame, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { useOffered } from '../../runs/index.ts'
 import { ButtonLink, DataTable, Empty, PageHead, RunTexts, State } from '../../ui/index.ts'
-import { useTemplates } from './use-templates.ts'
 import { templateColumns } from './template-columns.tsx'
+import { useTemplates } from './use-templates.ts'
 
 /** Every template of the cluster: what it was made of, whether that is still the newest, and who depends on it. */
 export function TemplatesPage() {

@@ -2,7 +2,7 @@ import type { TemplateClone, TemplateOrigin, TemplateRow } from '@steward/contra
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { q, useNow } from '../../api/index.ts'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { daysBetween, formatAge, formatDay } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { api } from '../../api/index.ts'
-import { useClusterId, useGuests } from '../../facts/index.ts'
+import { useClusterId, useGuests } from '../../cluster/index.ts'
 
 const soonMs = 5_000
 const laterMs = 60_000

@@ -1,5 +1,5 @@
 import type { NodeRow } from '@steward/contracts'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { cx, DataTable, State } from '../../ui/index.ts'
 import { minutesOf } from './estimate.ts'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { q, toApiError } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { loadVersionTexts, useT } from '../../messages/index.ts'
 import { Entries, LateTexts, Loading } from '../../ui/index.ts'
 import { VersionEntry } from '../../versions/index.ts'

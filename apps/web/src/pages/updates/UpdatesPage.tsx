@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { usePerform } from '../../actions/index.ts'
-import { FactsFrame, useClusterId, useNodes } from '../../facts/index.ts'
+import { FactsFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths, tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
 import { toSearch, useOffered } from '../../runs/index.ts'

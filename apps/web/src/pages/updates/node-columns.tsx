@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { NodeStateText } from '../../facts/index.ts'
+import { NodeStateText } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, cx, inSentence, Quote, Tag, Unknown } from '../../ui/index.ts'

@@ -1,7 +1,7 @@
 import type { NodeRow, RunPlan } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
 import { q, retriesIfHeldBack } from '../../api/index.ts'
-import { useClusterId, useGuests, useOwnFindings } from '../../facts/index.ts'
+import { useClusterId, useGuests, useOwnFindings } from '../../cluster/index.ts'
 import { type Estimate, estimateUpdate, minutesOf } from './estimate.ts'
 import type { Updates } from './use-updates.ts'
 

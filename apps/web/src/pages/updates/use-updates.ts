@@ -2,7 +2,7 @@ import type { NodeRow } from '@steward/contracts'
 import { type News, newsIn, readFetches } from '@steward/pve-format'
 import { useQueries } from '@tanstack/react-query'
 import { pve } from '../../api/index.ts'
-import { useClusterId } from '../../facts/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
 import type { T } from '../../messages/index.ts'
 import { mergeUpdates, type Update } from './arrange.ts'
 

@@ -1,7 +1,7 @@
 import { versionGroupNames, type VersionGroup } from '@steward/contracts'
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { api, q, toApiError, useAdministers } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { loadVersionTexts, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { Button, Empty, Entries, LateTexts, Loading, Section, SelectField } from '../../ui/index.ts'

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router'
-import { useClusterId, useStorages } from '../../facts/index.ts'
+import { useClusterId, useStorages } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Crumbs, Icon } from '../../ui/index.ts'

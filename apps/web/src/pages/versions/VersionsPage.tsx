@@ -1,7 +1,7 @@
 import { versionKinds, type SettingsVersions, type VersionKind } from '@steward/contracts'
 import { useParams } from '@tanstack/react-router'
 import { q, toApiError, useNow } from '../../api/index.ts'
-import { ErrorNotice, useClusterId } from '../../facts/index.ts'
+import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'

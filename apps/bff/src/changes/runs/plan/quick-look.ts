@@ -1,5 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
-import { assemble, emptyPicture } from '@steward/snapshot'
+import { assemble, emptyPicture } from '@steward/cluster-state'
 import { nothingGathered } from '../../../pve/readers/gathered.ts'
 import { seconds, type Clock } from '../../../runtime/clock.ts'
 import type { ReaderView } from '../reader/look.ts'

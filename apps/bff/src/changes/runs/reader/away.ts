@@ -1,6 +1,6 @@
 import { isCloudInitVolume, isEnabled, parseDisks, type ConfigValues } from '@steward/pve-format'
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
-import { stoppedIn } from '@steward/snapshot'
+import { stoppedIn } from '@steward/cluster-state'
 import type { GuestRow, QuorumView } from '@steward/contracts'
 import type { ClusterSide, FiledDisk, FiledGuest, GuestNow, NodeLife, ReplicaNow } from '@steward/runbooks'
 import type { ReaderView } from './look.ts'

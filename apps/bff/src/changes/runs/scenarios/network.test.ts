@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openSimulator } from '../../../../../../tools/open-simulator.ts'
-import type { Simulator } from '../../../../../../tools/start-simulator.ts'
+import { openSimulator } from '../../../../../../tools/testing/open-simulator.ts'
+import type { Simulator } from '../../../../../../tools/testing/start-simulator.ts'
 import { tryRun } from '../testing/harness.ts'
 
 let simulator: Simulator

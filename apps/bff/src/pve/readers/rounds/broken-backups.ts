@@ -1,6 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import type { BrokenBackup } from '@steward/diagnostics'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import { may } from '../../../users/access/visibility.ts'
 import { NotYet } from '../fact-store.ts'
 import type { RoundContext, Target } from '../scheduler/round.ts'

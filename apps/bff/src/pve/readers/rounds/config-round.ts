@@ -11,7 +11,7 @@ import {
   webPageIn,
   type ConfigValues,
 } from '@steward/pve-format'
-import type { GuestConfigFacts, Picture } from '@steward/snapshot'
+import type { GuestConfigFacts, Picture } from '@steward/cluster-state'
 import { noteMissing, noteRead, TooEarly } from '../fact-store.ts'
 import { facts, intervalsOf } from '../facts.ts'
 import type { Gathered } from '../gathered.ts'

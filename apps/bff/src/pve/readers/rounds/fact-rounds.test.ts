@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import { assemble, emptyPicture } from '@steward/snapshot'
+import { assemble, emptyPicture } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { nothingGathered } from '../gathered.ts'
 import { roundContext } from '../testing/round-context.ts'

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { disksOf, missedSeverity, type GuestConfig } from '@steward/diagnostics'
 import { calls, PveError, type CallName } from '@steward/pve-client'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import { currentOf } from '../current.ts'
 import { noteMissing, noteRead, whole } from '../fact-store.ts'
 import { factNames, facts, intervalsOf, type Base, type FactName, type FactPer, type FactValues } from '../facts.ts'

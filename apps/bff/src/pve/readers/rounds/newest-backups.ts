@@ -1,6 +1,6 @@
 import type { StorageRow } from '@steward/contracts'
 import { storageId, type NewestBackups } from '@steward/diagnostics'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import { presentVmid } from '../../../changes/runs/renumbered.ts'
 import type { RoundContext, Target } from '../scheduler/round.ts'
 import { listAllBackups } from './broken-backups.ts'

@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import { afterFailures, lastTroubles } from '@steward/snapshot'
+import { afterFailures, lastTroubles } from '@steward/cluster-state'
 import { noteMissing, noteRead } from '../fact-store.ts'
 import { facts, intervalsOf } from '../facts.ts'
 import { noRightRetryMs } from '../scheduler/backoff.ts'

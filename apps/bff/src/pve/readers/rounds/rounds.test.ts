@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import { assemble, emptyPicture } from '@steward/snapshot'
+import { assemble, emptyPicture } from '@steward/cluster-state'
 import { expect, test, vi } from 'vitest'
 import { TooEarly } from '../fact-store.ts'
 import { nothingGathered } from '../gathered.ts'

@@ -1,6 +1,6 @@
 import type { NodeRow } from '@steward/contracts'
 import { PveError, type CallReply } from '@steward/pve-client'
-import type { NodeAnswer } from '@steward/snapshot'
+import type { NodeAnswer } from '@steward/cluster-state'
 import { noRightRetryMs } from '../scheduler/backoff.ts'
 import type { Round, RoundContext, Target } from '../scheduler/round.ts'
 

@@ -1,4 +1,4 @@
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 
 /**
  * Seconds between two readings: `watched` while a person has a page open, `idle` otherwise. `watchedCalm` and `calm`

@@ -1,4 +1,4 @@
-import { assemble, emptyPicture } from '@steward/snapshot'
+import { assemble, emptyPicture } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { nothingGathered } from '../gathered.ts'
 import { roundContext } from '../testing/round-context.ts'

@@ -1,6 +1,6 @@
 import type { PartName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import type { Renumbered } from '../../../changes/runs/renumbered.ts'
 import type { Gathered } from '../gathered.ts'
 import type { Reach } from '../sources/own-views.ts'

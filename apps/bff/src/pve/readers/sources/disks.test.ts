@@ -1,5 +1,5 @@
 import { nodeRow } from '@steward/contracts/testing'
-import { emptyPicture } from '@steward/snapshot'
+import { emptyPicture } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { noteRead } from '../fact-store.ts'
 import { roundContext } from '../testing/round-context.ts'

@@ -1,5 +1,5 @@
 import type { LastBackup } from '@steward/contracts'
-import type { Picture } from '@steward/snapshot'
+import type { Picture } from '@steward/cluster-state'
 import type { BackupRun, Gathered } from '../gathered.ts'
 import { backupStorages } from '../rounds/newest-backups.ts'
 

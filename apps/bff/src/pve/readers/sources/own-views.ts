@@ -1,7 +1,7 @@
 import { connect, isIP } from 'node:net'
 import type { NodeRow } from '@steward/contracts'
 import { guardedLookup, probeCertificate, type PveTransport } from '@steward/pve-client'
-import type { NodeAnswer, Picture } from '@steward/snapshot'
+import type { NodeAnswer, Picture } from '@steward/cluster-state'
 import { isAllowedAddress } from '../../connections/allowed-addresses.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { PveError } from '@steward/pve-client'
-import { assemble, emptyPicture, type Picture } from '@steward/snapshot'
+import { assemble, emptyPicture, type Picture } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { whole } from '../fact-store.ts'
 import { nothingGathered } from '../gathered.ts'

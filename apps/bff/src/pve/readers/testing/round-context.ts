@@ -1,5 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
-import { emptyPicture } from '@steward/snapshot'
+import { emptyPicture } from '@steward/cluster-state'
 import { nothingGathered } from '../gathered.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 

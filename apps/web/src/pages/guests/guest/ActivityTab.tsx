@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { q, toApiError, useHasOwnGuests, useNow } from '../../../api/index.ts'
-import { ErrorNotice, isAway, useClusterId } from '../../../facts/index.ts'
+import { ErrorNotice, isAway, useClusterId } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { loadVersionTexts, useSpeech, useT } from '../../../messages/index.ts'
 import { PastSection } from '../../../past/index.ts'

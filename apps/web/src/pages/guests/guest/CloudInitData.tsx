@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { pve } from '../../../api/index.ts'
-import { auditRight, PvePart, useClusterId } from '../../../facts/index.ts'
+import { auditRight, PvePart, useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { CodeBlock, Disclosure } from '../../../ui/index.ts'
 import { addressOf } from './use-guest.ts'

@@ -1,5 +1,5 @@
 import type { GuestRow, Past } from '@steward/contracts'
-import { useOwnFindings } from '../../../facts/index.ts'
+import { useOwnFindings } from '../../../cluster/index.ts'
 import { formatSize } from '../../../format/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { cleanText, Meter, Quote, Section } from '../../../ui/index.ts'

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../../api/index.ts'
-import { toneOf, useClusterId, useOwnFindings } from '../../../facts/index.ts'
+import { toneOf, useClusterId, useOwnFindings } from '../../../cluster/index.ts'
 import { formatClock, formatDay, daysBetween } from '../../../format/index.ts'
 import { useSpeech } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'

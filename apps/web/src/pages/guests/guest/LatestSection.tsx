@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useNow } from '../../../api/index.ts'
-import { taskState, useClusterId } from '../../../facts/index.ts'
+import { taskState, useClusterId } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { systemDisk } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
-import { useClusterId, useNodes } from '../../../facts/index.ts'
+import { useClusterId, useNodes } from '../../../cluster/index.ts'
 import { formatSize } from '../../../format/index.ts'
 import { describeConfig, guestSettings } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'

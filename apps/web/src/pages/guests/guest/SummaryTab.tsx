@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { q, useHasOwnGuests } from '../../../api/index.ts'
-import { isAway, useClusterId } from '../../../facts/index.ts'
+import { isAway, useClusterId } from '../../../cluster/index.ts'
 import { NotesSection } from '../../../notes/index.ts'
 import { type PageTab, TabRows } from '../../../ui/index.ts'
 import { TemplateSection } from '../../templates/index.ts'

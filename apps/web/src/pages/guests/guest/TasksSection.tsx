@@ -13,7 +13,7 @@ import {
   useClusterId,
   useNodes,
   useTasks,
-} from '../../../facts/index.ts'
+} from '../../../cluster/index.ts'
 import { formatDuration, formatMoment } from '../../../format/index.ts'
 import { type T, useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'

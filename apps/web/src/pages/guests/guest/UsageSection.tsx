@@ -11,7 +11,7 @@ import {
   toSpan,
   toTable,
 } from '../../../charts/index.ts'
-import { auditRight, PvePart, useClusterId } from '../../../facts/index.ts'
+import { auditRight, PvePart, useClusterId } from '../../../cluster/index.ts'
 import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { useAddress } from '../../../routes/index.ts'

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { pve, q, queryClient, useSession } from '../../../api/index.ts'
 import type { Span } from '../../../charts/index.ts'
-import { isAway, useClusterId, useGuests } from '../../../facts/index.ts'
+import { isAway, useClusterId, useGuests } from '../../../cluster/index.ts'
 import { useOffered, useRuns } from '../../../runs/index.ts'
 
 /** The guest in the address, from the live list. */

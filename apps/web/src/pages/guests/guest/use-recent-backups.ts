@@ -1,7 +1,7 @@
 import type { GuestRow, StorageRow } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
 import { pve } from '../../../api/index.ts'
-import { useClusterId, useStorages } from '../../../facts/index.ts'
+import { useClusterId, useStorages } from '../../../cluster/index.ts'
 
 export type RecentBackups = {
   /** The storages that were asked. */

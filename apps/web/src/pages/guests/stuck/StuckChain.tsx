@@ -1,5 +1,5 @@
 import type { StuckReply } from '@steward/contracts'
-import { sayStuck, withAge } from '../../../facts/index.ts'
+import { sayStuck, withAge } from '../../../cluster/index.ts'
 import { useSpeech } from '../../../messages/index.ts'
 import { cx, Icon, type IconName } from '../../../ui/index.ts'
 

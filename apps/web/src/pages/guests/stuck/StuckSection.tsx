@@ -9,7 +9,7 @@ import {
   useClusterId,
   useTasks,
   withAge,
-} from '../../../facts/index.ts'
+} from '../../../cluster/index.ts'
 import { formatClock } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { FixLink } from '../../../runs/index.ts'

@@ -1,6 +1,6 @@
 import type { GuestRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { useOverdueShutdown, useOwnFindings, useTasks } from '../../../facts/index.ts'
+import { useOverdueShutdown, useOwnFindings, useTasks } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { useAddress } from '../../../routes/index.ts'
 import { HelpTexts } from '../../../ui/index.ts'

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { q, toApiError } from '../../../api/index.ts'
-import { ErrorNotice } from '../../../facts/index.ts'
+import { ErrorNotice } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Loading, PageHead } from '../../../ui/index.ts'
 import { SettingsCrumbs } from '../SettingsCrumbs.tsx'

@@ -1,7 +1,7 @@
 import type { DataRollback, LostSecret } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { api, invalidate, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'

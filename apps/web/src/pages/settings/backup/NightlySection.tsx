@@ -1,6 +1,6 @@
 import { type NightlyBackup, nightlyCopiesKept, type OwnData } from '@steward/contracts'
 import { api, invalidate, q, queryClient, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { formatClock, formatMoment, formatSize } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { Button, Disclosure, KeyValues, Notice, Quote, Section, State } from '../../../ui/index.ts'

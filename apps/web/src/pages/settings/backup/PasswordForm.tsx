@@ -1,7 +1,7 @@
 import { shortestBackupPassword } from '@steward/contracts'
 import { type FormEvent, useState } from 'react'
 import { useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, TextField } from '../../../ui/index.ts'
 

@@ -2,7 +2,7 @@ import type { Board, BoardAccess, CallResult } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { api, invalidate, q, toApiError, useSubmit } from '../../../api/index.ts'
-import { ErrorNotice, FormError } from '../../../facts/index.ts'
+import { ErrorNotice, FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import {
   Button,

@@ -1,7 +1,7 @@
 import type { TileSubject, UrlReply } from '@steward/contracts'
 import { useState } from 'react'
 import { api, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, cleanText, Quote, State, TextField } from '../../../ui/index.ts'
 

@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { api, invalidate, q, toApiError } from '../../../api/index.ts'
-import { ErrorNotice } from '../../../facts/index.ts'
+import { ErrorNotice } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { cleanText, Crumbs, Loading, PageHead, Section } from '../../../ui/index.ts'
 import { ConfirmDialog } from '../ConfirmDialog.tsx'
 import { Access } from './Access.tsx'
+import { BoardForm, NewBoard } from './BoardForm.tsx'
 import { Devices, PairForm } from './Devices.tsx'
 import { Embeds } from './Embeds.tsx'
-import { BoardForm, NewBoard } from './BoardForm.tsx'
 
 const route = getRouteApi('/inside/settings/boards/$board')
 

@@ -2,7 +2,7 @@ import type { Board, BoardDevice } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
 import { api, invalidate, q, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { type T, useSpeech, useT } from '../../../messages/index.ts'
 import {

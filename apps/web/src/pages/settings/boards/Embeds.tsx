@@ -2,7 +2,7 @@ import { type Board, boardKeyHeader, type BoardEmbed, boardSummaryPath } from '@
 import { useQuery } from '@tanstack/react-query'
 import { type FormEvent, useState } from 'react'
 import { api, fullAddress, invalidate, q, useOwnAddress, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import {

@@ -2,7 +2,7 @@ import { isForPrograms, type Notification, type NotificationTarget } from '@stew
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { q, toApiError, useOwnAddress } from '../../../api/index.ts'
-import { FactsFrame } from '../../../facts/index.ts'
+import { FactsFrame } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { type T, useSpeech } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'

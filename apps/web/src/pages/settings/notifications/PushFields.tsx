@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { q, queryClient, useSession, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, State } from '../../../ui/index.ts'
 import { type PushRefusal, subscribe, type Subscription, whyNoPush } from './push.ts'

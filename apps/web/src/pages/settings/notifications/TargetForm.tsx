@@ -2,7 +2,7 @@ import { isForPrograms, type NotificationTarget, type TargetChoices, type TestRe
 import { useNavigate } from '@tanstack/react-router'
 import { type FormEvent, useState } from 'react'
 import { api, invalidate, useSubmit } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { useSpeech } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { newKey } from '../../../runs/index.ts'

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import { api, invalidate, q, useSubmit } from '../../../api/index.ts'
-import { flagOf, FormError, sayRule } from '../../../facts/index.ts'
+import { flagOf, FormError, sayRule } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import {

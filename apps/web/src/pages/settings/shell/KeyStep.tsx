@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { api } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { Button, CheckField, CodeLine, KeyValues, Notice, Quote } from '../../../ui/index.ts'
 import type { StepProps } from './step-props.ts'

@@ -1,5 +1,7 @@
 import type { ChannelNode } from '@steward/contracts'
 import { type ReactNode, useRef } from 'react'
+import { api } from '../../../api/index.ts'
+import { FormError } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import {
@@ -17,8 +19,6 @@ import {
 import { AddressStep } from './AddressStep.tsx'
 import { KeyStep } from './KeyStep.tsx'
 import { currentSteps, drawn, lookOf, problemOf, type Step, steps } from './looks.ts'
-import { api } from '../../../api/index.ts'
-import { FormError } from '../../../facts/index.ts'
 import { ProbeList } from './ProbeList.tsx'
 import type { StepProps } from './step-props.ts'
 import { useChannelAct } from './use-channel-act.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '../../../../../../../tools/start-simulator.ts'
+import { startSimulator, type Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
 import { drawFrom } from './draw.ts'
 import type { Truth } from './kept.ts'
 import { nodeWishes, offered, wishFor, worldOf, type Wish, type World } from './offers.ts'

@@ -1,6 +1,6 @@
 import type { Said } from '@steward/contracts'
 import { findRunbook, knownTo, makePlan, ReadRefused, type Json, type Planned, type PveAct } from '@steward/runbooks'
-import type { Simulator } from '../../../../../../../tools/start-simulator.ts'
+import type { Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
 import { sendCall } from '../../execute/send.ts'
 import { createTaskWatch } from '../../execute/task-watch.ts'
 import { holds } from '../../person.ts'

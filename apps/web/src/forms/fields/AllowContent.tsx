@@ -1,0 +1,33 @@
+import type { UploadPlace } from '@steward/runbooks/forms'
+import { useState } from 'react'
+import { useT } from '../../messages/index.ts'
+import { AskedPlan, RunResult, sayRun, useRunHere } from '../../runs/index.ts'
+import { Button, inSentence, Notice } from '../../ui/index.ts'
+
+/** Lets a storage accept the wanted content first, by a run of its own. */
+export function AllowContent({ place: { node, storage, content } }: { place: UploadPlace }) {
+  const t = useT()
+  const here = useRunHere()
+  const [asked, setAsked] = useState(false)
+  const title = sayRun(t, { key: `storage.allow-${content}`, params: { storage: inSentence(storage) } })
+  return (
+    <div className="grid content-start justify-items-start gap-3">
+      <Notice>{t('run:uploadNotAllowed', { storage: inSentence(storage) })}</Notice>
+      <Button wrap busy={here.run !== null && here.run.state === 'running'} onClick={() => setAsked(true)}>
+        {title}
+      </Button>
+      {here.run && <RunResult run={here.run} />}
+      {asked && (
+        <AskedPlan
+          wanted={{ runbook: 'storage-content', input: { node, storage, content } }}
+          title={title}
+          onClose={() => setAsked(false)}
+          onStarted={(id) => {
+            setAsked(false)
+            here.follow(id)
+          }}
+        />
+      )}
+    </div>
+  )
+}

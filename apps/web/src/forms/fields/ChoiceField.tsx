@@ -1,0 +1,74 @@
+import type { FormField } from '@steward/runbooks/forms'
+import { type ReactNode, useEffect } from 'react'
+import { useT } from '../../messages/index.ts'
+import { sayRun } from '../../runs/index.ts'
+import { SelectField } from '../../ui/index.ts'
+import type { Option } from './choices.ts'
+
+/** Label, hint and error, which every kind of field shows. */
+export type Frame = { label: ReactNode; hint?: string; error: string | undefined }
+
+export type ChoiceProps = {
+  /** Why nothing can be offered yet: that is not the same as nothing being there. */
+  unread?: 'asking' | 'failedTitle' | undefined
+  field: FormField
+  waitsFor: 'vmid' | 'node' | null
+  /** It may not be left empty. */
+  isNeeded: boolean
+  /** No option is better than another: the first one is chosen until the user chooses. */
+  takesFirst?: boolean
+  frame: Frame
+  options: readonly Option[]
+  value: string
+  onChange: (value: string) => void
+  onFill: (value: string) => void
+}
+
+export function ChoiceField({
+  field,
+  isNeeded,
+  takesFirst = false,
+  waitsFor,
+  frame,
+  options,
+  unread,
+  value,
+  onChange,
+  onFill,
+}: ChoiceProps) {
+  const t = useT()
+  const known = options.some((option) => option.value === value)
+  const first = takesFirst && isNeeded ? options.find(({ off }) => !off)?.value : undefined
+  // The chosen option may have gone, or no longer fit what was chosen before it.
+  const instead = !known && options.length > 0 && value !== (first ?? '') ? (first ?? '') : null
+  useEffect(() => {
+    if (instead !== null) onFill(instead)
+  }, [instead, value, onFill])
+  // A setting that always has one of its values cannot be emptied.
+  const hasValue = field.kind === 'choice' && (field.now ?? field.suggest) !== undefined
+  const chosen = field.kind === 'choice' ? field.choices.find((choice) => choice.value === value) : undefined
+  const help = chosen?.help === undefined ? frame.hint : sayRun(t, { key: chosen.help })
+  return (
+    <SelectField
+      {...frame}
+      {...(help !== undefined && { hint: help })}
+      value={known ? value : ''}
+      onChange={({ target }) => onChange(target.value)}
+    >
+      {((!isNeeded && field.standard === null && !hasValue) || !known) && (
+        <option value="">
+          {unread
+            ? t(`common:${unread}`)
+            : field.none
+              ? sayRun(t, { key: field.none })
+              : t(options.length > 0 ? 'run:choose' : waitsFor ? `run:noChoice-${waitsFor}` : 'run:noChoice')}
+        </option>
+      )}
+      {options.map((option) => (
+        <option key={option.value} value={option.value} disabled={option.off}>
+          {option.label}
+        </option>
+      ))}
+    </SelectField>
+  )
+}

@@ -1,0 +1,249 @@
+import type { About, FormField as FormFieldOf, Typed } from '@steward/runbooks/forms'
+import { type ReactNode, useCallback } from 'react'
+import { type Control, useController } from 'react-hook-form'
+import { useT } from '../../messages/index.ts'
+import { sayRun } from '../../runs/index.ts'
+import { AreaField, State, TextField } from '../../ui/index.ts'
+import type { Values } from '../known.ts'
+import { UploadField } from '../upload/UploadField.tsx'
+import { useUnreadList } from '../use-unread-list.ts'
+import { BackupField } from './BackupField.tsx'
+import { BootOrderField } from './BootOrderField.tsx'
+import { CertificateField } from './CertificateField.tsx'
+import { ChoiceField, type Frame } from './ChoiceField.tsx'
+import {
+  choiceOptions,
+  diskOptions,
+  guestOptions,
+  nicOptions,
+  nodeOptions,
+  storageOptions,
+  withPresent,
+} from './choices.ts'
+import { GatewayField } from './GatewayField.tsx'
+import { ImageField } from './ImageField.tsx'
+import { KeysField } from './KeysField.tsx'
+import { ManyField } from './ManyField.tsx'
+import { MoreNodesField } from './MoreNodesField.tsx'
+import { PortsField } from './NetworkFields.tsx'
+import {
+  BridgeField,
+  DeviceField,
+  DiskField,
+  InterfaceField,
+  ListedTemplateField,
+  OwnAddressField,
+} from './NodeChoices.tsx'
+import { PoolField } from './PoolField.tsx'
+import { SwitchField } from './SwitchField.tsx'
+import { VmidField } from './VmidField.tsx'
+
+type Props = {
+  field: FormFieldOf
+  control: Control<Values>
+  about: About
+  /** For a value that the form fills in by itself. */
+  onFill: (name: string, value: string) => void
+}
+
+/** A field as its schema describes it. */
+export function FormField({ field, control, about, onFill }: Props) {
+  const t = useT()
+  const { name } = field
+  const fill = useCallback((value: string) => onFill(name, value), [onFill, name])
+  const { field: bound, fieldState } = useController({ control, name })
+  const value: Typed = bound.value ?? ''
+  const text = typeof value === 'string' ? value : ''
+  const why = field.why?.(text, about)
+  const remark = text === '' ? null : (field.remark?.(text, about) ?? null)
+  const frame = {
+    label:
+      field.optional && isWritten(field) && !field.refused?.('', about) ? (
+        <Optional>{sayRun(t, { key: field.label })}</Optional>
+      ) : (
+        sayRun(t, { key: field.label })
+      ),
+    ...(why ? { hint: sayRun(t, why) } : field.help && { hint: sayRun(t, { key: field.help }) }),
+    error: fieldState.error?.message,
+  }
+  const written = {
+    ...frame,
+    name: bound.name,
+    value: text,
+    onChange: bound.onChange,
+    onBlur: bound.onBlur,
+    ref: bound.ref,
+  }
+  return (
+    <div className="flex flex-col gap-2">
+      <Drawn
+        field={field}
+        about={about}
+        frame={frame}
+        written={written}
+        value={value}
+        onChange={bound.onChange}
+        onFill={fill}
+      />
+      {remark && (
+        <State mark="warn" tone="warn" wrap>
+          {sayRun(t, remark)}
+        </State>
+      )}
+    </div>
+  )
+}
+
+/** Only typed fields are labelled as optional: lists have an empty choice instead. */
+const isWritten = ({ kind, now, standard, suggest }: FormFieldOf) =>
+  now === undefined &&
+  suggest === undefined &&
+  !standard &&
+  ['text', 'name', 'address', 'keys', 'secret', 'tags', 'vmid', 'number'].includes(kind)
+
+function Optional({ children }: { children: ReactNode }) {
+  const t = useT()
+  return (
+    <>
+      {children} <span className="text-ink-3">{t('run:optional')}</span>
+    </>
+  )
+}
+
+type DrawnProps = {
+  field: FormFieldOf
+  about: About
+  frame: Frame
+  written: Frame & {
+    name: string
+    value: string
+    onChange: (event: unknown) => void
+    onBlur: () => void
+    ref: (element: HTMLElement | null) => void
+  }
+  value: Typed
+  onChange: (value: Typed) => void
+  onFill: (value: string) => void
+}
+
+/** How each kind of field looks, and what it offers. */
+function Drawn({ field, about, frame, written, value, onChange, onFill }: DrawnProps) {
+  const t = useT()
+  const isNeeded = !field.optional || Boolean(field.refused?.('', about))
+  const unread = useUnreadList(field.kind)
+  const choosing = {
+    field,
+    unread,
+    isNeeded,
+    waitsFor: awaitedBy(field, about),
+    frame,
+    value: written.value,
+    onChange,
+    onFill,
+  }
+  switch (field.kind) {
+    case 'switch':
+      return <SwitchField {...frame} checked={value === true} onChange={onChange} />
+    case 'choice':
+      return (
+        <ChoiceField {...choosing} takesFirst options={withPresent(choiceOptions(field.choices, t), field, about)} />
+      )
+    case 'guest':
+      return <ChoiceField {...choosing} options={guestOptions(field, about)} />
+    case 'guests': {
+      const chosen = typeof value === 'object' ? value : []
+      return <ManyField {...frame} options={guestOptions(field, about)} chosen={chosen} onChange={onChange} />
+    }
+    case 'node':
+      return <ChoiceField {...choosing} options={nodeOptions(field, about, t)} />
+    case 'storage':
+      return <ChoiceField {...choosing} takesFirst options={storageOptions(field, about, t)} />
+    case 'pool':
+      return <PoolField {...choosing} />
+    case 'boot-order':
+      return <BootOrderField {...frame} config={about.config ?? {}} value={written.value} onChange={onChange} />
+    case 'nic':
+      return <ChoiceField {...choosing} options={nicOptions(about.config ?? {})} />
+    case 'disk':
+      if (field.of) return <DiskField {...choosing} takesFirst owner={field.of(about)} />
+      return <ChoiceField {...choosing} takesFirst options={diskOptions(about.config ?? {})} />
+    case 'bridge':
+      return <BridgeField {...choosing} takesFirst node={field.node(about)} />
+    case 'interface':
+      return <InterfaceField {...choosing} takesFirst node={field.node(about)} />
+    case 'ports':
+      return (
+        <PortsField
+          {...frame}
+          node={field.node(about)}
+          of={String(about.typed['name'] ?? '')}
+          onlyCards={/^bond\d+$/.test(String(about.typed['name'] ?? ''))}
+          value={typeof value === 'object' ? value.join(' ') : written.value}
+          onChange={onChange}
+        />
+      )
+    case 'device':
+      return <DeviceField {...choosing} node={field.node(about)} />
+    case 'listed-template':
+      return <ListedTemplateField {...choosing} takesFirst node={field.node(about)} />
+    case 'own-address':
+      return <OwnAddressField {...choosing} takesFirst node={field.node(about)} />
+    case 'certificate':
+      return <CertificateField {...frame} at={placeIn(about)} value={written.value} onChange={onChange} />
+    case 'more-nodes':
+      return <MoreNodesField {...frame} value={written.value} onChange={onChange} />
+    case 'file':
+      return <UploadField {...frame} place={field.to(about)} value={written.value} onChange={onChange} />
+    case 'backup':
+      return (
+        <BackupField
+          {...frame}
+          storages={about.storages}
+          guests={about.guests}
+          node={field.node(about)}
+          value={written.value}
+          onChange={onChange}
+        />
+      )
+    case 'image':
+      return <ImageField {...frame} more={field.more} value={written.value} onChange={onChange} />
+    case 'keys':
+      return <KeysField {...written} onChange={onChange} />
+    case 'text':
+      return (field.lines ?? 1) > 1 ? <AreaField {...written} rows={field.lines} /> : <TextField {...written} />
+    case 'secret':
+      return <TextField {...written} type="password" autoComplete="new-password" />
+    case 'number':
+      return <NumberField {...written} unit={field.typedIn ?? field.unit} />
+    case 'vmid':
+      return <VmidField {...written} />
+    case 'address':
+      if (field.gatewayOf) return <GatewayField {...written} of={field.gatewayOf(about)} onFill={onFill} />
+      return <TextField {...written} mono spellCheck={false} autoCapitalize="none" />
+    case 'name':
+      return <TextField {...written} mono spellCheck={false} autoCapitalize="none" />
+    case 'tags':
+      return <TextField {...written} spellCheck={false} autoCapitalize="none" />
+  }
+}
+
+/** A size that is typed with its own unit does not show the field's. */
+function NumberField({ unit, ...written }: DrawnProps['written'] & { unit: string | undefined }) {
+  const isSize = unit?.endsWith('iB') ?? false
+  const showsUnit = unit !== undefined && !(isSize && /[a-z]/i.test(written.value))
+  return <TextField {...written} inputMode={isSize ? 'text' : 'numeric'} {...(showsUnit && { unit })} />
+}
+
+/** The field that has to be filled in before this one can offer anything. */
+function awaitedBy(field: FormFieldOf, about: About): 'vmid' | 'node' | null {
+  const { typed, guest } = about
+  if (field.kind === 'disk') return (field.of ? field.of(about) : guest) === null ? 'vmid' : null
+  if (field.kind === 'nic') return guest === null ? 'vmid' : null
+  if (typed['node'] === '' && field.name !== 'node') return 'node'
+  return typed['vmid'] === '' && guest === null && field.kind !== 'guest' ? 'vmid' : null
+}
+
+const placeIn = ({ typed }: About) => ({
+  address: String(typed['address'] ?? '').trim(),
+  port: String(typed['port'] ?? '').trim(),
+})

@@ -1,0 +1,69 @@
+import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
+import { type ConfigValues, freeOf, isDataDisk, parseDisks, parseNetworks } from '@steward/pve-format'
+import type { About, Choice, FormField } from '@steward/runbooks/forms'
+import { formatSize } from '../../format/index.ts'
+import type { T } from '../../messages/index.ts'
+import { sayRun } from '../../runs/index.ts'
+import { inSentence } from '../../ui/index.ts'
+
+export type Option = { value: string; label: string; off?: boolean }
+
+/** A field that takes only some of the rows that the page knows. */
+type Picky<Row> = { fits?: (row: Row, about: About) => boolean }
+
+export const choiceOptions = (choices: readonly Choice[], t: T): Option[] =>
+  choices.map(({ value, label }) => ({ value, label: sayRun(t, { key: label, params: { value } }) }))
+
+export const guestOptions = ({ fits }: Picky<GuestRow>, about: About): Option[] =>
+  about.guests.filter((row) => fits?.(row, about) ?? true).map(ofGuest)
+
+export const nodeOptions = ({ fits }: Picky<NodeRow>, about: About, t: T): Option[] =>
+  about.nodes.filter((row) => fits?.(row, about) ?? true).map((row) => ofNode(row, t))
+
+/** A shared storage has a row for each node, and is offered once. */
+export const storageOptions = ({ fits }: Picky<StorageRow>, about: About, t: T): Option[] => {
+  const fitting = about.storages.filter((row) => fits?.(row, about) ?? true)
+  return [...new Map(fitting.map((row) => [row.storage, ofStorage(row, t)])).values()]
+}
+
+/** A guest may have a value that the field does not offer. It stays selected until the user chooses another. */
+export function withPresent(options: Option[], { now }: FormField, { config }: About): Option[] {
+  const value = String((config && now?.(config)) ?? '')
+  const isListed = value === '' || options.some((option) => option.value === value)
+  return isListed ? options : [{ value, label: inSentence(value, 60) }, ...options]
+}
+
+export const nicOptions = (config: ConfigValues): Option[] =>
+  parseNetworks(config).map(({ key, bridge, mac }) => ({
+    value: key,
+    label: [key, inSentence(bridge ?? '', 40), mac ?? ''].filter((part) => part !== '').join(' · '),
+  }))
+
+export const diskOptions = (config: ConfigValues): Option[] =>
+  parseDisks(config)
+    .filter((disk) => isDataDisk(disk) && disk.size !== null)
+    .map(({ key, size, storage }) => ({
+      value: key,
+      label: [key, formatSize(size ?? 0), inSentence(storage ?? '', 40)].join(' · '),
+    }))
+
+const ofGuest = ({ id, name }: GuestRow): Option => ({
+  value: id,
+  label: name === null ? id : `${inSentence(name, 63)} (${id})`,
+})
+
+function ofNode({ name, state, memory, memoryMax }: NodeRow, t: T): Option {
+  const away = state === 'offline' || state === 'cut-off'
+  const room =
+    memory === null || memoryMax === null
+      ? t('run:targetUnknown')
+      : t('run:targetFree', { free: formatSize(memoryMax - memory) })
+  return { value: name, label: `${inSentence(name)} · ${away ? t('run:targetAway') : room}`, off: away }
+}
+
+function ofStorage(row: StorageRow, t: T): Option {
+  const { storage, state } = row
+  const free = state === 'available' ? freeOf(row) : null
+  const room = free === null ? t('run:targetUnknown') : t('run:storageFree', { free: formatSize(free) })
+  return { value: storage, label: `${inSentence(storage)} · ${room}` }
+}

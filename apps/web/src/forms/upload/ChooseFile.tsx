@@ -1,0 +1,113 @@
+import type { UploadPlace } from '@steward/runbooks/forms'
+import { useId, useRef, useState } from 'react'
+import { useNodes } from '../../cluster/index.ts'
+import { formatSize } from '../../format/index.ts'
+import { useT } from '../../messages/index.ts'
+import { Button, CodeLine, inSentence, Quote, State, TextField } from '../../ui/index.ts'
+import { type Examined, examineFile, type FileProblem, quoted } from './examine-file.ts'
+
+/** No disk image is hidden from the choice: for those that PVE refuses, the form explains how to convert them. */
+const accepted = { iso: '.iso,.img', vztmpl: '.tar,.gz,.xz,.zst,.bz2', import: undefined }
+
+export type ChosenFile = Examined & { file: File; sha256: string }
+type Props = {
+  place: UploadPlace
+  onChosen: (chosen: ChosenFile) => void
+  /** Called for every new file: earlier results no longer apply. */
+  onOther: () => void
+}
+
+/** A file of this device. A disk image is examined first, before gigabytes are sent in vain. */
+export function ChooseFile({ place, onChosen, onOther }: Props) {
+  const t = useT()
+  const id = useId()
+  const input = useRef<HTMLInputElement>(null)
+  const [chosen, setChosen] = useState<(Examined & { file: File }) | null>(null)
+  const [sum, setSum] = useState('')
+  const typed = sum.trim().toLowerCase()
+  const wrong = typed !== '' && !/^[0-9a-f]{64}$/.test(typed)
+  const row = useNodes().rows.find(({ name }) => name === place.node)
+  const free = row?.rootMax && row.rootUsed !== null ? row.rootMax - row.rootUsed : null
+  const last = useRef<File>(undefined)
+  const choose = async (file: File | undefined) => {
+    last.current = file
+    setChosen(null)
+    onOther()
+    if (!file) return
+    const examined = await examineFile(place, file)
+    // Another file may have been chosen while this one was examined.
+    if (last.current === file) setChosen({ file, ...examined })
+  }
+  return (
+    <>
+      <div className="flex flex-wrap items-center gap-3">
+        <input
+          ref={input}
+          id={id}
+          type="file"
+          className="sr-only"
+          tabIndex={-1}
+          accept={place.disk ? undefined : accepted[place.content]}
+          aria-label={t('run:uploadChoose')}
+          onChange={({ target }) => void choose(target.files?.[0])}
+        />
+        <Button icon="plus" onClick={() => input.current?.click()}>
+          {t('run:uploadChoose')}
+        </Button>
+        {chosen && (
+          <span className="text-sm">
+            <Quote text={chosen.file.name} max={80} /> · {formatSize(chosen.file.size)}
+          </span>
+        )}
+      </div>
+      {chosen?.problem && <Problem problem={chosen.problem} chosen={chosen} />}
+      {chosen && !chosen.problem && (
+        <>
+          {chosen.inside?.bytes && (
+            <p className="text-sm text-ink-2">
+              {t('run:uploadInside', { size: formatSize(chosen.inside.bytes), name: chosen.name })}
+            </p>
+          )}
+          {free !== null && free < chosen.file.size && (
+            <State mark="warn" tone="warn" wrap>
+              {t('run:uploadTemp', { node: inSentence(place.node), free: formatSize(free) })}
+            </State>
+          )}
+          <TextField
+            label={t('run:uploadSum')}
+            hint={t('run:uploadSumWhy')}
+            error={wrong ? t('run:uploadSumWrong') : null}
+            mono
+            spellCheck={false}
+            value={sum}
+            onChange={({ target }) => setSum(target.value)}
+          />
+          <div className="flex flex-wrap items-center gap-2">
+            <Button
+              look="primary"
+              off={wrong ? t('run:uploadSumWrong') : null}
+              onClick={() => onChosen({ ...chosen, sha256: typed })}
+            >
+              {t('run:uploadStart')}
+            </Button>
+          </div>
+        </>
+      )}
+    </>
+  )
+}
+
+/** The steps that are needed first, on the device that has the file. */
+function Problem({ problem, chosen }: { problem: FileProblem; chosen: Examined & { file: File } }) {
+  const t = useT()
+  const convert = `qemu-img convert -O qcow2 ${quoted(chosen.file.name)} disk.qcow2`
+  const command = problem === 'foreign' || problem === 'part' ? convert : chosen.unpack
+  return (
+    <div>
+      <State mark="critical" tone="critical" wrap>
+        {t(`run:upload-${problem}`)}
+      </State>
+      {command !== undefined && <CodeLine command={command} />}
+    </div>
+  )
+}

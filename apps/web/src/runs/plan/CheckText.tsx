@@ -1,0 +1,41 @@
+import type { RunCheck } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { sayRule, useClusterId } from '../../cluster/index.ts'
+import { loadRuleTexts, useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { LateTexts } from '../../ui/index.ts'
+import { sayRun } from '../say-run.ts'
+
+type Props = { check: Pick<RunCheck, 'says' | 'problem'> }
+
+/** A check's sentence, with a link to the problem behind it. */
+export function CheckText({ check }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { says, problem } = check
+  if (!problem) return sayRun(t, says)
+  return (
+    <>
+      {says.params?.['rule'] === undefined ? (
+        sayRun(t, says)
+      ) : (
+        <LateTexts load={loadRuleTexts} fallback="…">
+          <WithRule says={says} problem={problem} />
+        </LateTexts>
+      )}{' '}
+      {problem.id !== null && (
+        <Link {...paths.finding(cluster, problem.id)} className="link whitespace-nowrap">
+          {t('run:showProblem')}
+        </Link>
+      )}
+    </>
+  )
+}
+
+/** The server names the rule by its id, because the texts of rules are only known here. */
+function WithRule({ says, problem }: Required<Props['check']>) {
+  const t = useT()
+  return says.key === 'safety.unchecked'
+    ? t('run:problemUnchecked', { title: sayRule(t, problem.rule, 'title') })
+    : sayRule(t, problem.rule, 'says', problem.params)
+}

@@ -1,0 +1,121 @@
+import type { RunCheck } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { useState } from 'react'
+import { useClusterId, useGuests } from '../../cluster/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { ButtonLink, CodeLine, cx, Icon, Mark, Quote } from '../../ui/index.ts'
+import { manySearch, toSearch, type Wanted } from '../wanted.ts'
+import { CheckText } from './CheckText.tsx'
+import { type CheckLine, groupChecks } from './group-checks.ts'
+
+const marks = { warning: 'warn', block: 'critical' } as const
+
+type Props = {
+  checks: readonly RunCheck[]
+  /** In a run of many: the guests that are in it. */
+  able?: ReadonlySet<string>
+  small?: boolean
+}
+
+/** A manual step has not failed: its command is shown below. */
+function wordOf({ leftOut, level, command, overridden }: CheckLine) {
+  if (leftOut) return 'run:leftOut'
+  if (overridden) return 'run:level-overridden'
+  return level === 'block' && command !== undefined ? 'run:level-hand' : (`run:level-${level}` as const)
+}
+
+/** The checks of a plan with their reasons, blocking ones first. */
+export function Checks({ checks, able, small = false }: Props) {
+  return (
+    <ul className={cx('grid max-w-[74ch]', small ? 'gap-1 text-sm' : 'gap-2 text-base')}>
+      {groupChecks(checks, able).map((line) => (
+        <Check key={line.key} line={line} />
+      ))}
+    </ul>
+  )
+}
+
+function Check({ line }: { line: CheckLine }) {
+  const t = useT()
+  const { level, command, instead, of } = line
+  return (
+    <li
+      className={cx(
+        'grid grid-cols-[1rem_minmax(0,1fr)] gap-2 wrap-anywhere *:[svg]:mt-[0.3em]',
+        level === 'ok' && 'text-ink-2',
+      )}
+    >
+      {level !== 'ok' ? (
+        <Mark name={marks[level]} />
+      ) : line.unchecked ? (
+        <Mark name="unknown" />
+      ) : (
+        <Icon name="check" size={14} />
+      )}
+      <span>
+        {level !== 'ok' && <b className="font-medium">{t(wordOf(line))} · </b>}
+        <CheckText check={line} />
+        {of.length > 0 && <SaidOf ids={of} />}
+        {command !== undefined && <CodeLine command={command} />}
+        {instead && <Instead wanted={instead} of={of} />}
+      </span>
+    </li>
+  )
+}
+
+const acts = new Map<string, 'rescue' | 'stop' | 'put-back' | 'restore-beside' | 'remove-qdevice'>([
+  ['guest-restore', 'restore-beside'],
+  ['guest-rescue', 'rescue'],
+  ['guest-power', 'stop'],
+  ['network-put-back', 'put-back'],
+  ['qdevice-remove', 'remove-qdevice'],
+])
+
+/** The run that does it where this one cannot; of many guests for all that this is said of. */
+function Instead({ wanted, of }: { wanted: Wanted; of: readonly string[] }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const act = acts.get(wanted.runbook) ?? null
+  if (act === null) return null
+  return (
+    <span className="block pt-1">
+      <ButtonLink
+        size="small"
+        {...paths.planRun(
+          cluster,
+          of.length > 0 && (act === 'rescue' || act === 'stop') ? manySearch(act, of.map(Number)) : toSearch(wanted),
+        )}
+      >
+        {t(`actions:${act}`)}
+        <Icon name="arrow" size={14} />
+      </ButtonLink>
+    </span>
+  )
+}
+
+const shownAtMost = 8
+
+/** The guests that a line is said of. */
+function SaidOf({ ids }: { ids: readonly string[] }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const guests = useGuests().rows
+  const [all, setAll] = useState(false)
+  const names = new Map(guests.map(({ id, name }) => [id, name]))
+  const shown = all ? ids : ids.slice(0, shownAtMost)
+  return (
+    <span className="flex flex-wrap gap-x-3 gap-y-0.5 text-sm">
+      {shown.map((id) => (
+        <Link key={id} {...paths.guest(cluster, id)} className="link">
+          <Quote text={names.get(id) ?? id} max={63} />
+        </Link>
+      ))}
+      {shown.length < ids.length && (
+        <button type="button" className="link" onClick={() => setAll(true)}>
+          {t('run:more', { count: ids.length - shown.length })}
+        </button>
+      )}
+    </span>
+  )
+}

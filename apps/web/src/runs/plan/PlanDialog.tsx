@@ -1,0 +1,57 @@
+import { Link, Navigate } from '@tanstack/react-router'
+import { useId, useState } from 'react'
+import { FormError, ErrorNotice, useClusterId } from '../../cluster/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { Button, Dialog, Loading, Notice } from '../../ui/index.ts'
+import { sayRun } from '../say-run.ts'
+import { toSearch, type Wanted } from '../wanted.ts'
+import { needsFullPlan } from './needs-full-plan.ts'
+import { PlanChoice, PlanField } from './PlanOptions.tsx'
+import { PlanSummary } from './PlanSummary.tsx'
+import { StartBar } from './StartBar.tsx'
+import { usePlan } from './use-plan.ts'
+
+type Props = { wanted: Wanted; title: string; onClose: () => void; onStarted: (id: number) => void }
+
+/** Confirms a change where its button was pressed. */
+export function PlanDialog({ wanted: first, title, onClose, onStarted }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const formId = useId()
+  const [wanted, setWanted] = useState(first)
+  const view = usePlan(wanted, onStarted)
+  const { plan, error } = view
+  const fullPlan = paths.planRun(cluster, toSearch(wanted))
+  if (plan && needsFullPlan(plan)) return <Navigate {...fullPlan} />
+  const cancel = <Button onClick={onClose}>{t('cancel')}</Button>
+  return (
+    <Dialog open onClose={onClose} title={plan ? sayRun(t, plan.title) : title}>
+      <PlanField wanted={wanted} formId={formId} onChange={setWanted} />
+      {plan ? (
+        <>
+          {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}
+          <PlanSummary plan={plan} showsValues={plan.runbook.endsWith('-put-back')} />
+          <PlanChoice wanted={wanted} onChange={setWanted} />
+          <StartBar plan={plan} view={view} formId={formId} stacked>
+            {cancel}
+          </StartBar>
+          <Link {...fullPlan} className="link-action tap justify-self-center text-sm">
+            {t('run:fullPlan')}
+          </Link>
+        </>
+      ) : (
+        <>
+          {!error ? (
+            <Loading rows={3} what={t('run:planReading')} />
+          ) : error.code === 'bad-input' ? (
+            <FormError error={error} />
+          ) : (
+            <ErrorNotice error={error} onAgain={view.again} />
+          )}
+          {cancel}
+        </>
+      )}
+    </Dialog>
+  )
+}

@@ -1,0 +1,63 @@
+import type { RunPlan } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { useClusterId } from '../../cluster/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { Card, CodeLine, Notice, Quote, State } from '../../ui/index.ts'
+import { runName, sayRun, sentences } from '../say-run.ts'
+
+/** The downtime and the data loss of a run, in words. */
+export function Impact({ impact }: { impact: RunPlan['impact'] }) {
+  const t = useT()
+  const costs = impact.data !== 'none' || ['off', 'paused', 'for-good'].includes(impact.downtime)
+  return (
+    <div className="grid content-start gap-1">
+      <State
+        mark={impact.data === 'none' ? (costs ? 'notice' : 'ok') : 'warn'}
+        tone={impact.data === 'none' ? 'plain' : 'warn'}
+        wrap
+      >
+        {sentences([t(`run:downtime-${impact.downtime}`), t(`run:data-${impact.data}`)])}
+      </State>
+      {impact.says && <p className="ps-4.75 text-sm text-ink-2">{sayRun(t, impact.says)}</p>}
+    </div>
+  )
+}
+
+/** Notes to read before the start, in addition to the checks. */
+export function PlanNotes({ plan }: { plan: RunPlan }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { missing, needsRoot, busyWith } = plan
+  return (
+    <>
+      {busyWith !== null && (
+        <Notice tone="warn">
+          {t('run:busyWith', { id: runName(busyWith) })}{' '}
+          <Link {...paths.run(cluster, busyWith)} className="link">
+            {t('run:busyOpen', { id: runName(busyWith) })}
+          </Link>
+        </Notice>
+      )}
+      {needsRoot && <Notice>{t('run:needsRoot')}</Notice>}
+      {missing.length > 0 && (
+        <Card>
+          <p className="font-medium">{t('run:missing')}</p>
+          {missing.map(({ privilege, path, command, on }) => (
+            <div key={`${on} ${path} ${privilege}`} className="w-full">
+              <p className="text-sm text-ink-2">
+                <Quote
+                  text={t('run:missingOf', { privilege, path: on === undefined ? path : `${on}: ${path}` })}
+                  max={200}
+                />
+              </p>
+              {command.split('\n').map((line) => (
+                <CodeLine key={line} command={line} />
+              ))}
+            </div>
+          ))}
+        </Card>
+      )}
+    </>
+  )
+}

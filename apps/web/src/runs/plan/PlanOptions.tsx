@@ -1,0 +1,54 @@
+import { Link } from '@tanstack/react-router'
+import { useClusterId } from '../../cluster/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { CheckField, TextField } from '../../ui/index.ts'
+import type { Wanted } from '../wanted.ts'
+
+type Props = { wanted: Wanted; formId: string; onChange: (wanted: Wanted) => void }
+
+const fieldsOf = ({ input }: Wanted): Readonly<Record<string, unknown>> =>
+  typeof input === 'object' && input !== null ? { ...input } : {}
+
+/** The field that a dialog shows above its plan. */
+export function PlanField({ wanted, formId, onChange }: Props) {
+  const t = useT()
+  const cluster = useClusterId()
+  const input = fieldsOf(wanted)
+  if (wanted.runbook !== 'guest-snapshot') return null
+  const name = String(input['name'])
+  return (
+    <div className="grid gap-1.5">
+      <TextField
+        label={t('run:snapshotName')}
+        form={formId}
+        value={name}
+        maxLength={40}
+        spellCheck={false}
+        autoCapitalize="none"
+        onFocus={({ target }) => target.select()}
+        onChange={({ target }) => onChange({ ...wanted, input: { ...input, name: target.value } })}
+      />
+      <Link
+        {...paths.askRun(cluster, { runbook: wanted.runbook, vmid: String(input['vmid']), given: { name } })}
+        className="link-action justify-self-start text-sm"
+      >
+        {t('actions:moreOptions')}
+      </Link>
+    </div>
+  )
+}
+
+/** The choice that a dialog shows above its button. */
+export function PlanChoice({ wanted, onChange }: Omit<Props, 'formId'>) {
+  const t = useT()
+  const input = fieldsOf(wanted)
+  if (wanted.runbook !== 'guest-rescue') return null
+  return (
+    <CheckField
+      label={t('run:startAfter')}
+      checked={input['after'] === 'start'}
+      onChange={({ target }) => onChange({ ...wanted, input: { ...input, after: target.checked ? 'start' : 'off' } })}
+    />
+  )
+}

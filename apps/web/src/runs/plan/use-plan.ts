@@ -1,0 +1,147 @@
+import type { RunPlan, RunRow } from '@steward/contracts'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useEffect, useRef, useState } from 'react'
+import {
+  api,
+  invalidate,
+  q,
+  retriesIfHeldBack,
+  serverNow,
+  toApiError,
+  useIsBack,
+  useSession,
+  useSubmit,
+} from '../../api/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
+import { newKey, type Wanted } from '../wanted.ts'
+
+/** The interval at which the plan is requested again while another run changes the same object. */
+const askAgainMs = 3000
+const typingMs = 300
+const justReadMs = 30_000
+
+/** Input that is needed for the start: a confirmation, and the sign-in of root@pam. */
+type Given = {
+  confirm?: string
+  root?: { password: string; otp?: string }
+  planned?: { from: number; until: number }
+}
+
+/**
+ * The plan of a change, made again whenever it is opened, and the way to start exactly this plan. The key of a press
+ * is kept while it is not known what became of it, so that pressing again makes no second run.
+ */
+export function usePlan(latest: Wanted, onStarted: (id: number) => void) {
+  const cluster = useClusterId()
+  const { wanted, isTyping } = useSettled(latest)
+  const [override, setOverride] = useState<string[] | null>(null)
+  const asked = override ? { ...wanted, override } : wanted
+  const query = useQuery({
+    ...q('planRun', { params: { cluster }, body: asked }),
+    // The form that leads here has just read it, and a second reading would try a wrong password twice.
+    staleTime: justReadMs,
+    gcTime: 0,
+    placeholderData: keepPreviousData,
+    retry: retriesIfHeldBack,
+    refetchInterval: ({ state }) => (state.data && state.data.busyWith !== null ? askAgainMs : false),
+  })
+  const plan = query.data
+  /** The plan on the screen is still that of an earlier input. */
+  const isOutdated = isTyping || query.isPlaceholderData
+  const [read, setRead] = useState<string | null>(null)
+  if (isOutdated && read !== null) setRead(null)
+  if (plan && read === null && !isOutdated) setRead(plan.hash)
+  /** A start in this time would be refused, if the plan that is still shown is outdated. */
+  const [isAskedAgain, setAskedAgain] = useState(false)
+  const key = useRef<string | null>(null)
+  /** The first press with this key, and the last one. */
+  const [pressed, setPressed] = useState({ first: 0, last: 0 })
+  const submit = useSubmit(async (given: Given) => {
+    if (!plan || isOutdated) return
+    const isFirst = key.current === null
+    setPressed(({ first }) => ({ first: isFirst ? serverNow() : first, last: Date.now() }))
+    key.current ??= newKey()
+    try {
+      const { id } = await api.startRun({
+        params: { cluster },
+        body: {
+          ...asked,
+          input: plan.input,
+          hash: plan.hash,
+          key: key.current,
+          ...given,
+        },
+      })
+      key.current = null
+      await invalidate('listRuns')
+      onStarted(id)
+    } catch (error) {
+      const { code } = toApiError(error)
+      // Whether it began is not known after these; the same key then finds the run again.
+      if (code !== 'steward-away' && code !== 'internal') key.current = null
+      if (code === 'run-plan-changed' || code === 'run-blocked' || code === 'run-busy') await query.refetch()
+      throw error
+    }
+  })
+  const isBack = useIsBack(submit.error?.code === 'steward-away')
+  const began = useBegun({ plan, pressed, isAsked: isBack })
+  useEffect(() => {
+    if (typeof began === 'number') onStarted(began)
+    // oxlint-disable-next-line react/exhaustive-deps -- once for each run that began
+  }, [began])
+  return {
+    plan: plan ?? null,
+    isLoading: query.isFetching && !plan,
+    isReading: query.isFetching,
+    error: plan === undefined && query.error ? toApiError(query.error) : null,
+    again: () => {
+      setAskedAgain(true)
+      void query.refetch().finally(() => setAskedAgain(false))
+    },
+    /** It is another plan than the one that was opened. */
+    isOther: plan !== undefined && read !== null && plan.hash !== read,
+    /** Plans again without the blocks of these keys. */
+    override(keys: string[]) {
+      setOverride(keys)
+      setRead(null)
+    },
+    start: (given: Given) => submit.run(given),
+    busy: submit.busy || isAskedAgain || isOutdated,
+    startError: submit.error,
+    /** Steward was away when it was pressed, is back, and knows of no such run. */
+    nothingStarted: began === 'nothing',
+  }
+}
+
+/** A plan reads from PVE, so it is not made for every key that is typed. */
+function useSettled(latest: Wanted): { wanted: Wanted; isTyping: boolean } {
+  const [wanted, setWanted] = useState(latest)
+  const text = JSON.stringify(latest)
+  const isTyping = text !== JSON.stringify(wanted)
+  useEffect(() => {
+    if (!isTyping) return undefined
+    const timer = setTimeout(setWanted, typingMs, latest)
+    return () => clearTimeout(timer)
+    // oxlint-disable-next-line react/exhaustive-deps -- the text stands for the input
+  }, [text, isTyping])
+  return { wanted, isTyping }
+}
+
+type Pressed = { plan: RunPlan | undefined; pressed: { first: number; last: number }; isAsked: boolean }
+
+/** Whether a press whose answer was lost has begun a run: its number, or that there is none. */
+function useBegun({ plan, pressed, isAsked }: Pressed): number | 'nothing' | null {
+  const cluster = useClusterId()
+  const user = useSession()?.session?.user
+  const { data } = useQuery({
+    queryKey: ['begun', cluster, pressed.last],
+    queryFn: async ({ signal }) => api.listRuns({ params: { cluster } }, signal),
+    enabled: isAsked,
+    gcTime: 0,
+  })
+  if (!isAsked || !data || !plan) return null
+  const isIt = ({ runbook, subject, startedAt, user: whose }: RunRow) =>
+    whose === user && runbook === plan.runbook && subject.id === plan.subject.id && startedAt >= pressed.first - 2
+  return data.find(isIt)?.id ?? 'nothing'
+}
+export type PlanView = ReturnType<typeof usePlan>

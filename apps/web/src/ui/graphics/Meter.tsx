@@ -1,0 +1,93 @@
+import { join, percentFigure } from '../../format/index.ts'
+import { cx } from '../cx.ts'
+import { toneText } from './Mark.tsx'
+
+type Props = {
+  /** 0..1; null is drawn as not read, never as zero. */
+  fraction: number | null
+  tone?: 'warn' | 'critical' | undefined
+  /** A tick at a threshold, 0..1. */
+  mark?: number | undefined
+  label: string
+  /** The real value may be higher. */
+  isMinimum?: boolean
+}
+
+const fills = { warn: 'bg-warn', critical: 'bg-critical' }
+const track = 'relative inline-block h-1 w-full rounded-[1px] align-middle forced-color-adjust-none'
+const percentOf = (fraction: number) => `${Math.max(0, Math.min(100, fraction * 100))}%`
+
+/** A percentage, with "≥" if the real one may be higher. */
+export function meterFigure(fraction: number, isMinimum: boolean): ReturnType<typeof percentFigure> {
+  const figure = percentFigure(fraction)
+  return isMinimum && !figure.value.startsWith('<') ? { ...figure, value: `≥${figure.value}` } : figure
+}
+
+export function Meter({ fraction, tone, mark, label, isMinimum = false }: Props) {
+  if (fraction === null) return <span className={cx(track, 'bg-unread')} role="img" aria-label={`${label}: ?`} />
+  return (
+    <span
+      className={cx(track, 'bg-line')}
+      role="img"
+      aria-label={`${label}: ${join(meterFigure(fraction, isMinimum))}`}
+    >
+      <span
+        className={cx('absolute inset-y-0 left-0 rounded-[1px]', tone ? fills[tone] : 'bg-ink-2')}
+        style={{ width: percentOf(fraction) }}
+      />
+      {mark !== undefined && (
+        <span className="absolute -inset-y-0.75 w-px bg-ink-3" style={{ left: percentOf(mark) }} />
+      )}
+    </span>
+  )
+}
+
+/** A figure with its unit set smaller; "?" when it is not known. */
+export function FigureText({ figure, tone }: { figure: { value: string; unit: string } | null; tone?: Props['tone'] }) {
+  if (!figure) return <span className="text-ink-3">?</span>
+  return (
+    <>
+      {tone ? <span className={cx('font-semibold', toneText[tone])}>{figure.value}</span> : figure.value}
+      <span className="ms-[0.18em] text-[0.86em] text-ink-3">{figure.unit}</span>
+    </>
+  )
+}
+
+/** Meter and per cent side by side. */
+export function MeterPair(props: Props) {
+  return (
+    <span className="flex items-center gap-3">
+      <Meter {...props} />
+      <span
+        className={cx(
+          'min-w-11 text-end whitespace-nowrap tabular-nums',
+          props.tone && `font-semibold ${toneText[props.tone]}`,
+        )}
+      >
+        <FigureText figure={props.fraction === null ? null : meterFigure(props.fraction, props.isMinimum ?? false)} />
+      </span>
+    </span>
+  )
+}
+
+/** Something that is under way: how much of it is done, or only that it goes on. */
+export function Progress({ fraction, label }: { fraction: number | null; label: string }) {
+  return (
+    <span
+      className={cx(track, 'overflow-hidden bg-line')}
+      role="progressbar"
+      aria-label={label}
+      aria-valuenow={fraction === null ? undefined : Math.round(fraction * 100)}
+      aria-valuemin={0}
+      aria-valuemax={100}
+    >
+      <span
+        className={cx(
+          'absolute inset-y-0 left-0 rounded-[1px] bg-accent',
+          fraction === null ? 'w-1/4 animate-pass motion-reduce:w-full motion-reduce:opacity-40' : 'transition-[width]',
+        )}
+        style={fraction === null ? undefined : { width: percentOf(fraction) }}
+      />
+    </span>
+  )
+}

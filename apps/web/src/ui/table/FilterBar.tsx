@@ -1,0 +1,126 @@
+import { Fragment, type ReactNode, useState } from 'react'
+import { buttonClass } from '../Button.tsx'
+import { cx } from '../cx.ts'
+import { inputBox, inputInside } from '../Field.tsx'
+import { Icon } from '../graphics/Icon.tsx'
+import { type Tone, toneText } from '../graphics/Mark.tsx'
+
+/** Search field and filters above a list. Their values belong in the page's address. */
+export function FilterBar({ children }: { children: ReactNode }) {
+  return (
+    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the element search is not known to every supported browser
+    <div className="mb-3.5 flex flex-wrap gap-2" role="search">
+      {children}
+    </div>
+  )
+}
+
+/** The frame of the field with words, for those that hold more than the field. */
+export const searchFrame = cx(inputBox, 'min-w-0 flex-[1_1_16rem] text-sm max-sm:basis-full')
+export const searchInput = cx(inputInside, 'min-w-32 flex-1 [&::-webkit-search-cancel-button]:appearance-none')
+
+type Sum = { key: string; count: number; words: string; tone?: Tone; onPick: () => void }
+
+/** The totals above a list: how many rows are shown, and how many in each state. Each filters by its state. */
+export function Sums({ shown, sums }: { shown: string; sums: readonly Sum[] }) {
+  return (
+    <p className="text-sm touch:leading-10">
+      {shown}
+      {sums
+        .filter(({ count }) => count > 0)
+        .map(({ key, words, tone = 'plain', onPick }) => (
+          <Fragment key={key}>
+            <span className="text-ink-3" aria-hidden="true">
+              {' · '}
+            </span>
+            <button
+              type="button"
+              className={cx(
+                'link-quiet tap cursor-pointer',
+                toneText[tone],
+                (tone === 'critical' || tone === 'warn') && 'font-medium',
+              )}
+              onClick={onPick}
+            >
+              {words}
+            </button>
+          </Fragment>
+        ))}
+    </p>
+  )
+}
+
+type SearchProps = { words: string; onWords: (words: string) => void; placeholder: string; label: string }
+
+export function SearchBox({ words: given, onWords, placeholder, label }: SearchProps) {
+  const [words, setWords] = useTyped(given)
+  return (
+    <div className={searchFrame}>
+      <Icon name="search" size={14} />
+      <input
+        type="search"
+        className={searchInput}
+        value={words}
+        placeholder={placeholder}
+        aria-label={label}
+        autoComplete="off"
+        spellCheck={false}
+        onChange={({ target }) => {
+          setWords(target.value)
+          onWords(target.value.trim())
+        }}
+      />
+    </div>
+  )
+}
+
+/** The field is its own while one types; the address follows at each key, and leads when it changes by itself. */
+export function useTyped(given: string) {
+  const [words, setWords] = useState(given)
+  const [followed, setFollowed] = useState(given)
+  if (given !== followed) {
+    setFollowed(given)
+    if (given !== words.trim()) setWords(given)
+  }
+  return [words, setWords] as const
+}
+
+type PickProps = {
+  label: string
+  value: string | undefined
+  /** Texts of others must have been cleaned: an option shows plain text only. */
+  options: readonly { value: string; label: string }[]
+  /** The text for "no choice". Without it, one of the options is always chosen. */
+  any?: string
+  onPick: (value: string | undefined) => void
+}
+
+export function PickBox({ label, value, options, any, onPick }: PickProps) {
+  // An old address may contain a value that is no longer an option. It is shown, as it explains an empty list.
+  const stray = value !== undefined && value !== '' && !options.some((option) => option.value === value)
+  return (
+    <label
+      className={cx(
+        buttonClass({ size: 'field' }),
+        'max-w-full focus-within:shadow-focus max-sm:min-w-0 max-sm:flex-[1_1_9rem] max-sm:justify-between',
+        any !== undefined && value !== undefined && 'border-ink',
+      )}
+    >
+      <span className="text-ink-3">{label}</span>
+      <select
+        className="-me-5 h-full max-w-44 min-w-0 cursor-pointer appearance-none pe-5 text-ellipsis outline-0 focus-visible:shadow-none max-sm:flex-1 max-sm:text-end"
+        value={value ?? ''}
+        onChange={({ target }) => onPick(target.value === '' ? undefined : target.value)}
+      >
+        {any !== undefined && <option value="">{any}</option>}
+        {stray && <option value={value}>{value}</option>}
+        {options.map((option) => (
+          <option key={option.value} value={option.value}>
+            {option.label}
+          </option>
+        ))}
+      </select>
+      <Icon name="down" size={14} />
+    </label>
+  )
+}

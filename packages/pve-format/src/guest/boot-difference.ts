@@ -1,0 +1,28 @@
+import { parseProperty } from '../property.ts'
+import type { ConfigValues } from './config.ts'
+
+/** The settings that decide whether a system finds its disk, most common cause first, with PVE's defaults. */
+const decisive = [
+  ['bios', 'seabios'],
+  ['machine', 'pc'],
+  ['scsihw', 'lsi'],
+] as const
+
+export type BootDifference = { option: string; own: string; wanted: string }
+
+/** The first setting that prevents a clone from booting like its source; null if they are the same. */
+export function bootDifference(own: ConfigValues, source: ConfigValues): BootDifference | null {
+  const differing = decisive.find(
+    ([option, otherwise]) => kindOf(own, option, otherwise) !== kindOf(source, option, otherwise),
+  )
+  if (!differing) return null
+  const [option, otherwise] = differing
+  return { option, own: own[option] ?? otherwise, wanted: source[option] ?? otherwise }
+}
+
+/** "pc-q35-9.2+pve1" and "q35" are the same machine type; all VirtIO controllers have the same driver. */
+function kindOf(config: ConfigValues, option: string, otherwise: string): string {
+  const text = config[option] ?? otherwise
+  if (option === 'machine') return (parseProperty(text).first ?? text).includes('q35') ? 'q35' : 'pc'
+  return text.startsWith('virtio-scsi') ? 'virtio-scsi' : text
+}

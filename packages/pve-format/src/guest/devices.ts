@@ -1,0 +1,76 @@
+import { parseProperty } from '../property.ts'
+
+/** As PVE lists them (pve-manager: PVE/API2/Hardware; pve-guest-common: src/PVE/Mapping). All names are untrusted. */
+export type UsbRow = {
+  vendid: string
+  prodid: string
+  class?: number | undefined
+  product?: string | undefined
+  manufacturer?: string | undefined
+}
+export type PciRow = {
+  id: string
+  class: string
+  /** -1: the node has no active IOMMU. */
+  iommugroup: number
+  vendor_name?: string | undefined
+  device_name?: string | undefined
+}
+export type MappingRow = { id: string; map?: readonly string[] | undefined }
+
+/** A device of a node that can be passed through to a VM. */
+export type Device = {
+  /** `usb:1a86:55d4`, `pci:0000:01:00.0`, or a mapping by its name: `usb-mapping:stick`. */
+  id: string
+  kind: 'usb' | 'pci'
+  name: string
+  /**
+   * For a mapping: the nodes that have it. null: a single device of this node, which only root@pam may pass through.
+   */
+  nodes: readonly string[] | null
+  iommuGroup: number | null
+  /** PCI class, such as 0x030000. */
+  type: string | null
+}
+
+type Lists = {
+  usb?: readonly UsbRow[] | null | undefined
+  pci?: readonly PciRow[] | null | undefined
+  usbMappings?: readonly MappingRow[] | null | undefined
+  pciMappings?: readonly MappingRow[] | null | undefined
+}
+
+const hub = 9
+
+/** Mappings come first: they do not require root@pam, and a guest can move to another node that has one. */
+export const devicesIn = ({ usb, pci, usbMappings, pciMappings }: Lists): Device[] => [
+  ...(usbMappings ?? []).map((row) => mapped('usb', row)),
+  ...(pciMappings ?? []).map((row) => mapped('pci', row)),
+  ...(usb ?? [])
+    .filter((row) => row.class !== hub)
+    .map(({ vendid, prodid, manufacturer, product }): Device => ({
+      id: `usb:${vendid}:${prodid}`,
+      kind: 'usb',
+      name: [manufacturer, product].filter(Boolean).join(' ') || `${vendid}:${prodid}`,
+      nodes: null,
+      iommuGroup: null,
+      type: null,
+    })),
+  ...(pci ?? []).map((row): Device => ({
+    id: `pci:${row.id}`,
+    kind: 'pci',
+    name: [row.vendor_name, row.device_name].filter(Boolean).join(' ') || row.id,
+    nodes: null,
+    iommuGroup: row.iommugroup,
+    type: row.class,
+  })),
+]
+
+const mapped = (kind: Device['kind'], { id, map = [] }: MappingRow): Device => ({
+  id: `${kind}-mapping:${id}`,
+  kind,
+  name: id,
+  nodes: [...new Set(map.flatMap((line) => parseProperty(line).options['node'] ?? []))],
+  iommuGroup: null,
+  type: null,
+})

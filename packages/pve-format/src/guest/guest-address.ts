@@ -1,0 +1,63 @@
+import { isHostAddress, parseCidr, plainAddress } from '../addresses.ts'
+import type { GuestInterface } from '../pass-through-replies.ts'
+import { parseProperty } from '../property.ts'
+import type { ConfigValues } from './config.ts'
+import { parseDisks } from './disks.ts'
+import { isNetworkKey, parseNetwork } from './networks.ts'
+
+/** The IPv4 address that PVE assigns to a guest: to a container directly, to a VM by cloud-init. */
+export function fixedAddress(values: ConfigValues): string | null {
+  const line = 'rootfs' in values ? values['net0'] : hasCloudInit(values) ? values['ipconfig0'] : undefined
+  const { ip } = parseProperty(line ?? '').options
+  return parseCidr(ip) === null ? null : (ip?.split('/')[0] ?? null)
+}
+
+/** All addresses that PVE assigns to a guest, in the order of its network cards. IPv4 first. */
+export function fixedAddresses(values: ConfigValues): string[] {
+  const key = 'rootfs' in values ? /^net\d+$/ : /^ipconfig\d+$/
+  const keys = Object.keys(values).filter((one) => key.test(one))
+  if (keys.length === 0 || !('rootfs' in values || hasCloudInit(values))) return []
+  const cards = keys
+    .toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1))
+    .map((one) => parseProperty(values[one] ?? '').options)
+  return [...cards.map(({ ip }) => ip), ...cards.map(({ ip6 }) => ip6)].flatMap(reachable)
+}
+
+const hasCloudInit = (values: ConfigValues) => parseDisks(values).some(({ role }) => role === 'cloudinit')
+
+/** The address without its prefix length, unless it is invalid or only the guest's own link can use it. */
+function reachable(text: string | undefined): string[] {
+  const address = /^[\da-f.:]+(?=$|[/%])/i.exec(text ?? '')?.[0] ?? ''
+  return isHostAddress(address) && !/^(169\.254\.|fe[89ab].:)/i.test(address) ? [address] : []
+}
+
+/** Networks inside the guest, and tunnels. Docker's bridges are `br-` and an ID; OpenWrt's `br-lan` is the real one. */
+const innerDevice =
+  /^(lo\d*$|docker|br-[\da-f]{12}|veth|vEthernet \((WSL|Default)|virbr|lx[cd]br|incusbr|hassio|cni|flannel|cali|cilium|kube-|podman|tailscale|wg)/
+/** A guest decides what it reports, and the result is sent to every browser. */
+const mostAddresses = 8
+
+export const isPrivateAddress = (address: string): boolean =>
+  /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|f[cd][\da-f]{2}:)/.test(plainAddress(address) ?? '')
+
+/**
+ * The addresses that a container or a guest agent reports, without those that cannot be reached from outside. IPv4 comes
+ * first, then the network cards of the configuration, then private addresses: a router is managed from inside.
+ */
+export function agentAddresses(devices: readonly GuestInterface[], config: ConfigValues = {}): string[] {
+  const macs = new Set(
+    Object.entries(config).flatMap(([key, line]) =>
+      isNetworkKey(key) ? (parseNetwork(key, line).mac?.toLowerCase() ?? []) : [],
+    ),
+  )
+  const found = devices.flatMap((device) => {
+    const isCard = macs.has((device['hardware-address'] ?? device.hwaddr ?? '').toLowerCase())
+    if (!isCard && innerDevice.test(device.name)) return []
+    const all = device['ip-addresses']?.map((one) => one['ip-address']) ?? [device.inet, device.inet6]
+    return all.flatMap(reachable).map((address) => ({
+      address,
+      rank: (address.includes(':') ? 4 : 0) + (isCard ? 0 : 2) + (isPrivateAddress(address) ? 0 : 1),
+    }))
+  })
+  return [...new Set(found.toSorted((a, b) => a.rank - b.rank).map(({ address }) => address))].slice(0, mostAddresses)
+}

@@ -1,0 +1,29 @@
+import { parseProperty } from '../property.ts'
+import type { ConfigValues } from './config.ts'
+import { parseNetworks } from './networks.ts'
+
+export const nameIn = (values: ConfigValues): string | null => values['name'] ?? values['hostname'] ?? null
+
+const uuidOf = ({ smbios1 = '' }: ConfigValues) => parseProperty(smbios1).options['uuid']?.toLowerCase()
+const madeAt = ({ meta = '' }: ConfigValues) => parseProperty(meta).options['ctime']
+
+/** The lines of a configuration that identify a guest. */
+export const identityIn = (values: ConfigValues): ConfigValues =>
+  Object.fromEntries(Object.entries(values).filter(([key]) => /^(name|hostname|smbios1|meta|net\d+)$/.test(key)))
+
+/**
+ * Whether two configurations belong to the same guest, judged by values that never change: VMIDs are reused, and other
+ * clusters use the same ones. null: they have no such values to compare.
+ */
+export function isSameGuest(one: ConfigValues, other: ConfigValues): boolean | null {
+  const uuids = [uuidOf(one), uuidOf(other)]
+  const macs = [one, other].map((values) => parseNetworks(values).flatMap(({ mac }) => mac ?? []))
+  const [own = [], others = []] = macs
+  const hasOneName = nameIn(one) !== null && nameIn(one) === nameIn(other)
+  if (uuids[0] !== undefined && uuids[0] === uuids[1]) return true
+  if (own.some((mac) => others.includes(mac))) return true
+  // After it was given a new identity on purpose, it still has its name and creation time.
+  if (hasOneName && madeAt(one) !== undefined && madeAt(one) === madeAt(other)) return true
+  const wereCompared = (uuids[0] !== undefined && uuids[1] !== undefined) || (own.length > 0 && others.length > 0)
+  return wereCompared ? false : hasOneName || null
+}

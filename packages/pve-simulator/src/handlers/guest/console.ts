@@ -1,0 +1,106 @@
+import { randomBytes } from 'node:crypto'
+import type { Call, Handlers } from '../../protocol/context.ts'
+import { ApiError } from '../../protocol/errors.ts'
+import { guestMachine, nodeMachine } from '../../screen/machines.ts'
+import { isOffered, offer, withdraw, type Screen } from '../../screen/offers.ts'
+import { heardOf, nodeFigures } from '../../stats/publish.ts'
+import { isRunning, type Guest } from '../../world/guest.ts'
+
+type Row = Record<string, unknown>
+
+/** A console is available for ten seconds, on the requested node, to the holder of its ticket. */
+function vncProxy(call: Call, screen: Screen): Row {
+  const password = randomBytes(6).toString('base64').slice(0, 8)
+  const ticket = `${screen.terminal ? '' : `${password}:`}PVEVNC:${call.world.seconds().toString(16).toUpperCase()}::${randomBytes(48).toString('base64')}`
+  const port = offer(call.world, { ticket, screen })
+  const id = screen.vmid === undefined ? '' : String(screen.vmid)
+  const type = screen.vmid === undefined ? 'vncshell' : 'vncproxy'
+  const upid = call.world.tasks.start({ node: call.node.name, type, id, authid: call.authid }, async (worker) => {
+    await worker.sleep(10)
+    if (withdraw(call.world, port)) throw new Error('connection timed out')
+  })
+  const reply = { upid, user: call.authid, port: String(port), ticket }
+  if (screen.terminal) return reply
+  return {
+    ...reply,
+    cert: call.world.certificates.get(call.node.name),
+    ...(call.world.pve === '8.4' ? {} : { password }),
+  }
+}
+
+/** The requested node answers and connects to the guest's node by SSH. */
+function ofGuest(call: Call, type: Guest['type'], isText = false): Row {
+  const node = call.needed('node')
+  const guest = call.world.guests.get(call.vmid)
+  if (guest?.node !== node || guest.type !== type)
+    throw new Error(
+      `Configuration file 'nodes/${node}/${type === 'lxc' ? 'lxc' : 'qemu-server'}/${call.vmid}.conf' does not exist`,
+    )
+  const name = String(guest.config.name ?? guest.config.hostname ?? guest.vmid)
+  const screen = { vmid: guest.vmid, name, isOn: () => isRunning(guest) }
+  if (!isText) return vncProxy(call, screen)
+  const machine = guestMachine(call.world, guest)
+  return vncProxy(call, { ...screen, terminal: { user: call.authid, machine, refusal: refusalOf(call, guest) } })
+}
+
+/** PVE offers the terminal in any case: the program behind it prints the error and exits. */
+function refusalOf(call: Call, guest: Guest): string | undefined {
+  const { config, vmid } = guest
+  if (guest.type === 'lxc') return isRunning(guest) ? undefined : `lxc-console: ${vmid}: ${vmid} is not running`
+  const serial = call.text('serial')
+  if (serial !== undefined && config[serial] === undefined) return `serial interface '${serial}' is not configured`
+  if (![0, 1, 2, 3].some((index) => config[`serial${index}`] === 'socket')) return 'unable to find a serial interface'
+  return isRunning(guest) ? undefined : `VM ${vmid} not running`
+}
+
+function nodeTerminal(call: Call): Row {
+  const node = call.world.node(call.needed('node'))
+  const terminal = { user: call.authid, machine: nodeMachine(call.world, node), refusal: undefined }
+  return vncProxy(call, { name: node.name, isOn: () => node.power === 'on', terminal })
+}
+
+/** Checks the ticket before the connection becomes a websocket. */
+function vncWebsocket(call: Call): Row {
+  const port = Number(call.needed('port'))
+  if (!isOffered(call.world, port, call.needed('vncticket')))
+    throw new ApiError(401, 'permission denied - invalid PVEVNC ticket')
+  return { port: String(port) }
+}
+
+function metrics(call: Call): Row {
+  const rows: Row[] = []
+  const timestamp = call.world.seconds()
+  for (const node of call.world.members()) {
+    const figures = nodeFigures(call.world, node, call.world.now())
+    const id = `node/${node.name}`
+    rows.push(
+      { id, timestamp, metric: 'uptime', type: 'gauge', value: figures.uptime },
+      { id, timestamp, metric: 'cpu_current', type: 'gauge', value: figures.cpu },
+      { id, timestamp, metric: 'mem_used', type: 'gauge', value: figures.mem },
+    )
+    for (const [vmid, one] of heardOf(call.world, call.node, node.name)?.guests ?? []) {
+      const guest = `${call.world.guests.get(vmid)?.type ?? 'qemu'}/${vmid}`
+      rows.push(
+        { id: guest, timestamp, metric: 'uptime', type: 'gauge', value: one.uptime },
+        { id: guest, timestamp, metric: 'net_in', type: 'derive', value: one.netin },
+        { id: guest, timestamp, metric: 'net_out', type: 'derive', value: one.netout },
+      )
+    }
+  }
+  return { data: rows }
+}
+
+export const consoleHandlers: Handlers = {
+  'POST /nodes/{node}/qemu/{vmid}/vncproxy': (call) => ofGuest(call, 'qemu'),
+  'POST /nodes/{node}/lxc/{vmid}/vncproxy': (call) => ofGuest(call, 'lxc'),
+  'POST /nodes/{node}/qemu/{vmid}/termproxy': (call) => ofGuest(call, 'qemu', true),
+  'POST /nodes/{node}/lxc/{vmid}/termproxy': (call) => ofGuest(call, 'lxc', true),
+  'POST /nodes/{node}/termproxy': nodeTerminal,
+  'POST /nodes/{node}/vncshell': (call) =>
+    vncProxy(call, { name: call.node.name, isOn: () => call.node.power === 'on' }),
+  'GET /nodes/{node}/qemu/{vmid}/vncwebsocket': vncWebsocket,
+  'GET /nodes/{node}/lxc/{vmid}/vncwebsocket': vncWebsocket,
+  'GET /nodes/{node}/vncwebsocket': vncWebsocket,
+  'GET /cluster/metrics/export': metrics,
+  'POST /nodes/{node}/execute': () => [],
+}

@@ -1,0 +1,375 @@
+import {
+  needBridge,
+  needContainerRights,
+  needDevice,
+  needMachineRights,
+  needOnGuest,
+  needVolume,
+} from '../../access/guest-rights.ts'
+import { archivedIn } from '../../guests/archived.ts'
+import { agentInside, allocateDrives, checkDrives, driveKey } from '../../guests/drives.ts'
+import { needUnlocked, needWritable, takeFlock } from '../../guests/files.ts'
+import { withMacs, withNewIdentity } from '../../guests/macs.ts'
+import { start } from '../../guests/start.ts'
+import type { Call, Handlers } from '../../protocol/context.ts'
+import { badParams, denied, failure, noQuorum } from '../../protocol/errors.ts'
+import { hash, uuid } from '../../sim/random.ts'
+import type { Worker } from '../../tasks/task.ts'
+import { isCloudInitVolume, drivesOf, isRunning, makeGuest, type Config, type Guest } from '../../world/guest.ts'
+import { addUsed, isOnNode, pathOf, volumesOn } from '../../world/storage.ts'
+import type { World } from '../../world/world.ts'
+import { leaveRules } from '../ha-resources.ts'
+import { configOf } from './config-qemu.ts'
+import { checkCards } from './lxc.ts'
+import { refuseRootOnly } from './power-qemu.ts'
+
+const notStored = new Set([
+  'archive',
+  'force',
+  'live-restore',
+  'pool',
+  'start',
+  'storage',
+  'unique',
+  'bwlimit',
+  'ostemplate',
+  'password',
+  'ssh-public-keys',
+  'restore',
+  'ignore-unpack-errors',
+  'ha-managed',
+])
+
+function create(call: Call, type: Guest['type']): string {
+  const { world, vmid } = call
+  const kind = type === 'lxc' ? 'CT' : 'VM'
+  const pool = call.text('pool')
+  const mayAllocate =
+    call.may(`/vms/${vmid}`, 'VM.Allocate') || (pool !== undefined && call.may(`/pool/${pool}`, 'VM.Allocate'))
+  if (!mayAllocate) throw denied()
+  const config = Object.fromEntries(Object.entries(configOf(call)).filter(([key]) => !notStored.has(key)))
+  needSources(call)
+  const unprivileged = call.params.unprivileged === undefined || call.flag('unprivileged')
+  if (type === 'lxc') {
+    checkCards(config)
+    needContainerRights(call, config, [], { unprivileged })
+  }
+  // PVE checks only the storages of a new VM's drives.
+  else needMachineRights(call, Object.fromEntries(Object.entries(config).filter(([key]) => !driveKey.test(key))))
+  checkDrives(call, config)
+  if (type === 'lxc') needRootStorage(call, config)
+  const isPrivileged = type === 'lxc' && call.params.unprivileged !== undefined && !call.flag('unprivileged')
+  if (isPrivileged && !call.flag('restore')) call.need('/', 'Sys.Modify')
+  // PVE stores this option only if it is on (pve-container: src/PVE/API2/LXC.pm, create_vm).
+  if (isPrivileged) delete config.unprivileged
+  if (!world.isWritable(call.node)) throw noQuorum()
+  const there = world.guests.get(vmid)
+  if (there && !call.flag('force')) {
+    const text = `${kind} ${vmid} already exists on node '${there.node}'`
+    throw failure(type === 'lxc' ? text : `unable to create VM ${vmid} - ${text}`)
+  }
+  if (pool !== undefined && !world.access.pools.has(pool)) throw failure(`no such pool '${pool}'`)
+  if (there && isRunning(there)) throw failure(`unable to restore ${kind} ${vmid} - vm is running`)
+  if (there && String(there.config.protection ?? 0) === '1')
+    throw failure(`unable to restore ${kind} ${vmid} - can't remove ${kind} ${vmid} - protection mode enabled`)
+  const body = (worker: Worker): Promise<void> => createBody(call, type, config, worker)
+  const restores = call.params.archive !== undefined || call.flag('restore')
+  const names =
+    type === 'lxc' ? { create: 'vzcreate', restore: 'vzrestore' } : { create: 'qmcreate', restore: 'qmrestore' }
+  return world.tasks.start(
+    { node: call.node.name, type: restores ? names.restore : names.create, id: String(vmid), authid: call.authid },
+    body,
+  )
+}
+
+/**
+ * Without `rootfs`, the root disk of a new or restored container is on `storage`, or else on `local` (pve-container:
+ * src/PVE/API2/LXC.pm).
+ */
+function needRootStorage(call: Call, { rootfs }: Config): void {
+  if (rootfs !== undefined) return
+  const storage = call.world.storage(call.text('storage') ?? 'local')
+  if (!isOnNode(storage, call.node.name))
+    throw failure(`storage '${storage.id}' is not available on node '${call.node.name}'`)
+  if (!storage.content.split(',').includes('rootdir'))
+    throw badParams({ storage: `storage '${storage.id}' does not support container directories` })
+  if (!call.may(`/storage/${storage.id}`, 'Datastore.AllocateSpace'))
+    call.need(`/storage/${storage.id}`, 'Datastore.AllocateSpace')
+}
+
+/**
+ * Checks the rights on the source, the target and the actions that follow at once (qemu-server: src/PVE/API2/Qemu.pm,
+ * create_vm; pve-container: src/PVE/API2/LXC.pm, create_vm).
+ */
+function needSources(call: Call): void {
+  const storage = call.text('storage')
+  if (storage !== undefined) call.need(`/storage/${storage}`, 'Datastore.AllocateSpace')
+  if (call.flag('ha-managed')) call.need('/', 'Sys.Console')
+  if (call.flag('start')) needOnGuest(call, 'VM.PowerMgmt')
+  for (const source of [call.text('archive'), call.text('ostemplate')])
+    if (source !== undefined) needVolume(call, source)
+}
+
+async function createBody(call: Call, type: Guest['type'], config: Config, worker: Worker): Promise<void> {
+  const { world, node, vmid } = call
+  const kind = type === 'lxc' ? 'CT' : 'VM'
+  const backup = backupOf(call)
+  // The backup may be of the guest that is replaced here.
+  const saved = backup && archivedIn(world, backup)
+  const held = saved && allowedOf(call, type === 'qemu' ? withoutHostDisks(saved) : saved, worker)
+  const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
+  guest.config = { ...base(vmid, type, world.seconds()), ...withMacs(config, vmid) }
+  guest.config.lock = 'create'
+  if (agentInside(call, config) === false) guest.agent = 'dead'
+  needWritable(world, guest)
+  world.guests.set(vmid, guest)
+  world.touch()
+  try {
+    needMedia(call, config)
+    await unpack(call, worker)
+    const { lock: _lock, ...own } = guest.config
+    const drives = { ...own, ...archivedConfig(call, type, { config, held }), ...withMacs(config, vmid) }
+    guest.config = {
+      ...allocateDrives(call, { ...guest, config: {} }, drives, (line) => worker.log(line)),
+      lock: 'create',
+    }
+    enrolKeys(call, guest.config)
+    await worker.sleep(1)
+  } catch (error) {
+    world.guests.delete(vmid)
+    world.touch()
+    const text = error instanceof Error ? error.message : String(error)
+    if (type === 'lxc') worker.log(text)
+    throw new Error(`unable to create ${kind} ${vmid} - ${text}`)
+  }
+  delete guest.config.lock
+  const pool = call.text('pool')
+  if (pool !== undefined) world.access.pools.get(pool)?.guests.add(vmid)
+  world.access.changed()
+  world.touch()
+  if (call.flag('start'))
+    world.tasks.start(
+      { node: node.name, type: type === 'lxc' ? 'vzstart' : 'qmstart', id: String(vmid), authid: call.authid },
+      (starter) => start(world, guest, starter),
+    )
+}
+
+/** After this failure, PVE removes the guest but leaves its EFI disk on the storage (seen with qemu-server 9.2.6). */
+function enrolKeys({ node, world, vmid }: Call, { efidisk0 }: Config): void {
+  if (!node.lacksFirmwareTool || !String(efidisk0 ?? '').includes('pre-enrolled-keys=1')) return
+  const [volid = ''] = String(efidisk0).split(',')
+  const storage = world.storage(volid.split(':')[0] ?? '')
+  storage.volumes.push({
+    name: volid.slice(storage.id.length + 1),
+    content: 'images',
+    format: 'raw',
+    size: 528 * 1024,
+    vmid,
+    ctime: world.seconds(),
+  })
+  throw new Error('unable to find command virt-fw-vars')
+}
+
+function base(vmid: number, type: Guest['type'], seconds: number): Config {
+  const seed = hash(`${vmid} ${seconds}`)
+  if (type === 'lxc') return { arch: 'amd64', ostype: 'debian', memory: 512, swap: 512, hostname: `CT${vmid}` }
+  return { smbios1: `uuid=${uuid(seed)}`, vmgenid: uuid(seed + 1), meta: `creation-qemu=10.0.13,ctime=${seconds}` }
+}
+
+function needMedia(call: Call, config: Config): void {
+  const asked = [
+    call.text('ostemplate'),
+    call.text('archive'),
+    ...drivesOf(config)
+      .filter((drive) => drive.cdrom)
+      .map((drive) => drive.volid),
+  ]
+  for (const volid of asked) {
+    if (volid === undefined || volid === 'none' || isCloudInitVolume(volid) || !volid.includes(':')) continue
+    const storage = call.world.storages.get(volid.split(':')[0] ?? '')
+    if (!storage || volumesOn(storage, call.node.name).every((one) => `${storage.id}:${one.name}` !== volid))
+      throw new Error(`volume '${volid}' does not exist`)
+  }
+}
+
+function backupOf(call: Call) {
+  const archive = call.text('archive') ?? (call.flag('restore') ? call.text('ostemplate') : undefined)
+  const [storage = '', name] = archive?.split(/:(.*)/) ?? []
+  if (call.world.storages.get(storage)?.disabled) throw failure(`storage '${storage}' is disabled`)
+  return call.world.storages.get(storage)?.volumes.find((one) => one.name === name)
+}
+
+/** PVE turns the lines of such disks into comments (qemu-server: src/PVE/QemuServer.pm, restore_update_config_line). */
+const withoutHostDisks = (saved: Config): Config =>
+  Object.fromEntries(Object.entries(saved).filter(([, line]) => !/^\/dev\/.*\bbackup=0/.test(String(line))))
+
+/** Only root@pam gets the devices and raw lines in a backup back (seen on 9.2). */
+function allowedOf(call: Call, saved: Config, worker: Worker): Config {
+  if (call.authid === 'root@pam') return saved
+  for (const [key, value] of Object.entries(saved)) {
+    if (/^(?:usb|hostpci)\d+$/.test(key)) needDevice(call, key, String(value))
+    if (/^net\d+$/.test(key)) needBridge(call, String(value))
+  }
+  const { lxc, ...others } = saved
+  if (lxc !== undefined) worker.warn('skipping custom lxc options')
+  return others
+}
+
+/** The configuration of a backup, with disks that are to be created. */
+type Restored = { config: Config; held: Config | undefined }
+function archivedConfig(call: Call, type: Guest['type'], { config, held }: Restored): Config {
+  if (!held) return {}
+  const { lock: _lock, parent: _parent, ...kept } = call.flag('unique') ? withNewIdentity(held, call.vmid) : held
+  const drives = drivesOf(kept).filter((drive) => !drive.cdrom && !drive.key.startsWith('unused'))
+  const others = Object.fromEntries(Object.entries(kept).filter(([key]) => !/^(rootfs|mp\d+|unused\d+)$/.test(key)))
+  // If the request names the root disk, only the volumes that it names are created.
+  if (type === 'lxc' && config.rootfs !== undefined) return others
+  const places = drives.map((drive) => ({ ...drive, to: call.text('storage') ?? placeOf(type, drive.storage) }))
+  if (type === 'qemu') for (const { to, volid } of places) if (!volid.startsWith('/')) needImages(call, to)
+  const anew = places.map(({ key, to, size, volid }) => [
+    key,
+    // Directories and devices of the node are not in a backup, and their lines are restored as they were.
+    volid.startsWith('/') ? kept[key] : `${to}:${Math.max(1, Math.round(size / 1024 ** 3))}`,
+  ])
+  // A cloud-init drive is not in the backup either, and is created for the new VMID.
+  const cloudInit = drivesOf(kept)
+    .filter(({ volid }) => isCloudInitVolume(volid))
+    .map(({ key, storage }) => [key, `${call.text('storage') ?? storage}:cloudinit`])
+  return { ...others, ...Object.fromEntries([...anew, ...cloudInit]) }
+}
+
+const placeOf = (type: Guest['type'], storage: string | undefined): string =>
+  type === 'lxc' ? 'local' : (storage ?? 'local')
+
+/** The task checks this (qemu-server: src/PVE/QemuServer.pm, parse_backup_hints). */
+function needImages(call: Call, id: string): void {
+  if (!call.world.storage(id).content.split(',').includes('images'))
+    throw new Error(`Content type 'images' is not available on storage '${id}'`)
+}
+
+async function unpack(call: Call, worker: Worker): Promise<void> {
+  const template = call.text('ostemplate')
+  const archive = call.text('archive')
+  if (archive !== undefined) {
+    worker.log(`restore vma archive: ${archive}`)
+    for (let percent = 0; percent <= 100; percent += 20) {
+      worker.log(`progress ${percent}% (read ${percent * 10_737_418} bytes, duration ${percent / 10} sec)`)
+      await worker.sleep(2)
+    }
+  } else if (template !== undefined) {
+    const storage = call.world.storages.get(template.split(':')[0] ?? '')
+    worker.log(
+      `extracting archive '${storage ? pathOf(storage) : ''}/template/cache/${template.split('/').at(-1) ?? ''}'`,
+    )
+    const size = storage?.volumes.find((one) => `${storage.id}:${one.name}` === template)?.size ?? 0
+    await worker.sleep(0.3 + size / (40 * 1024 ** 2))
+    worker.log('Total bytes read: 530104320 (506MiB, 180MiB/s)')
+  }
+}
+
+function destroy(call: Call, guest: Guest): string {
+  refuseRootOnly(call, ['skiplock'])
+  const { world } = call
+  const lxc = guest.type === 'lxc'
+  if (Number(guest.config.protection ?? 0) === 1)
+    throw failure(`can't remove ${lxc ? 'CT' : 'VM'} ${guest.vmid} - protection mode enabled`)
+  if (lxc) needUnlocked(guest)
+  const service = world.haManaged(guest)
+  if (service && !call.flag('purge'))
+    throw failure(
+      `unable to remove ${lxc ? 'CT' : 'VM'} ${guest.vmid} - used in HA resources and purge parameter not set.`,
+    )
+  const job = world.replications.find((one) => one.guest === guest.vmid)
+  if (job && !call.flag('purge'))
+    throw failure(`There is a replication job '${job.id}' for guest '${guest.vmid}' - Please remove that first.`)
+  if (isRunning(guest))
+    throw failure(
+      lxc
+        ? `unable to destroy CT ${guest.vmid} - container is running`
+        : `VM ${guest.vmid} is running - destroy failed`,
+    )
+  return world.tasks.start(
+    { node: guest.node, type: lxc ? 'vzdestroy' : 'qmdestroy', id: String(guest.vmid), authid: call.authid },
+    (worker) => destroyBody(call, guest, worker),
+  )
+}
+
+/** Saves the last configuration of a deleted guest in those of its backups that have none. */
+function keepInBackups(world: World, { vmid, config }: Guest): void {
+  const isOwn = (name: string) => new RegExp(`vzdump-(?:qemu|lxc)-${vmid}-`).test(name)
+  for (const storage of world.storages.values())
+    storage.volumes = storage.volumes.map((one) =>
+      isOwn(one.name) && !one.archived ? { ...one, archived: { ...config } } : one,
+    )
+}
+
+/** PVE deletes the disks first. Without quorum it then cannot delete the configuration, which stays without disks. */
+async function destroyBody(call: Call, guest: Guest, worker: Worker): Promise<void> {
+  const { world } = call
+  await takeFlock(worker, guest)
+  if (!call.flag('skiplock')) needUnlocked(guest)
+  for (const drive of drivesOf(guest.config)) removeVolume(call, guest, drive.volid, worker)
+  await worker.sleep(0.8)
+  guest.disksOn = ''
+  needWritable(world, guest)
+  if (call.flag('purge')) purge(call, guest, worker)
+  keepInBackups(world, guest)
+  world.guests.delete(guest.vmid)
+  for (const pool of world.access.pools.values()) pool.guests.delete(guest.vmid)
+  world.access.acl = world.access.acl.filter((entry) => entry.path !== `/vms/${guest.vmid}`)
+  world.access.changed()
+  world.touch()
+}
+
+function removeVolume(call: Call, guest: Guest, volid: string, worker: Worker): void {
+  const user = [...call.world.guests.values()].find(
+    (one) =>
+      one !== guest &&
+      volid.includes(`base-${guest.vmid}-`) &&
+      drivesOf(one.config).some((drive) => drive.volid.includes(`${volid.split(':')[1] ?? ''}/`)),
+  )
+  const storage = call.world.storages.get(volid.split(':')[0] ?? '')
+  // PVE looks for clones among the volumes that this node sees.
+  if (user && (storage?.shared || call.world.hasDisks(guest.node, user)))
+    throw new Error(`base volume '${volid}' is still in use by linked cloned`)
+  if (!storage) return
+  if (guest.disksOn !== guest.node && !storage.shared) {
+    if (guest.type === 'lxc' && storage.type === 'btrfs')
+      throw new Error(`command 'btrfs subvolume delete' failed: ERROR: Could not statfs: No such file or directory`)
+    worker.log(`disk image '${pathOf(storage)}/images/${volid.split(':')[1] ?? ''}' does not exist`)
+    return
+  }
+  addUsed(storage, guest.node, -(1024 ** 3))
+}
+
+function purge(call: Call, guest: Guest, worker: Worker): void {
+  const { world } = call
+  const lxc = guest.type === 'lxc'
+  worker.log(`purging ${lxc ? 'CT' : 'VM'} ${guest.vmid} from related configurations..`)
+  const sid = `${lxc ? 'ct' : 'vm'}:${guest.vmid}`
+  const service = world.services.get(sid)
+  if (service) {
+    service.deleted = true
+    leaveRules(world, sid)
+    worker.log(`NOTE: removed ${lxc ? 'CT' : 'VM'} ${guest.vmid} from HA resource configuration.`)
+  }
+  world.replications = world.replications.filter((one) => one.guest !== guest.vmid)
+  world.jobs = world.jobs.map((job) =>
+    job.vmid === undefined
+      ? job
+      : {
+          ...job,
+          vmid: job.vmid
+            .split(',')
+            .filter((id) => id !== String(guest.vmid))
+            .join(','),
+        },
+  )
+}
+
+export const createHandlers: Handlers = {
+  'POST /nodes/{node}/qemu': (call) => create(call, 'qemu'),
+  'POST /nodes/{node}/lxc': (call) => create(call, 'lxc'),
+  'DELETE /nodes/{node}/qemu/{vmid}': (call) => destroy(call, call.qemu()),
+  'DELETE /nodes/{node}/lxc/{vmid}': (call) => destroy(call, call.lxc()),
+}

@@ -1,0 +1,245 @@
+import { digestOf } from '../../guests/digest.ts'
+import { needDisks, needUnlocked, needWritable, takeFlock } from '../../guests/files.ts'
+import { holdFlock, processEnds, processStarts } from '../../guests/power.ts'
+import { agentAnswers } from '../../guests/power.ts'
+import { needNewest, needNotReplicationBase, needSnapshotPossible, noteRollback } from '../../guests/snapshot-limits.ts'
+import { clearLock, setLock } from '../../guests/start.ts'
+import { guestHas } from '../../guests/volume-features.ts'
+import type { Call, Handler, Handlers } from '../../protocol/context.ts'
+import { failure } from '../../protocol/errors.ts'
+import type { Worker } from '../../tasks/task.ts'
+import { maxMemory, drivesOf, isAgentEnabled, isRunning, nameOf, type Guest, type Snapshot } from '../../world/guest.ts'
+import { guestTask } from './power-qemu.ts'
+
+type Row = Record<string, unknown>
+type Kind = Guest['type']
+
+const guestOf = (call: Call, kind: Kind): Guest => (kind === 'lxc' ? call.lxc() : call.qemu())
+const prefix = (kind: Kind): string => (kind === 'lxc' ? 'vz' : 'qm')
+
+const list =
+  (kind: Kind): Handler =>
+  (call) => {
+    const guest = guestOf(call, kind)
+    const rows: Row[] = guest.snapshots.map((one) => ({
+      name: one.name,
+      description: one.description,
+      snaptime: one.snaptime,
+      ...(kind === 'qemu' ? { vmstate: one.vmstate ? 1 : 0 } : {}),
+      ...(one.parent === undefined ? {} : { parent: one.parent }),
+      ...(one.snapstate === undefined ? {} : { snapstate: one.snapstate }),
+    }))
+    const current: Row = {
+      name: 'current',
+      description: 'You are here!',
+      digest: digestOf(guest),
+      running: isRunning(guest) ? 1 : 0,
+    }
+    if (guest.parent !== undefined) current.parent = guest.parent
+    return [...rows, current]
+  }
+
+function needFeature(call: Call, guest: Guest): void {
+  if (!guestHas(call.world, guest, 'snapshot')) throw new Error('snapshot feature is not available')
+}
+
+const create =
+  (kind: Kind): Handler =>
+  (call) => {
+    const { config } = guestOf(call, kind)
+    const name = call.needed('snapname')
+    const shared = Object.keys(config).some((key) => /^virtiofs\d+$/.test(key))
+    if (call.flag('vmstate') && shared)
+      throw failure('Cannot live-migrate, snapshot (with RAM), or hibernate a VM with: virtiofs')
+    const reserved =
+      kind === 'qemu' ? (name.toLowerCase() === 'pending' ? 'pending' : null) : name === 'vzdump' ? name : null
+    if (name === 'current' || reserved !== null)
+      throw failure(`unable to use snapshot name '${reserved ?? name}' (reserved name)`)
+    return guestTask(call, `${prefix(kind)}snapshot`, (worker, guest) => makeSnapshot(call, guest, worker, name))
+  }
+
+/** Not part of a snapshot (pve-guest-common: src/PVE/AbstractConfig.pm, __snapshot_apply_config). */
+const isKeptAtRollback = (key: string): boolean => key === 'description' || /^unused\d+$/.test(key)
+
+/** Snapshots of guests with such a name fail at the last disk. */
+const neverSaved = 'fails-to-snapshot'
+
+/** PVE saves these beside a VM's memory, in order to start the same machine for it. */
+const runningState = {
+  runningmachine: 'pc-i440fx-10.0+pve1',
+  runningcpu: 'qemu64',
+  'running-nets-host-mtu': 'net0=1500',
+}
+
+async function makeSnapshot(call: Call, guest: Guest, worker: Worker, name: string): Promise<void> {
+  const { world } = call
+  await takeFlock(worker, guest)
+  needUnlocked(guest)
+  if (Number(guest.config.template ?? 0) === 1) throw new Error("you can't take a snapshot if it's a template")
+  if (guest.snapshots.some((one) => one.name === name)) throw new Error(`snapshot name '${name}' already used`)
+  needFeature(call, guest)
+  needDisks(world, guest)
+  needSnapshotPossible(world, guest, name)
+  const withMemory = call.flag('vmstate') && isRunning(guest) && guest.type === 'qemu'
+  const device = Object.keys(guest.config).find((key) => /^hostpci\d+$/.test(key))
+  if (withMemory && device !== undefined)
+    throw new Error(
+      `VM ${guest.vmid} qmp command 'savevm-start' failed - ${device}: VFIO migration is not supported in kernel`,
+    )
+  setLock(world, guest, 'snapshot')
+  const made: Snapshot = {
+    name,
+    description: call.text('description') ?? '',
+    snaptime: world.seconds(),
+    vmstate: withMemory,
+    parent: guest.parent,
+    snapstate: 'prepare',
+    config: {
+      ...Object.fromEntries(Object.entries(guest.config).filter(([key]) => key !== 'lock' && !isKeptAtRollback(key))),
+      ...(withMemory && runningState),
+    },
+  }
+  guest.snapshots.push(made)
+  worker.unlock(guest.flock)
+  await describe(call, guest, worker, made)
+  await takeFlock(worker, guest)
+  const disk = nameOf(guest).startsWith(neverSaved) ? drivesOf(guest.config).findLast((one) => !one.cdrom) : undefined
+  if (disk) {
+    // PVE removes what it has made so far (pve-guest-common: src/PVE/AbstractConfig.pm, snapshot_create).
+    worker.log('snapshot create failed: starting cleanup')
+    guest.snapshots = guest.snapshots.filter((one) => one !== made)
+    clearLock(world, guest)
+    const volume = disk.volid.split(':')[1] ?? disk.volid
+    throw new Error(
+      `lvcreate snapshot 'pve/snap_${volume}_${name}' error:   Cannot create new thin volume, free space in thin pool pve/data reached threshold.`,
+    )
+  }
+  made.snapstate = undefined
+  guest.parent = name
+  clearLock(world, guest)
+}
+
+async function describe(call: Call, guest: Guest, worker: Worker, made: Snapshot): Promise<void> {
+  if (made.vmstate) {
+    worker.log(
+      `Formatting '/var/lib/vz/images/${guest.vmid}/vm-${guest.vmid}-state-${made.name}.raw', fmt=raw size=591396864 preallocation=off`,
+    )
+    worker.log("saving VM state and RAM using storage 'local'")
+    const seconds = Math.min(20, Math.ceil(maxMemory(guest) / (300 * 1024 ** 2)))
+    for (let second = 0; second < seconds; second += 1) {
+      worker.log(`${(second * 300 + 2.26).toFixed(2)} MiB in ${second}s`)
+      await worker.sleep(1)
+    }
+    worker.log(`completed saving the VM state in ${seconds}s, saved ${(seconds * 300).toFixed(2)} MiB`)
+  } else if (guest.type === 'qemu' && isRunning(guest)) {
+    const text = isAgentEnabled(guest.config)
+      ? agentAnswers(call.world, guest)
+        ? undefined
+        : 'agent configured but not running?'
+      : 'disabled in VM options'
+    if (text !== undefined) worker.log(`skipping guest filesystem freeze - ${text}`)
+  }
+  await worker.sleep(1)
+  for (const drive of drivesOf(guest.config).filter((one) => !one.cdrom && !one.key.startsWith('unused'))) {
+    worker.log(`snapshotting 'drive-${drive.key}' (${drive.volid})`)
+    if (drive.volid.endsWith('.qcow2') && isRunning(guest)) worker.log('internal qemu snapshot')
+  }
+}
+
+const remove =
+  (kind: Kind): Handler =>
+  (call) => {
+    guestOf(call, kind)
+    const name = call.needed('snapname')
+    return guestTask(call, `${prefix(kind)}delsnapshot`, async (worker, guest) => {
+      await takeFlock(worker, guest)
+      const snapshot = guest.snapshots.find((one) => one.name === name)
+      if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
+      if (!call.flag('force')) {
+        needUnlocked(guest)
+        needNotReplicationBase(call.world, guest, name)
+      }
+      setLock(call.world, guest, 'snapshot-delete')
+      snapshot.snapstate = 'delete'
+      worker.unlock(guest.flock)
+      await worker.sleep(2)
+      for (const one of guest.snapshots) if (one.parent === name) one.parent = snapshot.parent
+      if (guest.parent === name) guest.parent = snapshot.parent
+      guest.snapshots = guest.snapshots.filter((one) => one !== snapshot)
+      clearLock(call.world, guest)
+    })
+  }
+
+const rollback =
+  (kind: Kind): Handler =>
+  (call) => {
+    guestOf(call, kind)
+    const name = call.needed('snapname')
+    return guestTask(call, `${prefix(kind)}rollback`, async (worker, guest) => {
+      await takeFlock(worker, guest)
+      const snapshot = guest.snapshots.find((one) => one.name === name)
+      if (!snapshot) throw new Error(`snapshot '${name}' does not exist`)
+      needUnlocked(guest)
+      needNewest(call.world, guest, snapshot)
+      if (snapshot.snapstate !== undefined)
+        throw new Error(`unable to rollback to incomplete snapshot (snapstate = ${snapshot.snapstate})`)
+      noteRollback(call.world, guest, name)
+      setLock(call.world, guest, 'rollback')
+      guest.busy = isRunning(guest)
+      await worker.sleep(0.4)
+      processEnds(call.world, guest)
+      await worker.sleep(1)
+      // A detached disk that the snapshot has is attached again, and no longer listed as unused.
+      const attached = new Set(drivesOf(snapshot.config).map(({ volid }) => volid))
+      const kept = Object.entries(guest.config).filter(
+        ([key, value]) => isKeptAtRollback(key) && !attached.has(String(value)),
+      )
+      guest.config = { ...Object.fromEntries(kept), ...snapshot.config }
+      for (const key of Object.keys(runningState)) delete guest.config[key]
+      guest.pending = {}
+      guest.pendingDelete.clear()
+      guest.parent = name
+      clearLock(call.world, guest)
+      if (!snapshot.vmstate && !call.flag('start')) return
+      worker.log("netdev net0: using 'host_mtu=1500' for migration compat")
+      processStarts(call.world, guest)
+      worker.unlock(guest.flock)
+      // The clean-up after the old process waits, because the new process runs.
+      holdFlock(call.world, guest, 30)
+    })
+  }
+
+function snapshotOf(call: Call, kind: Kind): Snapshot {
+  const name = call.needed('snapname')
+  const snapshot = guestOf(call, kind).snapshots.find((one) => one.name === name)
+  if (!snapshot) throw failure(`snapshot '${name}' does not exist`)
+  return snapshot
+}
+
+const describeAgain =
+  (kind: Kind): Handler =>
+  (call) => {
+    const guest = guestOf(call, kind)
+    const snapshot = snapshotOf(call, kind)
+    needWritable(call.world, guest)
+    snapshot.description = call.text('description') ?? ''
+    return null
+  }
+
+const ofKind = (kind: Kind): Handlers => {
+  const path = `/nodes/{node}/${kind}/{vmid}/snapshot`
+  return {
+    [`GET ${path}`]: list(kind),
+    [`POST ${path}`]: create(kind),
+    [`GET ${path}/{snapname}`]: () => [{ cmd: 'rollback' }, { cmd: 'config' }],
+    [`DELETE ${path}/{snapname}`]: remove(kind),
+    [`GET ${path}/{snapname}/config`]: (call) => ({
+      ...snapshotOf(call, kind).config,
+      snaptime: snapshotOf(call, kind).snaptime,
+    }),
+    [`PUT ${path}/{snapname}/config`]: describeAgain(kind),
+    [`POST ${path}/{snapname}/rollback`]: rollback(kind),
+  }
+}
+
+export const snapshotHandlers: Handlers = { ...ofKind('qemu'), ...ofKind('lxc') }

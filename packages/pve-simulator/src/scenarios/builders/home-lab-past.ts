@@ -1,0 +1,78 @@
+import { nextRun } from '../../sim/calendar.ts'
+import type { TaskDescription, WorldDescription } from '../../world/description.ts'
+import { backupsOf, day, hour, minute } from './common.ts'
+
+const nights = 14
+const keptDaily = 7
+/** A night's backups have ended by then. */
+const backupSec = 10 * minute
+
+/** apps/cli/src/demo/history.ts has the same stops. */
+const tasks: readonly TaskDescription[] = [
+  { node: 'alder', type: 'qmreboot', id: '101', user: 'lena@pve', age: 23 * day, duration: 40 },
+  { node: 'birch', type: 'qmsnapshot', id: '110', user: 'lena@pve', age: 20 * day, duration: 3 },
+  { node: 'alder', type: 'qmshutdown', id: '111', user: 'lena@pve', age: 9 * day, duration: 24 },
+  { node: 'cedar', type: 'qmreboot', id: '105', user: 'root@pam', age: 3 * day, duration: 38 },
+  { node: 'birch', type: 'qmreboot', id: '103', user: 'lena@pve', age: 2 * day, duration: 35 },
+  { node: 'cedar', type: 'vzreboot', id: '112', user: 'lena@pve', age: 3 * hour, duration: 9 },
+  ...['alder', 'birch', 'cedar'].map((node, index) => ({
+    node,
+    type: 'aptupdate',
+    age: (6 - index / 2) * hour,
+    duration: 8,
+  })),
+]
+
+/** With a key and a disk of the usual size, its clones need no further input. */
+const usableTemplate = {
+  scsi0: 'nas:900/base-900-disk-0.qcow2,discard=on,size=8G,ssd=1',
+  sshkeys: encodeURIComponent(
+    'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena@laptop',
+  ),
+}
+
+/** The home lab as the demo shows it. Its backups depend on the time of day, so tests use the plain one. */
+export function withPast(lab: WorldDescription, now: number): WorldDescription {
+  const [job] = lab.jobs ?? []
+  const excluded = new Set(job?.exclude?.split(','))
+  const guests = lab.guests ?? []
+  const newestAge = Math.floor(now - nextRun(job?.schedule ?? '', now - day - backupSec))
+  const backups = backupsOf(
+    guests.filter(({ vmid }) => !excluded.has(String(vmid))),
+    'nas',
+    nights,
+    newestAge,
+  )
+  const isKept = ({ age = 0 }: { age?: number }) => {
+    const night = Math.round((age - newestAge) / day)
+    return night < keptDaily || night === nights - 1
+  }
+  const uptimeOf = ({ vmid, node }: { vmid: number; node: string }) => {
+    const reboot = tasks.findLast(({ id, type }) => id === String(vmid) && type.endsWith('reboot'))
+    if (reboot) return reboot.age - (reboot.duration ?? 0)
+    return (lab.nodes.find(({ name }) => name === node)?.uptime ?? day) - minute
+  }
+  return {
+    ...lab,
+    // So that a visitor can bring back the node that they have unplugged.
+    nodes: lab.nodes.map((node, index) => ({ ...node, wakeOnLan: `BC:24:11:00:00:1${index + 1}` })),
+    guests: guests.map((guest) => ({
+      ...guest,
+      uptime: uptimeOf(guest),
+      ...(guest.vmid === 900 && { config: { ...guest.config, ...usableTemplate } }),
+    })),
+    storages: (lab.storages ?? []).map((storage) =>
+      storage.id === 'nas'
+        ? {
+            ...storage,
+            volumes: [
+              ...backups.volumes.filter(isKept),
+              ...(storage.volumes ?? []).filter(({ content }) => content !== 'backup'),
+            ],
+          }
+        : storage,
+    ),
+    tasks: [...backups.tasks, ...tasks].toSorted((a, b) => b.age - a.age),
+    life: (lab.life ?? []).filter(({ kind }) => kind !== 'backup'),
+  }
+}

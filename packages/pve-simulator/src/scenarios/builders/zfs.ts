@@ -1,0 +1,25 @@
+import type { GuestDescription, NodeDescription, StorageDescription } from '../../world/description.ts'
+import { container, gib, homeNode } from './common.ts'
+
+/** A node that was installed on a ZFS mirror: no thin pool and no swap. */
+export const zfsNode = (name: string, more: Partial<NodeDescription> = {}): NodeDescription =>
+  homeNode(name, { thinPools: [], swap: 0, zfs: [rootPool], ...more })
+
+export const rootPool = { name: 'rpool', size: 928 * gib, alloc: 310 * gib }
+
+export const localZfs = (more: Partial<StorageDescription> = {}): StorageDescription => ({
+  id: 'local-zfs',
+  type: 'zfspool',
+  content: 'rootdir,images',
+  total: 870 * gib,
+  used: 290 * gib,
+  config: { pool: 'rpool/data', sparse: 1 },
+  ...more,
+})
+
+/** On ZFS, a container's disks are datasets. */
+export const zfsContainer = (
+  place: Parameters<typeof container>[0],
+  more: Partial<GuestDescription> = {},
+): GuestDescription =>
+  container(place, {}, { ...more, config: { rootfs: `local-zfs:subvol-${place[0]}-disk-0,size=8G`, ...more.config } })

@@ -1,0 +1,61 @@
+import { execFile, spawn } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, expect, test } from 'vitest'
+import { endWithUs } from '../testing/end-with-parent.ts'
+
+const run = promisify(execFile)
+const root = join(import.meta.dirname, '../..')
+const folder = mkdtempSync(join(tmpdir(), 'steward-install-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+/** Nothing of the package manager that runs the tests may reach the one that is tested. */
+const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm|pnpm)_/i.test(name)))
+const env = { ...clean, HOME: join(folder, 'home'), XDG_CACHE_HOME: join(folder, 'cache') }
+
+/** Starts the installed demo in an empty folder, and reads its page with a file that the page loads. */
+async function openDemo(prefix: string) {
+  const cwd = join(folder, 'empty')
+  mkdirSync(cwd, { recursive: true })
+  const demo = spawn(join(prefix, 'bin/steward'), ['demo', '--port', '0'], { cwd, env })
+  endWithUs(demo)
+  let output = ''
+  demo.stderr.on('data', (chunk: Buffer) => (output += chunk.toString()))
+  const url = await new Promise<string>((settle, fail) => {
+    demo.stdout.on('data', (chunk: Buffer) => {
+      output += chunk.toString()
+      const found = /Steward is at (\S+)/.exec(output)?.[1]
+      if (found !== undefined) settle(found)
+    })
+    demo.once('exit', () => fail(new Error(output)))
+  })
+  const page = await (await fetch(url)).text()
+  const script = /src="(\/assets\/[^"]+\.js)"/.exec(page)?.[1] ?? ''
+  const { status, headers } = await fetch(`${url}${script}`)
+  const ended = new Promise((done) => demo.once('exit', done))
+  demo.kill('SIGTERM')
+  await ended
+  return { status, type: headers.get('content-type'), left: readdirSync(cwd) }
+}
+
+const opened = { status: 200, type: 'text/javascript; charset=utf-8', left: [] }
+
+test('the package that npm makes of the bundle runs outside of the clone', async () => {
+  await run(process.execPath, [join(import.meta.dirname, '../bundle.ts')])
+  const { stdout } = await run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: root, env })
+  const [made]: { filename: string; entryCount: number }[] = JSON.parse(stdout)
+  expect(made?.entryCount).toBeLessThanOrEqual(100)
+  const prefix = join(folder, 'packed')
+  await run('npm', ['install', '--global', '--prefix', prefix, join(folder, made?.filename ?? '')], { env })
+  expect(await openDemo(prefix)).toEqual(opened)
+})
+
+test('so does Steward from the git address of the clone', async () => {
+  const clone = join(folder, 'clone')
+  await run('git', ['clone', '--quiet', root, clone])
+  const prefix = join(folder, 'from-git')
+  await run('npm', ['install', '--global', '--prefix', prefix, `git+file://${clone}`], { env })
+  expect(await openDemo(prefix)).toEqual(opened)
+})

@@ -1,0 +1,199 @@
+import type { Step } from '../../apps/bff/src/testing/compatibility/play.ts'
+
+const at = '/api/clusters/{cluster}'
+const get = (path: string, more: Partial<Step> = {}): Step => ({ call: `GET ${path}`, ...more })
+
+/** Plans and starts a run, and waits until its record has `until`. */
+const run = (key: string, runbook: string, input: object, until: string | null = 'endedAt'): Step[] => [
+  { call: `POST ${at}/runs/plan`, body: { runbook, input }, keep: { hash: 'hash' } },
+  {
+    call: `POST ${at}/runs`,
+    body: { runbook, input, hash: '{hash}', key: `recorded-${key}` },
+    keep: { run: 'id' },
+  },
+  ...(until === null ? [] : [get(`${at}/runs/{run}`, { until })]),
+]
+
+/** Plans a run and schedules it for a time after the update. */
+const schedule = (key: string, runbook: string, input: object): Step[] => [
+  { call: `POST ${at}/runs/plan`, body: { runbook, input }, keep: { hash: 'hash' } },
+  {
+    call: `POST ${at}/runs`,
+    body: {
+      runbook,
+      input,
+      hash: '{hash}',
+      key: `recorded-${key}`,
+      planned: { from: '{inHalfAnHour}', until: '{inSixHours}' },
+    },
+  },
+]
+
+/** Triggers an event in the simulated world. */
+const event = (type: string, values: object): Step => ({ call: 'EVENT /event', body: { type, ...values } })
+
+const account = { username: 'root', realm: 'pam', password: 'steward-demo' }
+
+/** The requests of a program that uses the API, from the first start on. */
+export const programSteps: readonly Step[] = [
+  get('/api/session'),
+  { call: 'POST /api/setup/unlock', body: { code: '{code}' } },
+  { call: 'POST /api/connections/probe', body: { address: 'https://{host}:{port}' } },
+  {
+    call: 'POST /api/connections',
+    body: { host: '{host}', port: '{port}', trust: '{fingerprint}', name: 'Home' },
+    keep: { cluster: 'id' },
+  },
+  get('/api/connections/{cluster}/reading/plan'),
+  { call: 'POST /api/connections/{cluster}/reading/paste', body: { token: '{token}' } },
+  get(`${at}/realms`),
+  { call: 'POST /api/session/sign-in', body: { cluster: '{cluster}', ...account } },
+  get('/api/session'),
+  get('/api/session/all'),
+  get('/api/connections', { until: '0.parts.*.readAt' }),
+  get(`${at}/guests`, { until: 'rows.5' }),
+  get(at),
+  get(`${at}/nodes`, { until: 'rows.*.kernel' }),
+  get(`${at}/storages`),
+  get(`${at}/tasks`, { until: 'rows.0' }),
+  get(`${at}/findings`, { until: 'rows.0', keep: { finding: 'rows.0.id' } }),
+  get(`${at}/guests/101/stuck`),
+  get(`${at}/history`),
+  get(`${at}/permissions`),
+  get(`${at}/permissions?of=me`),
+  get(`${at}/pve/nodes/alder/qemu/101/config`),
+  get(`${at}/pve/nodes/alder/qemu/101/status/current`),
+  get(`${at}/pve/nodes/alder/qemu/101/pending`),
+  get(`${at}/pve/nodes/birch/qemu/110/snapshot`),
+  get(`${at}/pve/nodes/alder/status`),
+  get(`${at}/pve/nodes/alder/services`),
+  get(`${at}/pve/nodes/alder/disks/list`),
+  get(`${at}/pve/nodes/alder/network`),
+  get(`${at}/pve/nodes/alder/storage/local/status`),
+  get(`${at}/pve/cluster/ha/status/current`),
+  get(`${at}/pve/cluster/backup`),
+
+  get(`${at}/rules`),
+  { call: `PUT ${at}/rules`, body: { profile: 'production', thresholds: { 'certificate-expiring.late': 9 } } },
+  { call: `PUT ${at}/rules`, body: { switches: { 'guest-agent-off': false }, ignores: ['minecraft'] } },
+  {
+    call: `POST ${at}/findings/snooze`,
+    body: { id: '{finding}', until: 4_000_000_000, reason: 'the part is ordered' },
+  },
+  { call: `POST ${at}/findings/on-purpose`, body: { id: '{finding}', reason: 'it is meant so' } },
+  { call: `POST ${at}/findings/reopen`, body: { id: '{finding}' } },
+
+  get(`${at}/runbooks`),
+  get(`${at}/runs/offers?guide=ask-why-stuck&vmid=101&rule=shutdown-stuck`),
+  ...run('stop', 'guest-power', { vmid: 113, action: 'stop' }),
+  ...['shell', 'curl', 'ansible', 'terraform'].map((form) => ({
+    call: `POST ${at}/runs/export`,
+    body: { runbook: 'guest-power', input: { vmid: 103, action: 'stop' }, form },
+  })),
+  get(`${at}/runs`),
+  { call: `PUT ${at}/freeze`, body: { frozen: true, until: null, reason: 'guests are here' } },
+  { call: `PUT ${at}/freeze`, body: { frozen: false } },
+  get(`${at}/channel`),
+  get('/api/audit'),
+  get('/api/audit/check'),
+
+  // Since 5c21b72.
+  get(`${at}/guests/101/backups`),
+  get(`${at}/past/guest?id=101&days=7`),
+  get(`${at}/changes?days=7`),
+  get(`${at}/nodes/alder/bridges`),
+  get(`${at}/nodes/alder/loss`),
+  get(`${at}/templates`),
+  get(`${at}/drafts`),
+  get('/api/certificate'),
+  get('/api/about'),
+  get('/api/boards'),
+  {
+    call: 'PUT /api/boards/board0000000000001',
+    body: {
+      name: 'Home',
+      locale: 'en',
+      notices: [],
+      version: 0,
+      tiles: [
+        {
+          id: 'tile00000000000001',
+          name: 'Films',
+          picture: 'film',
+          photo: null,
+          watches: [{ cluster: '{cluster}', kind: 'guest', id: '103' }],
+          actions: [],
+          help: '',
+          isCaredFor: false,
+        },
+      ],
+    },
+  },
+  {
+    call: 'PUT /api/notifications/targets/target000000000001',
+    body: {
+      name: 'Phone',
+      kind: 'ntfy',
+      settings: { server: 'http://127.0.0.1:1', topic: 'steward' },
+      secrets: { token: 'tk_recorded' },
+      isPrivate: false,
+      locale: 'en',
+      severity: 'warning',
+      route: { clusters: [], areas: [], tags: [] },
+      quiet: null,
+      repeatHours: null,
+      enabled: false,
+    },
+  },
+  get('/api/notifications/targets'),
+  get('/api/notifications/pve'),
+  get('/api/notifications'),
+
+  // Since 63b9ee19.
+  get(`${at}/save-points`),
+  get(`${at}/versions?days=7`),
+  get(`${at}/versions/guest?id=101`),
+]
+
+/** Steps that fill the data folder: runs in every state, and one that is interrupted. */
+export const dataSteps: readonly Step[] = [
+  get('/api/connections', { keep: { cluster: '0.id' } }),
+  get(`${at}/findings`, { until: 'rows.1', keep: { snoozed: 'rows.0.id', ignored: 'rows.1.id' } }),
+  {
+    call: `POST ${at}/findings/snooze`,
+    body: { id: '{snoozed}', until: 4_000_000_000, reason: 'the part is ordered' },
+  },
+  { call: `POST ${at}/findings/on-purpose`, body: { id: '{ignored}', reason: 'it is meant so' } },
+  ...run('grown', 'guest-disk-grow', { vmid: 108, disk: 'scsi0', gib: 210 }),
+  ...run('snapshot', 'guest-snapshot', { vmid: 110, name: 'recorded' }),
+  ...schedule('later-snapshot', 'guest-snapshot', { vmid: 110, name: 'scheduled' }),
+  ...schedule('later-backup', 'guest-backup', { vmid: 110, storage: 'nas' }),
+  ...run('stopping', 'guest-power', { vmid: 102, action: 'shutdown' }, null),
+  { call: `POST ${at}/runs/{run}/decide`, body: { what: 'cancel' } },
+  get(`${at}/runs/{run}`, { until: 'endedAt' }),
+  event('guest-cleanup-wait', { vmid: 111, seconds: 3000 }),
+  ...run('refused', 'guest-power', { vmid: 111, action: 'start' }),
+  ...run('partly', 'many', {
+    perNode: 2,
+    runs: [
+      { runbook: 'guest-power', input: { vmid: 111, action: 'start' } },
+      { runbook: 'guest-power', input: { vmid: 112, action: 'stop' } },
+    ],
+  }),
+  {
+    call: `POST ${at}/channel/birch`,
+    body: { host: '127.0.0.1', port: '{sshPort}' },
+    keep: { hostKey: 'nodes.1.seenHostKey' },
+  },
+  { call: `POST ${at}/channel/birch/host-key`, body: { fingerprint: '{hostKey}' } },
+  { call: `POST ${at}/channel/birch/prove` },
+  // Without SSH access to the node, only an administrator can remove a lock.
+  event('guest-set', { vmid: 107, lock: 'backup' }),
+  event('guest-set', { vmid: 106, lock: 'backup' }),
+  ...run('not-done', 'guest-clear-lock', { vmid: 107 }, 'pausedFor'),
+  { call: `POST ${at}/runs/{run}/decide`, body: { what: 'cancel' } },
+  ...run('waiting', 'guest-clear-lock', { vmid: 106 }, 'pausedFor'),
+  // These runs are slow enough to be still running at the power failure.
+  ...run('middle', 'guest-power', { vmid: 105, action: 'shutdown' }, null),
+  ...run('growing', 'guest-disk-grow', { vmid: 101, disk: 'scsi0', gib: 64 }, null),
+]

@@ -1,0 +1,65 @@
+import { spawn } from 'node:child_process'
+import { createInterface } from 'node:readline'
+import type { Send } from '../../apps/bff/src/testing/compatibility/play.ts'
+import { endWithUs } from './end-with-parent.ts'
+import type { Ready } from './start-simulator.ts'
+
+/** Starts a program and gives a way to wait for what it prints. */
+export function startProgram(script: string, args: readonly string[], env: Record<string, string> = {}) {
+  const child = spawn(process.execPath, [script, ...args], {
+    env: { PATH: process.env['PATH'] ?? '', ...env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  endWithUs(child)
+  const found = async (sought: RegExp) => {
+    let output = ''
+    for await (const line of createInterface({ input: child.stdout })) {
+      output += `${line}\n`
+      if (sought.test(output)) return output
+    }
+    throw new Error(`${script} ended: ${output}`)
+  }
+  const ended = new Promise<void>((done) => child.once('exit', () => done()))
+  const stop = (signal: NodeJS.Signals) => {
+    child.kill(signal)
+    return ended
+  }
+  return { found, stop }
+}
+
+/** The values in the recorded steps: the simulated cluster's address, the code for the first start and others. */
+export function givenBy({ nodes: [node, other], readingToken }: Ready, greeting: string) {
+  return {
+    code: /code:\s+(\S+)/.exec(greeting)?.[1],
+    host: node?.host,
+    port: node?.port,
+    fingerprint: node?.fingerprint,
+    token: readingToken,
+    sshPort: other?.sshPort,
+    now: Math.floor(Date.now() / 1000),
+    inHalfAnHour: Math.floor(Date.now() / 1000) + 1800,
+    inSixHours: Math.floor(Date.now() / 1000) + 6 * 3600,
+  }
+}
+
+/** A browser that keeps its cookies while Steward is updated. Events go to the simulated cluster. */
+export function createSend(address: { url: string; control: string }, cookies: Map<string, string>): Send {
+  const json = { 'content-type': 'application/json' }
+  return async (method, path, body) => {
+    if (method === 'EVENT') {
+      const event = { method: 'POST', headers: json, body: JSON.stringify(body) }
+      return { status: (await fetch(`${address.control}${path}`, event)).status, body: null }
+    }
+    const cookie = [...cookies].map((pair) => pair.join('=')).join('; ')
+    const response = await fetch(`${address.url}${path}`, {
+      method,
+      headers: { cookie, 'x-steward': '1', ...(body !== undefined && json) },
+      ...(body !== undefined && { body: JSON.stringify(body) }),
+    })
+    for (const text of response.headers.getSetCookie()) {
+      const [, key = '', value = ''] = /^([^=]+)=([^;]*)/.exec(text) ?? []
+      cookies.set(key, value)
+    }
+    return { status: response.status, body: await response.json() }
+  }
+}
