@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { ClusterFacts } from '@steward/contracts'
+import type { ClusterStatus } from '@steward/contracts'
 import type { RunningSteward } from './steward-process.ts'
 
 /** Until the overview no longer says that it is checking. The session that asked is ended then. */
@@ -11,7 +11,7 @@ export async function untilLookedAt(steward: RunningSteward) {
     if (!response.ok) throw new Error(`the cluster could not be read: ${response.status} ${await response.text()}`)
     // The route's own type; `readCluster` in the contracts.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-    const { judgement } = (await response.json()) as ClusterFacts
+    const { judgement } = (await response.json()) as ClusterStatus
     if (judgement.complete) break
     await wait(2000)
   }

@@ -1,5 +1,5 @@
 import type { CallName } from '@steward/pve-client'
-import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/cluster-state'
+import { assemble, emptyClusterState, type NodeAnswer, type ClusterState, type Readings } from '@steward/cluster-state'
 import { describe, expect, test } from 'vitest'
 import { dataOf, exists, recordingOf, refusalOf, secondsOf } from './replay/recordings.ts'
 
@@ -38,7 +38,7 @@ function readingsOf({ resources, prefix, node }: Story): Readings {
   }
 }
 
-const look = (story: Story, before: Picture = emptyPicture) => assemble(readingsOf(story), before)
+const look = (story: Story, before: ClusterState = emptyClusterState) => assemble(readingsOf(story), before)
 
 describe('what a real cluster answered', () => {
   test('healthy: all three vote, nothing is unknown', () => {

@@ -1,7 +1,7 @@
-import { fold, rules, runRules, type Parts } from '@steward/diagnostics'
+import { fold, rules, runRules, type RuleInputs } from '@steward/diagnostics'
 import { createApi, createTransport } from '@steward/pve-client'
 import { nothingObserved, observe } from '../../apps/bff/src/pve/diagnosis/observe.ts'
-import { newPartsMemory, partsOf } from '../../apps/bff/src/pve/diagnosis/parts.ts'
+import { newInputCache, ruleInputsOf } from '../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
 import type { Source } from '../../apps/bff/src/pve/readers/cluster-poller.ts'
 import { readOnce } from '../../apps/bff/src/pve/readers/read-once.ts'
 import { seconds, systemClock } from '../../apps/bff/src/runtime/clock.ts'
@@ -36,7 +36,7 @@ export const diagnose: Benchmark = {
 
 function judging(source: Source) {
   const now = seconds(systemClock)
-  const parts: Parts = partsOf(source, observe(nothingObserved, source.picture(), now), newPartsMemory())
+  const parts: RuleInputs = ruleInputsOf(source, observe(nothingObserved, source.picture(), now), newInputCache())
   const none = new Map<string, never>()
   const settings = { profile: 'home', now, switches: none, thresholds: none, ignores: () => false } as const
   const run = () => {
@@ -53,7 +53,7 @@ function judging(source: Source) {
  * The lists as after another reading, so that no rule can reuse its last results. Facts that are read guest by guest
  * stay, as in a running Steward between two sweeps.
  */
-const withNewLists = (parts: Parts): Parts => ({
+const withNewLists = (parts: RuleInputs): RuleInputs => ({
   ...parts,
   guests: copied(parts.guests),
   nodes: copied(parts.nodes),

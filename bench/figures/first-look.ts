@@ -1,4 +1,4 @@
-import type { ClusterFacts, FindingRow } from '@steward/contracts'
+import type { ClusterStatus, FindingRow } from '@steward/contracts'
 import { atMost, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
 import { withWorld } from '../world.ts'
@@ -49,7 +49,7 @@ async function settledAt(read: Read): Promise<number> {
   const endAt = performance.now() + watchedMs
   let last = { list: '', at: 0 }
   while (performance.now() < endAt) {
-    const { judgement } = await read<ClusterFacts>('')
+    const { judgement } = await read<ClusterStatus>('')
     const { rows } = await read<{ rows: FindingRow[] }>('/findings')
     const list = JSON.stringify(rows.map(({ id, state }) => `${id} ${state}`).toSorted())
     if (list !== last.list || !judgement.complete || rows.some(({ state }) => state === 'pending'))
@@ -61,7 +61,7 @@ async function settledAt(read: Read): Promise<number> {
 
 /** As the overview judges it: all that may warn was read, and no problem waits for its confirmation. */
 async function isKnown(read: Read): Promise<boolean> {
-  const { judgement } = await read<ClusterFacts>('')
+  const { judgement } = await read<ClusterStatus>('')
   if (!judgement.complete) return false
   const { rows } = await read<{ rows: FindingRow[] }>('/findings')
   const grave = rows.filter(({ severity, under }) => severity !== 'notice' && under === null)

@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { emptyPicture } from '@steward/cluster-state'
+import { emptyClusterState } from '@steward/cluster-state'
 import { openDatabase, type Database } from '../../apps/bff/src/data/store/database.ts'
 import { historyStore } from '../../apps/bff/src/data/store/tables/history.ts'
 import { blockSec } from '../../apps/bff/src/pve/history/blocks.ts'
-import { readPast } from '../../apps/bff/src/pve/history/past.ts'
+import { readHistory } from '../../apps/bff/src/pve/history/read-history.ts'
 import { fullAccess } from '../../apps/bff/src/users/access/visibility.ts'
 import { atMost, median, type Benchmark } from '../figure.ts'
 
@@ -45,12 +45,12 @@ async function timeOf(database: Database, now: number): Promise<number> {
   const clusterView = {
     view: { access: fullAccess, rows: () => [] },
     originOf: () => ({ since: 0, lastRun: 0 }),
-    poller: { picture: () => emptyPicture },
+    poller: { picture: () => emptyClusterState },
   }
   const times: number[] = []
   for (let guest = 1; guest <= 25; guest += 1) {
     const start = performance.now()
-    const past = await readPast(
+    const past = await readHistory(
       { clock, store: historyStore(database), cluster, clusterView },
       { kind: 'guest', id: String(guest * 190), days: 365 },
     )

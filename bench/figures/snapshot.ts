@@ -1,6 +1,6 @@
 import { calls } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, diffRows, emptyPicture, type Picture } from '@steward/cluster-state'
+import { assemble, diffRows, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { createView } from '../../apps/bff/src/pve/live/views.ts'
 import { fullAccess } from '../../apps/bff/src/users/access/visibility.ts'
 import { alternate, atMost, type Benchmark } from '../figure.ts'
@@ -10,7 +10,7 @@ const reply = calls.clusterResources.reply
 
 /** Parsing, checking, normalising and comparing a reading of 5,000 guests against parsing its text alone. */
 /** No findings: the figure is about the guests. */
-const shown = (picture: Picture) => ({ ...picture, findings: new Map<string, never>() })
+const shown = (picture: ClusterState) => ({ ...picture, findings: new Map<string, never>() })
 
 export const snapshotBuild: Benchmark = {
   figures: ['snapshot.build-ratio'],
@@ -18,7 +18,7 @@ export const snapshotBuild: Benchmark = {
     withWorld('large', async (simulator) => {
       const text = await resourcesText(simulator)
       const changed = changeSome(text, 0.01)
-      const first = build(text, 1000, emptyPicture)
+      const first = build(text, 1000, emptyClusterState)
       const { one, two } = alternate(
         () => diffRows(first.guests, build(changed, 1010, first).guests),
         () => JSON.parse(changed),
@@ -34,7 +34,7 @@ export const liveBytes: Benchmark = {
   run: () =>
     withWorld('large', async (simulator) => {
       let now = 1000
-      let picture = emptyPicture
+      let picture = emptyClusterState
       const read = async () => {
         now += 10
         picture = build(await resourcesText(simulator), now, picture)
@@ -48,7 +48,7 @@ export const liveBytes: Benchmark = {
       await read()
       const view = createView(fullAccess, shown(picture), now, 1)
       const whole = view.bytes('guests').length
-      const bytesOf = (next: Picture) =>
+      const bytesOf = (next: ClusterState) =>
         view
           .update(shown(next), now)
           .filter((patch) => patch.collection === 'guests')
@@ -67,7 +67,7 @@ export const liveBytes: Benchmark = {
     }),
 }
 
-function build(text: string, now: number, before: Picture): Picture {
+function build(text: string, now: number, before: ClusterState): ClusterState {
   const parsed: { data: unknown } = JSON.parse(text)
   const resources: readonly PveResource[] = reply.parse(parsed.data)
   return assemble(

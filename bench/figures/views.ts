@@ -1,4 +1,4 @@
-import type { ClusterFacts } from '@steward/contracts'
+import type { ClusterStatus } from '@steward/contracts'
 import { defaultTimeouts } from '@steward/pve-client'
 import { atMost, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
@@ -24,7 +24,7 @@ export const views: Benchmark = {
           const cookie = await steward.cookie()
           for (;;) {
             const response = await fetch(`${steward.url}/api/clusters/${scenario}`, { headers: { cookie } })
-            const { quorum }: ClusterFacts = JSON.parse(await response.text())
+            const { quorum }: ClusterStatus = JSON.parse(await response.text())
             const isTold = quorum.views.every(({ notAsked }) => notAsked !== 'not-yet')
             if (quorum.views.length === simulator.nodes.length && isTold) break
             await new Promise((done) => setTimeout(done, betweenLooksMs))

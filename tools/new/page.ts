@@ -12,7 +12,7 @@ export function newPage({ create, before }: Edit, [id = '']: readonly string[]):
     `${web}/pages/${id}/${Name}Page.tsx`,
     `import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { FactsFrame, useClusterId, useNodes } from '../../cluster/index.ts'
+import { ClusterFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, PageHead, Quote, Section } from '../../ui/index.ts'
@@ -25,11 +25,11 @@ export function ${Name}Page() {
   return (
     <>
       <PageHead title={t('cluster:${name}Title')} />
-      <FactsFrame facts={nodes}>
+      <ClusterFrame facts={nodes}>
         <Section label={t('cluster:${name}Title')} heavy>
           <DataTable label={t('cluster:${name}Title')} columns={columnsOf(t, cluster)} rows={nodes.rows} keyOf={(node) => node.id} />
         </Section>
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

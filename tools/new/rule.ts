@@ -63,7 +63,7 @@ export const ${camel(id)} = defineRule({
   create(
     `${folder}/rules/${area}/${id}.test.ts`,
     `import { expect, test } from 'vitest'
-import { guest, read, subjectsOf } from '../../testing/facts.ts'
+import { guest, read, subjectsOf } from '../../testing/inputs.ts'
 import { ${camel(id)} } from './${id}.ts'
 
 test('reports only guests with the tag', () => {

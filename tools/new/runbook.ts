@@ -18,7 +18,7 @@ import { guest, text } from '../../form/fields.ts'
 import { say } from '../../say.ts'
 import { path } from '../../text.ts'
 import { exists, quorum, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -26,7 +26,7 @@ const Input = z.object({
 })
 
 /** The purpose, and how PVE handles it. */
-export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestFacts & { notes: string }>({
+export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings & { notes: string }>({
   id: '${id}',
   // Offered to people with this right.
   rights: [{ privilege: 'VM.Config.Options' }],
@@ -34,13 +34,13 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestFacts & { 
   form: { title: '${file}.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
-    const facts = await readGuest(vmid, pve)
-    return { ...facts, notes: facts.guest ? ((await pve.guest.config(facts.guest)).values['description'] ?? '') : '' }
+    const readings = await readGuest(vmid, pve)
+    return { ...readings, notes: readings.guest ? ((await pve.guest.config(readings.guest)).values['description'] ?? '') : '' }
   },
   title: ({ vmid }, { guest: found }) => say('${file}.title', titleParams(vmid, found)),
-  checks: (_, facts) => [exists(facts), quorum(facts), ...unlocked(facts)],
-  steps({ notes }, facts) {
-    const found = present(facts)
+  checks: (_, readings) => [exists(readings), quorum(readings), ...unlocked(readings)],
+  steps({ notes }, readings) {
+    const found = present(readings)
     const { node, kind, vmid } = found
     const put = (description: string) =>
       pveAct('PUT', path\`/nodes/\${node}/\${kind}/\${vmid}/config\`, {
@@ -53,15 +53,15 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestFacts & { 
         id: 'write',
         title: say('${file}.step'),
         act: put(notes),
-        change: [{ what: 'description', from: facts.notes, to: notes }],
+        change: [{ what: 'description', from: readings.notes, to: notes }],
         already: async (pve) => (await pve.guest.config(found)).values['description']?.trim() === notes,
         verify: async (pve) =>
           (await pve.guest.config(found)).values['description']?.trim() === notes ? null : say('${file}.not-yet'),
         undo: {
           says: say('${file}.undo'),
-          act: () => put(facts.notes),
+          act: () => put(readings.notes),
           verify: async (pve) =>
-            ((await pve.guest.config(found)).values['description'] ?? '').trim() === facts.notes.trim()
+            ((await pve.guest.config(found)).values['description'] ?? '').trim() === readings.notes.trim()
               ? null
               : say('${file}.not-yet'),
           harmless: true,

@@ -3,14 +3,14 @@ import { createOutside } from '../../apps/bff/src/outbound/internet/outside.ts'
 import { createUserAccess } from '../../apps/bff/src/pve/clusters/user-access.ts'
 import { nothingGathered } from '../../apps/bff/src/pve/readers/gathered.ts'
 import { may } from '../../apps/bff/src/users/access/visibility.ts'
-import { findRunbook, makePlan, type Planned } from '../../packages/runbooks/src/index.ts'
+import { findRunbook, makePlan, type BuiltPlan } from '../../packages/runbooks/src/index.ts'
 import type { PveApi } from '@steward/pve-client'
 import { dataOf, recordingOf } from './recordings.ts'
 import { apiOf, clockAt, everything, clusterViewOf, type Asking } from './stuck.ts'
 import type { Look } from './world.ts'
 
 /** The plan that Steward would have made at a recorded moment. */
-export type RecordedPlan = Planned & {
+export type RecordedPlan = BuiltPlan & {
   /** The checks in a short form for tests: "block lock", "ok owner" … */
   lines: string[]
   /** The checks that block the plan. */

@@ -1,4 +1,4 @@
-import type { ClusterFacts } from '@steward/contracts'
+import type { ClusterStatus } from '@steward/contracts'
 import {
   fold,
   rules,
@@ -7,16 +7,20 @@ import {
   type Missing,
   type Observed,
   type Outcome,
-  type Parts,
+  type RuleInputs,
 } from '@steward/diagnostics'
 import type { CallName } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyPicture, type NodeAnswer, type Picture, type Readings } from '@steward/cluster-state'
+import { assemble, emptyClusterState, type NodeAnswer, type ClusterState, type Readings } from '@steward/cluster-state'
 import { nothingObserved, observe } from '../../apps/bff/src/pve/diagnosis/observe.ts'
-import { newPartsMemory, partsOf } from '../../apps/bff/src/pve/diagnosis/parts.ts'
-import { whole, type FactPart, type FactStore } from '../../apps/bff/src/pve/readers/fact-store.ts'
-import { factNames, facts, type FactName } from '../../apps/bff/src/pve/readers/facts.ts'
+import { newInputCache, ruleInputsOf } from '../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
 import { nothingGathered } from '../../apps/bff/src/pve/readers/gathered.ts'
+import {
+  readingNames,
+  readingDefinitions,
+  type ReadingName,
+} from '../../apps/bff/src/pve/readers/reading-definitions.ts'
+import { whole, type ReadingSet, type ReadingStore } from '../../apps/bff/src/pve/readers/reading-store.ts'
 import { ownViews } from '../../apps/bff/src/pve/readers/sources/own-views.ts'
 import type { Recording } from '@steward/pve-recordings'
 import { allReads, dataOf, newest, placeOf, recordingOf, refusalOf, secondsOf } from './recordings.ts'
@@ -50,7 +54,7 @@ export type Moment = {
 }
 
 /** Facts that Steward derives from the reply of a call. The others are the reply itself. */
-const madeFrom: Partial<Record<FactName, CallName>> = {
+const madeFrom: Partial<Record<ReadingName, CallName>> = {
   nodeZfs: 'nodeZfs',
   nodeNetwork: 'nodeNetwork',
   nodeDisks: 'nodeDisks',
@@ -58,8 +62,8 @@ const madeFrom: Partial<Record<FactName, CallName>> = {
   snapshots: 'qemuSnapshots',
   cloudInit: 'qemuCloudinit',
 }
-const callOf = (name: FactName): CallName | undefined => {
-  const fact = facts[name]
+const callOf = (name: ReadingName): CallName | undefined => {
+  const fact = readingDefinitions[name]
   return 'call' in fact ? fact.call : madeFrom[name]
 }
 const guestCalls = ['qemuPending', 'lxcPending', 'qemuConfig', 'lxcConfig'] as const
@@ -75,11 +79,11 @@ export type Finding = {
 }
 export type Look = {
   now: number
-  picture: Picture
+  picture: ClusterState
   readings: Readings
-  cluster: ClusterFacts
+  cluster: ClusterStatus
   observed: Observed
-  parts: Parts
+  parts: RuleInputs
   outcomes: Outcome[]
   /** All findings, with the causes under which they are folded. */
   findings: Finding[]
@@ -87,7 +91,7 @@ export type Look = {
 
 /** Follows a cluster from recording to recording, with the memory of a running Steward. */
 export function createWorld(profile: 'home' | 'production' = 'home') {
-  let picture: Picture = emptyPicture
+  let picture: ClusterState = emptyClusterState
   let observed: Observed = nothingObserved
   let readings: Readings | null = null
   const since = new Map<string, number>()
@@ -109,7 +113,7 @@ export function createWorld(profile: 'home' | 'production' = 'home') {
       readings.answers = answersOf(moment, now, picture)
       picture = assemble(readings, picture)
       observed = observe(observed, picture, now)
-      const parts = partsOf(sourceOf(moment, { picture, readings, now }), observed, newPartsMemory())
+      const parts = ruleInputsOf(sourceOf(moment, { picture, readings, now }), observed, newInputCache())
       const outcomes = runRules(rules, parts, {
         profile,
         now,
@@ -131,7 +135,7 @@ export function createWorld(profile: 'home' | 'production' = 'home') {
   }
 }
 
-const clusterOf = (picture: Picture, now: number): ClusterFacts => ({
+const clusterOf = (picture: ClusterState, now: number): ClusterStatus => ({
   id: 'real',
   at: now,
   name: 'real',
@@ -177,7 +181,7 @@ export function rowOf(name: string): PveResource {
 
 const untilOf = (moment: Moment, now: number) => now + (moment.sweepSec ?? 2)
 
-function readingsOf(moment: Moment, first: Recording, before: Picture): Readings {
+function readingsOf(moment: Moment, first: Recording, before: ClusterState): Readings {
   const now = moment.at ?? secondsOf(first)
   const until = untilOf(moment, now)
   return {
@@ -202,7 +206,7 @@ function rowsOf(recording: Recording): PveResource[] {
   return dataOf(call, recording) as PveResource[]
 }
 
-function answersOf(moment: Moment, now: number, picture: Picture): NodeAnswer[] {
+function answersOf(moment: Moment, now: number, picture: ClusterState): NodeAnswer[] {
   const answer = (from: Pick<Moment, 'node' | 'series'>): NodeAnswer => {
     const until = untilOf(moment, now)
     const recording = newest('clusterStatus', { series: from.series, until })
@@ -225,14 +229,14 @@ function answersOf(moment: Moment, now: number, picture: Picture): NodeAnswer[] 
   return ownViews(answer(moment), { picture, answers: others, known: new Set(picture.nodes.keys()) })
 }
 
-type Seen = { picture: Picture; readings: Readings; now: number }
+type Seen = { picture: ClusterState; readings: Readings; now: number }
 
-function sourceOf(moment: Moment, { picture, readings, now }: Seen): Parameters<typeof partsOf>[0] {
+function sourceOf(moment: Moment, { picture, readings, now }: Seen): Parameters<typeof ruleInputsOf>[0] {
   const gathered = nothingGathered()
   const reads = allReads.filter(
     (recording) => moment.series.test(recording.name) && secondsOf(recording) <= untilOf(moment, now),
   )
-  for (const name of factNames) {
+  for (const name of readingNames) {
     const call = callOf(name)
     if (call !== undefined) for (const recording of reads) addFact(gathered.facts, name, call, recording)
   }
@@ -263,7 +267,7 @@ function sourceOf(moment: Moment, { picture, readings, now }: Seen): Parameters<
   }
 }
 
-function addFact(store: FactStore, name: FactName, call: CallName, recording: Recording) {
+function addFact(store: ReadingStore, name: ReadingName, call: CallName, recording: Recording) {
   const place = placeOf(call, recording)
   if (place === null) return
   const key = name === 'snapshots' || name === 'cloudInit' ? (place[1] ?? '') : (place[0] ?? whole)
@@ -282,7 +286,7 @@ function changesOf({ body }: Recording): string | null {
 }
 
 /** Converts both forms of a configuration to the one that the server makes from `/pending`. */
-function addConfig(facts: FactStore, call: (typeof guestCalls)[number], recording: Recording) {
+function addConfig(facts: ReadingStore, call: (typeof guestCalls)[number], recording: Recording) {
   const place = placeOf(call, recording)
   const id = place?.[1]
   if (id === undefined) return
@@ -305,9 +309,9 @@ export const plain = (data: unknown): Record<string, string> =>
     ),
   )
 
-function put(facts: FactStore, name: FactName, key: string, recording: Recording, value: () => unknown) {
+function put(facts: ReadingStore, name: ReadingName, key: string, recording: Recording, value: () => unknown) {
   // all.test.ts checks the recorded answers with the schemas.
-  const store: FactPart = facts[name]
+  const store: ReadingSet = facts[name]
   const refusal = refusalOf(recording)
   if (refusal === null)
     store.read.set(key, { value: value(), readAt: secondsOf(recording), call: `GET ${recording.path}` })

@@ -7,7 +7,7 @@ import { startChores, type Chore } from './runtime/chores.ts'
 import { quietMs } from './runtime/clock.ts'
 import { createClockWatch, nodeClockOffsets } from './runtime/clock-watch.ts'
 import { createServer } from './server.ts'
-import { createParts, type AppDeps, type Parts } from './services.ts'
+import { createServices, type AppDeps, type Services } from './services.ts'
 import { type SetupDoor, type TerminalCode } from './users/sessions/setup-door.ts'
 
 export type Steward = {
@@ -22,7 +22,7 @@ export type Steward = {
 }
 
 export async function buildApp(deps: AppDeps): Promise<Steward> {
-  const parts = await createParts(deps)
+  const parts = await createServices(deps)
   const { registry, runs, notifications, signIn, access } = parts
   const app = createServer(deps)
   await installPlugins(app, { ...parts, ownAddresses: notifications.ownAddresses, access })
@@ -60,7 +60,7 @@ const second = 1000
 const minute = 60 * second
 const draftsKeptSec = 30 * 86_400
 
-function choresOf(parts: Parts): Chore[] {
+function choresOf(parts: Services): Chore[] {
   const { access, certificate, clock, drafts, log, notifications, recorder, registry, runs, service, versionKeeper } =
     parts
   const learn = learnWhenDue({ clock, log, service })

@@ -6,9 +6,9 @@ import { ConfigError, readConfig, type Config } from './config.ts'
 import { finishRestore } from './data/store/backup/restore.ts'
 import { removeLeftovers } from './data/store/backup/work-folder.ts'
 import { findKeyProblem } from './data/store/data-key.ts'
+import { lockData } from './data/store/data-lock.ts'
 import { connectionOf, openDatabase } from './data/store/database.ts'
 import { errorCode, explainFileError } from './data/store/file-errors.ts'
-import { holdData } from './data/store/hold-data.ts'
 import { migrations } from './data/store/migrations/migrations.ts'
 import { openSeal } from './data/store/seal.ts'
 import { openCertificate } from './http/certificate/service.ts'
@@ -34,7 +34,7 @@ export async function serve(
   onMissingKey: (notice: KeyNotice) => void = () => {},
 ): Promise<Served> {
   const config = readConfig(env)
-  holdData(config.dataDir)
+  lockData(config.dataDir)
   try {
     return await start(config, onMissingKey)
   } catch (error) {

@@ -35,7 +35,7 @@ import { createRegistry, type Registry } from './pve/clusters/registry.ts'
 import { createConnections } from './pve/connections/connections.ts'
 import { environmentConnection } from './pve/connections/environment-connection.ts'
 import type { ConnectionService } from './pve/connections/service.ts'
-import { nothingOwn } from './pve/diagnosis/parts.ts'
+import { nothingOwn } from './pve/diagnosis/rule-inputs.ts'
 import { createRecorder } from './pve/history/recorder.ts'
 import { createHub } from './pve/live/hub.ts'
 import { createConsoles } from './pve/pass-through/consoles.ts'
@@ -76,7 +76,7 @@ export type AppDeps = {
  * Creates the parts of the server and connects them. Some need each other, such as sessions and changes: the earlier
  * one gets a function that is called only when everything exists.
  */
-export async function createParts(deps: AppDeps) {
+export async function createServices(deps: AppDeps) {
   const { config, clock, log, database, seal, certificate } = deps
   const hub = createHub()
   const consoles = createConsoles(clock)
@@ -242,7 +242,7 @@ export async function createParts(deps: AppDeps) {
   }
 }
 
-export type Parts = Awaited<ReturnType<typeof createParts>>
+export type Services = Awaited<ReturnType<typeof createServices>>
 
 type OwnSources = {
   ownData: OwnDataArea

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
-import type { Place } from '@steward/bff/files'
-import { goBack, type WentBack } from '@steward/bff/go-back'
-import { putBack, type Restored } from '@steward/bff/put-back'
+import type { DataLocation } from '@steward/bff/files'
+import { downgrade, type DowngradeResult } from '@steward/bff/go-back'
+import { restoreBackup, type Restored } from '@steward/bff/put-back'
 import { safeText } from '@steward/bff/safe-text'
 import { buildId } from '@steward/bff/version'
 import { blameEncoding, readPasswordsToTry } from './password.ts'
@@ -16,11 +16,12 @@ export async function restore(file: string | undefined, options: BackupOptions):
   exitOnSignal()
   if (file === undefined) return beforeUpdate(place)
   if (!existsSync(file)) throw new WrongUse(`There is no file ${file}.`)
-  const restored = await putBack(place, { file, passwords: () => readPasswordsToTry(options.passwordFile) }).catch(
-    (error: unknown) => {
-      throw blameEncoding(error, options.passwordFile)
-    },
-  )
+  const restored = await restoreBackup(place, {
+    file,
+    passwords: () => readPasswordsToTry(options.passwordFile),
+  }).catch((error: unknown) => {
+    throw blameEncoding(error, options.passwordFile)
+  })
   const kept = restored.beside === null ? [] : [`The previous data is in ${restored.beside}.`]
   print(['Restored. Start Steward again.', ...kept, ...deviceLines(restored)])
 }
@@ -28,9 +29,9 @@ export async function restore(file: string | undefined, options: BackupOptions):
 const print = (lines: readonly string[]) => void process.stdout.write(`${lines.join('\n')}\n`)
 const timeOf = (at: number) => new Date(at * 1000).toISOString().slice(0, 16).replace('T', ' ')
 
-async function beforeUpdate(place: Place) {
+async function beforeUpdate(place: DataLocation) {
   if (!existsSync(place.dataDir)) throw noData(place.dataDir)
-  const back = await goBack(place, buildId())
+  const back = await downgrade(place, buildId())
   if (back === 'unused')
     return print(['This version has not used the data, so it is still as it was before the update.'])
   if (back === null)
@@ -46,7 +47,7 @@ async function beforeUpdate(place: Place) {
 
 const mostShown = 40
 
-function lostLines({ lost }: WentBack): string[] {
+function lostLines({ lost }: DowngradeResult): string[] {
   if (lost === null) return ['That file is damaged, so what was done since cannot be listed.']
   if (lost.length === 0) return ['Nothing was changed since.']
   const lines = lost

@@ -11,7 +11,7 @@ import type { ReactNode } from 'react'
 import { notePageChange, onSignedOut, ownPath, readSession, refreshSession, resumeAfterSignIn } from './api/index.ts'
 import { currentCluster, readAhead, rememberCluster } from './cluster/index.ts'
 import { withPageTexts } from './messages/index.ts'
-import { notePlace, paths, resume, search } from './routes/index.ts'
+import { rememberLastPage, paths, resume, search } from './routes/index.ts'
 import { KnownCluster, Missing, PageBroken, RootLayout } from './shell/index.ts'
 
 const root = createRootRoute({ component: RootLayout, errorComponent: PageBroken, notFoundComponent: Missing })
@@ -237,7 +237,7 @@ declare module '@tanstack/react-router' {
 }
 
 router.subscribe('onResolved', ({ toLocation, pathChanged }) => {
-  notePlace(toLocation.href)
+  rememberLastPage(toLocation.href)
   if (pathChanged) notePageChange()
 })
 

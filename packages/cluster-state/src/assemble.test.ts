@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { diffRows } from './patch.ts'
 import { afterFailures, lastTroubles } from './tasks.ts'
 import type { PveTask } from '@steward/pve-format'
-import type { Picture } from './picture.ts'
+import type { ClusterState } from './cluster-state.ts'
 import { cluster, guest, member, node, read } from './testing.ts'
 
 test('a new storage is not reported as dead before the statistics could include it', () => {
@@ -15,12 +15,12 @@ test('a new storage is not reported as dead before the statistics could include 
     storage: name,
     status,
   })
-  const look = (status: string | null, now: number, before?: Picture) => {
+  const look = (status: string | null, now: number, before?: ClusterState) => {
     const added = status === null ? [] : [storage('keep', status)]
     const resources = [node('alder', { uptime: now }), storage('local', 'available'), ...added]
     return read({ resources, now }, before)
   }
-  const reason = (picture: Picture) => picture.storages.get('alder/keep')?.unknown
+  const reason = (picture: ClusterState) => picture.storages.get('alder/keep')?.unknown
   const first = look('unknown', 10_010, look(null, 10_000))
   expect(reason(first)).toBe('not-read-yet')
   const next = look('unknown', 10_030, first)
@@ -80,7 +80,7 @@ describe('guests', () => {
   })
 
   test('with a configured address stay the same rows while nothing changes', () => {
-    const look = (address: string, before?: Picture) =>
+    const look = (address: string, before?: ClusterState) =>
       read(
         {
           resources: [node('alder'), guest(100)],
@@ -100,7 +100,7 @@ describe('guests', () => {
 
   test('show the low usage of a small container, and nothing if PVE could not read it', () => {
     const small = { id: 'lxc/201', type: 'lxc', maxmem: 134_217_728, maxdisk: 1_020_702_720 }
-    const look = (mem: number, disk: number, before?: Picture) =>
+    const look = (mem: number, disk: number, before?: ClusterState) =>
       read({ resources: [node('alder'), guest(201, { ...small, mem, disk })] }, before).guests.get('201')
     expect(look(245_760, 2_498_560)).toMatchObject({ memory: 250_000, diskUsed: 2_500_000 })
     expect(look(0, 0)).toMatchObject({ memory: null, diskUsed: null })
@@ -125,7 +125,7 @@ describe('guests', () => {
   })
 
   test('do not count as restarted if their uptime was missing for a while', () => {
-    const look = (now: number, uptime: number, before?: Picture) =>
+    const look = (now: number, uptime: number, before?: ClusterState) =>
       read({ now, resources: [node('alder', { uptime: now - 5000 }), guest(100, { uptime })] }, before)
     const first = look(10_000, 100)
     const silent = look(10_040, 0, first)

@@ -1,5 +1,5 @@
 import type { GuestAddress } from '@steward/contracts'
-import { toGuests, type GuestConfigFacts, type GuestExtras } from './guests.ts'
+import { toGuests, type GuestConfigSummary, type GuestExtras } from './guests.ts'
 import { waitForNew } from './new-storages.ts'
 import { toNodes } from './nodes.ts'
 import { withOwnRows } from './own-rows.ts'
@@ -15,7 +15,7 @@ import type {
   PveStatusRow,
   PveTask,
 } from '@steward/pve-format'
-import type { Picture } from './picture.ts'
+import type { ClusterState } from './cluster-state.ts'
 import { toStorages } from './storages.ts'
 import { failedStarts, followStops, toTasks, withFailures } from './tasks.ts'
 
@@ -31,7 +31,7 @@ export type Readings = {
   qdevice: PveQdevice | null
   answers: readonly NodeAnswer[]
   nodeDetails: ReadonlyMap<string, PveNodeStatus>
-  guestConfigs: ReadonlyMap<string, GuestConfigFacts>
+  guestConfigs: ReadonlyMap<string, GuestConfigSummary>
   reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
   extras?: GuestExtras
   /** Reserved bytes of each storage, neither used nor available, by `node/storage`. Absent if not read. */
@@ -39,7 +39,7 @@ export type Readings = {
   /** By node: tasks that failed in the last day, and those after them, which PVE's own list may no longer have. */
   failures?: ReadonlyMap<string, readonly PveTask[]>
 }
-export const emptyPicture: Picture = {
+export const emptyClusterState: ClusterState = {
   guests: new Map(),
   nodes: new Map(),
   storages: new Map(),
@@ -57,7 +57,7 @@ export const emptyPicture: Picture = {
 }
 
 /** The nodes that say the same about their guests as before. */
-const steadyNodes = (before: Picture['nodes'], now: Picture['nodes']): Set<string> =>
+const steadyNodes = (before: ClusterState['nodes'], now: ClusterState['nodes']): Set<string> =>
   new Set(
     [...now].flatMap(([name, { state, unknown, stalledSince, ghost }]) => {
       const held = before.get(name)
@@ -76,9 +76,9 @@ const isMute = (notAsked: NodeAnswer['notAsked']) =>
  */
 export function assemble(
   readings: Readings,
-  before: Picture,
+  before: ClusterState,
   { rests }: { rests?: ((row: PveResource) => boolean) | undefined } = {},
-): Picture {
+): ClusterState {
   const viewer = readings.status?.find((row) => row.type === 'node' && row.local)?.name ?? before.memory.viewer
   // In a split, another node sees other members, so a difference does not mean that a node has left or returned.
   const seenBefore = viewer === before.memory.viewer ? before.memory.presence : new Map<string, Presence>()

@@ -14,7 +14,7 @@ import type { Presence } from './presence.ts'
 import { settleBytes, settleLoad, settleRate } from './settle.ts'
 
 /** The values that Steward keeps from a guest's configuration. */
-export type GuestConfigFacts = {
+export type GuestConfigSummary = {
   startsAtBoot: boolean
   addresses: readonly GuestAddress[]
   webPage?: WebPageHints | undefined
@@ -35,7 +35,7 @@ export type GuestContext = {
   nodes: ReadonlyMap<string, NodeRow>
   before: ReadonlyMap<string, GuestRow>
   motion: ReadonlyMap<string, Motion>
-  configs: ReadonlyMap<string, GuestConfigFacts>
+  configs: ReadonlyMap<string, GuestConfigSummary>
   /** Addresses that containers and guest agents have reported. */
   reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
   extras: GuestExtras | undefined

@@ -1,11 +1,14 @@
 import type { StorageRow } from '@steward/contracts'
-import type { Picture } from './picture.ts'
+import type { ClusterState } from './cluster-state.ts'
 
 /** pvestatd reads a storage within ten seconds after it was added; until then PVE calls it unknown, like a dead one. */
 const firstSeenWithinSec = 30
 
 /** New storages that were not seen available yet: their state is not known, which is normal. */
-export function waitForNew(rows: ReadonlyMap<string, StorageRow>, { now, before }: { now: number; before: Picture }) {
+export function waitForNew(
+  rows: ReadonlyMap<string, StorageRow>,
+  { now, before }: { now: number; before: ClusterState },
+) {
   const { storages, memory } = before
   const newSince = new Map<string, number>()
   const judged = new Map<string, StorageRow>()

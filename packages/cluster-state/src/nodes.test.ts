@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { PveResource } from '@steward/pve-format'
-import type { Picture } from './picture.ts'
+import type { ClusterState } from './cluster-state.ts'
 import { cluster, guest, member, node, read } from './testing.ts'
 
 describe('nodes', () => {
@@ -111,7 +111,7 @@ test('a guest is not lost if its node is on but cannot report its state', () => 
   const split = [cluster, member('alder', 1), member('birch', 0)]
   const onBirch = guest(100, { node: 'birch' })
   const before = read({ status: whole, resources: [node('alder'), node('birch'), onBirch] })
-  const look = (notAsked: 'no-file-system' | 'offline', now: number, last: Picture) => {
+  const look = (notAsked: 'no-file-system' | 'offline', now: number, last: ClusterState) => {
     const answers = [{ node: 'birch', status: null, ha: null, readAt: null, askedAt: now, notAsked }]
     const resources = [node('alder'), node('birch', { status: 'offline' }), { ...onBirch, status: 'unknown' }]
     return read({ now, status: split, resources, answers }, last)

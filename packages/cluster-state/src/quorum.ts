@@ -1,4 +1,4 @@
-import type { QdeviceAdvice, QuorumFacts, QuorumStep, QuorumView, QuorumVote } from '@steward/contracts'
+import type { QdeviceAdvice, QuorumStatus, QuorumStep, QuorumView, QuorumVote } from '@steward/contracts'
 import type { PveConfigNode, PveHaRow, PveQdevice, PveResource, PveStatusRow } from '@steward/pve-format'
 
 /** One node's answer about its own view. */
@@ -24,7 +24,7 @@ export type QuorumInput = {
   qdevice: PveQdevice | null
 }
 
-const nothingKnown: QuorumFacts = {
+const nothingKnown: QuorumStatus = {
   state: 'unknown',
   unknown: 'not-read-yet',
   votes: [],
@@ -47,7 +47,7 @@ const nothingKnown: QuorumFacts = {
  * after `pvecm expected`, and stays "1" if only a QDevice vote is lost. `/cluster/ha/status/current` is always current,
  * so it decides if both are available (docs/pve-behaviour.md §6.4).
  */
-export function judgeQuorum(input: QuorumInput): QuorumFacts {
+export function judgeQuorum(input: QuorumInput): QuorumStatus {
   const answered = input.answers.filter((answer) => answer.status !== null)
   const views = input.answers.map(toView)
   if (answered.length === 0) {
@@ -82,9 +82,9 @@ export function judgeQuorum(input: QuorumInput): QuorumFacts {
  * `firstAt`: the time of the first such reading (Unix seconds).
  */
 export function doubtLowered(
-  quorum: QuorumFacts,
+  quorum: QuorumStatus,
   firstAt: number | null,
-): { quorum: QuorumFacts; firstAt: number | null } {
+): { quorum: QuorumStatus; firstAt: number | null } {
   if (!quorum.expectedLowered) return { quorum, firstAt: null }
   const readAt = bestOf(quorum.views.filter((view) => view.quorate === true))?.readAt ?? 0
   if (firstAt !== null && readAt > firstAt) return { quorum, firstAt }
@@ -123,7 +123,7 @@ function toView(answer: NodeAnswer): QuorumView {
 }
 
 /** A node that is off does not answer Steward either; one that answers Steward but not its neighbours is cut off. */
-function unheardOf(views: readonly QuorumView[]): QuorumFacts['unheard'] {
+function unheardOf(views: readonly QuorumView[]): QuorumStatus['unheard'] {
   const answered = views.filter((view) => view.online !== null)
   return answered.flatMap(({ node }) => {
     const by = answered
@@ -154,7 +154,7 @@ const disagrees = (answer: NodeAnswer) =>
   fromHa(answer) !== null && fromStatus(answer) !== null && fromHa(answer) !== fromStatus(answer)
 
 type Count = Pick<
-  QuorumFacts,
+  QuorumStatus,
   'votes' | 'expected' | 'needed' | 'present' | 'mayFail' | 'qdevice' | 'expectedLowered' | 'ifFails' | 'ifReturns'
 >
 
@@ -186,7 +186,7 @@ function countVotes(input: QuorumInput, leader: QuorumView): Count {
 
 type Voter = { node: string | null; votes: number; present: boolean | null }
 
-const votersOf = (votes: readonly QuorumVote[], qdevice: QuorumFacts['qdevice']): Voter[] =>
+const votersOf = (votes: readonly QuorumVote[], qdevice: QuorumStatus['qdevice']): Voter[] =>
   qdevice === null
     ? [...votes]
     : [...votes, { node: null, votes: qdevice.votes, present: qdevice.state === 'Connected' }]
@@ -256,7 +256,7 @@ function count(votes: string | number | undefined): number {
  * The QDevice has one vote in an even cluster, and one vote less than there are nodes in an odd one (pve-cluster:
  * src/PVE/CLI/pvecm.pm).
  */
-function toQdevice(raw: PveQdevice | null, nodes: number): QuorumFacts['qdevice'] {
+function toQdevice(raw: PveQdevice | null, nodes: number): QuorumStatus['qdevice'] {
   const state = raw?.['State']
   if (typeof state !== 'string') return null
   const host = raw?.['QNetd host']

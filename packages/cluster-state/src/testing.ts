@@ -1,6 +1,6 @@
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyPicture, type Readings } from './assemble.ts'
-import type { Picture } from './picture.ts'
+import { assemble, emptyClusterState, type Readings } from './assemble.ts'
+import type { ClusterState } from './cluster-state.ts'
 
 export const guest = (vmid: number, values: Partial<PveResource> = {}): PveResource => ({
   id: `qemu/${vmid}`,
@@ -52,4 +52,5 @@ const readings = (values: Partial<Readings>): Readings => ({
   reportedAddresses: new Map(),
   ...values,
 })
-export const read = (values: Partial<Readings>, before: Picture = emptyPicture) => assemble(readings(values), before)
+export const read = (values: Partial<Readings>, before: ClusterState = emptyClusterState) =>
+  assemble(readings(values), before)

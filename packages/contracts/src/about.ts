@@ -1,5 +1,5 @@
 /** Steward's own resources and settings. */
-export type AboutFacts = {
+export type AboutInfo = {
   version: string
   /** Distinguishes builds of the same version, as in package names: `VERSION+BUILD`. null: unknown. */
   build: string | null

@@ -1,9 +1,9 @@
-import type { ConnectionState, PartFacts } from './facts.ts'
+import type { ConnectionState, SectionStatus } from './cluster.ts'
 import type { Said } from './runs.ts'
 import type { ReadingMode, Realm } from './session.ts'
 
 /** The data that a person needs to decide whether to trust a node's certificate. Dates are Unix seconds. */
-export type CertificateFacts = {
+export type CertificateDetails = {
   subject: string
   issuer: string
   validFrom: number
@@ -19,7 +19,7 @@ export type CertificateFacts = {
 export type ProbeReply = {
   host: string
   port: number
-  certificate: CertificateFacts
+  certificate: CertificateDetails
   /** The command that shows the same fingerprint on the node. */
   compareCommand: string
   /** Name of a connection for which this certificate was already compared. */
@@ -54,7 +54,7 @@ export type Connection = {
   madeReader: boolean
   endpoints: ConnectionEndpoint[]
   state: ConnectionState
-  parts: PartFacts[]
+  parts: SectionStatus[]
   requestsPerMinute: number
   requestBudget: number
   realms: Realm[] | null

@@ -66,7 +66,7 @@ export type FindingRow = {
 }
 
 /** The progress of the rules, and what they could not check: without this, nothing may be called fine. */
-export type JudgementFacts = {
+export type DiagnosisStatus = {
   /** Everything that may cause a warning has been read since Steward started. */
   complete: boolean
   /** Missing input, and the number of rules that depend on each part. */

@@ -8,13 +8,13 @@ export type HistoryKind = (typeof historyKinds)[number]
  * When a state began (Unix seconds). The states are those of the rows; `restarted` separates two periods of running,
  * and `unknown` includes times when Steward could not read.
  */
-export type PastState = { at: number; state: string; node: string | null }
+export type HistoryState = { at: number; state: string; node: string | null }
 
-export type PastSpan = { from: number; to: number; is: 'up' | 'down' | 'unknown' }
+export type HistorySpan = { from: number; to: number; is: 'up' | 'down' | 'unknown' }
 
 /** Unknown time counts neither as up nor as down. */
 export type Availability = {
-  spans: PastSpan[]
+  spans: HistorySpan[]
   upSec: number
   downSec: number
   unknownSec: number
@@ -27,7 +27,7 @@ export type Availability = {
 export type FullForecast = { days: number; from: number; to: number | null }
 
 /** Values at equal intervals; null if there was no reading. */
-export type PastSeries = {
+export type HistorySeries = {
   /** `used`: bytes. `celsius`: a temperature. */
   unit: 'used' | 'celsius'
   /** A mount point, a disk or a sensor, in its own words (untrusted); '' for the object itself. */
@@ -39,14 +39,14 @@ export type PastSeries = {
   full: FullForecast | null
 }
 
-export type PastProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & {
+export type HistoryProblem = Pick<FindingRow, 'id' | 'rule' | 'severity' | 'params'> & {
   at: number
   /** null while the problem exists. */
   endedAt: number | null
 }
 
 /** The history of the requested days. */
-export type Past = {
+export type ObjectHistory = {
   /** Its last name; untrusted. */
   name: string
   /** When Steward began to observe it. */
@@ -55,14 +55,14 @@ export type Past = {
   goneAt: number | null
   availability: Availability
   /** Newest first. */
-  states: PastState[]
-  series: PastSeries[]
+  states: HistoryState[]
+  series: HistorySeries[]
   /** Newest first; null: they might name objects that this person may not see. */
-  problems: PastProblem[] | null
+  problems: HistoryProblem[] | null
 }
 
 /** The change of one object over some days. */
-export type PastChange = {
+export type HistoryEvent = {
   kind: HistoryKind
   id: string
   name: string
@@ -81,11 +81,11 @@ export type Changes = {
   /** Steward has no data from before. */
   since: number
   /** Newest first. */
-  changes: PastChange[]
+  changes: HistoryEvent[]
   /** Number of further changes. */
   more: number
   /** Newest first; null: they might name objects that this person may not see. */
-  problems: PastProblem[] | null
+  problems: HistoryProblem[] | null
   /** Storages whose usage has changed most, in bytes. */
   storages: { id: string; name: string; before: number; now: number; max: number | null }[]
 }

@@ -1,4 +1,4 @@
-import type { GuestKind } from './facts.ts'
+import type { GuestKind } from './cluster.ts'
 
 /** Guests of a node by their bridge. */
 export type BridgeGuests = Record<string, { id: string; name: string | null }[]>

@@ -42,10 +42,10 @@ export const routes = {
   readStuck: { method: 'GET', path: '/api/clusters/:cluster/guests/:vmid/stuck' },
   readSummary: { method: 'GET', path: '/api/clusters/:cluster/summary' },
   listClusterLines: { method: 'GET', path: '/api/clusters' },
-  readHistory: { method: 'GET', path: '/api/clusters/:cluster/history' },
+  readLoad: { method: 'GET', path: '/api/clusters/:cluster/history' },
   /** Steward's own history, also of removed objects. */
-  readPast: { method: 'GET', path: '/api/clusters/:cluster/past/:kind' },
-  listChanges: { method: 'GET', path: '/api/clusters/:cluster/changes' },
+  readHistory: { method: 'GET', path: '/api/clusters/:cluster/past/:kind' },
+  listEvents: { method: 'GET', path: '/api/clusters/:cluster/changes' },
   listVersions: { method: 'GET', path: '/api/clusters/:cluster/versions' },
   readVersions: { method: 'GET', path: '/api/clusters/:cluster/versions/:kind' },
   readGrant: { method: 'GET', path: '/api/clusters/:cluster/permissions/grant' },

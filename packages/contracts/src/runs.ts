@@ -9,7 +9,7 @@ export type RunSubject = { kind: 'guest' | 'node' | 'storage' | 'cluster' | 'bul
  * Another object that must not change during a run, reserved exclusively or `shared` with other runs that do not change
  * it.
  */
-export type RunHold = {
+export type RunLock = {
   kind: RunSubject['kind'] | 'address'
   id: string
   shared?: boolean
@@ -53,7 +53,7 @@ export type Blank = { output: string; step: number } | { secret: string }
 export type PlannedText = string | (string | Blank)[]
 
 /** Another destination than the run's own cluster as a whole. */
-export type PlannedPlace = { cluster: string } | { node: string } | { address: string }
+export type PlannedTarget = { cluster: string } | { node: string } | { address: string }
 
 /** The exact request of a step. `look` sends nothing and only waits for its proof. */
 export type PlannedAct =
@@ -69,7 +69,7 @@ export type PlannedAct =
       shell: PlannedText | null
       /** Requires a ticket of root@pam. */
       asRoot: boolean
-      at: PlannedPlace | null
+      at: PlannedTarget | null
     }
   /** `by`: whether a person runs it, or Steward over the node channel. */
   | { kind: 'shell'; node: string; command: string; by: ShellWay }

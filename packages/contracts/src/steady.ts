@@ -1,4 +1,4 @@
-import type { GuestRow, NodeRow } from './facts.ts'
+import type { GuestRow, NodeRow } from './cluster.ts'
 
 /** Fields that change with nearly every reading. */
 export const guestFigures = ['cpu', 'memory', 'diskUsed', 'netIn', 'netOut', 'diskRead', 'diskWrite'] as const

@@ -1,4 +1,4 @@
-import type { ClusterFacts, GuestRow } from './facts.ts'
+import type { ClusterStatus, GuestRow } from './cluster.ts'
 import type { FindingRow } from './findings.ts'
 
 /** Waiting packages, each counted once however many nodes wait for it. */
@@ -65,7 +65,7 @@ export type ClusterLine = {
   id: string
   name: string
   state: {
-    facts: ClusterFacts
+    facts: ClusterStatus
     readAt: number | null
     /** Those that are not resolved and graver than a notice, without their evidence. */
     findings: FindingRow[]

@@ -1,4 +1,4 @@
-import type { GuestKind } from './facts.ts'
+import type { GuestKind } from './cluster.ts'
 import type { Said } from './runs.ts'
 
 /** The origin of a template, if its notes or its name show it. */

@@ -19,7 +19,7 @@ export { isDown, missedSeverity } from './helpers/node-services.ts'
 export { ignoredShutdown } from './helpers/ignored-shutdown.ts'
 export { rules } from './rules/index.ts'
 export { shutdownForecast, type Forecast } from './stuck/forecast.ts'
-export type { ActiveTask, Current, LockHolder, StuckAnswer, StuckFacts, StuckVerdict } from './stuck/facts.ts'
+export type { ActiveTask, Current, LockHolder, StuckAnswer, StuckInputs, StuckVerdict } from './stuck/inputs.ts'
 export { haStanceOf } from './stuck/ha-stance.ts'
 export { whyStuck } from './stuck/why-stuck.ts'
 export {
@@ -32,4 +32,4 @@ export {
   type RunSettings,
   type Unseen,
 } from './engine/run-rules.ts'
-export { holdsWatchdog } from './helpers/ha.ts'
+export { hasArmedWatchdog } from './helpers/ha.ts'

@@ -8,7 +8,7 @@ import { runRule, runRules } from './engine/run-rules.ts'
 import { en } from './messages/en.ts'
 import { zhCN } from './messages/zh-CN.ts'
 import { rules } from './rules/index.ts'
-import { partsOf, now } from './testing/facts.ts'
+import { inputsOf, now } from './testing/inputs.ts'
 
 const files = globSync('*/**/*.ts', { cwd: join(import.meta.dirname, 'rules') })
 const fileOf = (id: string) => files.find((file) => basename(file) === `${id}.ts`) ?? ''
@@ -87,7 +87,7 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
   })
 
   test('is reported as not checked, and never as fine, without its input', () => {
-    const outcome = runRule(rule, partsOf({}), {
+    const outcome = runRule(rule, inputsOf({}), {
       profile: 'home',
       now,
       switches: new Map([[id, true]]),
@@ -107,7 +107,7 @@ test('a rule that waits for time to pass returns the time of its next run', () =
       return []
     },
   } as never
-  const [outcome] = runRules([waiting], partsOf({}), {
+  const [outcome] = runRules([waiting], inputsOf({}), {
     profile: 'home',
     now,
     switches: new Map(),
@@ -126,7 +126,7 @@ test('a rule that throws is reported and does not stop the others', () => {
       throw new Error('odd input')
     },
   } as never
-  const outcomes = runRules([broken, ...rules], partsOf({}), {
+  const outcomes = runRules([broken, ...rules], inputsOf({}), {
     profile: 'home',
     now,
     switches: new Map(),

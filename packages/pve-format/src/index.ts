@@ -56,7 +56,7 @@ export { isSnapshotName, suggestSnapshotName } from './guest/snapshot-name.ts'
 export { inGib, parseSize, printSize, sizeText } from './size.ts'
 export { bytesIn, parseTypedSize, typedInGib, type SizeUnit } from './typed-size.ts'
 export { keepsFiles } from './storage-kinds.ts'
-export { capacityOf, filledPart, freeOf } from './storage-room.ts'
+export { capacityOf, usageRatio, freeOf } from './storage-room.ts'
 export { isUploadName, uploadName, type UploadContent } from './upload-name.ts'
 export { isPublicKeyLine } from './public-key.ts'
 export { parseUpid, printUpid, type Upid } from './upid.ts'
@@ -74,4 +74,4 @@ export {
   settingOf,
   withDefaultKey,
 } from './guest/guest-settings.ts'
-export { canPutBack, judgeGuestPutBack, pathsIn, putBackKeys, type Obstacle } from './put-back.ts'
+export { canRevert, checkGuestRevert, pathsIn, revertibleKeys, type Obstacle } from './revert.ts'

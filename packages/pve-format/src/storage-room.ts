@@ -5,7 +5,7 @@ export const capacityOf = ({ used, max, free = null }: Room): number | null =>
   used !== null && free !== null ? used + free : max
 
 /** The usage of a storage, 0 to 1. */
-export function filledPart(storage: Room): number | null {
+export function usageRatio(storage: Room): number | null {
   const capacity = capacityOf(storage)
   return storage.used === null || !capacity ? null : storage.used / capacity
 }

@@ -1,4 +1,4 @@
-import type { PlannedAct, PlannedPlace, Said, ShellWay } from '@steward/contracts'
+import type { PlannedAct, PlannedTarget, Said, ShellWay } from '@steward/contracts'
 import { riskOf, commandText, type ShellCommand } from './channel/commands.ts'
 import type { Secret } from './form/fields.ts'
 import { fill, isSecret, refsIn, shellText, toPlannedText, type Output, type Ref, type Text } from './text.ts'
@@ -48,14 +48,14 @@ export type PveAct = {
 export type ShellAct = { kind: 'shell'; node: string; command: ShellCommand }
 
 /** An action that only a person can take, mostly inside the guest's own system; Steward waits for its effect. */
-export type PersonAct = {
+export type ManualAct = {
   kind: 'person'
   says: Said
   /** Exact commands, grouped by the system that they are for. */
   commands: readonly { on: string; lines: readonly string[] }[]
 }
 
-export type Act = PveAct | ShellAct | PersonAct
+export type Act = PveAct | ShellAct | ManualAct
 
 type PveActOptions = Partial<Pick<PveAct, 'parameters' | 'lists' | 'node' | 'shell' | 'asRoot' | 'task' | 'at'>>
 
@@ -166,7 +166,7 @@ export function toPlanned(act: Act | null, { wayOf = byHand, numberOf = () => 0 
 }
 
 /** Leaves out the sign-in. */
-const placeOf = (target: Target): PlannedPlace =>
+const placeOf = (target: Target): PlannedTarget =>
   'stranger' in target ? { address: `${target.stranger.address}:${target.stranger.port}` } : target
 
 export const targetOf = (act: Act | null): Target | null => (act?.kind === 'pve' ? (act.at ?? null) : null)

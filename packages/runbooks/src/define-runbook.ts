@@ -1,11 +1,11 @@
-import type { RunCheck, RunHold, RunImpact, RunSubject, Said, ScreenCommands } from '@steward/contracts'
+import type { RunCheck, RunLock, RunImpact, RunSubject, Said, ScreenCommands } from '@steward/contracts'
 import type * as z from 'zod'
 import type { Act } from './acts.ts'
 import type { Effect } from './effects/effect.ts'
 import type { SourceGuest, Typed } from './form/fields.ts'
 import type { GuestNow, PveReader, TaskEndNow } from './pve-reader.ts'
 import type { RunKey } from './say.ts'
-import type { Found, Known, Output, OutputName, Outputs, Text } from './text.ts'
+import type { StepOutputs, Known, Output, OutputName, Outputs, Text } from './text.ts'
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }
 
@@ -13,7 +13,7 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
  * A permission that a run needs: path and privilege (`or`: an alternative that PVE also accepts). If it is missing, the
  * plan names it with the line that grants it.
  */
-export type Need = {
+export type Permission = {
   path: string
   privilege: string
   or?: string
@@ -38,7 +38,7 @@ export type Undo =
        * The settings that the step writes over. Without it, only the step's `verify` shows whether they were changed
        * since.
        */
-      over?: WrittenOver
+      over?: OverwrittenSettings
       /** Checked right before: a reason not to undo now, whatever the person has confirmed. */
       guard?(pve: PveReader): Promise<Said | null>
       /** Their checks run right before the undo. A function, because a new guest's VMID is only known by then. */
@@ -58,7 +58,7 @@ export type Undo =
 
 /** Settings by their displayed names; null or absent: not set. */
 export type Settings = { readonly [what: string]: string | null }
-export type WrittenOver = {
+export type OverwrittenSettings = {
   /**
    * Read after the step has succeeded and again before it is undone: a difference means that the settings were changed
    * by others.
@@ -75,7 +75,7 @@ export type WrittenOver = {
 }
 
 /** The object that a step destroys. A run that is resumed later must not destroy a newer one in its place. */
-export type Stake = {
+export type TargetState = {
   /**
    * null: it does not exist. `is`: its present state; `by`: the last task that changed it, as far as the person may
    * see.
@@ -89,7 +89,7 @@ export type Stake = {
 export type Leaves = { how: 'gone' | 'off'; name: string; is(pve: PveReader): Promise<boolean> }
 
 /** A step that is only sent after a person has confirmed what the steps before it have done. */
-export type Asks = {
+export type Confirmation = {
   /** The question: what happens without an answer. */
   says: Said
   /** The time for the answer, which begins when the step `since` is sent. */
@@ -118,7 +118,7 @@ export type Step = {
   reverts?: string
   change?: readonly { what: string; from: string | null; to: string | null }[]
   /** It is only sent after a person has confirmed it on the run's page. */
-  asks?: Asks
+  asks?: Confirmation
   /** The objects that PVE deletes along with it: if they change, the plan has changed. */
   deletes?: readonly string[]
   /** Checked first: true if the requested state already exists, so that nothing is sent. */
@@ -134,7 +134,7 @@ export type Step = {
   /**
    * For a step that removes or overwrites for good: it is only repeated while the object is as this run has left it.
    */
-  stake?: Stake
+  stake?: TargetState
   /**
    * Why it must never be sent twice: without an answer the run then ends as needs-attention. Without this, `already`
    * must be able to decide.
@@ -148,7 +148,7 @@ export type Step = {
     end: TaskEndNow,
     pve: PveReader,
     before: Json,
-  ): Promise<{ says: Said; afterSec: number; times?: number; found?: Found } | null>
+  ): Promise<{ says: Said; afterSec: number; times?: number; found?: StepOutputs } | null>
   /** A failed task has changed nothing. */
   atomic?: boolean
   /** Read after a failed task: whether everything is as before. With `undo`, its check decides instead. */
@@ -207,7 +207,7 @@ export type Step = {
  * A guided change. Only `read` reads from PVE; all other parts are pure functions of its result, so that the plan can
  * be shown, compared, and made again after a restart.
  */
-export type Runbook<Input = unknown, Facts extends Json = Json> = {
+export type Runbook<Input = unknown, Readings extends Json = Json> = {
   /** A verb phrase in kebab case, never reused. */
   id: string
   input: z.ZodType<Input>
@@ -224,57 +224,57 @@ export type Runbook<Input = unknown, Facts extends Json = Json> = {
   ownKey?: keyof Input & string
   subject(input: Input): RunSubject
   /** Other objects that must not change meanwhile: a template that is cloned, VMIDs that are in use. */
-  holds?(input: Input, facts: Facts): readonly RunHold[]
+  holds?(input: Input, readings: Readings): readonly RunLock[]
   /** `overrides`: keys of the blocks that the user overrides, for a runbook that leaves out blocked guests. */
-  read(input: Input, pve: PveReader, overrides?: readonly string[]): Promise<Facts>
+  read(input: Input, pve: PveReader, overrides?: readonly string[]): Promise<Readings>
   /** Of the facts, only the guest is certain to exist: a plan needs its title even if nothing else may be read. */
-  title(input: Input, facts: Facts): Said
+  title(input: Input, readings: Readings): Said
   /**
    * The input, completed with the choices that `read` has made from what is free. They are sent back when the plan is
    * confirmed, and `read` keeps them as long as they are possible: what is free changes with every reading.
    */
-  settled?(input: Input, facts: Facts): Input
-  checks(input: Input, facts: Facts): RunCheck[]
+  settled?(input: Input, readings: Readings): Input
+  checks(input: Input, readings: Readings): RunCheck[]
   /**
    * Acts refer to results of earlier steps as `output(step, name)`; the functions of a step get the values from
    * `known`.
    */
-  steps(input: Input, facts: Facts, known: Known): Step[]
+  steps(input: Input, readings: Readings, known: Known): Step[]
   /** Effects that belong to no single step, such as the space for all new disks. Not called for a blocked plan. */
-  effects?(input: Input, facts: Facts): readonly Effect[]
+  effects?(input: Input, readings: Readings): readonly Effect[]
   /** Runs that it consists of, instead of steps. */
-  parts?(input: Input, facts: Facts): FanOut
-  impact(input: Input, facts: Facts): RunImpact
-  needs(input: Input, facts: Facts): readonly Need[]
+  parts?(input: Input, readings: Readings): Batch
+  impact(input: Input, readings: Readings): RunImpact
+  needs(input: Input, readings: Readings): readonly Permission[]
   /** Those needs that are known before anything is read. */
-  first?(input: Input): readonly Need[]
+  first?(input: Input): readonly Permission[]
   /**
    * The privileges without which it can never succeed: it is not offered to users who have one of them nowhere.
    * `VM.Config` means any privilege of that group.
    */
-  rights?: readonly Pick<Need, 'privilege' | 'or'>[]
+  rights?: readonly Pick<Permission, 'privilege' | 'or'>[]
   /** Runs on the same subject that it replaces, because it fixes what they wait for. */
   overtakes?: readonly string[]
   /** The text to type as a confirmation. */
-  confirm?(input: Input, facts: Facts): string | null
+  confirm?(input: Input, readings: Readings): string | null
   /** The statement that typing it confirms, if it cannot be proved otherwise. */
-  declares?(input: Input, facts: Facts): Said | null
+  declares?(input: Input, readings: Readings): Said | null
   /** Runs that may be useful after this one has succeeded. `told`: keys of the remarks of its steps. */
-  next?(input: Input, facts: Facts, told: ReadonlySet<string>): readonly NextRun[]
+  next?(input: Input, readings: Readings, told: ReadonlySet<string>): readonly NextRun[]
   /** Runs that may be useful after this one has failed. */
-  otherwise?(input: Input, facts: Facts): readonly NextRun[]
+  otherwise?(input: Input, readings: Readings): readonly NextRun[]
   /** The run that brings back the former state where no undo can. Offered as soon as something was written. */
-  wayBack?(input: Input, facts: Facts): NextRun | null
+  wayBack?(input: Input, readings: Readings): NextRun | null
   /** Guests for which a save point is offered before it starts. */
-  saves?(input: Input, facts: Facts): readonly number[]
+  saves?(input: Input, readings: Readings): readonly number[]
   /** A run that Steward schedules when this one has ended, to remove what it has made (`at`: Unix seconds). */
-  cleanUp?(input: Input, facts: Facts): { runbook: string; input: unknown; at: number } | null
+  cleanUp?(input: Input, readings: Readings): { runbook: string; input: unknown; at: number } | null
   /** For a run that cleans up: there is nothing left to remove. */
-  isNeedless?(input: Input, facts: Facts): boolean
+  isNeedless?(input: Input, readings: Readings): boolean
 }
 
 /** One run of a fan-out, with its own runbook. */
-export type Part = {
+export type ChildRun = {
   /** The name by which other parts refer to it; its index in the list by default. */
   id?: string
   runbook: string
@@ -293,8 +293,8 @@ export type Part = {
    */
   lanes?: readonly string[]
 }
-export type FanOut = {
-  runs: readonly Part[]
+export type Batch = {
+  runs: readonly ChildRun[]
   atOnce: number
   /**
    * The parts belong to one moment: they are planned first and then begin at the same time. A part that could not begin
@@ -310,7 +310,7 @@ export type FanOut = {
 export type NextRun = { runbook: string; input: unknown; title: Said; ask?: boolean }
 
 /** Lets each runbook keep its own types while the registry is a plain list. */
-export function defineRunbook<Input, Facts extends Json>(book: Runbook<Input, Facts>): Runbook {
+export function defineRunbook<Input, Readings extends Json>(book: Runbook<Input, Readings>): Runbook {
   // The engine parses every input with the runbook's own schema, and passes facts only to the runbook that read them.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return book as unknown as Runbook

@@ -6,7 +6,7 @@ import { findRunbook } from './registry.ts'
 /** The part of the package for browsers: forms, checked by the same schemas as on the server. */
 export type { About, Choice, Inside, Typed, UploadPlace } from './form/fields.ts'
 export { isPublicKey } from './form/fields.ts'
-export { portTrouble } from './network/facts.ts'
+export { portTrouble } from './network/readings.ts'
 export {
   fieldsOf,
   fillIn,
@@ -20,7 +20,7 @@ export {
   type Suggested,
 } from './form/form.ts'
 
-export { mostGuests, problemsOf, WantedGuests, type Wanted } from './desired-state/schema.ts'
+export { mostGuests, problemsOf, WantedGuests, type DesiredGuest } from './desired-state/schema.ts'
 export { stateOf } from './desired-state/state.ts'
 
 export function findForm(runbook: string): RunForm | null {

@@ -4,7 +4,7 @@ export {
   targetOf,
   toWire,
   type Act,
-  type PersonAct,
+  type ManualAct,
   type PveAct,
   type ShellAct,
   type UnconnectedPve,
@@ -14,7 +14,7 @@ export {
 export { joinedBy } from './cluster/join.ts'
 export { isSecretValue, secret, TypedSecret, type Secret } from './form/fields.ts'
 export { formOf, problemsIn, withoutSecrets } from './form/form.ts'
-export { holdsPrivateKey } from './form/private-key.ts'
+export { containsPrivateKey } from './form/private-key.ts'
 export { fixes } from './guest/config/fixes.ts'
 export {
   heldNetworkIn,
@@ -39,11 +39,11 @@ export {
 export { pveServices } from './channel/services.ts'
 export {
   defineRunbook,
-  type FanOut,
+  type Batch,
   type Json,
-  type Need,
+  type Permission,
   type NextRun,
-  type Part,
+  type ChildRun,
   type Runbook,
   type Step,
 } from './define-runbook.ts'
@@ -52,14 +52,14 @@ export { ReadRefused, Overtaken, PveAway, TicketGone, type LogLine, type Ports, 
 export type * from './pve-reader.ts'
 export { manyId } from './many.ts'
 export { notRestoredOf, type NotRestored } from './not-restored.ts'
-export { OutsideError, sayOutside, type Found as FoundOutside, type Outside } from './outside.ts'
+export { OutsideError, sayOutside, type UrlProbe as FoundOutside, type Outside } from './outside.ts'
 export { offerTitle } from './offer-titles.ts'
 export { offersByGuide, offersFor, type Offer, type OfferFor } from './offers.ts'
 export { savePointOf, type SavePoint } from './save-point/mark.ts'
 export { readSavePoint } from './save-point/take.ts'
 export { say } from './say.ts'
 export { shellWord } from './shell-words.ts'
-export { makePlan, planOf, planWithout, toPlannedSteps, type Planned } from './engine/plan.ts'
+export { makePlan, planOf, planWithout, toPlannedSteps, type BuiltPlan } from './engine/plan.ts'
 export { writtenBy } from './export/config-guard.ts'
 export { nextLines } from './guest/config/config-change.ts'
 export { copiedBy } from './export/desired-state.ts'
@@ -75,17 +75,27 @@ export {
   isActive,
   isOver,
   knownTo,
-  mayGoBack,
+  hasChangesToUndo,
   mayHaveChanged,
   newStep,
   wasSent,
   type Intent,
-  type PlannedStart,
+  type ScheduledStart,
   type RunRecord,
   type StepRecord,
 } from './engine/record.ts'
 export { changesMembership, findRunbook, runbooks } from './registry.ts'
-export { fillInput, later, output, path, text, type Found, type Known, type Output, type Outputs } from './text.ts'
+export {
+  fillInput,
+  later,
+  output,
+  path,
+  text,
+  type StepOutputs,
+  type Known,
+  type Output,
+  type Outputs,
+} from './text.ts'
 export { agentIsOn } from './guest/config/agent.ts'
 export { planDifference } from './engine/plan-difference.ts'
 export { worstImpact } from './effects/impact.ts'

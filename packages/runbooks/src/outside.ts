@@ -29,7 +29,7 @@ export function privateHost(url: string, { privateHosts = [] }: Pick<About, 'pri
 }
 
 /** The result of following an address. */
-export type Found = {
+export type UrlProbe = {
   /** The final one, after all redirects. */
   url: string
   /** Hosts of the redirects before, in order. */
@@ -46,7 +46,7 @@ export type Outside = {
   /** Reads a small text. */
   text(url: string): Promise<string>
   /** Checks a file without downloading it. */
-  find(url: string): Promise<Found>
+  find(url: string): Promise<UrlProbe>
   /** Its first bytes, up to this number. */
   start(url: string, bytes: number): Promise<Uint8Array>
   /** The first line of an SSH server; null if none answers in time. */

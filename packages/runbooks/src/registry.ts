@@ -1,11 +1,11 @@
 import { backupJobCreate } from './backup-job/create.ts'
 import { corosyncEdit } from './cluster/corosync.ts'
-import { clusterCreate, membershipHold } from './cluster/create.ts'
+import { clusterCreate, membershipLock } from './cluster/create.ts'
 import { clusterJoin } from './cluster/join.ts'
 import { qdeviceRemove, qdeviceSetup } from './cluster/qdevice.ts'
 import type { Json, Runbook } from './define-runbook.ts'
-import { guestWanted } from './desired-state/guest.ts'
-import { guestsWanted } from './desired-state/guests.ts'
+import { guestDesiredState } from './desired-state/guest.ts'
+import { guestsDesiredState } from './desired-state/guests.ts'
 import { diskImport } from './disk-import/import.ts'
 import { guestBackup } from './guest/backup/backup.ts'
 import { guestRestore } from './guest/backup/restore.ts'
@@ -22,7 +22,7 @@ import { guestCpuLimit } from './guest/config/cpu-limit.ts'
 import { guestDiskGrow } from './guest/config/disk.ts'
 import { guestFix } from './guest/config/fix.ts'
 import { guestNotes } from './guest/config/notes.ts'
-import { guestPutBack } from './guest/config/revert.ts'
+import { guestRevert } from './guest/config/revert.ts'
 import { guestWebPage } from './guest/config/web-page.ts'
 import { guestDelete } from './guest/delete.ts'
 import { guestMigrate } from './guest/migrate/migrate.ts'
@@ -64,9 +64,9 @@ import { guestRestoreElsewhere } from './repair/restore-elsewhere.ts'
 import { nodeStartElsewhere } from './repair/start-all-elsewhere.ts'
 import { guestStartElsewhere } from './repair/start-elsewhere.ts'
 import { nodeWake } from './repair/wake.ts'
-import { accessPutBack } from './revert/access.ts'
-import { networkPutBack } from './revert/network.ts'
-import { settingsPutBack } from './revert/settings.ts'
+import { accessRevert } from './revert/access.ts'
+import { networkRevert } from './revert/network.ts'
+import { settingsRevert } from './revert/settings.ts'
 import { savePointReturn } from './save-point/back.ts'
 import { savePointRemove } from './save-point/remove.ts'
 import { savePoint } from './save-point/take.ts'
@@ -111,16 +111,16 @@ export const runbooks: readonly Runbook[] = [
   withReboot(guestSystemDrive),
   guestPool,
   guestHa,
-  guestPutBack,
-  settingsPutBack,
-  accessPutBack,
-  networkPutBack,
+  guestRevert,
+  settingsRevert,
+  accessRevert,
+  networkRevert,
   guestCpuLimit,
   guestNotes,
   guestWebPage,
   nodeNotes,
-  guestWanted,
-  guestsWanted,
+  guestDesiredState,
+  guestsDesiredState,
   guestDiskGrow,
   guestDiskAdd,
   guestDiskMove,
@@ -195,5 +195,5 @@ export const findRunbook = (id: string): Runbook | null => byId.get(id) ?? null
 /** Votes and members are rarely polled, so they are read again after these runs. */
 export function changesMembership({ runbook, input }: { runbook: string; input: Json }): boolean {
   const { kind, id } = findRunbook(runbook)?.subject(input) ?? {}
-  return kind === membershipHold.kind && id === membershipHold.id
+  return kind === membershipLock.kind && id === membershipLock.id
 }

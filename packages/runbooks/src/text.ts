@@ -19,7 +19,7 @@ export type Outputs = z.infer<typeof Outputs>
 export type OutputName = keyof Outputs
 
 /** The outputs of a step so far. */
-export type Found = { [Name in OutputName]?: Outputs[Name] | undefined }
+export type StepOutputs = { [Name in OutputName]?: Outputs[Name] | undefined }
 
 /** Replaces an output of the step `of` in an act until it is known. */
 export type Output<Name extends OutputName = OutputName> = {
@@ -42,7 +42,7 @@ export const later = <Name extends OutputName, Schema extends z.ZodType>(name: N
   z.union([schema, z.strictObject({ output: z.literal(name), of: z.string() })])
 
 /** Replaces the references in an input. */
-export function fillInput(input: unknown, found: (of: string) => Found): unknown {
+export function fillInput(input: unknown, found: (of: string) => StepOutputs): unknown {
   if (typeof input !== 'object' || input === null) return input
   if (isOutput(input)) return found(input.of)[input.output] ?? input.usual
   if (Array.isArray(input)) return input.map((one: unknown) => fillInput(one, found))

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { PassThrough } from 'node:stream'
-import type { ClusterFacts, CollectionReply, ErrorBody, GuestRow, RouteName } from '@steward/contracts'
+import type { ClusterStatus, CollectionReply, ErrorBody, GuestRow, RouteName } from '@steward/contracts'
 import { routes } from '@steward/contracts'
 import type { CallArgs, Reply } from '@steward/contracts/schemas'
 import { createApi, createTransport, signIn, type RawCall } from '@steward/pve-client'
@@ -163,5 +163,5 @@ export async function callAsRoot({ nodes }: Simulator, call: RawCall): Promise<v
 
 export const guestsOf = async (browser: Browser, cluster: string): Promise<GuestRow[]> =>
   ((await browser.call('listGuests', { params: { cluster } })) as CollectionReply<GuestRow>).rows
-export const factsOf = (browser: Browser, cluster: string): Promise<ClusterFacts> =>
+export const clusterStatusOf = (browser: Browser, cluster: string): Promise<ClusterStatus> =>
   browser.call('readCluster', { params: { cluster } })

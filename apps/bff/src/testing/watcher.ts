@@ -1,6 +1,6 @@
 import type { Observed, Profile } from '@steward/diagnostics'
 import { createApi, createTransport, signIn, type PveApi } from '@steward/pve-client'
-import { emptyPicture, type Picture } from '@steward/cluster-state'
+import { emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { openSimulator } from '../../../../tools/testing/open-simulator.ts'
 import type { Simulator } from '../../../../tools/testing/start-simulator.ts'
 import { judgeOnce, type Judgement } from '../pve/diagnosis/judge-once.ts'
@@ -41,7 +41,7 @@ export async function watch({ scenario, args = [], addresses }: WatchOptions): P
     now: () => systemClock.now() + aheadMs,
     monotonic: () => systemClock.monotonic() + aheadMs,
   }
-  let picture: Picture = emptyPicture
+  let picture: ClusterState = emptyClusterState
   let observed: Observed = nothingObserved
   return {
     simulator,

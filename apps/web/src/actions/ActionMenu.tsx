@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react'
 import { loadRunTexts, useSpeech } from '../messages/index.ts'
-import { Menu, type MenuItem, type MenuPart } from '../ui/index.ts'
+import { Menu, type MenuItem, type MenuGroup } from '../ui/index.ts'
 import type { Action, Target } from './action.ts'
 import type { Perform } from './use-perform.ts'
 
@@ -18,7 +18,7 @@ export function ActionMenu({ actions, perform, ...menu }: Props) {
     'choices' in target && off === null
       ? { label, items: target.choices.map(toItem) }
       : { label, hint, off, onChoose: () => perform({ label, target }) }
-  const parts = (): MenuPart[] => {
+  const parts = (): MenuGroup[] => {
     const groups = Map.groupBy(actions(), ({ group }) => group)
     const itemsOf = (group: Action['group']) => (groups.get(group) ?? []).map(toItem)
     return [

@@ -1,13 +1,13 @@
 import type { FindingRow, NodeRow, StorageRow } from '@steward/contracts'
 import type { LinkOptions } from '@tanstack/react-router'
 import type { T } from '../messages/index.ts'
-import type { Wanted } from '../runs/index.ts'
+import type { RunRequest } from '../runs/index.ts'
 import type { IconName } from '../ui/index.ts'
 
 /** `start` runs at once if its plan is harmless, `confirm` always shows the plan, and `choices` is a submenu. */
 export type Target =
-  | { start: Wanted }
-  | { confirm: Wanted }
+  | { start: RunRequest }
+  | { confirm: RunRequest }
   | { link: LinkOptions }
   | { url: string }
   | { choices: readonly { label: string; target: Target }[] }

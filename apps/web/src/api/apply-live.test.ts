@@ -1,9 +1,9 @@
-import type { ClusterFacts, CollectionReply, LiveMessage, NodeRow } from '@steward/contracts'
+import type { ClusterStatus, CollectionReply, LiveMessage, NodeRow } from '@steward/contracts'
 import { QueryClient, QueryObserver } from '@tanstack/react-query'
 import { expect, test } from 'vitest'
 import { applyLive } from './apply-live.ts'
 import { lastReadOf } from './last-read.ts'
-import { keepNewestFacts } from './newest-facts.ts'
+import { keepNewestStatus } from './newest-status.ts'
 
 const key = ['listNodes', { params: { cluster: 'home' } }]
 const node = (id: string, cpu: number) => ({ id, name: id, cpu }) as NodeRow
@@ -97,11 +97,11 @@ test('after a pause the quorum and the connection are read again', () => {
 
 test('a slow response does not replace newer data from the stream', async () => {
   const client = new QueryClient()
-  keepNewestFacts(client)
+  keepNewestStatus(client)
   const queryKey = ['readCluster', { params: { cluster: 'home' } }]
-  const facts = (at: number, version: string) => ({ id: 'home', at, version }) as ClusterFacts
-  const read = (answer: ClusterFacts) => client.fetchQuery({ queryKey, queryFn: async () => answer })
-  const slow = Promise.withResolvers<ClusterFacts>()
+  const facts = (at: number, version: string) => ({ id: 'home', at, version }) as ClusterStatus
+  const read = (answer: ClusterStatus) => client.fetchQuery({ queryKey, queryFn: async () => answer })
+  const slow = Promise.withResolvers<ClusterStatus>()
   const reading = client.fetchQuery({ queryKey, queryFn: () => slow.promise })
   applyLive(client, 'home', { type: 'cluster', cluster: facts(2000, 'told') })
   slow.resolve(facts(1000, 'read before'))

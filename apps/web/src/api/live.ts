@@ -108,7 +108,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** A request has failed without a connection, and the connection is back. */
-export function useIsBack(failed: boolean): boolean {
+export function useHasReconnected(failed: boolean): boolean {
   const { state: now } = useStreamState()
   const [wasLost, setWasLost] = useState(false)
   const isLost = failed && (wasLost || now === 'lost')

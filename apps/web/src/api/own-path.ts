@@ -10,4 +10,4 @@ export const fullAddress = (path: string): string => `${location.origin}${ownPat
 export const isThisMachine = (): boolean => /^(localhost|127\.|\[::1\])/.test(location.hostname)
 
 /** The browser's current path, relative to Steward's own. */
-export const ownPlace = (): string => location.pathname.slice(ownPath.length) || '/'
+export const currentAppPath = (): string => location.pathname.slice(ownPath.length) || '/'

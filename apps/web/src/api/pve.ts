@@ -33,4 +33,4 @@ export const pve = <N extends PassThroughName>(cluster: string, name: N, params:
 const isHeldBack = (error: Error) => toApiError(error).code === 'too-many-requests'
 
 /** For plans: the slow calls of the page before may still occupy a node. */
-export const retriesIfHeldBack = (count: number, error: Error): boolean => isHeldBack(error) && count < 4
+export const retriesIfPaused = (count: number, error: Error): boolean => isHeldBack(error) && count < 4

@@ -2,7 +2,7 @@ import '../styles/index.css'
 import type { BoardReply } from '@steward/contracts'
 import { StrictMode, useCallback, useEffect, useRef, useState } from 'react'
 import { createRoot } from 'react-dom/client'
-import { api, bringBoardKey, followPage, ownPath, ownPlace, toApiError } from '../api/index.ts'
+import { api, bringBoardKey, followPage, ownPath, currentAppPath, toApiError } from '../api/index.ts'
 import { BoardFace } from './BoardFace.tsx'
 import * as memory from './kept.ts'
 import { Pairing } from './Pairing.tsx'
@@ -17,7 +17,7 @@ const staleAfterSec = 30
 const patienceMs = 10_000
 
 /** Inside another page: `/embed/<id>#<key>`. The part after `#` only leaves the browser as a header to Steward. */
-const embed = /^\/embed\/([0-9a-f]+)$/.exec(ownPlace())?.[1]
+const embed = /^\/embed\/([0-9a-f]+)$/.exec(currentAppPath())?.[1]
 if (embed !== undefined) bringBoardKey(location.hash.slice(1))
 
 const own = wordsOf(navigator.language.startsWith('zh') ? 'zh-CN' : 'en')

@@ -1,4 +1,4 @@
-import { type ApiError, useIsBack } from '../api/index.ts'
+import { type ApiError, useHasReconnected } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { Mark, Quote } from '../ui/index.ts'
 import { errorWords } from './error-words.ts'
@@ -7,7 +7,7 @@ import { SignInLink } from './SignInLink.tsx'
 /** Why a form was not taken, inline, with PVE's own words where it has some. */
 export function FormError({ error }: { error: ApiError | null }) {
   const t = useT()
-  const isBack = useIsBack(error?.code === 'steward-away')
+  const isBack = useHasReconnected(error?.code === 'steward-away')
   if (!error) return null
   if (isBack) return <p className="text-sm text-ink-2">{t('serverBack')}</p>
   const said = error.body?.pve?.message

@@ -1,6 +1,6 @@
 import { useT } from '../messages/index.ts'
-import { seesOwnTasksOnly } from './picture.ts'
-import { useCluster } from './use-facts.ts'
+import { seesOwnTasksOnly } from './cluster-data.ts'
+import { useCluster } from './use-rows.ts'
 
 /** Stands wherever tasks are listed or counted: who may see only their own must not take them for all. */
 export function OwnTasksNote() {

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { toApiError } from '../api/index.ts'
 import { useT } from '../messages/index.ts'
 import { Loading } from '../ui/index.ts'
-import { ErrorNotice } from './FactsFrame.tsx'
+import { ErrorNotice } from './ClusterFrame.tsx'
 import { MissingRight, type Right } from './MissingRight.tsx'
 import { Resting } from './Resting.tsx'
 

@@ -1,10 +1,10 @@
-import type { QuorumFacts } from '@steward/contracts'
+import type { QuorumStatus } from '@steward/contracts'
 import { useT } from '../messages/index.ts'
 import { cx, Quote } from '../ui/index.ts'
 
 const namedUpTo = 8
 
-type Props = { quorum: QuorumFacts; large?: boolean; note?: (node: string) => string }
+type Props = { quorum: QuorumStatus; large?: boolean; note?: (node: string) => string }
 
 const looks = {
   here: 'bg-ink text-on-ink',

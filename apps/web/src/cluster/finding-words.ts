@@ -53,7 +53,7 @@ const clean = (params: FindingRow['params'], locale: Locale = 'en') =>
   )
 
 /** A part of the data that rules need. */
-export const sayPart = (t: T, part: string): string => sayer(t)(`findings:part-${part}`, {})
+export const sayRuleInput = (t: T, part: string): string => sayer(t)(`findings:part-${part}`, {})
 export const sayThreshold = (t: T, name: string): string => sayer(t)(`rules:threshold.${name}`, {})
 
 export type ShownState = FindingRow['state'] | 'snoozed' | 'on-purpose'

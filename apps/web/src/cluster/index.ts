@@ -6,12 +6,12 @@ export {
   useCurrentClusterId,
 } from './cluster-context.ts'
 export { errorWords } from './error-words.ts'
-export { ErrorNotice, FactsFrame, StaleNote } from './FactsFrame.tsx'
+export { ErrorNotice, ClusterFrame, StaleNote } from './ClusterFrame.tsx'
 export {
   flagOf,
   guideLines,
   guideTitle,
-  sayPart,
+  sayRuleInput,
   sayRule,
   sayStuck,
   withAge,
@@ -29,7 +29,7 @@ export { MissingRight } from './MissingRight.tsx'
 export { nodeState } from './node-state.ts'
 export { type OwnFindings, share, toneOf, useOwnFindings } from './own-findings.ts'
 export { OwnTasksNote } from './OwnTasksNote.tsx'
-export { guestName, mayHideGuests, partOf, type Picture, seesOwnTasksOnly } from './picture.ts'
+export { guestName, mayHideGuests, sectionOf, type ClusterData, seesOwnTasksOnly } from './cluster-data.ts'
 export {
   nameOf,
   openProblems,
@@ -41,7 +41,7 @@ export {
   worstCauseFirst,
 } from './problems.ts'
 export { PveAnswer } from './PveAnswer.tsx'
-export { auditRight, PvePart, rootRight } from './PvePart.tsx'
+export { auditRight, PveSection, rootRight } from './PveSection.tsx'
 export { readAhead } from './read-ahead.ts'
 export { Resting } from './Resting.tsx'
 export { isOverdue, shutdownOf, useGuestState, useOverdueShutdown } from './shutdown.ts'
@@ -59,6 +59,6 @@ export {
   useNodes,
   useStorages,
   useTasks,
-} from './use-facts.ts'
+} from './use-rows.ts'
 export { useSummary } from './use-summary.ts'
 export { VotesFigure } from './VotesFigure.tsx'

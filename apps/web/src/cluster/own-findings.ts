@@ -4,7 +4,7 @@ import { q, useAsTimeGoes } from '../api/index.ts'
 import { useClusterId } from './cluster-context.ts'
 import { shownState, worstFirst } from './finding-words.ts'
 import { type MeterLook, meterLook } from './meters.ts'
-import { useFindings } from './use-facts.ts'
+import { useFindings } from './use-rows.ts'
 
 type Tone = 'critical' | 'warn' | undefined
 

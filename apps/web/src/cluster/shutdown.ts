@@ -3,7 +3,7 @@ import { useAsTimeGoes } from '../api/index.ts'
 import { type T, useT } from '../messages/index.ts'
 import { guestState, type StateWords } from './guest-state.ts'
 import { useOwnFindings } from './own-findings.ts'
-import { useTasks } from './use-facts.ts'
+import { useTasks } from './use-rows.ts'
 
 const waits = /^(qm|vz)(shutdown|reboot)$/
 

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { ApiError, q, queryClient, useLiveStream, useSession } from '../api/index.ts'
 import { loadTexts, LocaleProvider } from '../messages/index.ts'
-import { ErrorNotice } from './FactsFrame.tsx'
+import { ErrorNotice } from './ClusterFrame.tsx'
 import { FormError } from './FormError.tsx'
 
 afterEach(() => {

@@ -1,5 +1,5 @@
 import type { StorageRow, UnknownReason } from '@steward/contracts'
-import { capacityOf, filledPart } from '@steward/pve-format'
+import { capacityOf, usageRatio } from '@steward/pve-format'
 import { sortRows } from '../ui/index.ts'
 
 /** A storage as people count them: a shared one is one storage, however many nodes see it. */
@@ -49,7 +49,7 @@ function fold(id: string, seen: StorageRow, views: readonly StorageRow[]): Folde
     max: capacityOf(seen),
     reserved: (seen.max ?? 0) - (capacityOf(seen) ?? 0),
     isExact: seen.free !== null || !known,
-    fraction: known ? filledPart(seen) : null,
+    fraction: known ? usageRatio(seen) : null,
     unknown: seen.unknown ?? (known ? null : 'not-read-yet'),
   }
 }

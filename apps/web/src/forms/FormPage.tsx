@@ -3,7 +3,7 @@ import { type ComponentType, useId, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { FormError, Resting } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
-import { sayRun, useRunPlace, type Wanted } from '../runs/index.ts'
+import { sayRun, useRunNavItem, type RunRequest } from '../runs/index.ts'
 import { Button, ButtonLink, cx, FormBar, Icon, inSentence, Loading, PageHead } from '../ui/index.ts'
 import { DraftList } from './DraftList.tsx'
 import { FormField } from './fields/FormField.tsx'
@@ -18,7 +18,7 @@ import { planStep, useWay } from './use-way.ts'
 
 type Props = FormStart & {
   /** The last step: the plan of what was asked for. `onStarted` is called once it runs. */
-  Plan: ComponentType<{ wanted: Wanted; onStarted: () => void; onBack: () => void }>
+  Plan: ComponentType<{ wanted: RunRequest; onStarted: () => void; onBack: () => void }>
   /** Replaces this form by another draft. */
   onOpen: (draft: string) => void
   lead?: string
@@ -158,7 +158,7 @@ function LaterDefaults({
 /** To the place that the form belongs to. Its draft is kept. */
 function Cancel() {
   const t = useT()
-  const place = useRunPlace()
+  const place = useRunNavItem()
   return (
     <ButtonLink look="quiet" {...place.link}>
       {t('cancel')}

@@ -4,8 +4,8 @@ import { readInterface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { type ComponentProps, useMemo, useState } from 'react'
-import { type ApiError, ownPlace, pve, q, toApiError, signInHere } from '../api/index.ts'
-import { auditRight, ErrorNotice, PvePart, useClusterId, useGuests } from '../cluster/index.ts'
+import { type ApiError, currentAppPath, pve, q, toApiError, signInHere } from '../api/index.ts'
+import { auditRight, ErrorNotice, PveSection, useClusterId, useGuests } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { inSentence, Loading, Notice, PageHead, Section, SelectField } from '../ui/index.ts'
@@ -78,7 +78,7 @@ function DraftWaits({ error, onAgain }: { error: ApiError; onAgain: () => void }
   return (
     <Notice tone="warn">
       {t('run:draftSignIn')}{' '}
-      <Link {...paths.signIn({ from: `${ownPlace()}${location.search}` })} onClick={signInHere} className="link">
+      <Link {...paths.signIn({ from: `${currentAppPath()}${location.search}` })} onClick={signInHere} className="link">
         {t('run:signIn')}
       </Link>
     </Notice>
@@ -91,9 +91,9 @@ function WithConfig({ guest, ...rest }: Shared & { guest: GuestRow }) {
   const { node, kind, vmid } = guest
   const query = useQuery(pve(useClusterId(), 'guestConfig', { node, kind, vmid }))
   return (
-    <PvePart query={query} right={auditRight(guest.id)}>
+    <PveSection query={query} right={auditRight(guest.id)}>
       {(config) => <FormPage {...rest} config={config} />}
-    </PvePart>
+    </PveSection>
   )
 }
 
@@ -104,13 +104,13 @@ function WithInterface(props: Shared) {
   const query = useNetwork(node === '' ? null : node)
   if (node === '') return <PageHead title={t('run:planGone')} lead={t('run:planGoneWhy')} />
   return (
-    <PvePart query={query} right={{ privilege: 'Sys.Audit', path: `/nodes/${node}` }}>
+    <PveSection query={query} right={{ privilege: 'Sys.Audit', path: `/nodes/${node}` }}>
       {(rows) => {
         const found = rows.find(({ iface }) => iface === name)
         const config = found ? { ...readInterface(found).settings, type: found.type } : null
         return <FormPage {...props} config={config} lead={`${inSentence(name, 40)} · ${inSentence(node)}`} />
       }}
-    </PvePart>
+    </PveSection>
   )
 }
 
@@ -121,7 +121,7 @@ function LikeAnother({ source, ...rest }: Shared & { source: GuestRow }) {
   const guests = useGuests().rows
   const query = useQuery(pve(useClusterId(), 'guestConfig', { node, kind, vmid }))
   return (
-    <PvePart query={query} right={auditRight(source.id)}>
+    <PveSection query={query} right={auditRight(source.id)}>
       {(config) => (
         <FormPage
           {...rest}
@@ -130,7 +130,7 @@ function LikeAnother({ source, ...rest }: Shared & { source: GuestRow }) {
           lead={t('run:askLike', { name: inSentence(source.name ?? source.id, 63) })}
         />
       )}
-    </PvePart>
+    </PveSection>
   )
 }
 

@@ -2,7 +2,7 @@ import { fieldsOf, fillIn, isShown, type FormField, type RunForm } from '@stewar
 import { useEffect, useEffectEvent, useState } from 'react'
 import { api, q, queryClient, toApiError, useSubmit } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { sayRun, type Wanted } from '../runs/index.ts'
+import { sayRun, type RunRequest } from '../runs/index.ts'
 import { aboutOf, guestField } from './known.ts'
 import { usePatience } from './use-patience.ts'
 import type { RunFormState } from './use-run-form.ts'
@@ -82,7 +82,7 @@ export function useFormSteps({ form, vmid, way, state }: Options) {
 function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
   const cluster = useClusterId()
   const { about, known, keeper, getValues, setError, trigger, watch } = state
-  const [wanted, setWanted] = useState<Wanted | null>(null)
+  const [wanted, setWanted] = useState<RunRequest | null>(null)
   useEffect(() => {
     const subscription = watch(() => setWanted(null))
     return () => subscription.unsubscribe()

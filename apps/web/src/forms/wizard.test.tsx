@@ -12,7 +12,7 @@ import { queryClient } from '../api/index.ts'
 import { ClusterContext } from '../cluster/index.ts'
 import { loadRunTexts, loadTexts, LocaleProvider } from '../messages/index.ts'
 import { loadPageTexts } from '../messages/load-texts.ts'
-import { usePlan, type Wanted } from '../runs/index.ts'
+import { usePlan, type RunRequest } from '../runs/index.ts'
 import { RunForm } from './RunForm.tsx'
 
 /** A wizard of toy size: two steps, fields of many kinds, a password, and a file that is uploaded on the way. */
@@ -120,7 +120,7 @@ afterEach(() => {
 })
 
 /** Reads its plan as the page of a plan does. */
-function Plan({ wanted }: { wanted: Wanted }) {
+function Plan({ wanted }: { wanted: RunRequest }) {
   usePlan(wanted, () => undefined)
   return <output>{JSON.stringify(wanted.input)}</output>
 }

@@ -1,6 +1,6 @@
 import { Link, useNavigate } from '@tanstack/react-router'
 import { type KeyboardEvent, memo, type MouseEvent, type PointerEvent, useMemo, useRef, useState } from 'react'
-import { type Picture, useClusterId } from '../cluster/index.ts'
+import { type ClusterData, useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { cx } from '../ui/index.ts'
@@ -11,7 +11,7 @@ import { sayCell, sayFrame } from './say.ts'
 import { cellOrigin, type MapShape, type Spot, spotAt } from './shape.ts'
 import { Tank } from './Tank.tsx'
 
-type Props = { picture: Picture; busy: ReadonlySet<string>; width: number }
+type Props = { picture: ClusterData; busy: ReadonlySet<string>; width: number }
 
 export function ClusterMap({ picture, busy, width }: Props) {
   const t = useT()

@@ -1,12 +1,12 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
-import type { Picture } from '../cluster/index.ts'
+import type { ClusterData } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { Empty, Section, Segmented } from '../ui/index.ts'
 import { ClusterMap } from './ClusterMap.tsx'
 import { MapTable } from './MapTable.tsx'
 
 /** The cluster as a drawing or as a table that says the same. */
-export function MapSection({ picture }: { picture: Picture }) {
+export function MapSection({ picture }: { picture: ClusterData }) {
   const t = useT()
   const [view, setView] = useState<'map' | 'table'>('map')
   const { ref, width } = useWidth()

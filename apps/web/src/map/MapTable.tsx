@@ -5,7 +5,7 @@ import {
   type GuestCounts,
   mayHideGuests,
   NodeStateText,
-  type Picture,
+  type ClusterData,
   useClusterId,
 } from '../cluster/index.ts'
 import { formatCount, percentFigure } from '../format/index.ts'
@@ -18,7 +18,7 @@ import type { NodeRow } from '@steward/contracts'
 /** `hidden`: guests may be there that this person may not see. */
 type Line = { node: NodeRow; counts: GuestCounts; hidden: boolean; votes: number | null }
 
-export function MapTable({ picture }: { picture: Picture }) {
+export function MapTable({ picture }: { picture: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()
   const lines = useMemo(() => {

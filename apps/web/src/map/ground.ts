@@ -1,4 +1,4 @@
-import type { QuorumFacts } from '@steward/contracts'
+import type { QuorumStatus } from '@steward/contracts'
 import type { Frame, Ground } from './shape.ts'
 
 /**
@@ -7,7 +7,7 @@ import type { Frame, Ground } from './shape.ts'
  */
 export function drawGround(
   frames: readonly Frame[],
-  quorum: QuorumFacts,
+  quorum: QuorumStatus,
   { gap, width }: { gap: number; width: number },
 ): Ground[] {
   return frames.map((frame, index) => {
@@ -34,7 +34,7 @@ export function drawGround(
 export const isGone = ({ node }: Frame): boolean => node.ghost || node.state === 'offline'
 
 /** Nodes with the same list of who is online are on the same side. */
-function sideOf({ views }: QuorumFacts, node: string): string {
+function sideOf({ views }: QuorumStatus, node: string): string {
   const own = views.find((view) => view.node === node && view.online !== null)
   const seenBy = own ?? views.find((view) => view.online?.includes(node))
   return seenBy?.online?.join(' ') ?? ''

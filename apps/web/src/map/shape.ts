@@ -1,4 +1,4 @@
-import type { GuestRow, NodeRow, QuorumFacts, StorageRow } from '@steward/contracts'
+import type { GuestRow, NodeRow, QuorumStatus, StorageRow } from '@steward/contracts'
 import type { FoldedStorage } from '../cluster/index.ts'
 import type { Cell } from './cells.ts'
 
@@ -6,7 +6,7 @@ export type MapInput = {
   nodes: readonly NodeRow[]
   guests: readonly GuestRow[]
   storages: readonly StorageRow[]
-  quorum: QuorumFacts
+  quorum: QuorumStatus
   /** Guests that a task works on. */
   busy: ReadonlySet<string>
   width: number

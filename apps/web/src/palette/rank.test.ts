@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { type Found, rank } from './rank.ts'
+import { type Searchable, rank } from './rank.ts'
 
-const guest = (name: string, vmid: string, ...also: string[]): Found => ({
+const guest = (name: string, vmid: string, ...also: string[]): Searchable => ({
   key: vmid,
   kind: 'guest',
   name,
   also: [vmid, ...also],
 })
-const items: Found[] = [
+const items: Searchable[] = [
   { key: 'p', kind: 'page', name: 'Guests', also: [] },
   { key: 'n', kind: 'node', name: 'alder', also: [] },
   guest('win11-office', '106', 'alder', 'prod'),

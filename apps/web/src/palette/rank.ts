@@ -1,4 +1,4 @@
-export type Found = {
+export type Searchable = {
   key: string
   kind: 'page' | 'node' | 'guest' | 'storage' | 'action'
   name: string
@@ -27,7 +27,7 @@ function score(text: string, word: string): number {
 }
 
 /** Id, tags, node and the name in the other language count as well. A complete one counts almost as much as the name. */
-export function match({ name, subject = '', also }: Found, word: string): number {
+export function match({ name, subject = '', also }: Searchable, word: string): number {
   let best = Math.max(score(name, word), score(subject, word))
   for (const text of also) {
     const points = score(text, word)
@@ -37,7 +37,7 @@ export function match({ name, subject = '', also }: Found, word: string): number
 }
 
 /** The best results for all typed words: each must be found in the name or beside it. */
-export function rank<Item extends Found>(items: readonly Item[], typed: string, limit = 12): Item[] {
+export function rank<Item extends Searchable>(items: readonly Item[], typed: string, limit = 12): Item[] {
   const words = wordsOf(typed)
   if (words.length === 0) return items.filter(({ kind }) => kind === 'page' || kind === 'node').slice(0, limit)
   const scored = items.flatMap((item) => {

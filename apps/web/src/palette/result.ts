@@ -1,8 +1,8 @@
 import type { Target } from '../actions/index.ts'
 import type { IconName } from '../ui/index.ts'
-import type { Found } from './rank.ts'
+import type { Searchable } from './rank.ts'
 
-export type Result = Found & {
+export type Result = Searchable & {
   icon: IconName
   /** Directly after the name. */
   about?: string

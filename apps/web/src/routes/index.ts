@@ -1,8 +1,8 @@
-export { notePlace, resume } from './last-place.ts'
+export { rememberLastPage, resume } from './last-page.ts'
 export * as search from './search.ts'
 export { paths } from './paths.ts'
-export { currentPlace } from './current-place.ts'
-export { type Place, type PlaceKey, placesOf } from './places.ts'
+export { currentNavItem } from './current-nav-item.ts'
+export { type NavItem, type PlaceKey, placesOf } from './nav-items.ts'
 export {
   backupTabs,
   type ClusterTab,

@@ -4,8 +4,8 @@ import { paths } from '../routes/index.ts'
 import { ButtonLink, Icon, RunTexts } from '../ui/index.ts'
 import { fixFor } from './fixes.ts'
 import { OfferLinks } from './OfferLinks.tsx'
+import { toSearch } from './run-request.ts'
 import { useOffered } from './use-runs.ts'
-import { toSearch } from './wanted.ts'
 
 /** `fixes`: the guide, and the rule where a finding names one. */
 type Props = {

@@ -4,8 +4,8 @@ import { useClusterId } from '../cluster/index.ts'
 import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { ButtonLink, Icon } from '../ui/index.ts'
+import { toSearch } from './run-request.ts'
 import { sayRun } from './say-run.ts'
-import { toSearch } from './wanted.ts'
 
 type Props = {
   fixes: readonly [guide: string, rule?: string]

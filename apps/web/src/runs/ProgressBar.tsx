@@ -8,7 +8,7 @@ import { useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { IconButton, Mark, toneText } from '../ui/index.ts'
 import { type FollowedRun, unfollowRun } from './run-host-state.ts'
-import { drawnAs, isOver, needsPerson, shownState } from './run-states.ts'
+import { drawnAs, isOver, needsUser, shownState } from './run-states.ts'
 import { AfterRun } from './RunResult.tsx'
 import { sayRun } from './say-run.ts'
 import { startOrConfirm } from './start-or-confirm.ts'
@@ -58,7 +58,7 @@ function Followed({ followed }: { followed: FollowedRun }) {
   const [startedOn] = useState(pathname)
   if (!run) return null
   // Only its page can ask for a decision. A user who has gone elsewhere is not interrupted.
-  if (needsPerson(run) && pathname === startedOn && !isOnItsPage) return <Navigate {...paths.run(cluster, id)} />
+  if (needsUser(run) && pathname === startedOn && !isOnItsPage) return <Navigate {...paths.run(cluster, id)} />
   const { mark, tone } = drawnAs(run)
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the bar stays while it is in use
@@ -93,7 +93,7 @@ function Progress({ cluster, run }: { cluster: string; run: RunRow }) {
   const t = useT()
   const isRunning = run.state === 'running'
   const { data } = useQuery({ ...q('readRun', { params: { cluster, run: String(run.id) } }), enabled: isRunning })
-  if (run.pausedFor !== null && !needsPerson(run)) return t(`run:paused-${run.pausedFor}`)
+  if (run.pausedFor !== null && !needsUser(run)) return t(`run:paused-${run.pausedFor}`)
   if (!isRunning) return t(`run:state-${shownState(run)}`)
   const step = data?.steps[run.stepsDone]
   const count = t('run:stepOf', { step: Math.min(run.stepsDone + 1, run.stepsTotal), total: run.stepsTotal })

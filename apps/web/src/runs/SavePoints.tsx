@@ -7,9 +7,9 @@ import { formatMoment } from '../format/index.ts'
 import { useSpeech, useT } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
 import { ButtonLink, Entries, Entry, Quote, RunTexts, Section, State } from '../ui/index.ts'
+import { toSearch } from './run-request.ts'
 import { isOver } from './run-states.ts'
 import { useOffered, useRuns } from './use-runs.ts'
-import { toSearch } from './wanted.ts'
 
 /** Read again when one was made, used or removed. */
 function useSavePoints() {

@@ -1,10 +1,10 @@
-import type { Wanted } from './wanted.ts'
+import type { RunRequest } from './run-request.ts'
 
 const power = (action: string) => (vmid: number) => ({ vmid, action })
 const only = (vmid: number) => ({ vmid })
 
 /** The run that fixes what the stuck walk or a finding found, by the guide (or the rule) it names. */
-export function fixFor(fix: string, vmid: number, offered: ReadonlySet<string>): (Wanted & { act: FixAct }) | null {
+export function fixFor(fix: string, vmid: number, offered: ReadonlySet<string>): (RunRequest & { act: FixAct }) | null {
   const found = fixes[fix]
   return found && offered.has(found.runbook) ? { ...found, input: found.input(vmid) } : null
 }

@@ -16,7 +16,7 @@ export {
   drawnAs,
   isOver,
   isUntouched,
-  needsPerson,
+  needsUser,
   nodeOf,
   pileOf,
   type RailLook,
@@ -37,12 +37,12 @@ export { StopTask } from './StopTask.tsx'
 export { type PlanView, usePlan } from './plan/use-plan.ts'
 export { useNeedsMe, useOffered, useRuns } from './use-runs.ts'
 export { isHarmless, startIfHarmless, useRunHere } from './use-run-here.ts'
-export { manyAtMost, manySearch, newKey, toSearch, toWanted, type Wanted } from './wanted.ts'
+export { manyAtMost, manySearch, newKey, toSearch, toRunRequest, type RunRequest } from './run-request.ts'
 export { noRoot, RootFields, type RootGiven, toRoot } from './plan/RootFields.tsx'
 export { SavePoints, SavePointsOn } from './SavePoints.tsx'
 export { PlanDialog } from './plan/PlanDialog.tsx'
 export { ableIn } from './plan/group-checks.ts'
-export { useRunPlace } from './use-run-place.ts'
+export { useRunNavItem } from './use-run-nav-item.ts'
 export { needsFullPlan } from './plan/needs-full-plan.ts'
 export { nextNight } from './plan/next-night.ts'
 export { startOrConfirm } from './start-or-confirm.ts'

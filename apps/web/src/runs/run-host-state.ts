@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
-import type { Wanted } from './wanted.ts'
+import type { RunRequest } from './run-request.ts'
 
-export type AskedRun = Wanted & { cluster: string; title: string }
+export type AskedRun = RunRequest & { cluster: string; title: string }
 export type FollowedRun = { cluster: string; id: number }
 type State = { asked: AskedRun | null; followed: readonly FollowedRun[] }
 
@@ -24,7 +24,7 @@ function subscribe(listener: () => void): () => void {
 export const useRunHostState = (): State => useSyncExternalStore(subscribe, () => state)
 
 /** Opens the plan in a dialog. `title` is shown until the plan has arrived. */
-export const confirmRun = (cluster: string, { runbook, input }: Wanted, title: string): void =>
+export const confirmRun = (cluster: string, { runbook, input }: RunRequest, title: string): void =>
   change({ asked: { cluster, runbook, input, title } })
 
 export const closeConfirmation = (): void => change({ asked: null })

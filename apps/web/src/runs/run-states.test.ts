@@ -4,7 +4,7 @@ import {
   changedSteps,
   drawnAs,
   isUntouched,
-  needsPerson,
+  needsUser,
   nodeOf,
   pileOf,
   railOf,
@@ -19,10 +19,10 @@ const step = (state: RunStepView['state'], upid: string | null = null, kind: 'pv
   ({ state, upid, act: { kind, path: '/nodes/cellar/qemu/101/status/stop' } }) as RunStepView
 
 test('a pause that ends by itself needs no attention', () => {
-  expect(needsPerson({ state: 'paused', pausedFor: 'pve' })).toBe(false)
-  expect(needsPerson({ state: 'paused', pausedFor: 'freeze' })).toBe(false)
-  expect(needsPerson({ state: 'paused', pausedFor: 'root-sign-in' })).toBe(true)
-  expect(needsPerson({ state: 'needs-attention', pausedFor: null })).toBe(true)
+  expect(needsUser({ state: 'paused', pausedFor: 'pve' })).toBe(false)
+  expect(needsUser({ state: 'paused', pausedFor: 'freeze' })).toBe(false)
+  expect(needsUser({ state: 'paused', pausedFor: 'root-sign-in' })).toBe(true)
+  expect(needsUser({ state: 'needs-attention', pausedFor: null })).toBe(true)
 })
 
 test('child runs are listed only while they need attention', () => {

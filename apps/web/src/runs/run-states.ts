@@ -12,13 +12,13 @@ export const shownState = ({ state, told }: Pick<RunRow, 'state' | 'told'>): Run
 
 const byAPerson = new Set<RunRow['pausedFor']>(['person', 'confirmation', 'root-sign-in', 'sign-in'])
 /** The run only continues after a user has decided, signed in or run a command. */
-export const needsPerson = ({ state, pausedFor }: Held): boolean =>
+export const needsUser = ({ state, pausedFor }: Held): boolean =>
   state === 'needs-attention' || (state === 'paused' && byAPerson.has(pausedFor))
 
 export type Pile = 'needsYou' | 'underWay' | 'waiting' | 'finished'
 export function pileOf(run: Held): Pile {
   if (isOver(run)) return 'finished'
-  if (needsPerson(run)) return 'needsYou'
+  if (needsUser(run)) return 'needsYou'
   return run.state === 'paused' ? 'waiting' : 'underWay'
 }
 
@@ -55,7 +55,7 @@ const drawn = {
 export function drawnAs(run: Held) {
   if (run.state !== 'paused') return drawn[run.state]
   if (run.pausedFor === 'freeze') return { mark: 'frozen', tone: 'frozen', flag: 'frozen' } as const
-  return needsPerson(run) ? drawn['needs-attention'] : drawn.paused
+  return needsUser(run) ? drawn['needs-attention'] : drawn.paused
 }
 
 export type RailLook = 'done' | 'now' | 'stop' | 'wait'

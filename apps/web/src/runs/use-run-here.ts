@@ -4,9 +4,9 @@ import { useEffect, useState } from 'react'
 import { api, invalidate, useSubmit } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
 import { paths } from '../routes/index.ts'
-import { needsPerson } from './run-states.ts'
+import { newKey, toSearch, type RunRequest } from './run-request.ts'
+import { needsUser } from './run-states.ts'
 import { useRuns } from './use-runs.ts'
-import { newKey, toSearch, type Wanted } from './wanted.ts'
 
 /** Nothing is lost, nothing is switched off, and no check has found anything: a plan would only be in the way. */
 export const isHarmless = ({ blocked, busyWith, confirm, needsRoot, impact, checks }: RunPlan): boolean =>
@@ -19,7 +19,7 @@ export const isHarmless = ({ blocked, busyWith, confirm, needsRoot, impact, chec
   checks.every(({ level, unchecked }) => level === 'ok' || unchecked)
 
 /** The id of the started run, or null if its plan has to be confirmed. */
-export async function startIfHarmless(cluster: string, { runbook, input }: Wanted): Promise<number | null> {
+export async function startIfHarmless(cluster: string, { runbook, input }: RunRequest): Promise<number | null> {
   const plan = await api.planRun({ params: { cluster }, body: { runbook, input } })
   if (!isHarmless(plan)) return null
   const { id } = await api.startRun({ params: { cluster }, body: { runbook, input, hash: plan.hash, key: newKey() } })
@@ -36,7 +36,7 @@ export function useRunHere() {
   const router = useRouter()
   const { rows } = useRuns()
   const [mine, setMine] = useState<number | null>(null)
-  const submit = useSubmit(async (wanted: Wanted) => {
+  const submit = useSubmit(async (wanted: RunRequest) => {
     setMine(null)
     const id = await startIfHarmless(cluster, wanted)
     if (id === null) await router.navigate(paths.planRun(cluster, toSearch(wanted)))
@@ -44,7 +44,7 @@ export function useRunHere() {
   })
   const follow = (id: number) => setMine(id)
   const run: RunRow | null = rows.find(({ id }) => id === mine) ?? null
-  const decides = run !== null && needsPerson(run) ? run.id : null
+  const decides = run !== null && needsUser(run) ? run.id : null
   useEffect(() => {
     if (decides !== null) void router.navigate(paths.run(cluster, decides))
   }, [decides, router, cluster])

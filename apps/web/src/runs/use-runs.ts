@@ -2,7 +2,7 @@ import type { RunRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { q, toApiError, useAdministers, useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
-import { needsPerson } from './run-states.ts'
+import { needsUser } from './run-states.ts'
 
 const none: readonly RunRow[] = []
 
@@ -21,7 +21,7 @@ export function useRuns() {
 export function useNeedsMe(): (run: RunRow) => boolean {
   const user = useSession()?.session?.user
   const administers = useAdministers(useClusterId())
-  return (run) => needsPerson(run) && (administers || run.user === user)
+  return (run) => needsUser(run) && (administers || run.user === user)
 }
 
 /** Which runbooks this server knows: nothing else is offered. */

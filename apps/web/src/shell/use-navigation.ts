@@ -1,9 +1,9 @@
 import { useLocation, useParams, useSearch } from '@tanstack/react-router'
 import { useQuery } from '@tanstack/react-query'
 import { q, useHasOwnGuests } from '../api/index.ts'
-import { currentPlace, type Place, type PlaceKey, placesOf } from '../routes/index.ts'
+import { currentNavItem, type NavItem, type PlaceKey, placesOf } from '../routes/index.ts'
 
-type Navigation = { groups: readonly (readonly Place[])[]; current: PlaceKey | null }
+type Navigation = { groups: readonly (readonly NavItem[])[]; current: PlaceKey | null }
 
 export function useNavigation(cluster: string | null): Navigation {
   const hasOwnGuests = useHasOwnGuests(cluster)
@@ -18,6 +18,6 @@ export function useNavigation(cluster: string | null): Navigation {
   })
   return {
     groups: placesOf(cluster, hasOwnGuests),
-    current: currentPlace({ pathname, runbook, isTemplate, hasOwnGuests }),
+    current: currentNavItem({ pathname, runbook, isTemplate, hasOwnGuests }),
   }
 }

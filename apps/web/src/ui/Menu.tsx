@@ -13,7 +13,7 @@ export type MenuItem = {
 } & ({ onChoose: () => void } | { items: readonly MenuItem[] })
 
 /** Parts with a label are columns. The others are below them. */
-export type MenuPart = { label?: string; items: readonly MenuItem[] }
+export type MenuGroup = { label?: string; items: readonly MenuItem[] }
 
 const load = () => import('./MenuPopup.tsx')
 const MenuPopup = lazy(() => load().then((module) => ({ default: module.MenuPopup })))
@@ -31,7 +31,7 @@ type Props = {
   /** Called when the pointer or the focus reaches the button, to load data in advance. */
   onNear?: () => void
   /** Made when it opens, so that a long list does not make them for each row. */
-  parts: () => readonly MenuPart[]
+  parts: () => readonly MenuGroup[]
 }
 
 /** The rarer actions, under a button. The code of the menu is fetched when the pointer comes near. */

@@ -2,12 +2,12 @@ import { Menu as Base } from '@base-ui/react/menu'
 import type { RefObject } from 'react'
 import { cx } from './cx.ts'
 import { Icon } from './graphics/Icon.tsx'
-import type { MenuItem, MenuPart } from './Menu.tsx'
+import type { MenuItem, MenuGroup } from './Menu.tsx'
 
 type Props = {
   anchor: RefObject<HTMLButtonElement | null>
   title: string
-  parts: readonly MenuPart[]
+  parts: readonly MenuGroup[]
   onClose: () => void
 }
 

@@ -1,12 +1,12 @@
-export type TextPart = { text: string; hidden: boolean }
+export type TextSegment = { text: string; hidden: boolean }
 
 // Control, format and direction characters, line and paragraph separators, the private and unassigned areas. Joiners
 // stay: emoji and some scripts need them. Written with escapes, so that this file itself hides nothing.
 const hidden = /(?!\u200c|\u200d|\n|\t)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Co}\p{Cs}]/u
 
 /** Splits a text into what may be shown and what must be made visible, and limits its length and stacked accents. */
-export function cleanText(text: string, max: number): { parts: TextPart[]; cut: boolean; plain: string } {
-  const parts: TextPart[] = []
+export function cleanText(text: string, max: number): { parts: TextSegment[]; cut: boolean; plain: string } {
+  const parts: TextSegment[] = []
   let count = 0
   let accents = 0
   let cut = false

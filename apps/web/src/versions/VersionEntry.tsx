@@ -9,7 +9,7 @@ import { runName } from '../runs/index.ts'
 import { Entry, inSentence } from '../ui/index.ts'
 import { ChangedLines } from './ChangedLines.tsx'
 import { useObjects } from './objects.ts'
-import { PutBack } from './PutBack.tsx'
+import { RevertButton } from './RevertButton.tsx'
 import { interfacesCameOrWent, sayWhat, sayWhen } from './say-changed.ts'
 
 /** `named`: the page is about another object, or about many. `atMost`: lines that are shown at once. */
@@ -41,7 +41,7 @@ export function VersionEntry({ version, named, atMost }: Props) {
       : [by ? t(`versions:${did}By`, { ...words, user: inSentence(by.user, 60) }) : t(`versions:${did}`, words)]),
   ]
   return (
-    <Entry aside={<PutBack version={version} />}>
+    <Entry aside={<RevertButton version={version} />}>
       <p className="flex flex-wrap gap-x-3 text-sm wrap-anywhere">
         {named && (
           <Link {...pageOf(version)} className="link font-medium">

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { loadVersionTexts } from '../messages/index.ts'
 import { loadTexts } from '../messages/load-texts.ts'
 import { changesBefore } from './changes-before.ts'
-import { putBackInput } from './put-back-input.ts'
+import { revertInput } from './revert-input.ts'
 import { interfacesCameOrWent, sayWhat, sayWhen } from './say-changed.ts'
 import { besideEachOther, shownChanges } from './shown-changes.ts'
 
@@ -74,7 +74,7 @@ test('only changes that may have been made before a problem are named with it', 
 })
 
 const back = (kind: VersionKind, subject: string, changes: SettingChange[], settings: VersionSettings) =>
-  putBackInput({ kind, subject, changes, settings })
+  revertInput({ kind, subject, changes, settings })
 
 test('former settings are put back once, and say what had replaced them', () => {
   const { changes } = version()
@@ -146,6 +146,6 @@ test('no plan is offered for settings that none can put back', () => {
 test('only the chosen settings are put back', () => {
   const changes = [...version().changes, { key: 'tags', from: null, to: 'a' }]
   const whole = { kind: 'guest', subject: '103', changes, settings: { memory: '4096', tags: 'a' } } as const
-  expect(putBackInput(whole, ['memory'])?.input).toEqual({ vmid: 103, lines: { tags: null }, replaced: { tags: 'a' } })
-  expect(putBackInput(whole, ['memory', 'tags'])).toBeNull()
+  expect(revertInput(whole, ['memory'])?.input).toEqual({ vmid: 103, lines: { tags: null }, replaced: { tags: 'a' } })
+  expect(revertInput(whole, ['memory', 'tags'])).toBeNull()
 })

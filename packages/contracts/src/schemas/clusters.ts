@@ -1,24 +1,24 @@
 import { z } from 'zod'
+import { historyKinds } from '../history.ts'
 import type {
   BackupsReply,
   BridgeGuests,
   Changes,
-  ClusterFacts,
+  ClusterStatus,
   ClusterLine,
   ClusterSummary,
   CollectionReply,
   GuestRow,
-  NodeHistory,
+  NodeLoadSeries,
   NodeLoss,
   NodeRow,
-  Past,
+  ObjectHistory,
   PermissionCheck,
   SettingsVersions,
   StorageRow,
   TaskRow,
   WorldFile,
 } from '../index.ts'
-import { historyKinds } from '../history.ts'
 import { versionGroupNames, versionKinds, type VersionList } from '../versions.ts'
 import { cluster, guestParams, nodeParams, nothing, reply, type Routes } from './fields.ts'
 
@@ -27,7 +27,7 @@ const fresh = z.literal('1').optional()
 
 /** Live data and history of a cluster. */
 export const clusters = {
-  readCluster: { params: cluster, response: reply<ClusterFacts>() },
+  readCluster: { params: cluster, response: reply<ClusterStatus>() },
   listGuests: { params: cluster, response: reply<CollectionReply<GuestRow>>() },
   listNodes: { params: cluster, response: reply<CollectionReply<NodeRow>>() },
   listStorages: { params: cluster, response: reply<CollectionReply<StorageRow>>() },
@@ -45,16 +45,16 @@ export const clusters = {
   },
   /** The state of every cluster in which the user is signed in, and the names of the others. */
   listClusterLines: { response: reply<ClusterLine[]>() },
-  readHistory: { params: cluster, response: reply<NodeHistory[]>() },
+  readLoad: { params: cluster, response: reply<NodeLoadSeries[]>() },
   /** A copy for the demo; only for users who may see the whole cluster. */
   readWorld: { params: cluster, response: reply<WorldFile>() },
-  readPast: {
+  readHistory: {
     params: cluster.extend({ kind: z.enum(historyKinds) }),
     query: z.object({ id: z.string().min(1).max(200), days: z.coerce.number().int().min(1).max(366) }),
     /** null: Steward has never observed it. */
-    response: reply<Past | null>(),
+    response: reply<ObjectHistory | null>(),
   },
-  listChanges: {
+  listEvents: {
     params: cluster,
     query: z.object({ days: z.coerce.number().int().min(1).max(31) }),
     response: reply<Changes>(),

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { demoTroubles } from '../session.ts'
-import type { AboutFacts, AuditCheck, AuditLine, OwnBackup, OwnCertificate, OwnData, ReleaseNews } from '../index.ts'
 import { shortestBackupPassword } from '../about.ts'
+import type { AboutInfo, AuditCheck, AuditLine, OwnBackup, OwnCertificate, OwnData, ReleaseNews } from '../index.ts'
+import { demoTroubles } from '../session.ts'
 import { nothing, reply, type Routes } from './fields.ts'
 
 const backupPassword = z.string().min(shortestBackupPassword).max(1024)
@@ -10,7 +10,7 @@ const backupPassword = z.string().min(shortestBackupPassword).max(1024)
 export const server = {
   readCertificate: { response: reply<OwnCertificate>() },
   replaceRoot: { response: nothing },
-  readAbout: { response: reply<AboutFacts>() },
+  readAbout: { response: reply<AboutInfo>() },
   saveReleaseFeed: {
     body: z.object({ isOn: z.boolean(), url: z.string().trim().max(500), isPrivate: z.boolean() }),
     response: reply<ReleaseNews>(),

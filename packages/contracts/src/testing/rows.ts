@@ -1,4 +1,4 @@
-import type { GuestRow, NodeRow } from '../facts.ts'
+import type { GuestRow, NodeRow } from '../cluster.ts'
 
 /** Rows for tests: each is a running guest or node without problems; pass only the values that should differ. */
 const now = 1_800_000_000

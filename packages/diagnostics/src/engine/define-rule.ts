@@ -1,5 +1,5 @@
 import type { EffectKind, FindingArea } from '@steward/contracts'
-import type { RuleInput, InputName, Parts } from './rule-input.ts'
+import type { RuleInput, InputName, RuleInputs } from './rule-input.ts'
 
 export type Severity = 'critical' | 'warning' | 'notice'
 export type Profile = 'home' | 'production'
@@ -16,7 +16,7 @@ export type Evidence = { what: string; value: string; call: string; readAt: numb
 
 export type Params = Readonly<Record<string, string | number>>
 
-export type Found = {
+export type RuleMatch = {
   subject: Subject
   /** For the texts `rules:<id>.*`; names and PVE's words are escaped when they are shown. */
   params?: Params
@@ -92,7 +92,7 @@ export type Rule<N extends InputName = InputName, S extends Settings = Settings,
   /** A guide with exact commands (`guides:<name>`), or a guided run if there is one. */
   fix: string
   learnMore?: `https://${string}`
-  check(facts: Pick<RuleInput, N> & Pick<Parts, W>, context: Context<S>): readonly Found[]
+  check(facts: Pick<RuleInput, N> & Pick<RuleInputs, W>, context: Context<S>): readonly RuleMatch[]
 }
 
 /**
@@ -103,7 +103,7 @@ export type AnyRule = Omit<Rule, 'check' | 'settings' | 'needs' | 'wants'> & {
   needs: readonly InputName[]
   wants?: readonly InputName[]
   settings?: Settings
-  check(facts: never, context: never): readonly Found[]
+  check(facts: never, context: never): readonly RuleMatch[]
 }
 
 /** Checks the types of a rule: it cannot read input that is not in `needs`, or a setting that does not exist. */

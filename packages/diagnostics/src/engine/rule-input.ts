@@ -2,7 +2,7 @@ import type {
   GuestRow,
   NodeRow,
   PveMessage,
-  QuorumFacts,
+  QuorumStatus,
   SteadyGuest,
   SteadyNode,
   StorageRow,
@@ -135,7 +135,7 @@ export type RuleInput = {
   nodeUsage: Read<readonly NodeRow[]>
   storages: Read<readonly StorageRow[]>
   tasks: Read<readonly TaskRow[]>
-  quorum: Read<QuorumFacts>
+  quorum: Read<QuorumStatus>
   ha: Read<readonly PveHaRow[]>
   haResources: Read<readonly HaResource[]>
   clusterNodes: Read<readonly PveConfigNode[]>
@@ -213,6 +213,6 @@ export type OwnInput = Pick<
 >
 
 /** The input as it was read: a part may be missing, with its reason. */
-export type Parts = { [N in InputName]: RuleInput[N] | Missing }
+export type RuleInputs = { [N in InputName]: RuleInput[N] | Missing }
 
 export const isMissing = (part: object): part is Missing => 'reason' in part && 'message' in part

@@ -1,7 +1,7 @@
 import {
   subjectKey,
   type AnyRule,
-  type Found,
+  type RuleMatch,
   type Params,
   type Profile,
   type Severity,
@@ -9,7 +9,7 @@ import {
   type Evidence,
 } from './define-rule.ts'
 import { remember } from './memoize.ts'
-import { isMissing, type Missing, type InputName, type Parts } from './rule-input.ts'
+import { isMissing, type Missing, type InputName, type RuleInputs } from './rule-input.ts'
 
 export type Outcome =
   | ({ rule: string; state: 'ok' } & Looked)
@@ -54,11 +54,11 @@ export type RunSettings = {
  * Runs the rules. A rule without its input is "not checked"; one that throws becomes a problem of Steward itself and
  * does not stop the others.
  */
-export function runRules(rules: readonly AnyRule[], parts: Parts, settings: RunSettings): Outcome[] {
+export function runRules(rules: readonly AnyRule[], parts: RuleInputs, settings: RunSettings): Outcome[] {
   return rules.map((rule) => runRule(rule, parts, settings))
 }
 
-export function runRule(rule: AnyRule, parts: Parts, settings: RunSettings): Outcome {
+export function runRule(rule: AnyRule, parts: RuleInputs, settings: RunSettings): Outcome {
   if (!isOn(rule, settings)) return { rule: rule.id, state: 'off' }
   for (const name of rule.needs) {
     const part = parts[name]
@@ -88,9 +88,9 @@ export function runRule(rule: AnyRule, parts: Parts, settings: RunSettings): Out
  * `needs` was checked before, and the thresholds come from the rule's own settings, so the arguments have the right
  * types.
  */
-function call(rule: AnyRule, parts: unknown, context: unknown): readonly Found[] {
+function call(rule: AnyRule, parts: unknown, context: unknown): readonly RuleMatch[] {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  return (rule.check as (facts: unknown, context: unknown) => readonly Found[])(parts, context)
+  return (rule.check as (facts: unknown, context: unknown) => readonly RuleMatch[])(parts, context)
 }
 
 export const isOn = (rule: AnyRule, settings: Pick<RunSettings, 'switches' | 'profile'>) =>
@@ -100,7 +100,8 @@ export const isOn = (rule: AnyRule, settings: Pick<RunSettings, 'switches' | 'pr
  * A rule for nodes or guests checks those that were read, and the others are listed. If none was read, it is not
  * checked at all.
  */
-const unseenOf = (rule: AnyRule, parts: Parts): Unseen[] => rule.needs.flatMap((name) => unseenIn(name, parts[name]))
+const unseenOf = (rule: AnyRule, parts: RuleInputs): Unseen[] =>
+  rule.needs.flatMap((name) => unseenIn(name, parts[name]))
 
 /** Cached, because many rules need the same input, and thousands of guests may be missing in it. */
 const listed = new WeakMap<object, Unseen[]>()
@@ -128,17 +129,17 @@ function thresholdsOf(rule: AnyRule, settings: RunSettings): Record<string, numb
 }
 
 /** Adds the guest's name for the headline, because some rules only know its VMID. */
-function paramsOf({ subject, params = {} }: Found, guests: Parts['guests']): Params {
+function paramsOf({ subject, params = {} }: RuleMatch, guests: RuleInputs['guests']): Params {
   if (subject.kind !== 'guest' || 'name' in params) return params
   // One rule may find several problems in a guest: `100/qmstart`.
   const [vmid = ''] = subject.id.split('/')
   return { name: isMissing(guests) ? vmid : (namesIn(guests).get(vmid) ?? vmid), ...params }
 }
 const namesIn = remember(
-  (guests: Exclude<Parts['guests'], Missing>) => new Map(guests.value.map(({ id, name }) => [id, name ?? id])),
+  (guests: Exclude<RuleInputs['guests'], Missing>) => new Map(guests.value.map(({ id, name }) => [id, name ?? id])),
 )
 
-const judged = (rule: AnyRule, found: Found, guests: Parts['guests']): Judged => ({
+const judged = (rule: AnyRule, found: RuleMatch, guests: RuleInputs['guests']): Judged => ({
   id: `${rule.id}:${subjectKey(found.subject)}`,
   rule: rule.id,
   subject: found.subject,

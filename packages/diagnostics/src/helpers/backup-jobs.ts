@@ -1,6 +1,6 @@
 import type { SteadyGuest } from '@steward/contracts'
 import type { Subject } from '../engine/define-rule.ts'
-import { isMissing, type BackupJob, type Parts, type StorageConfig } from '../engine/rule-input.ts'
+import { isMissing, type BackupJob, type RuleInputs, type StorageConfig } from '../engine/rule-input.ts'
 import { parseProperty } from '@steward/pve-format'
 
 export const jobSubject = (job: BackupJob): Subject => ({ kind: 'job', id: job.id })
@@ -40,7 +40,7 @@ export function covers(job: BackupJob, guest: SteadyGuest): boolean {
  * A backup server that is off between backups: the job's hook script wakes it and enables its storage. That works as
  * long as the last backup has not failed.
  */
-export function wakesItsStorage(job: BackupJob, tasks: Parts['tasks']): boolean {
+export function wakesItsStorage(job: BackupJob, tasks: RuleInputs['tasks']): boolean {
   if (job.enabled === 0 || job.script === undefined || isMissing(tasks)) return false
   const runs = tasks.value.filter(
     ({ type, node, state }) => type === 'vzdump' && state !== 'running' && node === (job.node ?? node),

@@ -27,5 +27,5 @@ export const isDisarmed = (rows: readonly PveHaRow[]) =>
  * The agent's text is such as "pve1 (active, watchdog active, …)". The master closes its own watchdog when it loses
  * quorum, and so does an agent in maintenance mode once its resources have left (docs/pve-behaviour.md §14.3).
  */
-export const holdsWatchdog = ({ type, status = '' }: Pick<PveHaRow, 'type' | 'status'>): boolean =>
+export const hasArmedWatchdog = ({ type, status = '' }: Pick<PveHaRow, 'type' | 'status'>): boolean =>
   type === 'lrm' && /\(active\b|watchdog active/.test(status)

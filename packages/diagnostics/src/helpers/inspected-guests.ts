@@ -1,6 +1,6 @@
 import { isEnabled } from '@steward/pve-format'
 import type { SteadyGuest, SteadyNode, StorageRow } from '@steward/contracts'
-import type { Evidence, Found, Params, Severity } from '../engine/define-rule.ts'
+import type { Evidence, RuleMatch, Params, Severity } from '../engine/define-rule.ts'
 import { seen } from '../engine/evidence.ts'
 import { remember, rememberBoth } from '../engine/memoize.ts'
 import type { RuleInput, GuestConfig, Read } from '../engine/rule-input.ts'
@@ -34,7 +34,7 @@ export const isWindows = ({ config }: Configured) => /^(win|w2k|wxp|wvista)/.tes
 type More = { params?: Params; severity?: Severity; evidence?: readonly Evidence[] }
 
 /** A problem of a guest, with these keys of its configuration as evidence. */
-export const foundIn = ({ guest, part }: Inspected, keys: readonly string[], more: More = {}): Found => ({
+export const foundIn = ({ guest, part }: Inspected, keys: readonly string[], more: More = {}): RuleMatch => ({
   subject: { kind: 'guest', id: guest.id },
   params: { guest: guest.id, name: guest.name ?? guest.id, ...more.params },
   evidence: [...keys.map((key) => seen(part, key, part.value.values[key])), ...(more.evidence ?? [])],

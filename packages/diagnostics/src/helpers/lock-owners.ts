@@ -1,7 +1,7 @@
 import type { SteadyGuest, TaskRow } from '@steward/contracts'
 import { remember } from '../engine/memoize.ts'
 import type { RuleInput } from '../engine/rule-input.ts'
-import { mayHold } from './task-kinds.ts'
+import { mayLock } from './task-kinds.ts'
 
 type Lock = {
   word: string
@@ -38,7 +38,7 @@ export function lockOwners({
   const living = tasks.value.filter((task) => task.state === 'running' && !task.unconfirmed)
   return lockedOf(guests).flatMap((guest) => {
     const word = guest.lock ?? ''
-    const task = living.find((one) => mayHold(one, guest))
+    const task = living.find((one) => mayLock(one, guest))
     return [
       {
         guest,

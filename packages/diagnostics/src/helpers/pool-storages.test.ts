@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { read, storage } from '../testing/facts.ts'
+import { read, storage } from '../testing/inputs.ts'
 import { storagesOnThinPool, storagesOnZfsPool } from './pool-storages.ts'
 
 const configs = [

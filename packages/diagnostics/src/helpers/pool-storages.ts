@@ -1,7 +1,7 @@
 import type { Subject } from '../engine/define-rule.ts'
-import { isMissing, type Parts, type StorageConfig, type ThinPool } from '../engine/rule-input.ts'
+import { isMissing, type RuleInputs, type StorageConfig, type ThinPool } from '../engine/rule-input.ts'
 
-type Input = Pick<Parts, 'storages' | 'storageConfig'>
+type Input = Pick<RuleInputs, 'storages' | 'storageConfig'>
 
 function storagesOn(
   node: string,

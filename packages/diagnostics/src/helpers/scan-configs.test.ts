@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, guest, read } from '../testing/facts.ts'
+import { byKey, guest, read } from '../testing/inputs.ts'
 import { scanConfigs, scanVms, some } from './scan-configs.ts'
 
 const config = (values: Record<string, string>) => ({ values, pending: [] })

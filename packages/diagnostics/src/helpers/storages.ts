@@ -1,6 +1,6 @@
 import type { SteadyGuest, StorageRow } from '@steward/contracts'
 import type { Subject } from '../engine/define-rule.ts'
-import { isMissing, type ByKey, type GuestConfig, type Parts, type Read } from '../engine/rule-input.ts'
+import { isMissing, type ByKey, type GuestConfig, type RuleInputs, type Read } from '../engine/rule-input.ts'
 import { dataDisksOf } from './guest-config.ts'
 
 /** A shared storage is the same on all nodes, a local one belongs to its node. */
@@ -40,6 +40,6 @@ export function usersOf(
 
 /** Whether a storage blocks its node, if that was checked. */
 export const hungIn =
-  (pvestatd: Parts['pvestatd']) =>
+  (pvestatd: RuleInputs['pvestatd']) =>
   ({ node, storage }: StorageRow): boolean =>
     !isMissing(pvestatd) && pvestatd.value.some((one) => one.node === node && one.waitsFor.includes(storage))

@@ -28,7 +28,7 @@ const ofBackups = new Set(['backup', 'snapshot', 'snapshot-delete'])
  * wherever they run; and a job for many guests, which names none of them. All of these except cluster-wide bulk actions
  * work on the guests of their own node (docs/pve-behaviour.md §5.1). A console locks nothing.
  */
-export function mayHold(
+export function mayLock(
   task: { type: string; subject: string; node: string },
   guest: { id: string; node: string; lock: string | null },
 ): boolean {

@@ -1,9 +1,9 @@
-import { filledPart } from '@steward/pve-format'
+import { usageRatio } from '@steward/pve-format'
 import { isMissing } from '../engine/rule-input.ts'
 import { agentEnabled } from '../helpers/guest-config.ts'
-import { isShutdown, isStart, mayHold } from '../helpers/task-kinds.ts'
-import type { ActiveTask, Station, StationName, StuckFacts } from './facts.ts'
+import { isShutdown, isStart, mayLock } from '../helpers/task-kinds.ts'
 import { haStanceOf, haStateOf } from './ha-stance.ts'
+import type { ActiveTask, Station, StationName, StuckInputs } from './inputs.ts'
 
 type Parts = Partial<Omit<Station, 'name'>> & { say: string }
 const station = (name: StationName, parts: Parts): Station => ({
@@ -18,7 +18,7 @@ const notChecked = (name: StationName, message: string): Station =>
   station(name, { state: 'not-checked', say: 'not-checked', params: { why: message } })
 
 /** The task that works on this guest; `suspects` may do so, because they do not name their guests. */
-export function tasksOn(facts: StuckFacts): { own: ActiveTask | null; suspects: ActiveTask[] } {
+export function tasksOn(facts: StuckInputs): { own: ActiveTask | null; suspects: ActiveTask[] } {
   if (isMissing(facts.activeTasks)) return { own: null, suspects: [] }
   const { guest } = facts
   const here = facts.activeTasks.value.map((task) => ({ task, node: guest.node }))
@@ -26,17 +26,17 @@ export function tasksOn(facts: StuckFacts): { own: ActiveTask | null; suspects: 
     .filter((task) => !task.unconfirmed)
     .map((task) => ({ task: toActive(task), node: task.node }))
   const holders = [...here, ...elsewhere]
-    .filter(({ task, node }) => mayHold({ type: task.type, subject: task.id, node }, guest))
+    .filter(({ task, node }) => mayLock({ type: task.type, subject: task.id, node }, guest))
     .map(({ task }) => task)
   const own = holders.filter((task) => task.id === guest.id).toSorted((a, b) => a.startedAt - b.startedAt)[0] ?? null
   return { own, suspects: holders.filter((task) => task !== own) }
 }
 
 /** A task that may lock this guest, but whose node is offline, so that it cannot be confirmed. */
-export const unconfirmedOn = ({ elsewhere, guest }: StuckFacts) =>
-  elsewhere.find((task) => task.unconfirmed && mayHold(task, guest) && task.subject !== '')
+export const unconfirmedOn = ({ elsewhere, guest }: StuckInputs) =>
+  elsewhere.find((task) => task.unconfirmed && mayLock(task, guest) && task.subject !== '')
 
-const toActive = ({ id, type, subject, user, startedAt }: StuckFacts['elsewhere'][number]): ActiveTask => ({
+const toActive = ({ id, type, subject, user, startedAt }: StuckInputs['elsewhere'][number]): ActiveTask => ({
   upid: id,
   type,
   id: subject,
@@ -45,7 +45,7 @@ const toActive = ({ id, type, subject, user, startedAt }: StuckFacts['elsewhere'
   lastLine: null,
 })
 
-export function quorumStation({ quorum }: StuckFacts): Station {
+export function quorumStation({ quorum }: StuckInputs): Station {
   if (quorum.state === 'single-node') return station('quorum', { state: 'not-needed', say: 'single-node' })
   if (quorum.state === 'unknown') return notChecked('quorum', 'the quorum is not known')
   const params = { present: quorum.present ?? '?', expected: quorum.expected ?? '?', needed: quorum.needed ?? '?' }
@@ -72,7 +72,7 @@ const passing = new Set([
   'clearing error flag',
 ])
 
-export function haStation(facts: StuckFacts): Station {
+export function haStation(facts: StuckInputs): Station {
   const { ha, guest } = facts
   if (isMissing(ha)) return notChecked('ha', ha.message)
   const { service, manager } = ha
@@ -95,7 +95,7 @@ export function haStation(facts: StuckFacts): Station {
   })
 }
 
-export function taskStation(facts: StuckFacts): Station {
+export function taskStation(facts: StuckInputs): Station {
   if (isMissing(facts.activeTasks)) return notChecked('task', facts.activeTasks.message)
   const { own, suspects } = tasksOn(facts)
   const readAt = facts.activeTasks.readAt
@@ -125,7 +125,7 @@ const shutdownPatienceSec = 30
 export const isFreshShutdown = ({ type, startedAt }: ActiveTask, now: number): boolean =>
   isShutdown(type) && now - startedAt <= shutdownPatienceSec
 
-export function lockStation(facts: StuckFacts): Station {
+export function lockStation(facts: StuckInputs): Station {
   const lock = isMissing(facts.config) ? facts.guest.lock : (facts.config.value['lock'] ?? null)
   const readAt = isMissing(facts.config) ? null : facts.config.readAt
   const flock = facts.recent.find(
@@ -160,7 +160,7 @@ export function lockStation(facts: StuckFacts): Station {
   })
 }
 
-export function runStation(facts: StuckFacts): Station {
+export function runStation(facts: StuckInputs): Station {
   const { current, guest } = facts
   if (isMissing(current)) return notChecked('run-state', current.message)
   const { status, qmpstatus, qemuAnswers } = current.value
@@ -181,7 +181,7 @@ export function runStation(facts: StuckFacts): Station {
   })
 }
 
-export function agentStation(facts: StuckFacts): Station {
+export function agentStation(facts: StuckInputs): Station {
   if (facts.guest.kind === 'lxc') return station('agent', { state: 'not-needed', say: 'container' })
   if (facts.guest.state === 'stopped') return station('agent', { state: 'not-needed', say: 'stopped' })
   if (!isMissing(facts.config) && !agentEnabled({ values: facts.config.value, pending: [] }))
@@ -197,12 +197,12 @@ export function agentStation(facts: StuckFacts): Station {
       })
 }
 
-export function storageStation({ storages, node }: StuckFacts): Station {
+export function storageStation({ storages, node }: StuckInputs): Station {
   const stalled = node?.stalledSince !== null && node?.stalledSince !== undefined
   const away = storages.find((storage) => storage.state === 'unknown')
   if (away) return station('storage', { state: 'held', say: 'away', params: { storage: away.storage } })
   if (stalled) return station('storage', { state: 'held', say: 'stalled', params: { node: node.name } })
-  const full = storages.find((storage) => (filledPart(storage) ?? 0) > 0.995)
+  const full = storages.find((storage) => (usageRatio(storage) ?? 0) > 0.995)
   if (full) return station('storage', { state: 'held', say: 'full', params: { storage: full.storage } })
   return storages.length === 0
     ? notChecked('storage', 'its storages are not known')

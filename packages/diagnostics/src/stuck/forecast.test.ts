@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { guest } from '../testing/facts.ts'
-import { shutdownForecast, type ForecastFacts } from './forecast.ts'
+import { guest } from '../testing/inputs.ts'
+import { shutdownForecast, type ForecastInputs } from './forecast.ts'
 
-const facts = (values: Partial<ForecastFacts> = {}): ForecastFacts => ({
+const facts = (values: Partial<ForecastInputs> = {}): ForecastInputs => ({
   guest: guest(100),
   config: { agent: '1' },
   agentAnswers: true,

@@ -3,7 +3,7 @@ import { isAtLeast, isEnabled, parseStartup } from '@steward/pve-format'
 import { agentEnabled } from '../helpers/guest-config.ts'
 import type { HaStance } from './ha-stance.ts'
 
-export type ForecastFacts = {
+export type ForecastInputs = {
   guest: SteadyGuest
   /** null: the configuration could not be read. */
   config: Readonly<Record<string, string>> | null
@@ -33,7 +33,7 @@ const defaultWaitSec = 60
 /** Before qemu-server 8.3.4, PVE waited ten minutes for an agent that does not answer, without trying ACPI. */
 const oldAgentWaitSec = 600
 
-export function shutdownForecast(facts: ForecastFacts): Forecast {
+export function shutdownForecast(facts: ForecastInputs): Forecast {
   const { guest, config, agentAnswers, ha } = facts
   const say = (
     will: Forecast['will'],

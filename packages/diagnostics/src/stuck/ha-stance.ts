@@ -1,6 +1,6 @@
 import { isMissing } from '../engine/rule-input.ts'
 import { isDead } from '../helpers/ha.ts'
-import type { StuckFacts } from './facts.ts'
+import type { StuckInputs } from './inputs.ts'
 
 /**
  * How HA would treat this guest now. `ignored` services are not managed, just like unknown ones; `frozen` is the state
@@ -10,11 +10,11 @@ import type { StuckFacts } from './facts.ts'
 export type HaStance = 'none' | 'managed' | 'error' | 'frozen' | 'dead'
 
 /** `state` has more values than `crm_state`: "ignored", "deleting" and "clearing error flag". */
-export const haStateOf = ({ ha, guest }: Pick<StuckFacts, 'ha' | 'guest'>): string =>
+export const haStateOf = ({ ha, guest }: Pick<StuckInputs, 'ha' | 'guest'>): string =>
   isMissing(ha) ? '' : (ha.service?.state ?? ha.service?.crm_state ?? guest.ha ?? '')
 
 /** null if HA could not be read. */
-export function haStanceOf(facts: Pick<StuckFacts, 'ha' | 'guest'>): HaStance | null {
+export function haStanceOf(facts: Pick<StuckInputs, 'ha' | 'guest'>): HaStance | null {
   const { ha } = facts
   if (isMissing(ha)) return null
   const state = haStateOf(facts)

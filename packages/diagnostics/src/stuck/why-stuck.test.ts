@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { guest, node, now, quorum, read, storage, task } from '../testing/facts.ts'
-import type { ActiveTask, StuckFacts } from './facts.ts'
+import { guest, node, now, quorum, read, storage, task } from '../testing/inputs.ts'
+import type { ActiveTask, StuckInputs } from './inputs.ts'
 import { whyStuck } from './why-stuck.ts'
 
 const active = (values: Partial<ActiveTask> = {}): ActiveTask => ({
@@ -12,7 +12,7 @@ const active = (values: Partial<ActiveTask> = {}): ActiveTask => ({
   lastLine: null,
   ...values,
 })
-const facts = (values: Partial<StuckFacts> = {}): StuckFacts => ({
+const facts = (values: Partial<StuckInputs> = {}): StuckInputs => ({
   now,
   guest: guest(100),
   node: node('alder'),
@@ -32,7 +32,7 @@ const facts = (values: Partial<StuckFacts> = {}): StuckFacts => ({
   lockHolders: null,
   ...values,
 })
-const locked = (lock: string, values: Partial<StuckFacts> = {}) =>
+const locked = (lock: string, values: Partial<StuckInputs> = {}) =>
   facts({
     guest: guest(100, { lock, state: 'stopped' }),
     config: read({ agent: '1', lock }),

@@ -13,14 +13,14 @@ import {
   taskStation,
   unconfirmedOn,
 } from './checks.ts'
-import type { Station, StuckAnswer, StuckFacts, StuckVerdict } from './facts.ts'
+import type { Station, StuckAnswer, StuckInputs, StuckVerdict } from './inputs.ts'
 
 /**
  * Answers "why is it stuck?": checks quorum, HA, tasks, the config lock and its owner, signs of a held lock file, run
  * state, agent and storage, and names the cause. A lock is only called left over if all conditions are proven
  * (docs/pve-behaviour.md §5.1); otherwise the answer lists the missing input. Pure.
  */
-export function whyStuck(facts: StuckFacts): StuckAnswer {
+export function whyStuck(facts: StuckInputs): StuckAnswer {
   const stations = [
     quorumStation(facts),
     haStation(facts),
@@ -43,7 +43,7 @@ export function whyStuck(facts: StuckFacts): StuckAnswer {
 type Stations = ReadonlyMap<Station['name'], Station>
 type Judgement = { verdict: StuckVerdict; params?: StuckAnswer['params'] }
 
-function judge(facts: StuckFacts, stations: Stations): Judgement {
+function judge(facts: StuckInputs, stations: Stations): Judgement {
   const state = (name: Station['name']) => stations.get(name)
   return (
     byNode(facts) ??
@@ -60,7 +60,7 @@ function judge(facts: StuckFacts, stations: Stations): Judgement {
 
 type StateOf = (name: Station['name']) => Station | undefined
 
-function byNode({ node, guest, recent }: StuckFacts): Judgement | null {
+function byNode({ node, guest, recent }: StuckInputs): Judgement | null {
   if (node === null || node.state === 'online' || node.state === 'cut-off') return null
   const running = recent.find((task) => task.state === 'running' && task.unconfirmed)
   if (running) return { verdict: 'task-unconfirmed', params: { type: running.type, node: guest.node } }
@@ -68,7 +68,7 @@ function byNode({ node, guest, recent }: StuckFacts): Judgement | null {
 }
 
 /** A running task explains everything else: locks, refused stops, waiting. */
-function byTask(facts: StuckFacts, state: StateOf): Judgement | null {
+function byTask(facts: StuckInputs, state: StateOf): Judgement | null {
   const { own } = tasksOn(facts)
   if (!own) return null
   const params = { type: own.type, user: own.user, seconds: facts.now - own.startedAt, upid: own.upid }
@@ -82,7 +82,7 @@ function byTask(facts: StuckFacts, state: StateOf): Judgement | null {
   return { verdict: ignores ? 'guest-ignores-request' : 'waiting-shutdown', params }
 }
 
-function byLock(facts: StuckFacts, state: StateOf): Judgement | null {
+function byLock(facts: StuckInputs, state: StateOf): Judgement | null {
   const lock = state('lock')
   if (lock?.say !== 'set') return null
   const word = String(lock.params['lock'])
@@ -133,7 +133,7 @@ function byQuorum(state: StateOf): Judgement | null {
  * tasks are visible and none is running, the holder is another kind of process, which only the node can name
  * (docs/pve-behaviour.md §5.2).
  */
-function byFlock(facts: StuckFacts, state: StateOf): Judgement | null {
+function byFlock(facts: StuckInputs, state: StateOf): Judgement | null {
   const lock = state('lock')
   if (lock?.say === 'process') return { verdict: 'held-by-process', params: lock.params }
   // The node was asked directly, so an earlier failure no longer matters.
@@ -150,7 +150,7 @@ function byFlock(facts: StuckFacts, state: StateOf): Judgement | null {
 const cleanUpSec = 40
 
 /** Only then is there anything for PVE to clean up. */
-const hasJustStopped = ({ recent, now }: StuckFacts): boolean =>
+const hasJustStopped = ({ recent, now }: StuckInputs): boolean =>
   recent.some(
     ({ type, state, endedAt }) =>
       /^(qm|vz)(stop|shutdown|reboot)$/.test(type) && state === 'ok' && now - (endedAt ?? 0) <= cleanUpSec,
@@ -159,7 +159,7 @@ const hasJustStopped = ({ recent, now }: StuckFacts): boolean =>
 /** Locks whose owner may run on another node than the guest: a clone on its source's node, a migration on either. */
 const ownedElsewhere = new Set(['clone', 'migrate'])
 
-function missingOf(facts: StuckFacts): string[] {
+function missingOf(facts: StuckInputs): string[] {
   const word = facts.guest.lock ?? ''
   return [
     ...(isMissing(facts.activeTasks) ? ['tasks'] : facts.seesAllTasks ? [] : ['others-tasks']),

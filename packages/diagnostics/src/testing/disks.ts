@@ -1,5 +1,5 @@
 import type { NodeDisk, ThinPool, ZfsPoolStatus } from '../engine/rule-input.ts'
-import { byKey, node, read, storage } from './facts.ts'
+import { byKey, node, read, storage } from './inputs.ts'
 
 type State = 'online' | 'offline'
 /** One node with these disks, or pools. */

@@ -1,5 +1,5 @@
 import type { GuestRow } from '@steward/contracts'
-import { byKey, config, guest, node, read } from './facts.ts'
+import { byKey, config, guest, node, read } from './inputs.ts'
 
 /** One VM (100) on alder with this configuration. */
 export const vm = (values: Readonly<Record<string, string>>, more: Partial<GuestRow> = {}) => ({

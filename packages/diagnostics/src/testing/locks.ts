@@ -1,5 +1,5 @@
 import type { RuleInput } from '../engine/rule-input.ts'
-import { guest, node, now, read, task } from './facts.ts'
+import { guest, node, now, read, task } from './inputs.ts'
 
 /** Guest 101 with a lock that has been observed for this many seconds, and the running tasks. */
 export const lockSince = (seconds: number, word: string): RuleInput['observed'] =>
@@ -10,7 +10,7 @@ export const lockSince = (seconds: number, word: string): RuleInput['observed'] 
     wentOff: new Set(),
     storageUsed: new Map(),
   })
-export const lockFacts = (
+export const lockInputs = (
   word: string | null,
   seconds: number,
   tasks: ReturnType<typeof task>[] = [],

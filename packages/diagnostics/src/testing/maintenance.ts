@@ -1,5 +1,5 @@
 import type { Certificate, Repositories, Subscription } from '../engine/rule-input.ts'
-import { byKey, node, read } from './facts.ts'
+import { byKey, node, read } from './inputs.ts'
 
 export const certificates = (list: readonly Certificate[], names = ['alder']) => ({
   nodes: read(names.map((name) => node(name))),

@@ -1,5 +1,5 @@
 import type { NetworkInterface } from '../engine/rule-input.ts'
-import { byKey, node, read } from './facts.ts'
+import { byKey, node, read } from './inputs.ts'
 
 /** One node with these interfaces. */
 export const network = (interfaces: readonly NetworkInterface[], changes: string | null = null, more = {}) => ({

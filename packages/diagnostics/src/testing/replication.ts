@@ -1,5 +1,5 @@
 import type { ReplicationJob } from '../engine/rule-input.ts'
-import { byKey, node, now, read } from './facts.ts'
+import { byKey, node, now, read } from './inputs.ts'
 
 export const job = (more: Partial<ReplicationJob> = {}): ReplicationJob => ({
   id: '100-0',

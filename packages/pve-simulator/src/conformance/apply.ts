@@ -3,13 +3,13 @@ import { patchWorld } from '../control/patch.ts'
 import type { Simulator } from '../simulator.ts'
 import { isRunning, isTemplate, lockOf, type Guest } from '../world/guest.ts'
 import type { HaService, World } from '../world/world.ts'
-import type { Facts, GuestFact, ServiceFact, StorageFact } from './facts.ts'
 import type { ImpliedFact } from './implied.ts'
+import type { RecordedState, GuestFact, ServiceFact, StorageFact } from './recorded-state.ts'
 
 /** Makes the world agree with the facts in a recording. Returns the number of changes. */
-export async function applyFacts(
+export async function applyRecordedState(
   simulator: Simulator,
-  facts: Facts & { readonly implied?: ImpliedFact | undefined },
+  facts: RecordedState & { readonly implied?: ImpliedFact | undefined },
 ): Promise<number> {
   const { world } = simulator
   let set = 0
@@ -155,7 +155,7 @@ function applySnapshots(guest: Guest, fact: GuestFact, world: World): void {
   }))
 }
 
-function removeOthers(world: World, facts: Facts): number {
+function removeOthers(world: World, facts: RecordedState): number {
   const named = new Set(facts.guests.map((fact) => fact.vmid))
   const { node, type } = facts.complete ?? {}
   const gone = [...world.guests.values()].filter(
@@ -184,7 +184,7 @@ function applyStorage(world: World, fact: StorageFact): number {
 const sorted = (list: string): string => list.split(',').toSorted().join(',')
 
 /** Sets the services that HA manages, and their states. */
-function applyServices(world: World, facts: Facts): number {
+function applyServices(world: World, facts: RecordedState): number {
   const rows = facts.services ?? []
   let set = 0
   for (const row of rows) set += applyService(world, row, facts.allServices === true)

@@ -4,7 +4,7 @@ import { fieldsOf, textOf } from '../control/input.ts'
 import type { Simulator } from '../simulator.ts'
 import type { GuestDescription } from '../world/description.ts'
 import { addKnownGuest } from './apply.ts'
-import { factsOf, type GuestFact } from './facts.ts'
+import { recordedStateOf, type GuestFact } from './recorded-state.ts'
 import type { Setting } from './story.ts'
 import type { SeenTask } from './unrecorded.ts'
 
@@ -40,7 +40,7 @@ export class StoryGuests {
     )
     const states = new Map<number, GuestFact>()
     for (const recording of this.#recordings)
-      for (const fact of factsOf(recording).guests)
+      for (const fact of recordedStateOf(recording).guests)
         if (fact.state !== undefined && !states.has(fact.vmid)) states.set(fact.vmid, fact)
     return [...this.#known.values()]
       .filter(
@@ -84,7 +84,7 @@ export class StoryGuests {
     const first = this.#recordings.find(
       (one) =>
         (about.test(one.path) && !/does not exist/.test(one.reason)) ||
-        factsOf(one).guests.some((fact) => fact.vmid === vmid),
+        recordedStateOf(one).guests.some((fact) => fact.vmid === vmid),
     )
     return (first?.at ?? 0) / 1000
   }
@@ -129,7 +129,7 @@ export const descriptionOf = (fact: GuestFact): GuestDescription => ({
 function knownGuests(recordings: readonly Recording[]): Map<number, GuestFact> {
   const known = new Map<number, GuestFact>()
   for (const recording of recordings)
-    for (const fact of factsOf(recording).guests) {
+    for (const fact of recordedStateOf(recording).guests) {
       const { state: _, lock: __, pending: ___, snapshots: ____, stale: _____, ...lasting } = fact
       known.set(fact.vmid, { ...lasting, ...known.get(fact.vmid) })
     }

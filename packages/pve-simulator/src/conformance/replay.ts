@@ -1,15 +1,15 @@
 import type { Recording } from '@steward/pve-recordings'
 import { applyEvent } from '../control/events.ts'
-import { patchWorld } from '../control/patch.ts'
 import { fieldsOf, type Fields } from '../control/input.ts'
-import { publish } from '../stats/publish.ts'
+import { patchWorld } from '../control/patch.ts'
 import { Simulator } from '../simulator.ts'
+import { publish } from '../stats/publish.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
-import { applyFacts } from './apply.ts'
-import { factsOf, type GuestFact } from './facts.ts'
+import { applyRecordedState } from './apply.ts'
 import { descriptionOf, StoryGuests } from './guests.ts'
 import { impliedBy, impliedByTask, taskEnds, type TaskEnd } from './implied.ts'
+import { recordedStateOf, type GuestFact } from './recorded-state.ts'
 import { askedAbout, dataOf } from './recordings.ts'
 import { Requests, type Outcome } from './requests.ts'
 import type { Happening, Setting, StartedTask } from './story.ts'
@@ -133,7 +133,7 @@ class Player {
     if (this.#requests.tasks.match(task.upid, 5)) return
     const call = this.#given(task.upid) ?? callFor(task)
     await this.#guests.need(Number(task.id))
-    await applyFacts(this.#simulator, { guests: [], implied: impliedByTask(task.upid, this.#ends) })
+    await applyRecordedState(this.#simulator, { guests: [], implied: impliedByTask(task.upid, this.#ends) })
     if (call) {
       const { method, path, form } = call
       const reply = await this.#requests.call({ as: task.user, node: task.node, method, path, params: form })
@@ -162,9 +162,9 @@ class Player {
     const makesGuest = method === 'POST' && path.endsWith('/qemu')
     if (!/does not exist|already exists/.test(reason) && !makesGuest)
       await this.#guests.need(Number(/\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1] ?? params.vmid ?? 0))
-    const facts = { ...factsOf(recording), implied: impliedBy(recording, this.#ends) }
+    const facts = { ...recordedStateOf(recording), implied: impliedBy(recording, this.#ends) }
     for (const fact of facts.guests) if (!this.#world.guests.has(fact.vmid)) await this.#guests.add(fact)
-    this.#factsSet += await applyFacts(this.#simulator, facts)
+    this.#factsSet += await applyRecordedState(this.#simulator, facts)
     this.#applyFigures(this.#world.nodes.get(this.#requests.nodeOf(recording)), facts.guests)
     this.#silenceAgents()
     const upid = askedAbout(recording)

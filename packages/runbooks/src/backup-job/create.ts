@@ -55,7 +55,7 @@ const Input = z
   })
   .refine(({ which, guests: some }) => which === 'all' || some !== undefined, wrong(say('rule.choose'), 'guests'))
 type Input = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   quorate: boolean | null
   /** An unused job id. */
   id: string
@@ -68,7 +68,7 @@ type Facts = {
 }
 
 /** Creates a job with which PVE makes backups on a schedule. */
-export const backupJobCreate = defineRunbook<Input, Facts>({
+export const backupJobCreate = defineRunbook<Input, Readings>({
   id: 'backup-job-create',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -169,7 +169,7 @@ const isSame = (job: BackupJobNow, input: Input): boolean =>
   job.schedule === scheduleOf(input) &&
   (input.which === 'all' ? job.all : sorted(job.vmids) === sorted(input.guests ?? []))
 
-function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNullable<Facts['partial']> {
+function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNullable<Readings['partial']> {
   return pve.safety
     .knownConfigs()
     .filter(({ vmid }) => which === 'all' || some.includes(vmid))
@@ -181,10 +181,10 @@ function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNull
 /** More would bury the rest of the plan. */
 const mostNamed = 30
 
-function checksOf({ storage: name }: Input, facts: Facts): RunCheck[] {
-  const { content, without, same, partial = [] } = facts
+function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
+  const { content, without, same, partial = [] } = readings
   return [
-    quorum(facts),
+    quorum(readings),
     content?.includes('backup')
       ? ok('storage', say('job.storage-ok', { storage: name }))
       : block('storage', say(content === null ? 'backup.no-storage' : 'backup.no-content', { storage: name })),

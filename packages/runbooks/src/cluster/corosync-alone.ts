@@ -1,5 +1,5 @@
 import type { RunCheck } from '@steward/contracts'
-import type { PersonAct } from '../acts.ts'
+import type { ManualAct } from '../acts.ts'
 import { block, type Step, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { isGone } from '../repair/off.ts'
@@ -91,7 +91,7 @@ export function aloneSteps(wanted: readonly LinkedMember[], alone: Alone, change
       // Only for the first restart: each one may bring quorum back.
       guard: async (pve) =>
         (at === 0 ? await stillAlone(pve, own) : null) ??
-        ((await holds(pve, node, text)) ? null : say('corosync.changed')),
+        ((await hasCorosyncText(pve, node, text)) ? null : say('corosync.changed')),
     })),
     quorateStep(alone),
     shareStep(
@@ -105,7 +105,7 @@ export function aloneSteps(wanted: readonly LinkedMember[], alone: Alone, change
   ]
 }
 
-export const holds = async (pve: PveReader, node: string, text: string): Promise<boolean> =>
+export const hasCorosyncText = async (pve: PveReader, node: string, text: string): Promise<boolean> =>
   (await pve.node.printed({ name: 'corosync-read', local: true }, node))?.output.trim() === text.trim()
 
 /** Writes the file that corosync reads on this node. */
@@ -113,8 +113,8 @@ export const localStep = ({ node, digest }: { node: string; digest: string }, te
   id: `write-${node}`,
   title: say('corosync-alone.write', { node }),
   act: { kind: 'shell', node, command: { name: 'corosync-replace-local', digest, content: text } },
-  already: (pve) => holds(pve, node, text),
-  verify: async (pve) => ((await holds(pve, node, text)) ? null : say('corosync.not-yet')),
+  already: (pve) => hasCorosyncText(pve, node, text),
+  verify: async (pve) => ((await hasCorosyncText(pve, node, text)) ? null : say('corosync.not-yet')),
   undo: { notPossible: say('corosync-alone.undo') },
 })
 
@@ -169,7 +169,7 @@ const shareStep = (act: Step['act'], { version }: Alone): Step => {
 const own = '/etc/corosync/corosync.conf'
 const shared = '/etc/pve/corosync.conf'
 
-const shareByHand: PersonAct = {
+const shareByHand: ManualAct = {
   kind: 'person',
   says: say('corosync-alone.share-by-hand'),
   commands: [{ on: 'PVE', lines: [`cp ${own} ${shared}.new && mv ${shared}.new ${shared}`] }],

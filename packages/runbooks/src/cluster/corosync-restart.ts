@@ -4,7 +4,7 @@ import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import {
   editsFor,
-  holds,
+  hasCorosyncText,
   localStep,
   quorateStep,
   readAlone,
@@ -61,7 +61,8 @@ export function restartSteps(wanted: readonly LinkedMember[], restart: Restart):
       title: say('corosync.copied'),
       act: null,
       async verify(pve) {
-        for (const { node } of own) if (!(await holds(pve, node, text))) return say('corosync.not-copied', { node })
+        for (const { node } of own)
+          if (!(await hasCorosyncText(pve, node, text))) return say('corosync.not-copied', { node })
         return null
       },
       undo: 'nothing-to-undo',

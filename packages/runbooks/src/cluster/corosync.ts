@@ -9,7 +9,7 @@ import { say } from '../say.ts'
 import { type Alone, aloneChecks, aloneSteps, readAlone } from './corosync-alone.ts'
 import { movesAddress, readRestart, restartChecks, restartSteps, type Restart } from './corosync-restart.ts'
 import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
-import { membershipHold } from './create.ts'
+import { membershipLock } from './create.ts'
 
 const Input = z.object({
   members: z
@@ -27,7 +27,7 @@ type Wanted = z.infer<typeof Input>
 
 /** As printed by a node with SSH access. */
 type File = { at: string; digest: string; text: string }
-type Facts = {
+type Readings = {
   members: MembershipNow['members'] | null
   quorate: boolean | null
   /** `config_version` */
@@ -44,11 +44,11 @@ type Facts = {
 }
 
 /** Changes links and votes in corosync.conf for all members at once, with the next version. */
-export const corosyncEdit = defineRunbook<Wanted, Facts>({
+export const corosyncEdit = defineRunbook<Wanted, Readings>({
   id: 'corosync-edit',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
-  subject: () => membershipHold,
+  subject: () => membershipLock,
   async read(input, pve) {
     const [membership, shared, { quorate, node }] = await Promise.all([
       pve.cluster.membership(),
@@ -71,12 +71,12 @@ export const corosyncEdit = defineRunbook<Wanted, Facts>({
   },
   title: () => say('corosync.title'),
   checks: checksFor,
-  steps: (input, facts) =>
-    facts.alone
-      ? aloneSteps(input.members, facts.alone, changeOf(input, facts, facts.alone.version))
+  steps: (input, readings) =>
+    readings.alone
+      ? aloneSteps(input.members, readings.alone, changeOf(input, readings, readings.alone.version))
       : [
-          writeStep(input, facts),
-          ...(facts.restart ? restartSteps(input.members, facts.restart) : [onlineStep(facts)]),
+          writeStep(input, readings),
+          ...(readings.restart ? restartSteps(input.members, readings.restart) : [onlineStep(readings)]),
         ],
   impact: () => ({ downtime: 'none', data: 'none', says: say('corosync.costs') }),
   // No node can return by itself: all need the former text with a higher version, even without quorum.
@@ -108,7 +108,7 @@ const totalOf = (members: readonly { votes: number }[]) => members.reduce((sum, 
 
 function checksFor(
   { members: wanted }: Wanted,
-  { members, quorate, file, foreign, alone, restart, hasOtherLines }: Facts,
+  { members, quorate, file, foreign, alone, restart, hasOtherLines }: Readings,
 ): RunCheck[] {
   if (!members) return [block('member', say('corosync.single'))]
   const names = (list: readonly { name: string }[]) => list.map(({ name }) => name).toSorted()
@@ -159,14 +159,14 @@ function changesIn(wanted: readonly LinkedMember[], members: readonly MemberNow[
   })
 }
 
-const changeOf = ({ members: wanted }: Wanted, { members, version }: Facts, next: number): Change => [
+const changeOf = ({ members: wanted }: Wanted, { members, version }: Readings, next: number): Change => [
   ...changesIn(wanted, members ?? []),
   ...(version === null ? [] : [{ what: 'config_version', from: String(version), to: String(next) }]),
 ]
 
-function writeStep(input: Wanted, facts: Facts): Step {
+function writeStep(input: Wanted, readings: Readings): Step {
   const { members: wanted } = input
-  const { version, file, restart } = facts
+  const { version, file, restart } = readings
   const next = restart?.version ?? (version ?? 0) + 1
   // With the same version, the nodes would disagree after the next start of corosync.
   const isAsRequested = async (pve: PveReader) => {
@@ -179,7 +179,7 @@ function writeStep(input: Wanted, facts: Facts): Step {
     id: 'write',
     title: say('corosync.step'),
     act: actFor(wanted, file, next),
-    change: changeOf(input, facts, next),
+    change: changeOf(input, readings, next),
     already: isAsRequested,
     guard: (pve) => unchanged(pve, file),
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('corosync.not-yet')),
@@ -222,7 +222,7 @@ async function unchanged(pve: PveReader, file: File | null): Promise<Said | null
 }
 
 /** A wrong address shows within seconds: that node is no longer online. */
-function onlineStep({ members }: Facts): Step {
+function onlineStep({ members }: Readings): Step {
   const before = (members ?? []).filter(({ online }) => online).map(({ name }) => name)
   return {
     id: 'heard',

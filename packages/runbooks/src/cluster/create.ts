@@ -28,7 +28,7 @@ const Input = z.object({
   }).optional(),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   node: string | null
   /** Name of the cluster that it already belongs to. */
   member: string | null
@@ -36,14 +36,14 @@ type Facts = {
 }
 
 /** Changes of the members or their votes run one at a time. */
-export const membershipHold = { kind: 'cluster', id: 'membership' } as const
+export const membershipLock = { kind: 'cluster', id: 'membership' } as const
 
 /** Makes a cluster of one node, which others can join later. */
-export const clusterCreate = defineRunbook<Wanted, Facts>({
+export const clusterCreate = defineRunbook<Wanted, Readings>({
   id: 'cluster-create',
   input: Input,
   form: { title: 'cluster.create-form' },
-  subject: () => membershipHold,
+  subject: () => membershipLock,
   async read(_, pve) {
     const member = await pve.cluster.membership()
     const node = await pve.cluster.ownName()
@@ -54,19 +54,19 @@ export const clusterCreate = defineRunbook<Wanted, Facts>({
     }
   },
   title: ({ name }) => say('cluster.create-title', { name }),
-  checks: (input, facts) =>
-    facts.node === null
+  checks: (input, readings) =>
+    readings.node === null
       ? [block('node', say('cluster.no-node'))]
-      : facts.member === null
-        ? [ok('member', say('cluster.alone', { node: facts.node })), ...linkChecks(input, facts)]
-        : [block('member', say('cluster.member', { node: facts.node, cluster: facts.member }))],
+      : readings.member === null
+        ? [ok('member', say('cluster.alone', { node: readings.node })), ...linkChecks(input, readings)]
+        : [block('member', say('cluster.member', { node: readings.node, cluster: readings.member }))],
   steps: (input, { node }) => [createStep(input, node ?? '')],
   impact: () => ({ downtime: 'none', data: 'none', says: say('cluster.create-costs') }),
   needs: () => [],
   next: () => [{ runbook: 'cluster-join', input: {}, title: say('join.first'), ask: true }],
 })
 
-function linkChecks({ link0, link1 }: Wanted, { node, addresses }: Facts): RunCheck[] {
+function linkChecks({ link0, link1 }: Wanted, { node, addresses }: Readings): RunCheck[] {
   const chosen = [link0, ...(link1 === undefined ? [] : [link1])]
   const each = chosen.map((address, number) => {
     const params = { address, number, node: node ?? '' }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { GuestNow, StorageSettings } from '../pve-reader.ts'
+import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import type { Known } from '../text.ts'
-import { moveInSteps, moveOutSteps } from './guests-to-move-steps.ts'
 import { guestsToMoveChecks, readGuestsToMove } from './guests-to-move.ts'
-import { readerWith, type ReaderParts } from '../reader/testing.ts'
+import { moveInSteps, moveOutSteps } from './guests-to-move-steps.ts'
 
 const guest = (vmid: number, more: Partial<GuestNow> = {}): GuestNow => ({
   vmid,
@@ -38,7 +38,7 @@ type World = {
   pool?: string
 }
 async function look({ guests, configs, own = [settings('local', 'dir|/var/lib/vz')], taken = [], pool }: World) {
-  const joining: ReaderParts = {
+  const joining: ReaderOverrides = {
     node: { guests: () => Promise.resolve(guests) },
     guest: {
       config: ({ vmid }) => Promise.resolve({ digest: '', values: configs[vmid] ?? {}, pending: {} }),
@@ -64,7 +64,7 @@ async function look({ guests, configs, own = [settings('local', 'dir|/var/lib/vz
         ),
     },
   }
-  const cluster: ReaderParts = {
+  const cluster: ReaderOverrides = {
     guest: { find: (vmid) => Promise.resolve(taken.includes(vmid) ? guest(vmid) : null) },
     cluster: {
       pools: () => Promise.resolve(['team']),

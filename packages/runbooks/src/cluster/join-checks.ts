@@ -3,10 +3,10 @@ import { ownValue } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import { guestsToMoveChecks, namesOf } from './guests-to-move.ts'
-import { type Facts, type Joining, linksFor, settingsKinds } from './join-facts.ts'
-import type { Wanted } from './join-input.ts'
+import type { JoinInput } from './join-input.ts'
+import { type JoinReadings, type Joining, linksFor, settingsKinds } from './join-readings.ts'
 
-export function clusterChecks({ cluster, quorate, peer, qdevice, password, members }: Facts): RunCheck[] {
+export function clusterChecks({ cluster, quorate, peer, qdevice, password, members }: JoinReadings): RunCheck[] {
   if (cluster === null) return [block('cluster', say('join.no-cluster'))]
   if (!quorate || peer === null) return [block('cluster', say('join.no-quorum', { cluster }))]
   const silent = members.filter(({ online }) => !online).map(({ name }) => name)
@@ -29,17 +29,17 @@ export function clusterChecks({ cluster, quorate, peer, qdevice, password, membe
   ]
 }
 
-export function arrivalChecks({ address }: Wanted, facts: Facts): RunCheck[] {
-  const { joining, away } = facts
+export function arrivalChecks({ address }: JoinInput, readings: JoinReadings): RunCheck[] {
+  const { joining, away } = readings
   if (!joining) return [block('node', say('join.away', { address, words: away ?? '' }))]
   const { name: node, member, former } = joining
   // Its name and addresses do not matter in that case.
   if (former) return [block('member', say('join.former', { node }))]
   if (member !== null) return [block('member', say('cluster.member', { node, cluster: member }))]
-  return [...nameChecks(joining, facts), ...nodeChecks(joining, facts), ...linkChecks(joining, facts)]
+  return [...nameChecks(joining, readings), ...nodeChecks(joining, readings), ...linkChecks(joining, readings)]
 }
 
-function nameChecks({ name }: Joining, { members, left }: Facts): RunCheck[] {
+function nameChecks({ name }: Joining, { members, left }: JoinReadings): RunCheck[] {
   const same = members.find((member) => member.name.toLowerCase() === name.toLowerCase())
   if (same) return [block('name', say('join.name-taken', { node: name, member: same.name }))]
   if (left.length > 0) return [block('name', say('join.name-left', { node: name, names: left.join(', ') }))]
@@ -55,7 +55,7 @@ function nameChecks({ name }: Joining, { members, left }: Facts): RunCheck[] {
 const clockBlocksSec = 60
 const clockWarnsSec = 5
 
-function nodeChecks(joining: Joining, { peer, versions }: Facts): RunCheck[] {
+function nodeChecks(joining: Joining, { peer, versions }: JoinReadings): RunCheck[] {
   const { name: node, corosync, ahead, storages, restricted = [], settings = {} } = joining
   const seconds = Math.abs(ahead)
   return [
@@ -103,7 +103,7 @@ function guestChecks({ name: node, guests, filed = [], luggage }: Joining): RunC
 
 function versionCheck(
   { name: node, version }: Joining,
-  { peer, versions }: Pick<Facts, 'peer' | 'versions'>,
+  { peer, versions }: Pick<JoinReadings, 'peer' | 'versions'>,
 ): RunCheck {
   const member = peer === null ? null : (ownValue(versions, peer) ?? null)
   if (version === null || member === null) return warn('version', say('join.version-unread', { node }))
@@ -128,12 +128,12 @@ function reachChecks({ name: node, reaches, reached }: Joining, peer: string): R
   )
 }
 
-function linkChecks(joining: Joining, facts: Facts): RunCheck[] {
+function linkChecks(joining: Joining, readings: JoinReadings): RunCheck[] {
   const node = joining.name
-  return linksFor(joining, facts).map(({ number, own, member }) => {
+  return linksFor(joining, readings).map(({ number, own, member }) => {
     const id = `link${number}`
     if (!own) return block(id, say('join.link-missing', { node, number, member }))
-    const user = facts.members.find(({ links }) => Object.values(links).includes(own.address))
+    const user = readings.members.find(({ links }) => Object.values(links).includes(own.address))
     const params = { node, number, address: own.address, on: own.on }
     if (user) return block(id, say('join.link-taken', { ...params, member: user.name }))
     return own.changes ? warn(id, say('cluster.link-changes', params)) : ok(id, say('cluster.link-fits', params))

@@ -20,9 +20,9 @@ export const Input = z.object({
   clusterPassword: secret({ label: 'join.cluster-password', help: 'join.cluster-password-why' }),
 })
 
-export type Wanted = z.infer<typeof Input>
+export type JoinInput = z.infer<typeof Input>
 
-export const unconnectedOf = ({ address, port, fingerprint, password }: Wanted): UnconnectedPve => ({
+export const unconnectedOf = ({ address, port, fingerprint, password }: JoinInput): UnconnectedPve => ({
   address,
   port,
   fingerprint,
@@ -31,7 +31,7 @@ export const unconnectedOf = ({ address, port, fingerprint, password }: Wanted):
 })
 
 /** Parses a line of the form: address, port and fingerprint. */
-export function readOther(line: string): Pick<Wanted, 'address' | 'port' | 'fingerprint'> {
+export function readOther(line: string): Pick<JoinInput, 'address' | 'port' | 'fingerprint'> {
   const [address = '', port = '', fingerprint = ''] = line.split(' ')
   return { address, port: Number(port), fingerprint }
 }

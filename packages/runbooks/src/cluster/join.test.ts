@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Json } from '../define-runbook.ts'
-import { lostSettings, lostStorages } from './join-facts.ts'
 import { clusterJoin } from './join.ts'
+import { lostSettings, lostStorages } from './join-readings.ts'
 
 type Fields = Readonly<Record<string, Json>>
 const addressOf = (address: string, more: Fields = {}) => ({
@@ -34,7 +34,7 @@ const joining = (more: Fields = {}) => ({
   reached: true,
   ...more,
 })
-const facts = (more: Fields = {}) => ({
+const readings = (more: Fields = {}) => ({
   cluster: 'home',
   quorate: true,
   members: [member('pve1', { 0: '10.0.0.1' })],
@@ -62,12 +62,12 @@ const input = {
 const against = (more: Fields) =>
   Object.fromEntries(
     clusterJoin
-      .checks(input, facts(more))
+      .checks(input, readings(more))
       .filter(({ level }) => level !== 'ok')
       .map(({ id, level }) => [id, level]),
   )
 const linksOf = (more: Fields) => {
-  const act = clusterJoin.steps(input, facts(more), () => {
+  const act = clusterJoin.steps(input, readings(more), () => {
     throw new Error('nothing is known yet')
   })[0]?.act
   return act?.kind === 'pve' ? Object.entries(act.parameters).filter(([key]) => key.startsWith('link')) : null
@@ -81,7 +81,7 @@ test('an empty node of the same version joins with its address in the network of
 test('a node is not called empty if files of former members’ guests remain on it', () => {
   const filed = [101]
   expect(against({ joining: joining({ filed }) })).toEqual({ filed: 'block' })
-  const ids = clusterJoin.checks(input, facts({ joining: joining({ filed }) })).map(({ id }) => id)
+  const ids = clusterJoin.checks(input, readings({ joining: joining({ filed }) })).map(({ id }) => id)
   expect(ids).not.toContain('guests')
 })
 
@@ -114,12 +114,14 @@ test('nodes that join together know about each other', () => {
   const both = { ...input, others: [`10.0.0.3 8006 ${'CC:'.repeat(31)}CC`] }
   const third = (more: Fields) => ({ joining: joining({ name: 'pve3', ...more }), away: null, left: [] })
   const checks = (more: Fields) =>
-    clusterJoin.checks(both, facts({ others: [third(more)] })).flatMap(({ id, level }) => (level === 'ok' ? [] : [id]))
+    clusterJoin
+      .checks(both, readings({ others: [third(more)] }))
+      .flatMap(({ id, level }) => (level === 'ok' ? [] : [id]))
   const addresses = [addressOf('10.0.0.3')]
   expect(checks({ addresses })).toEqual([])
   expect(checks({ addresses, name: 'pve2' })).toEqual(['name-2'])
   expect(checks({})).toEqual(['link0-2'])
-  const steps = clusterJoin.steps(both, facts({ others: [third({ addresses })] }), () => {
+  const steps = clusterJoin.steps(both, readings({ others: [third({ addresses })] }), () => {
     throw new Error('nothing is known yet')
   })
   expect(steps.map(({ id }) => id)).toEqual(['join-pve2', 'seen-pve2', 'join-pve3', 'seen-pve3'])
@@ -185,14 +187,14 @@ test('everything that the cluster’s files replace is listed, unless the cluste
 })
 
 test('the impact names the node by its address if its name is not known', () => {
-  const { says } = clusterJoin.impact(input, facts({ joining: null, away: 'wrong password' }))
+  const { says } = clusterJoin.impact(input, readings({ joining: null, away: 'wrong password' }))
   expect(says?.params).toEqual({ node: '10.0.0.2' })
 })
 
 test('two other members are called both', () => {
   const titleWith = (count: number) => {
     const members = Array.from({ length: count }, (_, at) => member(`old${at}`, { 0: `10.0.0.${10 + at}` }))
-    const steps = clusterJoin.steps(input, facts({ members, peer: 'old0' }), () => {
+    const steps = clusterJoin.steps(input, readings({ members, peer: 'old0' }), () => {
       throw new Error('not known yet')
     })
     return steps.find(({ id }) => id === 'seen-pve2')?.title.key

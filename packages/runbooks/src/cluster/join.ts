@@ -6,18 +6,18 @@ import { PveAway } from '../engine/ports.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { isKnown, type Known, output, text as filled } from '../text.ts'
-import { membershipHold } from './create.ts'
+import { membershipLock } from './create.ts'
 import { moveInSteps, moveOutSteps } from './guests-to-move-steps.ts'
 import { arrivalChecks, clusterChecks } from './join-checks.ts'
-import { type Facts, type Joining, linksFor, readFacts } from './join-facts.ts'
-import { Input, readOther, unconnectedOf, type Wanted } from './join-input.ts'
+import { Input, readOther, unconnectedOf, type JoinInput } from './join-input.ts'
+import { type JoinReadings, type Joining, linksFor, readJoin } from './join-readings.ts'
 
 /** Each joining node with the facts for its turn: those before it are members by then. */
-function arrivalsOf(input: Wanted, facts: Facts): { input: Wanted; facts: Facts }[] {
-  const members = [...facts.members]
+function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInput; facts: JoinReadings }[] {
+  const members = [...readings.members]
   const inputs = [input, ...input.others.map((other) => ({ ...input, ...readOther(other) }))]
-  return [facts, ...facts.others].map((arrival, index) => {
-    const own: Facts = { ...facts, ...arrival, members: [...members] }
+  return [readings, ...readings.others].map((arrival, index) => {
+    const own: JoinReadings = { ...readings, ...arrival, members: [...members] }
     const { joining } = arrival
     if (joining) members.push(memberOf(joining, own))
     return { input: inputs[index] ?? input, facts: own }
@@ -25,18 +25,18 @@ function arrivalsOf(input: Wanted, facts: Facts): { input: Wanted; facts: Facts 
 }
 
 /** Marked as offline: it is not contacted until the run knows that it has joined. */
-const memberOf = (joining: Joining, facts: Facts): Facts['members'][number] => ({
+const memberOf = (joining: Joining, readings: JoinReadings): JoinReadings['members'][number] => ({
   name: joining.name,
   votes: 1,
   links: Object.fromEntries(
-    linksFor(joining, facts).flatMap(({ number, own }) => (own ? [[number, own.address]] : [])),
+    linksFor(joining, readings).flatMap(({ number, own }) => (own ? [[number, own.address]] : [])),
   ),
   address: null,
   fingerprint: null,
   online: false,
 })
 
-const namesIn = ({ joining, others }: Facts): string =>
+const namesIn = ({ joining, others }: JoinReadings): string =>
   [joining, ...others.map((other) => other.joining)].flatMap((one) => one?.name ?? []).join(', ')
 
 /** Backups are found by their VMID, so a guest with a new one has none. */
@@ -51,7 +51,7 @@ const backupsAfter = (joining: Joining | null): NextRun[] =>
     }))
 
 /** Joins standalone nodes to the cluster, one after the other. */
-export const clusterJoin = defineRunbook<Wanted, Facts>({
+export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   id: 'cluster-join',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -62,34 +62,37 @@ export const clusterJoin = defineRunbook<Wanted, Facts>({
       { title: 'join.step-cluster', fields: ['clusterPassword'] },
     ],
   },
-  subject: () => membershipHold,
+  subject: () => membershipLock,
   // The VMIDs that its guests will have in the cluster.
-  holds: (_, facts) =>
-    [facts, ...facts.others].flatMap(({ joining }) =>
+  holds: (_, readings) =>
+    [readings, ...readings.others].flatMap(({ joining }) =>
       (joining?.luggage?.passengers ?? []).map(({ vmid }) => ({ kind: 'guest' as const, id: String(vmid) })),
     ),
-  read: readFacts,
-  title: ({ address }, facts) => say('join.title', { node: namesIn(facts) || address, cluster: facts.cluster ?? '?' }),
-  checks: (input, facts) => [
-    ...clusterChecks(facts),
-    ...arrivalsOf(input, facts).flatMap((arrival, index) =>
+  read: readJoin,
+  title: ({ address }, readings) =>
+    say('join.title', { node: namesIn(readings) || address, cluster: readings.cluster ?? '?' }),
+  checks: (input, readings) => [
+    ...clusterChecks(readings),
+    ...arrivalsOf(input, readings).flatMap((arrival, index) =>
       arrivalChecks(arrival.input, arrival.facts).map((check) =>
         index === 0 ? check : { ...check, id: `${check.id}-${index + 1}` },
       ),
     ),
   ],
-  steps: (input, facts, known) =>
-    arrivalsOf(input, facts).flatMap((arrival) => joinSteps(arrival.input, arrival.facts, known)),
-  impact: ({ address }, facts) => ({
-    downtime: [facts, ...facts.others].some(({ joining }) =>
+  steps: (input, readings, known) =>
+    arrivalsOf(input, readings).flatMap((arrival) => joinSteps(arrival.input, arrival.facts, known)),
+  impact: ({ address }, readings) => ({
+    downtime: [readings, ...readings.others].some(({ joining }) =>
       joining?.luggage?.passengers.some(({ guest }) => guest.status !== 'stopped'),
     )
       ? 'restart'
       : 'none',
     data: 'settings',
-    says: say(facts.members.length === 1 ? 'join.costs-first' : 'join.costs', { node: namesIn(facts) || address }),
+    says: say(readings.members.length === 1 ? 'join.costs-first' : 'join.costs', {
+      node: namesIn(readings) || address,
+    }),
   }),
-  confirm: (_, facts) => namesIn(facts) || null,
+  confirm: (_, readings) => namesIn(readings) || null,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
   first: () => [{ path: '/', privilege: 'Sys.Modify' }],
   next: (_, { members, others, joining }) => [
@@ -116,21 +119,21 @@ type JoinedNode = { node: string; host: string; port: number }
 export function joinedBy(run: unknown): JoinedNode[] {
   const { data } = Joined.safeParse(run)
   if (!data) return []
-  const { input, facts, steps } = data
+  const { input, facts: readings, steps } = data
   const places = [input, ...input.others.map(readOther)]
-  return [facts, ...facts.others].flatMap(({ joining }, index) => {
+  return [readings, ...readings.others].flatMap(({ joining }, index) => {
     const place = places[index]
     const isIn = steps.some(({ id, proven }) => proven && id === `join-${joining?.name}`)
     return joining && place && isIn ? [{ node: joining.name, host: place.address, port: place.port }] : []
   })
 }
 
-function joinSteps(input: Wanted, facts: Facts, known: Known): Step[] {
-  const { joining, members, cluster } = facts
-  const peer = members.find(({ name }) => name === facts.peer)
+function joinSteps(input: JoinInput, readings: JoinReadings, known: Known): Step[] {
+  const { joining, members, cluster } = readings
+  const peer = members.find(({ name }) => name === readings.peer)
   if (!joining || !peer) return []
   const { name: node } = joining
-  const links = linksFor(joining, facts).flatMap(({ number, own }) => (own ? [[`link${number}`, own.address]] : []))
+  const links = linksFor(joining, readings).flatMap(({ number, own }) => (own ? [[`link${number}`, own.address]] : []))
   const { luggage } = joining
   const seers = members.filter(({ online }) => online)
   const joinId = `join-${node}`

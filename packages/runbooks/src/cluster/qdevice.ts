@@ -4,7 +4,7 @@ import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
 import { address } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { membershipHold } from './create.ts'
+import { membershipLock } from './create.ts'
 
 const Input = z.object({
   // `pvecm qdevice setup` takes no host name (pve-cluster: src/PVE/CLI/pvecm.pm).
@@ -13,7 +13,7 @@ const Input = z.object({
 type Wanted = z.infer<typeof Input>
 
 type Member = { name: string; online: boolean; addresses: string[] }
-type Facts = {
+type Readings = {
   cluster: string | null
   quorate: boolean
   /** config_version of corosync.conf, which increases with each change of the cluster. */
@@ -23,7 +23,7 @@ type Facts = {
   host: string | null
 }
 
-async function readFacts(pve: PveReader): Promise<Facts> {
+async function readFacts(pve: PveReader): Promise<Readings> {
   const now = await pve.cluster.membership()
   return {
     cluster: now?.name ?? null,
@@ -51,19 +51,21 @@ export async function qdeviceHost(
 }
 
 /** Adds an outside vote, so that one half of a divided cluster keeps quorum. */
-export const qdeviceSetup = defineRunbook<Wanted, Facts>({
+export const qdeviceSetup = defineRunbook<Wanted, Readings>({
   id: 'qdevice-setup',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   form: { title: 'qdevice.setup-form' },
-  subject: () => membershipHold,
+  subject: () => membershipLock,
   read: (_, pve) => readFacts(pve),
   title: ({ address }) => say('qdevice.setup-title', { address }),
-  checks: (input, facts) => [
-    ...memberChecks(facts),
-    ...(facts.host === null ? [] : [block('qdevice', say('qdevice.there', { host: facts.host }))]),
-    ...(facts.members.length % 2 === 0 ? [] : [block('even', say('qdevice.odd', { count: facts.members.length }))]),
-    ...(facts.members.some(({ addresses }) => addresses.includes(input.address))
+  checks: (input, readings) => [
+    ...memberChecks(readings),
+    ...(readings.host === null ? [] : [block('qdevice', say('qdevice.there', { host: readings.host }))]),
+    ...(readings.members.length % 2 === 0
+      ? []
+      : [block('even', say('qdevice.odd', { count: readings.members.length }))]),
+    ...(readings.members.some(({ addresses }) => addresses.includes(input.address))
       ? [block('address', say('qdevice.inside', input))]
       : []),
   ],
@@ -75,20 +77,20 @@ export const qdeviceSetup = defineRunbook<Wanted, Facts>({
 })
 
 /** Removes the outside vote: before the number of nodes changes, or when it does more harm than good. */
-export const qdeviceRemove = defineRunbook<Record<string, never>, Facts>({
+export const qdeviceRemove = defineRunbook<Record<string, never>, Readings>({
   id: 'qdevice-remove',
   rights: [{ privilege: 'Sys.Modify' }],
   input: z.strictObject({}),
-  subject: () => membershipHold,
+  subject: () => membershipLock,
   read: (_, pve) => readFacts(pve),
   title: () => say('qdevice.remove-title'),
-  checks: (_, facts) => [
-    ...memberChecks(facts),
-    facts.host === null
+  checks: (_, readings) => [
+    ...memberChecks(readings),
+    readings.host === null
       ? block('qdevice', say('qdevice.none'))
-      : ok('qdevice', say('qdevice.there', { host: facts.host })),
+      : ok('qdevice', say('qdevice.there', { host: readings.host })),
   ],
-  steps: (_, facts) => [removeStep(facts)],
+  steps: (_, readings) => [removeStep(readings)],
   impact: (_, { members }) => ({
     downtime: 'none',
     data: 'none',
@@ -101,7 +103,7 @@ export const qdeviceRemove = defineRunbook<Record<string, never>, Facts>({
 
 const namesOf = (members: readonly Pick<Member, 'name'>[]) => members.map(({ name }) => name).join(', ')
 
-function memberChecks({ cluster, quorate, members }: Facts): RunCheck[] {
+function memberChecks({ cluster, quorate, members }: Readings): RunCheck[] {
   if (cluster === null) return [block('cluster', say('join.no-cluster'))]
   const away = members.filter(({ online }) => !online)
   return [
@@ -122,7 +124,7 @@ async function stillWhole(pve: PveReader): Promise<Said | null> {
   return away.length === 0 ? null : say('qdevice.offline', { names: namesOf(away) })
 }
 
-function setupSteps({ address }: Wanted, { members }: Facts): Step[] {
+function setupSteps({ address }: Wanted, { members }: Readings): Step[] {
   const names = members.map(({ name }) => name)
   const [runner = ''] = names
   return [
@@ -175,7 +177,7 @@ async function votesOnAll(pve: PveReader, names: readonly string[]): Promise<Sai
   return null
 }
 
-function removeStep({ members, version }: Facts): Step {
+function removeStep({ members, version }: Readings): Step {
   const [runner] = members
   // A node whose service has only stopped also reports none, so the configuration must have changed as well.
   const isGone = async (pve: PveReader) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ConfigValues } from '@steward/pve-format'
 import { differenceOf, needsRestart } from './difference.ts'
-import { problemsOf, WantedGuests, type Wanted } from './schema.ts'
+import { problemsOf, WantedGuests, type DesiredGuest } from './schema.ts'
 import { stateOf } from './state.ts'
 
 const vm: ConfigValues = {
@@ -47,7 +47,8 @@ const texts = (value: unknown): unknown =>
           Object.entries(value).flatMap(([key, one]) => (one === undefined ? [] : [[key, texts(one)]])),
         )
       : String(value)
-const given = (wanted: unknown): Wanted => WantedGuests.parse({ guests: { '101': texts(wanted) } }).guests['101'] ?? {}
+const given = (wanted: unknown): DesiredGuest =>
+  WantedGuests.parse({ guests: { '101': texts(wanted) } }).guests['101'] ?? {}
 const edited = (change: object) => differenceOf(place, vm, given({ ...stateOf('qemu', vm, 'alder'), ...change }))
 const nothing = { change: { set: {}, remove: [], drives: [], eject: [] }, grow: [], add: [], order: null, refused: [] }
 

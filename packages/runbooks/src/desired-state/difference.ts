@@ -8,12 +8,12 @@ import {
   withOption,
   type ConfigValues,
 } from '@steward/pve-format'
-import { noChange, type Change, type ChangeFacts } from '../guest/config/config-change.ts'
+import { noChange, type Change, type ChangeReadings } from '../guest/config/config-change.ts'
 import { isDrive } from '../guest/config/config-keys.ts'
 import { withOptions } from '../guest/config/config-options.ts'
 import { isCdrom, optionOf } from '../guest/config/drive-line.ts'
 import { say } from '../say.ts'
-import type { Wanted, WantedDisk, WantedNetwork } from './schema.ts'
+import type { DesiredGuest, WantedDisk, WantedNetwork } from './schema.ts'
 import { diskOptions, networkOptions, stateOf } from './state.ts'
 
 /** `at`: the path in the document, with dots. */
@@ -36,7 +36,7 @@ const isEqual = (one: unknown, other: unknown): boolean => JSON.stringify(one) =
 export function differenceOf(
   { kind, node }: { kind: GuestKind; node: string },
   config: ConfigValues,
-  wanted: Wanted,
+  wanted: DesiredGuest,
 ): Difference {
   const now = stateOf(kind, config, node)
   const disks = diskDifference(kind, config, now.disks ?? {}, wanted.disks)
@@ -97,7 +97,7 @@ const isFileOfNode = (volume: string): boolean => volume.startsWith('/') && !/^\
 const optionNames = ['name', 'cores', 'sockets', 'memory', 'swap', 'tags', 'onboot', 'protection', 'agent'] as const
 
 /** Only options that differ: PVE leaves out defaults in its file. */
-const changedOptions = (now: Wanted, wanted: Wanted): Pick<Wanted, (typeof optionNames)[number]> =>
+const changedOptions = (now: DesiredGuest, wanted: DesiredGuest): Pick<DesiredGuest, (typeof optionNames)[number]> =>
   Object.fromEntries(
     optionNames.flatMap((name) =>
       wanted[name] === undefined || isEqual(wanted[name], now[name]) ? [] : [[name, wanted[name]]],
@@ -110,7 +110,7 @@ function orderOf(config: ConfigValues, boot: readonly string[] | undefined, newD
   return newDrive || !isEqual(boot, parseBootOrder(config['boot'])) ? printBootOrder(boot) : null
 }
 
-type Networks = NonNullable<Wanted['networks']>
+type Networks = NonNullable<DesiredGuest['networks']>
 /** A network card whose line only differs in spelling would be unplugged from a running guest. */
 function networkLines(
   { kind, config, now }: { kind: GuestKind; config: ConfigValues; now: Networks },
@@ -162,7 +162,7 @@ function cardLine(now: ReturnType<typeof parseNetwork> | null, mac: string | nul
 
 const toText = (value: string | boolean): string => (typeof value === 'string' ? value : value ? '1' : '0')
 
-type Drives = NonNullable<Wanted['cdroms']>
+type Drives = NonNullable<DesiredGuest['cdroms']>
 function cdLines(config: ConfigValues, now: Drives, wanted: Drives | undefined): Record<string, string | null> {
   if (!wanted) return {}
   return {
@@ -177,7 +177,7 @@ function cdLines(config: ConfigValues, now: Drives, wanted: Drives | undefined):
   }
 }
 
-type Disks = NonNullable<Wanted['disks']>
+type Disks = NonNullable<DesiredGuest['disks']>
 type DiskDifference = Pick<Difference, 'grow' | 'add' | 'refused'> & { drives: Change['drives']; removed: string[] }
 
 function diskDifference(kind: GuestKind, config: ConfigValues, now: Disks, wanted: Disks | undefined): DiskDifference {
@@ -254,7 +254,7 @@ const atOnce: Readonly<Record<GuestKind, RegExp>> = {
 /** Lines that a guest only applies when it starts (qemu-server: src/PVE/QemuServer.pm, vmconfig_hotplug_pending). */
 export const needsRestart = (
   kind: GuestKind,
-  { before, wanted }: Pick<ChangeFacts, 'before' | 'wanted'>,
+  { before, wanted }: Pick<ChangeReadings, 'before' | 'wanted'>,
   config: ConfigValues,
 ): string[] =>
   Object.keys(wanted).filter((key) =>

@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import { isOn, type ConfigValues } from '@steward/pve-format'
 import type * as z from 'zod'
-import { block, defineRunbook, warn, type Need, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, warn, type Permission, type Step } from '../define-runbook.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { orderStep } from '../guest/config/boot-order.ts'
-import { configBook, configChecks, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { configBook, configChecks, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withoutSizes, onlyNew } from '../guest/config/config-change.ts'
 import { isDrive } from '../guest/config/config-keys.ts'
 import { growthChecks, growthSteps, readGrowing, type Growing } from '../guest/config/disk.ts'
@@ -19,7 +19,7 @@ import { WantedGuest } from './schema.ts'
 import { stateOf } from './state.ts'
 
 type Wanted = z.output<typeof WantedGuest>
-export type WantedFacts = ConfigFacts & {
+export type DesiredStateReadings = ConfigReadings & {
   grow: readonly (Growing & { disk: string; gib: number })[]
   add: readonly (NewDisk & { to: StorageNow | null })[]
   order: string | null
@@ -34,21 +34,24 @@ export type WantedFacts = ConfigFacts & {
 const book = configBook<Wanted>()
 
 /** Changes a guest to match a document, with the same steps as the forms for each part. */
-export const guestWanted = defineRunbook<Wanted, WantedFacts>({
+export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
   ...book,
   id: 'guest-wanted',
   input: WantedGuest,
-  read: readWanted,
+  read: readDesiredState,
   title: ({ vmid }, { guest }) => say('wanted.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [...configChecks(facts).filter(({ id }) => id !== 'same'), ...differenceChecks(facts)],
-  steps: (_, facts) => stepsOf(facts),
-  effects: (_, facts) => facts.add.map((one) => spaceForDisk(present(facts), one)),
+  checks: (_, readings) => [...configChecks(readings).filter(({ id }) => id !== 'same'), ...differenceChecks(readings)],
+  steps: (_, readings) => stepsOf(readings),
+  effects: (_, readings) => readings.add.map((one) => spaceForDisk(present(readings), one)),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   saves: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
-  needs: (input, facts) => [...book.needs(input, facts), ...placesNeeded(input, facts)],
+  needs: (input, readings) => [...book.needs(input, readings), ...placesNeeded(input, readings)],
 })
 
-export async function readWanted({ vmid, digest, ...wanted }: Wanted, pve: PveReader): Promise<WantedFacts> {
+export async function readDesiredState(
+  { vmid, digest, ...wanted }: Wanted,
+  pve: PveReader,
+): Promise<DesiredStateReadings> {
   let difference: Difference = { change: noChange, grow: [], add: [], order: null, refused: [] }
   let config: ConfigValues = {}
   const change = await readChange(
@@ -60,8 +63,8 @@ export async function readWanted({ vmid, digest, ...wanted }: Wanted, pve: PveRe
     },
     pve,
   )
-  const facts = onlyNew(change)
-  const { guest } = facts
+  const readings = onlyNew(change)
+  const { guest } = readings
   const { grow, add, order, refused } = difference
   const storages = guest && add.length > 0 ? await pve.storage.on(guest.node) : []
   const placeOf = (disk: NewDisk): StorageNow | null => {
@@ -69,7 +72,7 @@ export async function readWanted({ vmid, digest, ...wanted }: Wanted, pve: PveRe
     return to ? { ...to, content: [...to.content] } : null
   }
   return {
-    ...facts,
+    ...readings,
     grow: guest
       ? await Promise.all(grow.map(async (one) => ({ ...one, ...(await readGrowing(guest, one.disk, config, pve)) })))
       : [],
@@ -81,32 +84,32 @@ export async function readWanted({ vmid, digest, ...wanted }: Wanted, pve: PveRe
     isProtected: isOn(config['protection']),
     later:
       guest?.status === 'running'
-        ? [...needsRestart(guest.kind, facts, config), ...(order === null ? [] : ['boot'])]
+        ? [...needsRestart(guest.kind, readings, config), ...(order === null ? [] : ['boot'])]
         : [],
   }
 }
 
-export const isDifferent = ({ wanted, grow, add, order, refused }: WantedFacts): boolean =>
+export const isDifferent = ({ wanted, grow, add, order, refused }: DesiredStateReadings): boolean =>
   Object.keys(wanted).length + grow.length + add.length + refused.length > 0 || order !== null
 
-function differenceChecks(facts: WantedFacts): RunCheck[] {
-  if (!facts.guest) return []
-  if (!isDifferent(facts)) return [block('same', say('wanted.same', { name: facts.guest.name }))]
-  const detached = Object.keys(facts.wanted).filter(
-    (key) => facts.wanted[key] === null && isDrive(key) && !isCdrom(facts.before[key] ?? ''),
+function differenceChecks(readings: DesiredStateReadings): RunCheck[] {
+  if (!readings.guest) return []
+  if (!isDifferent(readings)) return [block('same', say('wanted.same', { name: readings.guest.name }))]
+  const detached = Object.keys(readings.wanted).filter(
+    (key) => readings.wanted[key] === null && isDrive(key) && !isCdrom(readings.before[key] ?? ''),
   )
   return [
-    ...(facts.isOld ? [block('digest', say('wanted.old', { name: facts.guest.name }))] : []),
-    ...facts.refused.map(({ at, says }) => block(at, says)),
+    ...(readings.isOld ? [block('digest', say('wanted.old', { name: readings.guest.name }))] : []),
+    ...readings.refused.map(({ at, says }) => block(at, says)),
     ...(detached.length > 0
-      ? [warn('detached', say('wanted.detached', { disks: detached.join(', ') })), ...unprotected(facts.isProtected)]
+      ? [warn('detached', say('wanted.detached', { disks: detached.join(', ') })), ...unprotected(readings.isProtected)]
       : []),
-    ...(facts.add.length > 0
-      ? [...notATemplate(facts), ...unprotected(facts.isProtected && facts.guest.kind === 'lxc')]
+    ...(readings.add.length > 0
+      ? [...notATemplate(readings), ...unprotected(readings.isProtected && readings.guest.kind === 'lxc')]
       : []),
-    ...facts.grow.flatMap((one) => named(growthChecks(one, one), `disks.${one.disk}.size`)),
-    ...facts.add.flatMap((one) => named(storageChecks(one, one.to), `disks.${one.slot}.storage`)),
-    ...(facts.later.length > 0 ? [warn('later', say('wanted.later', { keys: facts.later.join(', ') }))] : []),
+    ...readings.grow.flatMap((one) => named(growthChecks(one, one), `disks.${one.disk}.size`)),
+    ...readings.add.flatMap((one) => named(storageChecks(one, one.to), `disks.${one.slot}.storage`)),
+    ...(readings.later.length > 0 ? [warn('later', say('wanted.later', { keys: readings.later.join(', ') }))] : []),
   ]
 }
 
@@ -118,10 +121,10 @@ const named = (checks: readonly RunCheck[], at: string): RunCheck[] =>
  * Disks grow first: PVE saves a pending line with the size that the disk had at that moment. The plan's digest only
  * applies to the first step, because each step changes it.
  */
-function stepsOf(facts: WantedFacts): Step[] {
-  const guest = present(facts)
-  const { grow, add, order, orderNow, digest } = facts
-  const changes = Object.keys(facts.wanted).length > 0
+function stepsOf(readings: DesiredStateReadings): Step[] {
+  const guest = present(readings)
+  const { grow, add, order, orderNow, digest } = readings
+  const changes = Object.keys(readings.wanted).length > 0
   const drives = Object.fromEntries(add.map(({ slot, line }) => [slot, line]))
   return [
     ...grow.flatMap((one, at) =>
@@ -131,7 +134,7 @@ function stepsOf(facts: WantedFacts): Step[] {
       })),
     ),
     ...(changes
-      ? [changeStep(guest, { ...facts, wanted: withoutSizes(facts.wanted) }, { isFirst: grow.length === 0 })]
+      ? [changeStep(guest, { ...readings, wanted: withoutSizes(readings.wanted) }, { isFirst: grow.length === 0 })]
       : []),
     ...(add.length > 0
       ? [
@@ -151,7 +154,7 @@ function stepsOf(facts: WantedFacts): Step[] {
 }
 
 /** In addition to permissions on the guest: the storages for new disks, and the bridges for network cards. */
-function placesNeeded({ vmid, networks }: Wanted, { add, grow, order, wanted }: WantedFacts): Need[] {
+function placesNeeded({ vmid, networks }: Wanted, { add, grow, order, wanted }: DesiredStateReadings): Permission[] {
   const storages = new Set([...add, ...grow].map(({ storage }) => storage))
   const bridges = new Set(Object.keys(wanted).flatMap((key) => networks?.[key]?.bridge ?? []))
   return [

@@ -1,14 +1,14 @@
 import type * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { say } from '../say.ts'
-import { isDifferent, readWanted, type WantedFacts } from './guest.ts'
+import { isDifferent, readDesiredState, type DesiredStateReadings } from './guest.ts'
 import { WantedGuests } from './schema.ts'
 
 type Input = z.output<typeof WantedGuests>
-type Facts = { different: readonly { vmid: number; found: WantedFacts }[]; count: number }
+type Readings = { different: readonly { vmid: number; found: DesiredStateReadings }[]; count: number }
 
 /** Changes several guests to match one document. Those that already match are not touched. */
-export const guestsWanted = defineRunbook<Input, Facts>({
+export const guestsDesiredState = defineRunbook<Input, Readings>({
   id: 'guests-wanted',
   rights: [{ privilege: 'VM.Config' }],
   input: WantedGuests,
@@ -16,7 +16,7 @@ export const guestsWanted = defineRunbook<Input, Facts>({
   async read({ guests }, pve) {
     const read = await inTurn(Object.entries(guests), async ([vmid, wanted]) => ({
       vmid: Number(vmid),
-      found: await readWanted({ ...wanted, vmid: Number(vmid) }, pve),
+      found: await readDesiredState({ ...wanted, vmid: Number(vmid) }, pve),
     }))
     return { different: read.filter(({ found }) => !found.guest || isDifferent(found)), count: read.length }
   },

@@ -107,7 +107,7 @@ const elsewhere =
   /^(name|hostname|description|tags|cores|sockets|memory|swap|onboot|protection|agent|boot|sshkeys|freeze)$/
 export const isPlainOption = (key: string): boolean => settable(key) && !elsewhere.test(key)
 
-const Wanted = z
+const DesiredGuest = z
   .strictObject({
     /** Identifies the state from which the document was made, so that later changes are not overwritten. */
     digest: matching(/^[0-9a-f]{16}$/, say('rule.wrong')),
@@ -140,14 +140,14 @@ const Wanted = z
     ),
   })
   .partial()
-export type Wanted = z.output<typeof Wanted>
+export type DesiredGuest = z.output<typeof DesiredGuest>
 
-export const WantedGuest = Wanted.extend({ vmid: Vmid })
+export const WantedGuest = DesiredGuest.extend({ vmid: Vmid })
 export const mostGuests = 50
 /** Several guests by their VMIDs. */
 export const WantedGuests = z.strictObject({
   guests: z
-    .record(z.string().regex(/^[1-9]\d{2,8}$/), Wanted)
+    .record(z.string().regex(/^[1-9]\d{2,8}$/), DesiredGuest)
     .refine((guests) => Object.keys(guests).length > 0, wrong(say('wanted.no-guests')))
     .refine((guests) => Object.keys(guests).length <= mostGuests, wrong(say('rule.guests', { max: mostGuests }))),
 })

@@ -13,7 +13,7 @@ import {
 import type { GuestKind } from '@steward/contracts'
 import { fieldOf } from '../form/fields.ts'
 import { optionShape } from '../guest/config/config-options.ts'
-import { isPlainOption, type Wanted, type WantedDisk, type WantedNetwork } from './schema.ts'
+import { isPlainOption, type DesiredGuest, type WantedDisk, type WantedNetwork } from './schema.ts'
 
 export const networkOptions = [
   'name',
@@ -59,13 +59,13 @@ const diskOf = ({ role, volume, size, options }: Disk): WantedDisk => ({
 const holdsData = ({ role }: Disk) => role === 'disk' || role === 'root' || role === 'mount'
 
 /** The editable state of a guest, read from its configuration for the next start. Passwords and keys are left out. */
-export function stateOf(kind: GuestKind, config: ConfigValues, node: string): Wanted {
+export function stateOf(kind: GuestKind, config: ConfigValues, node: string): DesiredGuest {
   const now = (name: keyof typeof optionShape) => fieldOf(optionShape[name])?.now?.(config) ?? ''
   const figure = (name: keyof typeof optionShape) => (now(name) === '' ? undefined : Number(now(name)))
   const order = kind === 'qemu' ? parseBootOrder(config['boot']) : null
   const disks = parseDisks(config)
   const cds = disks.filter(({ role }) => role === 'cdrom')
-  const state: Wanted = {
+  const state: DesiredGuest = {
     name: String(now('name')) || undefined,
     node,
     description: config['description'] ?? '',

@@ -11,39 +11,39 @@ import { isFetched } from '../template/image-source.ts'
 import { firmwareFor } from './firmware.ts'
 import type { Input } from './input.ts'
 import { placesFor, sourceName } from './machine.ts'
-import { isPackedIn, type Facts } from './read.ts'
+import { isPackedIn, type ImportReadings } from './read.ts'
 
-export const checksOf = (input: Input, facts: Facts): RunCheck[] => [
-  ...(input.to === 'existing' ? guestChecks(facts) : []),
-  ...(facts.online ? [] : [block('node', say('template.node-offline', { node: facts.node }))]),
-  quorum(facts),
-  ...diskChecks(input, facts),
-  ...sourceChecks(input, facts),
-  ...storageChecks(input, facts),
+export const checksOf = (input: Input, readings: ImportReadings): RunCheck[] => [
+  ...(input.to === 'existing' ? guestChecks(readings) : []),
+  ...(readings.online ? [] : [block('node', say('template.node-offline', { node: readings.node }))]),
+  quorum(readings),
+  ...diskChecks(input, readings),
+  ...sourceChecks(input, readings),
+  ...storageChecks(input, readings),
   ...(input.to === 'new'
     ? [
-        firmwareFor(input, facts).check,
-        ...kvmChecks({ kvm: input.kvm, node: facts.node, hvm: facts.hvm, starts: false }),
-        ...vmidChecks(input.newid, facts.number),
+        firmwareFor(input, readings).check,
+        ...kvmChecks({ kvm: input.kvm, node: readings.node, hvm: readings.hvm, starts: false }),
+        ...vmidChecks(input.newid, readings.number),
       ]
     : []),
 ]
 
-const guestChecks = (facts: Facts): RunCheck[] => [
-  exists(facts),
-  ...unlocked(facts),
-  ...responsive(facts),
-  ...notATemplate(facts),
-  ...(facts.guest?.kind === 'lxc' ? [block('kind', say('import.not-a-vm', { name: facts.guest.name }))] : []),
+const guestChecks = (readings: ImportReadings): RunCheck[] => [
+  exists(readings),
+  ...unlocked(readings),
+  ...responsive(readings),
+  ...notATemplate(readings),
+  ...(readings.guest?.kind === 'lxc' ? [block('kind', say('import.not-a-vm', { name: readings.guest.name }))] : []),
 ]
 
 /** The disks, and their size. */
-function diskChecks(input: Input, facts: Facts): RunCheck[] {
-  const { disks, trouble, fetched } = facts
+function diskChecks(input: Input, readings: ImportReadings): RunCheck[] {
+  const { disks, trouble, fetched } = readings
   if (trouble) return [block('disk', trouble)]
   if (disks.length === 0) return []
-  if (placesFor(input, facts).length < disks.length) return [block('place', say('import.no-place'))]
-  const name = sourceName(input, facts)
+  if (placesFor(input, readings).length < disks.length) return [block('place', say('import.no-place'))]
+  const name = sourceName(input, readings)
   if (fetched && isFetched(fetched)) return fetchedChecks(fetched, name)
   const known = disks.flatMap(({ bytes }) => bytes ?? [])
   const size = known.reduce((sum, one) => sum + one, 0)
@@ -54,7 +54,10 @@ function diskChecks(input: Input, facts: Facts): RunCheck[] {
   ]
 }
 
-function fetchedChecks({ url, bytes, via, sum }: { url: string } & NonNullable<Facts['fetched']>, name: string) {
+function fetchedChecks(
+  { url, bytes, via, sum }: { url: string } & NonNullable<ImportReadings['fetched']>,
+  name: string,
+) {
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url
   return [
     bytes === null
@@ -68,43 +71,43 @@ function fetchedChecks({ url, bytes, via, sum }: { url: string } & NonNullable<F
 }
 
 /** The source: an old release, a guest that is running or busy, a storage that is not set up. */
-function sourceChecks(input: Input, facts: Facts): RunCheck[] {
-  const { version, owner, from, content } = facts
+function sourceChecks(input: Input, readings: ImportReadings): RunCheck[] {
+  const { version, owner, from, content } = readings
   if (input.from === 'guest') {
     if (!owner) return []
     if (owner.lock !== null) return [block('owner', say('import.owner-locked', { name: owner.name, lock: owner.lock }))]
-    if (owner.node !== facts.node)
+    if (owner.node !== readings.node)
       return [block('owner', say('import.owner-away', { name: owner.name, node: owner.node }))]
     return owner.status === 'running' ? [warn('owner', say('import.owner-runs', { name: owner.name }))] : []
   }
   const storage = input.file?.split(':')[0] ?? input.source ?? ''
   if (!from || content === null) return [block('source', say('template.no-storage', { storage }))]
   if (!from.active) return [block('source', say('template.storage-away', { storage }))]
-  const isOld = isPackedIn(facts.disks) ? !takesAppliances(version) : !takesImages(version)
-  if (isOld && !(input.file?.includes(':iso/') && !isPackedIn(facts.disks)))
-    return [block('version', say('import.too-old', { node: facts.node, version: version ?? '?' }))]
+  const isOld = isPackedIn(readings.disks) ? !takesAppliances(version) : !takesImages(version)
+  if (isOld && !(input.file?.includes(':iso/') && !isPackedIn(readings.disks)))
+    return [block('version', say('import.too-old', { node: readings.node, version: version ?? '?' }))]
   return [
-    ...(isOld ? [warn('version', say('import.by-root', { node: facts.node, version: version ?? '?' }))] : []),
-    ...(neededOn(facts).every((kind) => content.includes(kind))
+    ...(isOld ? [warn('version', say('import.by-root', { node: readings.node, version: version ?? '?' }))] : []),
+    ...(neededOn(readings).every((kind) => content.includes(kind))
       ? []
       : [warn('content', say('storage.will-allow', { storage }))]),
-    ...(facts.unpackOn === null ? [] : [ok('unpack', say('import.unpacked-on', { storage: facts.unpackOn }))]),
+    ...(readings.unpackOn === null ? [] : [ok('unpack', say('import.unpacked-on', { storage: readings.unpackOn }))]),
   ]
 }
 
 /** The content types that the file's storage needs. */
-export const neededOn = ({ fetched, disks, unpackOn }: Facts): ('import' | 'images')[] => [
+export const neededOn = ({ fetched, disks, unpackOn }: ImportReadings): ('import' | 'images')[] => [
   ...(fetched ? ['import' as const] : []),
   ...(isPackedIn(disks) && unpackOn === null ? ['images' as const] : []),
 ]
 
-function storageChecks({ storage }: Input, { to }: Facts): RunCheck[] {
+function storageChecks({ storage }: Input, { to }: ImportReadings): RunCheck[] {
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
   if (!to.active) return [block('storage', say('template.storage-away', { storage }))]
   return []
 }
 
-export function spaceFor(input: Input, { node, from, fetched, disks }: Facts): TakesSpace[] {
+export function spaceFor(input: Input, { node, from, fetched, disks }: ImportReadings): TakesSpace[] {
   const size = disks.reduce((sum, { bytes }) => sum + (bytes ?? 0), 0)
   return [
     ...(from && fetched ? [takesSpace({ node, storage: from.storage }, 'file', fetched.bytes)] : []),

@@ -3,13 +3,13 @@ import type { Firmware } from '@steward/images'
 import { ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
 import type { Input } from './input.ts'
-import { systemOf, type Facts } from './read.ts'
+import { systemOf, type ImportReadings } from './read.ts'
 
 /** The firmware of the VM, and the reason. A disk that was made for one usually does not boot with the other. */
-export function firmwareFor(input: Input, facts: Facts): { firmware: Firmware; check: RunCheck } {
+export function firmwareFor(input: Input, readings: ImportReadings): { firmware: Firmware; check: RunCheck } {
   const { firmware } = input
   if (firmware !== 'auto') return { firmware, check: ok('firmware', say(`import.with-${firmware}`)) }
-  const { owner, ownerBios, appliance } = facts
+  const { owner, ownerBios, appliance } = readings
   const system = systemOf(input)
   if (system) return { firmware: system.firmware, check: ok('firmware', say(`import.with-${system.firmware}`)) }
   if (owner) {

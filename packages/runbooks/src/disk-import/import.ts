@@ -1,6 +1,6 @@
-import { defineRunbook, type Need, type NextRun, type Step } from '../define-runbook.ts'
+import { defineRunbook, type Permission, type NextRun, type Step } from '../define-runbook.ts'
 import { createGuest, growDisk, made } from '../guest/clone/new-guest.ts'
-import { allocate, atVmid, vmidHolds } from '../guest/clone/vmid.ts'
+import { allocate, atVmid, vmidLocks } from '../guest/clone/vmid.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
 import { createVmPrivileges } from '../guest/shared/vm-privileges.ts'
@@ -14,10 +14,10 @@ import type { Known } from '../text.ts'
 import { checksOf, neededOn, spaceFor } from './checks.ts'
 import { Input } from './input.ts'
 import { bootFrom, drivesFor, optionsFor, placesFor, sourceName } from './machine.ts'
-import { readFacts, type Facts } from './read.ts'
+import { readImport, type ImportReadings } from './read.ts'
 
 /** Turns a disk image, an appliance or another guest's disk into a new VM, or adds it to an existing one. */
-export const diskImport = defineRunbook<Input, Facts>({
+export const diskImport = defineRunbook<Input, ImportReadings>({
   id: 'disk-import',
   rights: [{ privilege: 'VM.Allocate', or: 'VM.Config.Disk' }],
   input: Input,
@@ -41,32 +41,32 @@ export const diskImport = defineRunbook<Input, Facts>({
     to === 'existing' ? { kind: 'guest', id: String(vmid) } : { kind: 'node', id: node },
   holds: (input, { node, from, owner }) => [
     { kind: 'node', id: node, shared: true },
-    ...vmidHolds(input.to === 'new' ? input.newid : undefined),
+    ...vmidLocks(input.to === 'new' ? input.newid : undefined),
     ...(from ? [{ kind: 'storage' as const, id: from.storage, shared: true }] : []),
     // PVE copies one disk of a guest at a time.
     ...(owner && owner.vmid !== input.vmid ? [{ kind: 'guest' as const, id: String(owner.vmid) }] : []),
   ],
-  read: readFacts,
+  read: readImport,
   settled: (input, { unpackOn }) => ({ ...input, ...(unpackOn !== null && { unpackOn }) }),
-  title: (input, facts) =>
+  title: (input, readings) =>
     input.to === 'existing'
-      ? say('import.title-add', titleParams(input.vmid ?? 0, facts.guest))
+      ? say('import.title-add', titleParams(input.vmid ?? 0, readings.guest))
       : say('import.title-new', { name: input.name ?? '' }),
   checks: checksOf,
-  steps: (input, facts, known) => [
-    ...prepare(facts, known),
+  steps: (input, readings, known) => [
+    ...prepare(readings, known),
     ...(input.to === 'existing'
-      ? [attach(input, facts)]
+      ? [attach(input, readings)]
       : [
-          allocate({ vmid: input.newid, node: facts.node, known }),
-          create(input, facts, known),
-          ...grow(input, facts, known),
+          allocate({ vmid: input.newid, node: readings.node, known }),
+          create(input, readings, known),
+          ...grow(input, readings, known),
         ]),
   ],
   effects: spaceFor,
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: (input, facts) => atVmid(input.newid, needsOf(input, facts)),
-  next: (input, facts) => [
+  needs: (input, readings) => atVmid(input.newid, needsOf(input, readings)),
+  next: (input, readings) => [
     ...(input.to === 'new'
       ? [
           {
@@ -76,16 +76,16 @@ export const diskImport = defineRunbook<Input, Facts>({
           },
         ]
       : []),
-    ...cleanUp(input, facts),
+    ...cleanUp(input, readings),
   ],
-  otherwise: (input, facts) => [
+  otherwise: (input, readings) => [
     { runbook: 'disk-import', input, title: say('template.again') },
-    ...cleanUp(input, facts),
+    ...cleanUp(input, readings),
   ],
 })
 
 /** The file is no longer needed after its disk was copied, and is left over after a failure. */
-function cleanUp(input: Input, { node, fetched }: Facts): NextRun[] {
+function cleanUp(input: Input, { node, fetched }: ImportReadings): NextRun[] {
   const file = fetched ? `${input.source}:import/${fetched.file}` : (input.file ?? '')
   const place = placeOf(node, file)
   return place === null
@@ -99,11 +99,11 @@ function cleanUp(input: Input, { node, fetched }: Facts): NextRun[] {
       ]
 }
 
-function prepare(facts: Facts, known: Known): Step[] {
-  const { fetched, content, from, node } = facts
+function prepare(readings: ImportReadings, known: Known): Step[] {
+  const { fetched, content, from, node } = readings
   if (!from || content === null) return []
   return [
-    ...allowContent(from.storage, content, neededOn(facts)),
+    ...allowContent(from.storage, content, neededOn(readings)),
     ...(fetched && isFetched(fetched)
       ? [download({ node, storage: from.storage, content: 'import', file: fetched.file }, fetched, known)]
       : []),
@@ -111,7 +111,7 @@ function prepare(facts: Facts, known: Known): Step[] {
 }
 
 /** PVE accepts a path of the node only from root. */
-const asRoot = ({ disks }: Facts): boolean => disks.some(({ volume }) => volume.startsWith('/'))
+const asRoot = ({ disks }: ImportReadings): boolean => disks.some(({ volume }) => volume.startsWith('/'))
 
 function failureOf({ storage }: Input) {
   return ({ words }: TaskEndNow) => {
@@ -121,47 +121,47 @@ function failureOf({ storage }: Input) {
   }
 }
 
-const create = (input: Input, facts: Facts, known: Known): Step =>
+const create = (input: Input, readings: ImportReadings, known: Known): Step =>
   createGuest({
-    node: facts.node,
+    node: readings.node,
     name: input.name ?? '',
-    title: say('import.create', { name: input.name ?? '', source: sourceName(input, facts) }),
+    title: say('import.create', { name: input.name ?? '', source: sourceName(input, readings) }),
     drives: {
-      ...drivesFor(input, facts),
-      ...(facts.unpackOn !== null && { 'import-working-storage': facts.unpackOn }),
+      ...drivesFor(input, readings),
+      ...(readings.unpackOn !== null && { 'import-working-storage': readings.unpackOn }),
     },
-    options: optionsFor(input, facts),
+    options: optionsFor(input, readings),
     known,
-    asRoot: asRoot(facts),
+    asRoot: asRoot(readings),
     failure: failureOf(input),
   })
 
-function grow(input: Input, facts: Facts, known: Known): Step[] {
-  const [place = ''] = placesFor(input, facts)
-  return input.gib === undefined ? [] : [growDisk({ node: facts.node, place, gib: input.gib, known })]
+function grow(input: Input, readings: ImportReadings, known: Known): Step[] {
+  const [place = ''] = placesFor(input, readings)
+  return input.gib === undefined ? [] : [growDisk({ node: readings.node, place, gib: input.gib, known })]
 }
 
-function attach(input: Input, facts: Facts): Step {
-  const guest = present(facts)
-  const { unpackOn, digest } = facts
-  const drives = drivesFor(input, facts)
+function attach(input: Input, readings: ImportReadings): Step {
+  const guest = present(readings)
+  const { unpackOn, digest } = readings
+  const drives = drivesFor(input, readings)
   const [first = ''] = Object.keys(drives)
   return attachStep({
     guest,
     digest,
     drives,
     parameters: unpackOn === null ? {} : { 'import-working-storage': unpackOn },
-    others: input.boot ? { boot: bootFrom(first, facts) } : {},
+    others: input.boot ? { boot: bootFrom(first, readings) } : {},
     title: say('import.attach', { name: guest.name, place: Object.keys(drives).join(', ') }),
-    source: sourceName(input, facts),
-    asRoot: asRoot(facts),
+    source: sourceName(input, readings),
+    asRoot: asRoot(readings),
     failure: failureOf(input),
   })
 }
 
-function needsOf(input: Input, facts: Facts): Need[] {
+function needsOf(input: Input, readings: ImportReadings): Permission[] {
   const { to, vmid, storage, bridge = '', from, of } = input
-  const source = facts.from?.storage
+  const source = readings.from?.storage
   return [
     ...(to === 'new'
       ? [
@@ -170,18 +170,20 @@ function needsOf(input: Input, facts: Facts): Need[] {
         ]
       : [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' }]),
     { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
-    ...(facts.unpackOn === null ? [] : [{ path: `/storage/${facts.unpackOn}`, privilege: 'Datastore.AllocateSpace' }]),
+    ...(readings.unpackOn === null
+      ? []
+      : [{ path: `/storage/${readings.unpackOn}`, privilege: 'Datastore.AllocateSpace' }]),
     ...(from === 'guest' ? [{ path: `/vms/${of}`, privilege: 'VM.Clone' }] : []),
     ...(source === undefined
       ? []
       : [{ path: `/storage/${source}`, privilege: 'Datastore.Audit', or: 'Datastore.AllocateSpace' }]),
-    ...(neededOn(facts).every((kind) => facts.content?.includes(kind))
+    ...(neededOn(readings).every((kind) => readings.content?.includes(kind))
       ? []
       : [{ path: '/storage', privilege: 'Datastore.Allocate' }]),
-    ...(facts.fetched
+    ...(readings.fetched
       ? [
           { path: `/storage/${source}`, privilege: 'Datastore.AllocateTemplate' },
-          ...fetchNeeds(`/nodes/${facts.node}`, facts.mayFetch),
+          ...fetchNeeds(`/nodes/${readings.node}`, readings.mayFetch),
         ]
       : []),
   ]

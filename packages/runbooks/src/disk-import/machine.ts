@@ -6,9 +6,9 @@ import { cpuFor } from '../template/read.ts'
 import { text, type Output, type Text } from '../text.ts'
 import { firmwareFor } from './firmware.ts'
 import type { Input } from './input.ts'
-import { systemOf, type Facts } from './read.ts'
+import { systemOf, type ImportReadings } from './read.ts'
 
-function busFor(input: Input, { config }: Facts): Bus {
+function busFor(input: Input, { config }: ImportReadings): Bus {
   const { bus, to, system } = input
   if (bus !== 'auto') return bus
   // An I/O thread for each disk requires a controller for each disk.
@@ -18,45 +18,45 @@ function busFor(input: Input, { config }: Facts): Bus {
 }
 
 /** The slots for the disks, in their order; fewer if the bus is full. */
-export function placesFor(input: Input, facts: Facts): string[] {
-  return freeSlots(facts.config, busFor(input, facts)).slice(0, facts.disks.length)
+export function placesFor(input: Input, readings: ImportReadings): string[] {
+  return freeSlots(readings.config, busFor(input, readings)).slice(0, readings.disks.length)
 }
 
 /** The disks' configuration values, with the source to copy. */
-export function drivesFor(input: Input, facts: Facts): Record<string, Text> {
-  const lines = placesFor(input, facts).map((place, at): [string, Text] => [
+export function drivesFor(input: Input, readings: ImportReadings): Record<string, Text> {
+  const lines = placesFor(input, readings).map((place, at): [string, Text] => [
     place,
-    text`${input.storage}:0,import-from=${copiedFrom(facts, facts.disks[at]?.volume ?? '')}${formatOn(facts.to?.kind ?? null)}${usualOptions(place, input.to === 'new' ? undefined : (facts.config['scsihw'] ?? 'lsi'))}`,
+    text`${input.storage}:0,import-from=${copiedFrom(readings, readings.disks[at]?.volume ?? '')}${formatOn(readings.to?.kind ?? null)}${usualOptions(place, input.to === 'new' ? undefined : (readings.config['scsihw'] ?? 'lsi'))}`,
   ])
   return Object.fromEntries(lines)
 }
 
 /** A file that PVE downloads first may get another name than planned. */
-function copiedFrom({ fetched, from }: Facts, volume: string): string | Output {
+function copiedFrom({ fetched, from }: ImportReadings, volume: string): string | Output {
   const place = fetched && from && { storage: from.storage, content: 'import' as const, file: fetched.file }
   return place && volidOf(place) === volume ? fetchedVolume(place) : volume
 }
 
 /** The boot order, with the new disk first. */
-export const bootFrom = (place: string, { config }: Facts): string =>
+export const bootFrom = (place: string, { config }: ImportReadings): string =>
   fixedBootOrder({ ...config, [place]: 'new:disk' }, place) ?? printBootOrder([place])
 
 /** The options of a VM that is created for a disk. */
-export function optionsFor(input: Input, facts: Facts): Record<string, string> {
+export function optionsFor(input: Input, readings: ImportReadings): Record<string, string> {
   const { name = '', system, cores, memory, bridge = '', storage, node = '' } = input
-  const { appliance, today } = facts
-  const { firmware } = firmwareFor(input, facts)
+  const { appliance, today } = readings
+  const { firmware } = firmwareFor(input, readings)
   const known = systemOf(input)
-  const [first = ''] = placesFor(input, facts)
+  const [first = ''] = placesFor(input, readings)
   // A model for which the system inside has a driver.
   const usual = system === 'linux' ? 'virtio' : 'e1000'
   const cards = appliance && appliance.cards.length > 0 && system !== 'linux' ? appliance.cards : [usual]
   return {
     name,
-    ostype: ostypeFor(input, facts),
+    ostype: ostypeFor(input, readings),
     cores: String(cores),
     memory: String(memory),
-    cpu: cpuFor({ image: '', cpu: 'auto', node }, facts.cpus),
+    cpu: cpuFor({ image: '', cpu: 'auto', node }, readings.cpus),
     ...(!input.kvm && { kvm: '0' }),
     scsihw: 'virtio-scsi-single',
     boot: printBootOrder([first]),
@@ -69,18 +69,18 @@ export function optionsFor(input: Input, facts: Facts): Record<string, string> {
     }),
     ...(known?.agent && { agent: '1' }),
     ...known?.options,
-    description: `Imported from ${sourceName(input, facts)}, ${today}`,
+    description: `Imported from ${sourceName(input, readings)}, ${today}`,
   }
 }
 
-function ostypeFor({ system }: Input, { appliance }: Facts): string {
+function ostypeFor({ system }: Input, { appliance }: ImportReadings): string {
   const named = appliance?.system ?? null
   if (system === 'windows') return named !== null && isWindows(named) ? named : 'win11'
   return system === 'linux' ? 'l26' : 'other'
 }
 
 /** The displayed name: the file, the address, or the guest that has the disk. */
-export function sourceName({ from, file = '', disk = '' }: Input, { fetched, owner }: Facts): string {
+export function sourceName({ from, file = '', disk = '' }: Input, { fetched, owner }: ImportReadings): string {
   if (from === 'guest') return `${owner?.name ?? '?'} ${disk}`
   return fetched?.file ?? file.slice(file.indexOf('/') + 1)
 }

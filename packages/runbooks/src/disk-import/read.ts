@@ -3,8 +3,8 @@ import { parseDisk, type Appliance, keepsFiles } from '@steward/pve-format'
 import { findRelease, findSystem, isReady, type System } from '@steward/images'
 import { ReadRefused } from '../engine/ports.ts'
 import { byName } from '../form/suggest.ts'
-import { readVmid, type VmidFacts } from '../guest/clone/vmid.ts'
-import { readGuest, type GuestFacts } from '../guest/shared/read-guest.ts'
+import { readVmid, type VmidReadings } from '../guest/clone/vmid.ts'
+import { readGuest, type GuestReadings } from '../guest/shared/read-guest.ts'
 import { OutsideError, sayOutside } from '../outside.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -18,14 +18,14 @@ import type { Input } from './input.ts'
 /** A disk to copy. `volume` is in the form for `import-from`; `bytes` is null while the size is not known. */
 export type Copied = { volume: string; bytes: number | null }
 
-export type Facts = GuestFacts & {
+export type ImportReadings = GuestReadings & {
   node: string
   online: boolean
   version: string | null
   cpus: Cpu[]
   /** Absent in older records. */
   hvm?: boolean | null
-  number?: VmidFacts | null
+  number?: VmidReadings | null
   /** The configuration of the guest that gets the disk. */
   config: Record<string, string>
   digest: string
@@ -50,7 +50,7 @@ export type Facts = GuestFacts & {
   today: string
 }
 
-export async function readFacts(input: Input, pve: PveReader): Promise<Facts> {
+export async function readImport(input: Input, pve: PveReader): Promise<ImportReadings> {
   const target = input.to === 'existing' ? await readGuest(input.vmid ?? 0, pve) : null
   const node = target?.guest?.node ?? input.node ?? ''
   const [storages, nodes, config] = await Promise.all([
@@ -91,7 +91,7 @@ export async function readFacts(input: Input, pve: PveReader): Promise<Facts> {
 export const isPackedIn = (disks: readonly Copied[] = []): boolean =>
   disks.some(({ volume }) => volume.includes('.ova/'))
 
-type Found = Pick<Facts, 'disks' | 'trouble' | 'fetched' | 'appliance' | 'owner' | 'ownerBios'>
+type Found = Pick<ImportReadings, 'disks' | 'trouble' | 'fetched' | 'appliance' | 'owner' | 'ownerBios'>
 const nothing: Found = { disks: [], trouble: null, fetched: null, appliance: null, owner: null, ownerBios: null }
 
 async function findDisks(

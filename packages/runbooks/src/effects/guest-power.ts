@@ -3,7 +3,7 @@ import { parseDisks, type ConfigValues } from '@steward/pve-format'
 import { block, warn } from '../define-runbook.ts'
 import { usesKvm } from '../guest/config/kvm.ts'
 import { hotplugChecks } from '../guest/config/memory.ts'
-import { partProblemChecks } from '../guest/config/network-devices.ts'
+import { deviceProblemChecks } from '../guest/config/network-devices.ts'
 import { activeCpuChecks, tooManyCheck, tooManyIn } from '../guest/config/processors.ts'
 import { readStart } from '../guest/power/next-start.ts'
 import { haHealthy } from '../guest/shared/checks.ts'
@@ -28,7 +28,7 @@ export async function checkStart(effect: StartsGuest, context: Context): Promise
   // A new guest's source counts as another guest that may use the same device.
   const place = { kind: guest?.kind ?? ('rootfs' in known ? 'lxc' : 'qemu'), node, vmid: guest?.vmid ?? 0 } as const
   const obstacles = [
-    ...partProblemChecks(values ? await readStart(values, place, pve) : []),
+    ...deviceProblemChecks(values ? await readStart(values, place, pve) : []),
     ...(place.kind === 'qemu'
       ? [
           ...(await cpuChecks(known, node, pve)),

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Asks, Step } from '../define-runbook.ts'
+import type { Confirmation, Step } from '../define-runbook.ts'
 import { chooseConfirm, chooseRetry, isActive } from './record.ts'
 import { openToy, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 
 let toy: Toy
 const world = () => toy
-let over: Awaited<ReturnType<Asks['over']>> = null
-const asks: Asks = { says: toySays('keep'), withinSec: 60, since: 'to-1', over: async () => over }
+let over: Awaited<ReturnType<Confirmation['over']>> = null
+const asks: Confirmation = { says: toySays('keep'), withinSec: 60, since: 'to-1', over: async () => over }
 
 function openAsking(more: Partial<Step> = {}) {
   over = null

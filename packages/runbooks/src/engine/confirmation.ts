@@ -1,4 +1,4 @@
-import type { Asks } from '../define-runbook.ts'
+import type { Confirmation } from '../define-runbook.ts'
 import { PveAway } from './ports.ts'
 import { isCancelled, type RunRecord } from './record.ts'
 import { type Doing, fail, type StepResult } from './step-end.ts'
@@ -9,7 +9,7 @@ const lateSec = 60
 const unreachableSec = 150
 
 /** When the time for the answer ends (Unix seconds). */
-export const askedUntil = ({ since, withinSec }: Asks, { steps, startedAt }: RunRecord): number =>
+export const askedUntil = ({ since, withinSec }: Confirmation, { steps, startedAt }: RunRecord): number =>
   (steps.find(({ id }) => id === since)?.intent?.at ?? startedAt) + withinSec
 
 /** A scheduled run may begin at night: the proofs of the steps before have to be enough. */

@@ -1,7 +1,7 @@
-import type { PlannedStep, RunHold, RunPlan, RunSubject } from '@steward/contracts'
+import type { PlannedStep, RunLock, RunPlan, RunSubject } from '@steward/contracts'
 import { isRisky, byHand, refsOf, toPlanned, type WayOf } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
-import type { Json, Need, Runbook, Step } from '../define-runbook.ts'
+import type { Json, Permission, Runbook, Step } from '../define-runbook.ts'
 import { checkEffects, type Safety } from '../effects/check.ts'
 import { toPlannedEffect, type Effect } from '../effects/effect.ts'
 import { worstImpact } from '../effects/impact.ts'
@@ -12,11 +12,11 @@ import type { GuestNow, ProblemNow, PveReader } from '../pve-reader.ts'
 import { isSecret } from '../text.ts'
 import { knownTo } from './record.ts'
 
-export type Planned = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
+export type BuiltPlan = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
   facts: Json
   /** All objects that it reserves, its subject first. */
-  holds: readonly RunHold[]
-  needs: readonly Need[]
+  holds: readonly RunLock[]
+  needs: readonly Permission[]
   /** The input with the choices that were made for it. */
   settled: unknown
   /** Identifies the plan: two plans with the same text send the same calls. */
@@ -37,36 +37,36 @@ export async function makePlan(
   input: unknown,
   pve: PveReader,
   { readWays, overrides = [], hasSiblings = false }: Options = {},
-): Promise<Planned> {
-  const facts = await book.read(input, pve, overrides)
+): Promise<BuiltPlan> {
+  const readings = await book.read(input, pve, overrides)
   // Only now: a reading over SSH may have found that the node shows another host key.
   const wayOf = (await readWays?.()) ?? byHand
-  const own = planOf(book, input, facts, { wayOf })
+  const own = planOf(book, input, readings, { wayOf })
   if (own.blocked) return own
-  const steps = book.steps(input, facts, knownTo({ steps: [] }))
-  const declared = effectsOf(book, { input, facts }, steps)
+  const steps = book.steps(input, readings, knownTo({ steps: [] }))
+  const declared = effectsOf(book, { input, facts: readings }, steps)
   const repairs = (problem: ProblemNow) => offersFor(problem).some(({ runbook }) => runbook === book.id)
   const safety = await checkEffects(declared, pve, { repairs, overrides })
   safety.checks.push(
-    ...(await ownGuestChecks({ steps, effects: book.effects?.(input, facts) ?? [], hasSiblings }, pve)),
+    ...(await ownGuestChecks({ steps, effects: book.effects?.(input, readings) ?? [], hasSiblings }, pve)),
   )
   const isBlocked = safety.checks.some(({ level }) => level === 'block')
-  return withSafety(isBlocked ? planOf(book, input, facts, { wayOf, isBlocked }) : withoutOwnSave(own, pve), safety)
+  return withSafety(isBlocked ? planOf(book, input, readings, { wayOf, isBlocked }) : withoutOwnSave(own, pve), safety)
 }
 
 /** Returning to a save point that includes Steward's guest would also roll back Steward's own data. */
-function withoutOwnSave({ saves = [], ...plan }: Planned, pve: PveReader): Planned {
+function withoutOwnSave({ saves = [], ...plan }: BuiltPlan, pve: PveReader): BuiltPlan {
   const others = saves.filter((vmid) => vmid !== pve.self.vmid)
   return others.length > 0 ? { ...plan, saves: others } : plan
 }
 
 const effectsOf = (
   book: Runbook,
-  { input, facts }: { input: unknown; facts: Json },
+  { input, facts: readings }: { input: unknown; facts: Json },
   steps: readonly Step[],
-): Effect[] => [...steps.flatMap(({ effects = [] }) => effects), ...(book.effects?.(input, facts) ?? [])]
+): Effect[] => [...steps.flatMap(({ effects = [] }) => effects), ...(book.effects?.(input, readings) ?? [])]
 
-const listed = (effects: readonly Effect[]): Pick<Planned, 'effects'> =>
+const listed = (effects: readonly Effect[]): Pick<BuiltPlan, 'effects'> =>
   effects.length === 0 ? {} : { effects: distinct(effects.map(toPlannedEffect)) }
 
 /** A step and its runbook may have the same check, such as quorum. */
@@ -74,7 +74,7 @@ const distinct = <Item>(items: readonly Item[]): Item[] => [
   ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ]
 
-const withSafety = (plan: Planned, { checks, impacts, effects }: Safety): Planned => ({
+const withSafety = (plan: BuiltPlan, { checks, impacts, effects }: Safety): BuiltPlan => ({
   ...plan,
   checks: distinct([...plan.checks, ...checks]),
   impact: worstImpact(plan.impact, ...impacts),
@@ -93,35 +93,35 @@ type Making = {
 export function planOf(
   book: Runbook,
   input: unknown,
-  facts: Json,
+  readings: Json,
   { wayOf = byHand, parts = [], isBlocked = false }: Making = {},
-): Planned {
-  const checks = book.checks(input, facts)
-  const settled = book.settled?.(input, facts) ?? input
+): BuiltPlan {
+  const checks = book.checks(input, readings)
+  const settled = book.settled?.(input, readings) ?? input
   const blocked = isBlocked || checks.some((check) => check.level === 'block')
-  const steps = blocked ? [] : book.steps(input, facts, knownTo({ steps: [] }))
+  const steps = blocked ? [] : book.steps(input, readings, knownTo({ steps: [] }))
   refuseUnknown(steps, parts)
   const toSteps = (made: readonly Step[]) => toPlannedSteps(made, () => wayOf, parts)
   const planned = toSteps(steps)
-  const lasting = blocked || !isDated(facts) ? planned : toSteps(comparableSteps(book, input, facts))
-  const impact = book.impact(input, facts)
-  const saves = blocked ? [] : [...(book.saves?.(input, facts) ?? [])]
+  const lasting = blocked || !isDated(readings) ? planned : toSteps(comparableSteps(book, input, readings))
+  const impact = book.impact(input, readings)
+  const saves = blocked ? [] : [...(book.saves?.(input, readings) ?? [])]
   return {
     runbook: book.id,
     subject: book.subject(input),
-    title: book.title(input, facts),
+    title: book.title(input, readings),
     checks,
     steps: planned,
     impact,
-    confirm: book.confirm?.(input, facts) ?? riskyConfirm(steps),
-    declares: book.declares?.(input, facts) ?? null,
+    confirm: book.confirm?.(input, readings) ?? riskyConfirm(steps),
+    declares: book.declares?.(input, readings) ?? null,
     needsRoot: steps.some((step) => step.act?.kind === 'pve' && step.act.asRoot),
     blocked,
     ...(saves.length > 0 && { saves }),
-    ...listed(blocked ? [] : effectsOf(book, { input, facts }, steps)),
-    facts,
-    holds: withSubject(book.subject(input), blocked ? [] : (book.holds?.(input, facts) ?? [])),
-    needs: book.needs(input, facts),
+    ...listed(blocked ? [] : effectsOf(book, { input, facts: readings }, steps)),
+    facts: readings,
+    holds: withSubject(book.subject(input), blocked ? [] : (book.holds?.(input, readings) ?? [])),
+    needs: book.needs(input, readings),
     settled,
     identity: identityOf([book.id, settled, lasting.map(({ id, act }) => [id, act]), deletedBy(steps)]),
   }
@@ -130,15 +130,16 @@ export function planOf(
 const deletedBy = (steps: readonly Step[]): string[] => steps.flatMap(({ deletes = [] }) => deletes)
 
 type Dated = { readonly today: string; readonly [key: string]: Json }
-const isDated = (facts: Json): facts is Dated => typeof facts === 'object' && facts !== null && 'today' in facts
+const isDated = (readings: Json): readings is Dated =>
+  typeof readings === 'object' && readings !== null && 'today' in readings
 /** The date is in the notes of new objects. A plan that is confirmed after midnight still counts as the same. */
-const undated = (facts: Dated): Json => ({ ...facts, today: '' })
+const undated = (readings: Dated): Json => ({ ...readings, today: '' })
 
-export const comparableSteps = (book: Runbook, input: unknown, facts: Json): Step[] =>
-  book.steps(input, isDated(facts) ? undated(facts) : facts, knownTo({ steps: [] }))
+export const comparableSteps = (book: Runbook, input: unknown, readings: Json): Step[] =>
+  book.steps(input, isDated(readings) ? undated(readings) : readings, knownTo({ steps: [] }))
 
 /** The subject is reserved exclusively, unless the runbook defines something else. */
-const withSubject = (subject: RunSubject, holds: readonly RunHold[]): readonly RunHold[] =>
+const withSubject = (subject: RunSubject, holds: readonly RunLock[]): readonly RunLock[] =>
   holds.some(({ kind, id, cluster }) => kind === subject.kind && id === subject.id && cluster === undefined)
     ? holds
     : [subject, ...holds]
@@ -150,8 +151,8 @@ const withSubject = (subject: RunSubject, holds: readonly RunHold[]): readonly R
 export function planWithout(
   book: Runbook,
   input: unknown,
-  { guest, need }: { guest: GuestNow | null; need: Need },
-): Planned {
+  { guest, need }: { guest: GuestNow | null; need: Permission },
+): BuiltPlan {
   return {
     runbook: book.id,
     subject: book.subject(input),

@@ -2,7 +2,7 @@ import type { ChangedSince, PausedFor, RunState, Said, StartWindow, StepState } 
 import { fillAct, targetOf, type Act } from '../acts.ts'
 import type { Json, Settings } from '../define-runbook.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
-import { isSecret, type Known, type OutputName, type Found } from '../text.ts'
+import { isSecret, type Known, type OutputName, type StepOutputs } from '../text.ts'
 
 /**
  * The write that is about to be sent. It is saved first, so that the task can be found after a crash instead of being
@@ -24,7 +24,7 @@ export type StepRecord = {
   byHand: boolean
   upid: string | null
   /** Its outputs for later steps. Absent in older records. */
-  outputs?: Found
+  outputs?: StepOutputs
   /** The settings that its undo would write over, as they were after the step. Absent in older records. */
   left?: Settings
   end: TaskEndNow | null
@@ -93,11 +93,11 @@ export type RunRecord = {
   /** Keys of the blocks that its user has overridden. Absent if there are none. */
   overrides?: readonly string[]
   /** Scheduled for later; absent in runs that begin at once. */
-  planned?: PlannedStart
+  planned?: ScheduledStart
   steps: StepRecord[]
 }
 
-export type PlannedStart = StartWindow & {
+export type ScheduledStart = StartWindow & {
   /** When it was scheduled, and by which plan. */
   at: number
   hash: string
@@ -154,11 +154,11 @@ export const isCancelled = (run: Pick<RunRecord, 'cancelling' | 'leftOut' | 'ste
   run.cancelling || (run.leftOut === true && !run.steps.some(mayHaveChanged))
 
 /** There are changes that undoing has not dealt with yet. */
-export const mayGoBack = (run: RunRecord): boolean =>
+export const hasChangesToUndo = (run: RunRecord): boolean =>
   run.steps.some((step) => mayHaveChanged(step) && step.state !== 'undone' && step.state !== 'kept')
 
 const outputIn = <Name extends OutputName>(run: Pick<RunRecord, 'steps'>, of: string, name: Name) => {
-  const outputs: Found = run.steps.find((step) => step.id === of)?.outputs ?? {}
+  const outputs: StepOutputs = run.steps.find((step) => step.id === of)?.outputs ?? {}
   return outputs[name]
 }
 

@@ -2,7 +2,7 @@ import type { PausedFor, Said } from '@steward/contracts'
 import type { Step } from '../define-runbook.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { type Found, Outputs } from '../text.ts'
+import { type StepOutputs, Outputs } from '../text.ts'
 import { type Ports, ReadRefused } from './ports.ts'
 import type { RunRecord, StepRecord } from './record.ts'
 import { enter } from './states.ts'
@@ -40,7 +40,7 @@ function whenRefused(error: unknown): null {
   throw error
 }
 
-async function readOutputs({ outputs = {} }: Step, { upid }: StepRecord, { proof }: Ports): Promise<Found> {
+async function readOutputs({ outputs = {} }: Step, { upid }: StepRecord, { proof }: Ports): Promise<StepOutputs> {
   const found = await Promise.all(Object.entries(outputs).map(async ([name, read]) => [name, await read(proof, upid)]))
   return Outputs.partial().parse(Object.fromEntries(found))
 }

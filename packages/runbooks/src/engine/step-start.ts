@@ -30,7 +30,7 @@ export async function prepare(doing: Doing, act: Act): Promise<StepResult | null
   if (!mayHaveChanged(record) || !undoOf(step)) record.before = (await step.capture?.(ports.pve)) ?? null
   if (!mayHaveChanged(record)) record.stood = await standsAlready(doing)
   await noteStake(doing)
-  return heldBack(doing, act)
+  return checkBeforeSending(doing, act)
 }
 
 async function standsAlready({ step, record, ports }: Doing): Promise<boolean> {
@@ -49,7 +49,7 @@ const tooOld = (run: RunRecord, now: number): Said | null =>
   now - run.startedAt > firstWriteWithinSec && !run.steps.some(wasSent) ? say('engine.too-old') : null
 
 /** Checked once more after all reads, which may have taken a while. */
-export function heldBack({ run, ports }: Doing, act: Act): StepResult | null {
+export function checkBeforeSending({ run, ports }: Doing, act: Act): StepResult | null {
   if (isCancelled(run)) return { kind: 'cancelled' }
   const shut = ports.gate(run, act)
   return shut ? { kind: 'paused', pausedFor: shut } : null

@@ -10,7 +10,7 @@ import { whyItFailed } from './reason.ts'
 import { isCancelled, newIntent, type RunRecord, type StepRecord } from './record.ts'
 import { enter } from './states.ts'
 import { close, type Doing, fail, type StepResult, undoOf } from './step-end.ts'
-import { heldBack, prepare } from './step-start.ts'
+import { checkBeforeSending, prepare } from './step-start.ts'
 import { noteFailed, otherStake } from './target-state.ts'
 
 const verifySec = 20
@@ -227,7 +227,7 @@ async function settleDoubt(
     return fail(doing, { says: once ?? say('engine.doubt'), words: record.words, doubtful: true })
   const against = (await otherStake(doing)) ?? (await step.guard?.(ports.pve))
   if (against) return fail(doing, { says: against, words: record.words, doubtful: true })
-  const held = heldBack(doing, act)
+  const held = checkBeforeSending(doing, act)
   if (held?.kind === 'cancelled') return fail(doing, { says: say('engine.doubt'), words: record.words, doubtful: true })
   if (held) return held
   await ports.note(run, { step: record.id, kind: 'state', text: 'sent-again' })

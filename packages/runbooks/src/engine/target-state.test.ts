@@ -3,7 +3,7 @@ import { guestRestore } from '../guest/backup/restore.ts'
 import { guestDelete } from '../guest/delete.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { GuestNow } from '../pve-reader.ts'
-import { readerWith, type ReaderParts } from '../reader/testing.ts'
+import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import { chooseRetry, chooseUndo, knownTo } from './record.ts'
 import { openToy, taskFailed, type Toy } from './testing/toy.ts'
 
@@ -11,15 +11,15 @@ import { openToy, taskFailed, type Toy } from './testing/toy.ts'
 type World = { guest: GuestNow | null; digest: string; by: string }
 const off: GuestNow = { ...guest, name: 'paper', vmid: 205, kind: 'lxc', status: 'stopped', qmp: null, uptime: 0 }
 const archive = 'vault:backup/vzdump-lxc-205-2026_12_01-00_00_00.tar.zst'
-const facts = { guest: off, quorate: true, self: false, stuck: null, newid: 300 }
+const readings = { guest: off, quorate: true, self: false, stuck: null, newid: 300 }
 const known = knownTo({ steps: [] })
-const replacing = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: true }, facts, known)
-const beside = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: false }, facts, known)
-const removing = guestDelete.steps({ vmid: 205 }, facts, known)
+const replacing = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: true }, readings, known)
+const beside = guestRestore.steps({ vmid: 205, archive, from: 'alder', over: false }, readings, known)
+const removing = guestDelete.steps({ vmid: 205 }, readings, known)
 
 function open(steps: Parameters<typeof openToy>[0], world: World): Toy {
   const toy = openToy(steps)
-  const reader: ReaderParts = {
+  const reader: ReaderOverrides = {
     guest: {
       find: async () => world.guest,
       config: async () => ({ digest: world.digest, values: {}, pending: {} }),
@@ -123,7 +123,7 @@ test('undoing a clone that was not made does not remove another guest with its V
 test('a run that removed a guest, or left it off, reports that first', async () => {
   const { toy, world } = await failing(replacing, { guest: null })
   expect(toy.run.left).toMatchObject({ key: 'engine.left-gone', params: { names: 'paper' } })
-  const on = { ...facts, guest: { ...off, status: 'running', uptime: 100 } }
+  const on = { ...readings, guest: { ...off, status: 'running', uptime: 100 } }
   const refused = open(guestRestore.steps({ vmid: 205, archive, from: 'alder', over: true }, on, known), world)
   world.guest = on.guest
   refused.answers = [

@@ -1,10 +1,10 @@
 import type { Said } from '@steward/contracts'
-import type { Stake, Step } from '../define-runbook.ts'
+import type { TargetState, Step } from '../define-runbook.ts'
 import { ReadRefused, type Ports } from './ports.ts'
 import type { StepRecord } from './record.ts'
 
 type Of = { step: Step; record: StepRecord; ports: Pick<Ports, 'proof'> }
-type Now = Awaited<ReturnType<Stake['now']>>
+type Now = Awaited<ReturnType<TargetState['now']>>
 
 const textOf = (now: Now): string | null => now && `${now.is} ${now.by ?? ''}`.trim()
 

@@ -3,7 +3,7 @@ import type { Ports } from './ports.ts'
 import { mayHaveChanged, type RunRecord } from './record.ts'
 import { recordOf } from './states.ts'
 import { undoOf } from './step-end.ts'
-import { takeBack } from './undo.ts'
+import { undoStep } from './undo.ts'
 
 /** Steps that only hold while the run is active, and those that revert them, leave nothing to decide. */
 export const isLasting = ({ temporary, reverts }: Step): boolean => !temporary && reverts === undefined
@@ -19,7 +19,7 @@ export async function releaseTemporary(run: RunRecord, steps: readonly Step[], p
     if (steps.some(({ id, reverts }) => reverts === step.id && recordOf(run, id).state === 'done')) continue
     // The run's problem is saved first: after a crash it shows that the run was stopping.
     await ports.save(run)
-    if (!(await takeBack({ run, steps: [step], step, record, undo, ports }))) return false
+    if (!(await undoStep({ run, steps: [step], step, record, undo, ports }))) return false
   }
   return true
 }

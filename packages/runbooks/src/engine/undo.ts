@@ -36,7 +36,7 @@ export async function undoRun(run: RunRecord, steps: readonly Step[], ports: Por
       await ports.save(run)
       continue
     }
-    const undone = await takeBack({ run, steps, step, record, undo: step.undo, ports })
+    const undone = await undoStep({ run, steps, step, record, undo: step.undo, ports })
     if (!undone) return
   }
   run.problem = kept ? say('engine.kept') : run.problem
@@ -54,7 +54,7 @@ type TakeBack = {
 }
 
 /** False if undoing stops here. */
-export async function takeBack(taking: TakeBack, tries = 1): Promise<boolean> {
+export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
   const { run, steps, step, record, undo, ports } = taking
   const isBack = async () => (await undo.verify(ports.proof, record.before)) === null
   if (undo.act(record.before) !== null && !(await isBack())) {
@@ -80,7 +80,7 @@ export async function takeBack(taking: TakeBack, tries = 1): Promise<boolean> {
     if (against && tries < maxTries && /file changed? by other user/.test(record.words ?? '')) {
       Object.assign(record, { back: null, words: null })
       await ports.save(run)
-      return takeBack(taking, tries + 1)
+      return undoStep(taking, tries + 1)
     }
     if (record.back?.byHand) {
       await pause(run, 'person', ports)

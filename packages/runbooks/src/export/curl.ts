@@ -10,7 +10,7 @@ import {
   endsOfPlaces,
   isPve,
   needSecrets,
-  personLines,
+  manualStepLines,
   variableOf,
   word,
   write,
@@ -85,7 +85,7 @@ function toLines(step: ExportedStep, words: Exported['words']): string[] {
   const { title, act } = step
   const head = comment(words(title))
   if (act.kind === 'look') return [head]
-  if (act.kind === 'person') return [head, ...personLines(act, words)]
+  if (act.kind === 'person') return [head, ...manualStepLines(act, words)]
   if (act.kind === 'shell') return [head, comment(`in a root shell of ${act.node}: ${act.command}`)]
   const fields = parameterPairs(act).map(([name, value]) => `--data-urlencode ${shellWord(`${name}=`)}${word(value)}`)
   // PVE accepts the parameters of a DELETE only in the address (docs/pve-behaviour.md §2.3).

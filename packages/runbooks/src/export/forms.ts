@@ -20,7 +20,7 @@ export const isPve = (act: PlannedAct): act is Extract<PlannedAct, { kind: 'pve'
 export const comment = (text: string): string => `# ${text.replaceAll(/[\p{Cc}\u2028\u2029]+/gu, ' ')}`
 
 /** Steps for a person become comments: they happen on another system than the one that runs the script. */
-export const personLines = (act: Extract<PlannedAct, { kind: 'person' }>, words: Exported['words']): string[] => [
+export const manualStepLines = (act: Extract<PlannedAct, { kind: 'person' }>, words: Exported['words']): string[] => [
   comment(words(act.says)),
   ...act.commands.flatMap(({ on, lines }) => lines.map((line) => comment(`${on}: ${line}`))),
 ]

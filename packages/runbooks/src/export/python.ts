@@ -8,7 +8,7 @@ import {
   endOfPlace,
   foundAt,
   isPve,
-  personLines,
+  manualStepLines,
   secretsOf,
   variableOf,
   type Exported,
@@ -188,7 +188,7 @@ function callOf(step: ExportedStep, words: Exported['words']): string[] {
   const { title, act } = step
   const about = ['', comment(words(title))]
   if (act.kind === 'look') return about
-  if (act.kind === 'person') return [...about, ...personLines(act, words)]
+  if (act.kind === 'person') return [...about, ...manualStepLines(act, words)]
   if (act.kind === 'shell') return [...about, comment(`in a root shell of ${act.node}: ${act.command}`)]
   const path = sum(act.path, (name) => `quote(${name}, safe="")`)
   const verb = act.method.toLowerCase()

@@ -9,7 +9,7 @@ import {
   comment,
   endOfPlace,
   needSecrets,
-  personLines,
+  manualStepLines,
   shellSource,
   word,
   type Exported,
@@ -76,7 +76,7 @@ function toLines(step: ExportedStep, { words, own }: Pick<Exported, 'words'> & {
   const { title, act } = step
   const head = comment(words(title))
   if (act.kind === 'look') return [head]
-  if (act.kind === 'person') return [head, ...personLines(act, words)]
+  if (act.kind === 'person') return [head, ...manualStepLines(act, words)]
   const line = lineOf(act, own)
   // A shell only reaches its own cluster.
   return [head, ...(endOfPlace(step) === '' ? onlyAsBefore(step, line) : [comment(line)])]

@@ -10,7 +10,7 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { say, type RunKey } from '../say.ts'
-import { holdsPrivateKey } from './private-key.ts'
+import { containsPrivateKey } from './private-key.ts'
 
 /** The value of a form field, before its schema has parsed it. */
 export type Typed = string | boolean | readonly string[]
@@ -331,12 +331,12 @@ export const nameservers = (asking: Ask = {}) =>
   )
 
 export const isPublicKey = (line: string): boolean =>
-  line.length <= 8000 && isPublicKeyLine(line) && !holdsPrivateKey(line)
+  line.length <= 8000 && isPublicKeyLine(line) && !containsPrivateKey(line)
 /** Reports only the first error of a line. */
 const PublicKey = z
   .string()
   .max(8000)
-  .refine((line) => !holdsPrivateKey(line), { params: { says: say('rule.private-key') } })
+  .refine((line) => !containsPrivateKey(line), { params: { says: say('rule.private-key') } })
   .refine((line) => !/(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+AAAA/.test(line) || isPublicKeyLine(line), {
     params: { says: say('rule.key-cut') },
   })

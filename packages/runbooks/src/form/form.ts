@@ -4,7 +4,7 @@ import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { say, type RunKey } from '../say.ts'
 import { fieldOf, isPublicKey, type About, type Field, type Typed } from './fields.ts'
-import { holdsPrivateKey } from './private-key.ts'
+import { containsPrivateKey } from './private-key.ts'
 
 export type FormField = Field & {
   /** Its key in the input. */
@@ -119,7 +119,7 @@ export const withoutSecrets = <Value extends Typed>(
       if (value === undefined || kind === 'secret') return []
       const lines = kind === 'keys' ? linesOf(String(value)) : []
       if (!lines.every(isPublicKey)) return [[name, lines.filter(isPublicKey).join('\n')]]
-      return holdsPrivateKey(String(value)) ? [] : [[name, value]]
+      return containsPrivateKey(String(value)) ? [] : [[name, value]]
     }),
   )
 
@@ -144,7 +144,7 @@ export function fillIn(form: RunForm, about: About): Filled {
   const input = Object.fromEntries(
     shown.flatMap((field) => {
       const value = read(field, about)
-      const isPrivate = field.kind === 'keys' && holdsPrivateKey(String(about.typed[field.name] ?? ''))
+      const isPrivate = field.kind === 'keys' && containsPrivateKey(String(about.typed[field.name] ?? ''))
       if (isPrivate && value !== undefined) leaks.push([field.name, say('rule.private-key')])
       return isPrivate || value === undefined ? [] : [[field.name, value]]
     }),

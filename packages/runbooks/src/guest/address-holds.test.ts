@@ -12,9 +12,9 @@ test('an address that a run assigns is reserved until the run has ended', () => 
     ['template-test', { vmid: 900, address: '10.0.0.5' }, null],
     ['container-create', { node: 'pve1', network: 'fixed', address: ip }, null],
   ]
-  for (const [id, input, facts] of asked) {
+  for (const [id, input, readings] of asked) {
     const addresses = findRunbook(id)
-      ?.holds?.(input, facts)
+      ?.holds?.(input, readings)
       .filter(({ kind }) => kind === 'address')
     expect(addresses, id).toEqual([{ kind: 'address', id: '10.0.0.5' }])
   }

@@ -4,10 +4,10 @@ import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
-import type { GuestNow, GuestPlace, LiveTask, PveReader } from '../pve-reader.ts'
+import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path } from '../text.ts'
-import { clearStep, creationLocks, readLock, type LockFacts } from './power/clear-lock.ts'
+import { clearStep, creationLocks, readLock, type LockReadings } from './power/clear-lock.ts'
 import { exists, lockFileChecks, unlocked } from './shared/checks.ts'
 import { beforeRemoval, isStill, type BeforeRemoval } from './shared/identity.ts'
 import { displayName, nameWithVmid, present, Vmid } from './shared/read-guest.ts'
@@ -18,7 +18,7 @@ const Input = z.object({
   /** Only if it is incomplete: by now, a complete guest may have that VMID. */
   halfMade: z.literal(true).optional(),
 })
-type Facts = LockFacts & {
+type Readings = LockReadings & {
   protectedNow: boolean
   tasks: readonly LiveTask[]
   /** Absent in older records. */
@@ -28,21 +28,21 @@ type Facts = LockFacts & {
 }
 
 /** Removes a guest with its disks. An incomplete guest is unlocked first, if its lock is proven to be left over. */
-export const guestDelete = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-delete',
   rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
-    const facts = await readLock(vmid, pve)
-    const { guest } = facts
-    if (!guest) return { ...facts, protectedNow: false, tasks: [], neededBy: [] }
+    const readings = await readLock(vmid, pve)
+    const { guest } = readings
+    if (!guest) return { ...readings, protectedNow: false, tasks: [], neededBy: [] }
     const config = await pve.guest.config(guest)
     const { values } = config
     const storages = parseDisks(values).flatMap((disk) => (isDataDisk(disk) ? (disk.storage ?? []) : []))
     const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(vmid))
     return {
-      ...facts,
+      ...readings,
       doomed: beforeRemoval(config),
       protectedNow: isEnabled(values, 'protection'),
       tasks: [...tasks],
@@ -50,29 +50,29 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Facts>({
     }
   },
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest), vmid }),
-  checks: (input, facts) => [
-    exists(facts),
-    ...(input.halfMade && facts.guest && !creationLocks.has(facts.guest.lock ?? '')
-      ? [block('whole', say('delete.whole', { name: facts.guest.name }))]
+  checks: (input, readings) => [
+    exists(readings),
+    ...(input.halfMade && readings.guest && !creationLocks.has(readings.guest.lock ?? '')
+      ? [block('whole', say('delete.whole', { name: readings.guest.name }))]
       : []),
-    ...(facts.guest ? checksFor(facts, facts.guest) : []),
+    ...(readings.guest ? checksFor(readings, readings.guest) : []),
   ],
-  steps: (_, facts) => {
-    const guest = present(facts)
-    return [...(guest.lock ? [clearStep(facts, guest)] : []), destroyStep(guest, facts.doomed)]
+  steps: (_, readings) => {
+    const guest = present(readings)
+    return [...(guest.lock ? [clearStep(readings, guest)] : []), destroyStep(guest, readings.doomed)]
   },
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
   needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }],
 })
 
-function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
-  const { protectedNow, tasks, neededBy } = facts
+function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
+  const { protectedNow, tasks, neededBy } = readings
   return [
     guest.status === 'stopped' ? ok('off', say('delete.off')) : block('off', say('delete.runs')),
     ...(protectedNow ? [block('protection', say('delete.protected'))] : []),
     ...tasks.map((task) => block('task', say('delete.task', { type: task.type, user: task.user }))),
-    ...lockChecks(facts, guest),
+    ...lockChecks(readings, guest),
     ...(guest.ha.managed ? [warn('ha', say('delete.ha'))] : []),
     ...(neededBy.length > 0
       ? [block('clones', say('delete.needed', { count: neededBy.length, names: neededBy.join(', ') }))]
@@ -84,7 +84,7 @@ function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
 
 /** PVE would destroy all other disks before it fails at one that clones need, so this is checked first. */
 export async function clonesOn(
-  { node, kind, vmid }: GuestPlace,
+  { node, kind, vmid }: GuestLocation,
   storages: readonly string[],
   pve: PveReader,
 ): Promise<string[]> {
@@ -107,13 +107,13 @@ function whenUnseen(error: unknown): [] {
 /** No task owns the lock; `half-made` is the state of an incomplete guest. */
 const ownerless = new Set(['left-over-lock', 'half-made'])
 
-function lockChecks(facts: Facts, guest: GuestNow): RunCheck[] {
-  if (guest.lock === null) return lockFileChecks(facts)
+function lockChecks(readings: Readings, guest: GuestNow): RunCheck[] {
+  if (guest.lock === null) return lockFileChecks(readings)
   const leftOver =
-    creationLocks.has(guest.lock) && ownerless.has(facts.stuck?.verdict ?? '') && facts.elsewhere === null
-  return leftOver && facts.unasked.length === 0
-    ? [warn('lock', say('delete.half-made', { lock: guest.lock })), ...lockFileChecks(facts)]
-    : unlocked(facts)
+    creationLocks.has(guest.lock) && ownerless.has(readings.stuck?.verdict ?? '') && readings.elsewhere === null
+  return leftOver && readings.unasked.length === 0
+    ? [warn('lock', say('delete.half-made', { lock: guest.lock })), ...lockFileChecks(readings)]
+    : unlocked(readings)
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Step } from '../define-runbook.ts'
 import { withSafetyChecks } from '../effects/guards.ts'
 import { knownTo } from '../engine/record.ts'
 import type { GuestNow, LiveTask, PveReader } from '../pve-reader.ts'
-import { readerWith, type ReaderParts } from '../reader/testing.ts'
+import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import { restoreStep } from './backup/restore.ts'
 import { guestDelete } from './delete.ts'
 import { guestForceStop } from './power/force-stop.ts'
@@ -14,7 +14,7 @@ import { guest } from './testing/guest.ts'
 const waiting: LiveTask = { upid: 'UPID:one', type: 'qmshutdown', id: '101', user: 'lena@pve', startedAt: 1 }
 
 function lookAt(now: GuestNow | null, tasks: readonly LiveTask[] = [waiting]): PveReader {
-  const pve: ReaderParts = {
+  const pve: ReaderOverrides = {
     guest: { find: async () => now },
     node: { activeTasks: async () => tasks },
     cluster: { quorate: async () => true },
@@ -23,8 +23,8 @@ function lookAt(now: GuestNow | null, tasks: readonly LiveTask[] = [waiting]): P
 }
 
 test('a process that a backup has started does not count as a running guest', () => {
-  const facts = { quorate: true, self: false, stuck: null }
-  const said = (now: GuestNow) => exists({ ...facts, guest: now }).says.key
+  const readings = { quorate: true, self: false, stuck: null }
+  const said = (now: GuestNow) => exists({ ...readings, guest: now }).says.key
   expect(said(guest)).toBe('check.guest-running')
   expect(said({ ...guest, qmp: 'prelaunch', lock: 'backup' })).toBe('check.guest-process-only')
   expect(said({ ...guest, status: 'stopped', qmp: 'stopped' })).toBe('check.guest-off')
@@ -37,7 +37,7 @@ const stepOf = (steps: readonly Step[], id: string): Step => {
 }
 
 const forceStopStep = (overrule: boolean, id: string) => {
-  const facts = {
+  const readings = {
     guest,
     quorate: true,
     self: false,
@@ -48,7 +48,7 @@ const forceStopStep = (overrule: boolean, id: string) => {
     overrule,
     agentOn: false,
   }
-  return stepOf(guestForceStop.steps({ vmid: 101, after: 'off' }, facts, knownTo({ steps: [] })), id)
+  return stepOf(guestForceStop.steps({ vmid: 101, after: 'off' }, readings, knownTo({ steps: [] })), id)
 }
 
 describe.each([
@@ -80,8 +80,8 @@ test('one call does not end a later attempt by another user', async () => {
 
 test('a VMID that belongs to another guest by now is not deleted', async () => {
   const off = { ...guest, status: 'stopped', qmp: null, uptime: 0 }
-  const facts = { guest: off, quorate: true, self: false, stuck: null }
-  const step = stepOf(guestDelete.steps({ vmid: 101 }, facts, knownTo({ steps: [] })), 'destroy')
+  const readings = { guest: off, quorate: true, self: false, stuck: null }
+  const step = stepOf(guestDelete.steps({ vmid: 101 }, readings, knownTo({ steps: [] })), 'destroy')
   expect(await step.guard?.(lookAt(off))).toBeNull()
   expect(await step.guard?.(lookAt({ ...off, name: 'database' }))).toMatchObject({ key: 'delete.changed' })
 })

@@ -5,7 +5,7 @@ import { makePlan } from '../engine/plan.ts'
 import { firstTyped, formOf } from '../form/form.ts'
 import { vmCreate } from '../new-guest/vm.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
-import { readerWith, type ReaderParts } from '../reader/testing.ts'
+import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
 import { downloadChecks } from '../storage/download.ts'
 import { fetchNeeds, mayFetchAt } from '../storage/fetch-right.ts'
 import { templateCreate } from '../template/create.ts'
@@ -22,8 +22,8 @@ const unasked = async () => Promise.reject(new Error('nothing outside is asked h
 const noOutside = { text: unasked, find: unasked, start: unasked, refuses: async () => false }
 
 /** A cluster of two nodes with one guest, with just the data that these plans read. */
-function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: ReaderParts = {}): PveReader {
-  const pve: ReaderParts = {
+function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: ReaderOverrides = {}): PveReader {
+  const pve: ReaderOverrides = {
     self: { vmid: null, node: null },
     guest: {
       find: async () => ({ ...guest, ...more }),
@@ -187,7 +187,7 @@ test('a disk that another guest also uses is reported before its owner is remove
 
 test('an uncompressed container template can be downloaded from PVE 9 on', async () => {
   const place = { node: 'alder', storage: 'nas', content: 'vztmpl' as const }
-  const facts = {
+  const readings = {
     found: null,
     trouble: null,
     isThere: false,
@@ -197,7 +197,7 @@ test('an uncompressed container template can be downloaded from PVE 9 on', async
     quorate: true,
   }
   const said = (version: string, file: string) =>
-    downloadChecks({ url: `https://example.org/${file}`, ...place }, { ...facts, version, file }).map(
+    downloadChecks({ url: `https://example.org/${file}`, ...place }, { ...readings, version, file }).map(
       ({ says }) => says.key,
     )
   expect(said('8.4.1', 'debian.tar')).toContain('upload.name-vztmpl')

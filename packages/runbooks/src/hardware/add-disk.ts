@@ -8,7 +8,7 @@ import { bestStorage } from '../form/suggest.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { busOf, formatOn, freeMount, freeSlots, takenIn, usualOptions } from '../guest/config/slots.ts'
 import { exists, notATemplate, quorum, responsive, unlocked, unprotected } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../guest/shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -44,7 +44,7 @@ const Input = z.object({
   backup: toggle({ label: 'hardware.backup' }).default(true),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   digest: string
   to: StorageNow | null
   /** null: no slot is free. */
@@ -54,23 +54,23 @@ type Facts = GuestFacts & {
 }
 
 /** Adds a disk to a VM, or a mount point to a container. */
-export const guestDiskAdd = defineRunbook<Wanted, Facts>({
+export const guestDiskAdd = defineRunbook<Wanted, Readings>({
   id: 'guest-disk-add',
   rights: [{ privilege: 'VM.Config.Disk' }],
   input: Input,
   form: { title: 'hardware.add-disk' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, storage, bus }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const { guest } = facts
-    if (!guest) return { ...facts, digest: '', to: null, slot: null, isProtected: false, controller: '' }
+    const readings = await readGuest(vmid, pve)
+    const { guest } = readings
+    if (!guest) return { ...readings, digest: '', to: null, slot: null, isProtected: false, controller: '' }
     const [config, storages] = await Promise.all([pve.guest.config(guest), pve.storage.on(guest.node)])
     const { values, digest } = config
     const taken = takenIn(config)
     const slot = guest.kind === 'lxc' ? freeMount(taken) : freeSlots(taken, bus === 'auto' ? busOf(values) : bus)[0]
     const to = storages.find((one) => one.storage === storage)
     return {
-      ...facts,
+      ...readings,
       digest,
       to: to ? { ...to, content: [...to.content] } : null,
       slot: slot ?? null,
@@ -80,29 +80,29 @@ export const guestDiskAdd = defineRunbook<Wanted, Facts>({
     }
   },
   title: ({ vmid, gib }, { guest }) => say('hardware.add-disk-title', { ...titleParams(vmid, guest), gib }),
-  checks: (input, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...unlocked(facts),
-    ...responsive(facts),
-    ...notATemplate(facts),
-    ...unprotected(facts.isProtected && facts.guest?.kind === 'lxc'),
-    ...(facts.guest ? placeChecks(input, facts) : []),
+  checks: (input, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...unlocked(readings),
+    ...responsive(readings),
+    ...notATemplate(readings),
+    ...unprotected(readings.isProtected && readings.guest?.kind === 'lxc'),
+    ...(readings.guest ? placeChecks(input, readings) : []),
   ],
-  steps(input, facts) {
-    const guest = present(facts)
-    const slot = facts.slot ?? ''
+  steps(input, readings) {
+    const guest = present(readings)
+    const slot = readings.slot ?? ''
     return [
       attachStep({
         guest,
-        digest: facts.digest,
-        drives: { [slot]: lineFor(input, slot, facts) },
+        digest: readings.digest,
+        drives: { [slot]: lineFor(input, slot, readings) },
         title: say('hardware.add-disk-step', { gib: input.gib, storage: input.storage, slot }),
         source: `${input.storage}, ${input.gib} GiB`,
       }),
     ]
   },
-  effects: (input, facts) => [spaceForDisk(present(facts), input)],
+  effects: (input, readings) => [spaceForDisk(present(readings), input)],
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',
@@ -117,7 +117,7 @@ export const guestDiskAdd = defineRunbook<Wanted, Facts>({
 function lineFor(
   { storage, gib, path = '', backup }: Wanted,
   slot: string,
-  { to, controller }: Pick<Facts, 'to' | 'controller'>,
+  { to, controller }: Pick<Readings, 'to' | 'controller'>,
 ): string {
   const isMount = slot.startsWith('mp')
   // By default, backups include a VM's disks but not a container's mount points.
@@ -127,7 +127,7 @@ function lineFor(
 
 const gibibyte = 1024 ** 3
 
-function placeChecks(wanted: Wanted, { guest, to, slot }: Facts): RunCheck[] {
+function placeChecks(wanted: Wanted, { guest, to, slot }: Readings): RunCheck[] {
   if (guest?.kind === 'lxc' && wanted.path === undefined) return [block('path', say('hardware.path-rule'))]
   return slot === null ? [block('slot', say('import.no-place'))] : storageChecks(wanted, to)
 }

@@ -5,7 +5,7 @@ import { choice, file, guest as guestField, storage as storageField, text, toggl
 import { wrong } from '../form/form.ts'
 import { bestStorage, chosen } from '../form/suggest.ts'
 import { bootFirst, orderStep } from '../guest/config/boot-order.ts'
-import { configBook, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange } from '../guest/config/config-change.ts'
 import { freeSlots } from '../guest/config/slots.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
@@ -49,11 +49,11 @@ const Input = z
   })
   .refine(({ media, file: volid }) => media === 'none' || volid !== undefined, wrong(say('rule.file'), 'file'))
 type Wanted = z.infer<typeof Input>
-type Facts = ConfigFacts & { drive: string | null; order: string | null }
+type Readings = ConfigReadings & { drive: string | null; order: string | null }
 const book = configBook<Wanted>()
 
 /** Inserts an ISO image into a VM's CD drive, or ejects it. A VM without a drive gets one. */
-export const guestCd = defineRunbook<Wanted, Facts>({
+export const guestCd = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-cd',
   rights: [{ privilege: 'VM.Config.CDROM' }],
@@ -62,7 +62,7 @@ export const guestCd = defineRunbook<Wanted, Facts>({
   async read({ vmid, drive: named, media, file: volid = '', boot }, pve) {
     let drive: string | null = null
     let order: string | null = null
-    const facts = await readChange(
+    const readings = await readChange(
       vmid,
       (config) => {
         drive =
@@ -77,17 +77,17 @@ export const guestCd = defineRunbook<Wanted, Facts>({
       },
       pve,
     )
-    return { ...facts, drive, order }
+    return { ...readings, drive, order }
   },
-  steps: (_, facts) => [
-    changeStep(present(facts), facts),
-    ...(facts.order === null ? [] : [orderStep(present(facts), facts.order, say('hardware.cd-boot-why'))]),
+  steps: (_, readings) => [
+    changeStep(present(readings), readings),
+    ...(readings.order === null ? [] : [orderStep(present(readings), readings.order, say('hardware.cd-boot-why'))]),
   ],
   title: ({ vmid, media }, { guest }) =>
     say(media === 'iso' ? 'hardware.cd-title' : 'hardware.cd-out-title', titleParams(vmid, guest)),
-  checks: (input, facts) => [
-    ...book.checks(input, facts),
-    ...(facts.guest && facts.drive === null ? [block('drive', say('hardware.cd-missing'))] : []),
+  checks: (input, readings) => [
+    ...book.checks(input, readings),
+    ...(readings.guest && readings.drive === null ? [block('drive', say('hardware.cd-missing'))] : []),
   ],
 })
 

@@ -3,7 +3,7 @@ import type { Device } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { device as deviceField, guest as guestField } from '../form/fields.ts'
-import { configBook, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
 import { freeDevice } from '../guest/config/slots.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
@@ -15,7 +15,7 @@ const Input = z.object({
   device: deviceField({ node: ({ guest }) => guest?.node ?? null, help: 'device.why' }),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = ConfigFacts & {
+type Readings = ConfigReadings & {
   key: string | null
   device: Device | null
   /** Other devices of its IOMMU group, which can only be passed through together. */
@@ -27,7 +27,7 @@ const book = configBook<Wanted>()
  * Passes a USB or PCI device of the node through to a VM, and reports the costs: no migration, and the node loses the
  * device.
  */
-export const guestDeviceAdd = defineRunbook<Wanted, Facts>({
+export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-device-add',
   rights: [{ privilege: 'VM.Config.HWType' }],
@@ -38,7 +38,7 @@ export const guestDeviceAdd = defineRunbook<Wanted, Facts>({
     const devices = node === undefined ? [] : await pve.node.devices(node)
     const device = devices.find((one) => one.id === id) ?? null
     let key: string | null = null
-    const facts = await readChange(
+    const readings = await readChange(
       vmid,
       (config, _, taken) => {
         key = (device && freeDevice(taken, device.kind)) ?? null
@@ -55,17 +55,17 @@ export const guestDeviceAdd = defineRunbook<Wanted, Facts>({
         one.iommuGroup === device.iommuGroup &&
         cardOf(one.id) !== cardOf(id),
     )
-    return { ...facts, key, device: device && { ...device }, group: group.map(({ name }) => name) }
+    return { ...readings, key, device: device && { ...device }, group: group.map(({ name }) => name) }
   },
   title: ({ vmid }, { guest, device }) =>
     say('device.title', { ...titleParams(vmid, guest), device: device?.name ?? '?' }),
-  checks: (input, facts) => [...book.checks(input, facts), ...(facts.guest ? deviceChecks(facts) : [])],
-  steps: (_, facts) => [asOwner(changeStep(present(facts), facts), facts.device?.nodes === null)],
-  impact: (input, facts) => ({ ...book.impact(input, facts), says: say('device.costs') }),
-  needs: (input, facts) => {
-    const { device } = facts
+  checks: (input, readings) => [...book.checks(input, readings), ...(readings.guest ? deviceChecks(readings) : [])],
+  steps: (_, readings) => [asOwner(changeStep(present(readings), readings), readings.device?.nodes === null)],
+  impact: (input, readings) => ({ ...book.impact(input, readings), says: say('device.costs') }),
+  needs: (input, readings) => {
+    const { device } = readings
     return [
-      ...book.needs(input, facts),
+      ...book.needs(input, readings),
       ...(device?.nodes ? [{ path: `/mapping/${device.kind}/${device.name}`, privilege: 'Mapping.Use' }] : []),
     ]
   },
@@ -89,7 +89,7 @@ const missed = [
   [/^0x03/, 'device.screen'],
 ] as const
 
-function deviceChecks({ guest, device, key, group }: Facts): RunCheck[] {
+function deviceChecks({ guest, device, key, group }: Readings): RunCheck[] {
   const node = guest?.node ?? ''
   if (guest?.kind === 'lxc') return [block('kind', say('device.only-vm'))]
   if (!device) return [block('device', say('device.missing', { node }))]
@@ -117,18 +117,18 @@ const RemoveInput = z.object({ vmid: ofVm, key: z.string().regex(/^((usb|hostpci
 type Removing = z.infer<typeof RemoveInput>
 const removeBook = configBook<Removing>()
 
-export const guestDeviceRemove = defineRunbook<Removing, ConfigFacts>({
+export const guestDeviceRemove = defineRunbook<Removing, ConfigReadings>({
   ...removeBook,
   id: 'guest-device-remove',
   rights: [{ privilege: 'VM.Config.HWType' }],
   input: RemoveInput,
   async read({ vmid, key }, pve) {
-    const facts = await readChange(vmid, () => ({ ...noChange, remove: [key] }), pve)
+    const readings = await readChange(vmid, () => ({ ...noChange, remove: [key] }), pve)
     // No permission allows it: a container's devices are for root@pam.
-    return facts.guest?.kind === 'lxc' && key.startsWith('dev') ? { ...facts, impossible: [] } : facts
+    return readings.guest?.kind === 'lxc' && key.startsWith('dev') ? { ...readings, impossible: [] } : readings
   },
   title: ({ vmid, key }, { guest }) => say('device.remove', { ...titleParams(vmid, guest), key }),
-  steps: ({ key }, facts) => [
-    asOwner(changeStep(present(facts), facts), !/mapping=|spice/.test(facts.before[key] ?? '')),
+  steps: ({ key }, readings) => [
+    asOwner(changeStep(present(readings), readings), !/mapping=|spice/.test(readings.before[key] ?? '')),
   ],
 })

@@ -9,7 +9,7 @@ import { chosen } from '../form/suggest.ts'
 import { needsQcow2 } from '../guest/config/slots.ts'
 import { endAct } from '../guest/power/end-task.ts'
 import { exists, quorum, responsive, unlocked } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../guest/shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path } from '../text.ts'
@@ -27,7 +27,7 @@ const Input = z.object({
   }),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   digest: string
   /** Its present storage; null if the disk does not exist. */
   from: string | null
@@ -41,7 +41,7 @@ type Facts = GuestFacts & {
 }
 
 /** Moves a disk to another storage; a VM may be running. */
-export const guestDiskMove = defineRunbook<Wanted, Facts>({
+export const guestDiskMove = defineRunbook<Wanted, Readings>({
   id: 'guest-disk-move',
   rights: [{ privilege: 'VM.Config.Disk' }],
   input: Input,
@@ -50,14 +50,14 @@ export const guestDiskMove = defineRunbook<Wanted, Facts>({
   holds: (_, { from, to }) =>
     [from, to?.storage ?? null].flatMap((id) => (id === null ? [] : [{ kind: 'storage' as const, id, shared: true }])),
   async read({ vmid, disk, storage }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const { guest } = facts
-    if (!guest) return { ...facts, digest: '', from: null, format: null, size: null, snapshots: [], to: null }
+    const readings = await readGuest(vmid, pve)
+    const { guest } = readings
+    if (!guest) return { ...readings, digest: '', from: null, format: null, size: null, snapshots: [], to: null }
     const [{ values, digest }, storages] = await Promise.all([pve.guest.config(guest), pve.storage.on(guest.node)])
     const { volume, storage: from, size } = parseDisk(disk, values[disk] ?? '')
     const to = storages.find((one) => one.storage === storage)
     return {
-      ...facts,
+      ...readings,
       digest,
       from,
       ...(isHostPath({ volume }) && { hostPath: volume }),
@@ -69,14 +69,14 @@ export const guestDiskMove = defineRunbook<Wanted, Facts>({
   },
   title: ({ vmid, disk, storage }, { guest }) =>
     say('hardware.move-title', { ...titleParams(vmid, guest), disk, storage }),
-  checks: (input, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...unlocked(facts),
-    ...responsive(facts),
-    ...(facts.guest ? moveChecks(input, facts, facts.guest) : []),
+  checks: (input, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...unlocked(readings),
+    ...responsive(readings),
+    ...(readings.guest ? moveChecks(input, readings, readings.guest) : []),
   ],
-  steps: (input, facts) => [moveStep(input, facts)],
+  steps: (input, readings) => [moveStep(input, readings)],
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',
@@ -88,8 +88,8 @@ export const guestDiskMove = defineRunbook<Wanted, Facts>({
   ],
 })
 
-function moveChecks({ disk, storage }: Wanted, facts: Facts, guest: GuestNow): RunCheck[] {
-  const { from, hostPath, snapshots, to } = facts
+function moveChecks({ disk, storage }: Wanted, readings: Readings, guest: GuestNow): RunCheck[] {
+  const { from, hostPath, snapshots, to } = readings
   if (hostPath !== undefined) return [block('disk', say('hardware.host-path', { disk, path: hostPath }))]
   if (from === null) return [block('disk', say('disk.missing', { disk }))]
   if (!to) return [block('storage', say('template.no-storage', { storage }))]
@@ -105,29 +105,29 @@ function moveChecks({ disk, storage }: Wanted, facts: Facts, guest: GuestNow): R
   ]
 }
 
-function moveStep({ disk, storage }: Wanted, facts: Facts): Step {
-  const guest = present(facts)
+function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
+  const guest = present(readings)
   const lies = async (pve: PveReader) => parseDisk(disk, (await pve.guest.config(guest)).values[disk] ?? '').storage
   return {
     id: 'move',
     title: say('hardware.move-step', { disk, storage }),
-    act: moveAct(guest, { disk, storage, format: formatFor(disk, facts.to?.kind ?? null), digest: facts.digest }),
-    effects: [{ ...takesSpace({ node: guest.node, storage }, 'disk', facts.size), diskOf: guest }],
-    change: [{ what: disk, from: facts.from, to: storage }],
+    act: moveAct(guest, { disk, storage, format: formatFor(disk, readings.to?.kind ?? null), digest: readings.digest }),
+    effects: [{ ...takesSpace({ node: guest.node, storage }, 'disk', readings.size), diskOf: guest }],
+    change: [{ what: disk, from: readings.from, to: storage }],
     already: async (pve) => (await lies(pve)) === storage,
-    guard: async (pve) => ((await pve.guest.config(guest)).digest === facts.digest ? null : say('config.changed')),
+    guard: async (pve) => ((await pve.guest.config(guest)).digest === readings.digest ? null : say('config.changed')),
     capture: lies,
     stop: (upid) => endAct(guest.node, upid),
-    unchanged: async (pve) => (await lies(pve)) === facts.from,
+    unchanged: async (pve) => (await lies(pve)) === readings.from,
     failure: ({ words }) =>
       /No space left|out of space|insufficient free space/i.test(words) ? say('storage.ran-full', { storage }) : null,
     verify: async (pve) => ((await lies(pve)) === storage ? null : say('hardware.not-moved', { disk })),
     undo: {
-      says: say('hardware.move-back', { storage: facts.from ?? '' }),
-      effects: () => [takesSpace({ node: guest.node, storage: facts.from ?? '' }, 'disk', facts.size)],
+      says: say('hardware.move-back', { storage: readings.from ?? '' }),
+      effects: () => [takesSpace({ node: guest.node, storage: readings.from ?? '' }, 'disk', readings.size)],
       act: (before, digest = null) =>
         typeof before === 'string'
-          ? moveAct(guest, { disk, storage: before, format: facts.format, ...(digest !== null && { digest }) })
+          ? moveAct(guest, { disk, storage: before, format: readings.format, ...(digest !== null && { digest }) })
           : null,
       over: {
         now: async (pve) => ({ [disk]: await lies(pve) }),

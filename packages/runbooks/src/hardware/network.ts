@@ -11,12 +11,12 @@ import {
   toggle,
 } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
-import { configBook, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { noChange } from '../guest/config/config-change.ts'
 import { freeCard, isWindows } from '../guest/config/slots.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import { textOf, withParts } from '../settings/lines.ts'
+import { textOf, withProperties } from '../settings/lines.ts'
 import { addressParts, addressShape, cardIn, hasItsAddresses } from './card-addresses.ts'
 
 const Input = z
@@ -94,11 +94,11 @@ const Input = z
   })
   .refine(hasItsAddresses, wrong(say('rule.cidr')))
 type Wanted = z.infer<typeof Input>
-type Facts = ConfigFacts & { key: string | null }
+type Readings = ConfigReadings & { key: string | null }
 const book = configBook<Wanted>()
 
 /** Adds a network card, or changes the bridge, VLAN or state of an existing one, whose MAC address is kept. */
-export const guestNetwork = defineRunbook<Wanted, Facts>({
+export const guestNetwork = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-network',
   rights: [{ privilege: 'VM.Config.Network' }],
@@ -106,7 +106,7 @@ export const guestNetwork = defineRunbook<Wanted, Facts>({
   form: { title: 'hardware.network' },
   async read(input, pve) {
     let key: string | null = null
-    const facts = await readChange(
+    const readings = await readChange(
       input.vmid,
       (_, guest, taken, next) => {
         key = input.nic ?? freeCard(taken) ?? null
@@ -114,16 +114,16 @@ export const guestNetwork = defineRunbook<Wanted, Facts>({
       },
       pve,
     )
-    return { ...facts, key }
+    return { ...readings, key }
   },
   title: ({ vmid, nic }, { guest }) =>
     nic === undefined
       ? say('hardware.network-add-title', titleParams(vmid, guest))
       : say('hardware.network-title', { ...titleParams(vmid, guest), nic }),
-  checks: (input, facts) => [
-    ...book.checks(input, facts),
-    ...(facts.guest && facts.key === null ? [block('slot', say('hardware.no-card'))] : []),
-    ...(input.nic !== undefined && facts.guest && facts.before[input.nic] === null
+  checks: (input, readings) => [
+    ...book.checks(input, readings),
+    ...(readings.guest && readings.key === null ? [block('slot', say('hardware.no-card'))] : []),
+    ...(input.nic !== undefined && readings.guest && readings.before[input.nic] === null
       ? [block('nic', say('hardware.nic-missing', { nic: input.nic }))]
       : []),
   ],
@@ -147,14 +147,17 @@ function lineFor(
     mtu: textOf(mtu),
   }
   const line = before ?? fresh
-  return withParts(line, { ...options, ...(kind === 'lxc' && addressParts(addresses, parseProperty(line).options)) })
+  return withProperties(line, {
+    ...options,
+    ...(kind === 'lxc' && addressParts(addresses, parseProperty(line).options)),
+  })
 }
 
 const RemoveInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), nic: nicField() })
 type Removing = z.infer<typeof RemoveInput>
 const removeBook = configBook<Removing>()
 
-export const guestNetworkRemove = defineRunbook<Removing, ConfigFacts>({
+export const guestNetworkRemove = defineRunbook<Removing, ConfigReadings>({
   ...removeBook,
   id: 'guest-network-remove',
   rights: [{ privilege: 'VM.Config.Network' }],

@@ -2,22 +2,22 @@ import { bootDevices, isOn, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../form/fields.ts'
-import { configBook, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { noChange, writeLines } from '../guest/config/config-change.ts'
 import { becomesUnused } from '../guest/config/drive-line.ts'
 import { busOf, freeSlots, usualOptions } from '../guest/config/slots.ts'
 import { exists, quorum, unlocked, unprotected } from '../guest/shared/checks.ts'
-import { displayName, present, readGuest, titleParams, Vmid, type GuestFacts } from '../guest/shared/read-guest.ts'
-import type { GuestPlace, PveReader } from '../pve-reader.ts'
+import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../guest/shared/read-guest.ts'
+import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
 const DetachInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), disk: diskField() })
 type Detaching = z.infer<typeof DetachInput>
-type DetachFacts = ConfigFacts & { boots: boolean; isProtected: boolean }
+type DetachReadings = ConfigReadings & { boots: boolean; isProtected: boolean }
 const detachBook = configBook<Detaching>()
 
 /** Detaches a disk, which stays on its storage with its data and is listed as unused. */
-export const guestDiskDetach = defineRunbook<Detaching, DetachFacts>({
+export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
   ...detachBook,
   id: 'guest-disk-detach',
   rights: [{ privilege: 'VM.Config.Disk' }],
@@ -26,7 +26,7 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachFacts>({
   async read({ vmid, disk }, pve) {
     let boots = false
     let isProtected = false
-    const facts = await readChange(
+    const readings = await readChange(
       vmid,
       (config) => {
         boots = disk === 'rootfs' || bootDevices(config)[0] === disk
@@ -35,14 +35,14 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachFacts>({
       },
       pve,
     )
-    return { ...facts, boots, isProtected }
+    return { ...readings, boots, isProtected }
   },
   title: ({ vmid, disk }, { guest }) => say('hardware.detach-title', { ...titleParams(vmid, guest), disk }),
-  checks: (input, facts) => [
-    ...detachBook.checks(input, facts),
-    ...unprotected(facts.isProtected),
+  checks: (input, readings) => [
+    ...detachBook.checks(input, readings),
+    ...unprotected(readings.isProtected),
     ...(input.disk === 'rootfs' ? [block('root', say('hardware.root'))] : []),
-    ...(facts.boots && input.disk !== 'rootfs' ? [warn('boots', say('hardware.boots'))] : []),
+    ...(readings.boots && input.disk !== 'rootfs' ? [warn('boots', say('hardware.boots'))] : []),
   ],
   impact({ vmid, disk }, { before }) {
     const { volume } = parseDisk(disk, before[disk] ?? '')
@@ -60,7 +60,7 @@ type Attaching = z.infer<typeof AttachInput>
 const attachBook = configBook<Attaching>()
 
 /** Attaches an unused disk of the same VM again. */
-export const guestDiskAttach = defineRunbook<Attaching, ConfigFacts>({
+export const guestDiskAttach = defineRunbook<Attaching, ConfigReadings>({
   ...attachBook,
   id: 'guest-disk-attach',
   rights: [{ privilege: 'VM.Config.Disk' }],
@@ -78,47 +78,54 @@ export const guestDiskAttach = defineRunbook<Attaching, ConfigFacts>({
       pve,
     ),
   title: ({ vmid, disk }, { guest }) => say('hardware.attach-title', { ...titleParams(vmid, guest), disk }),
-  checks: ({ disk, ...input }, facts) => [
-    ...attachBook.checks({ disk, ...input }, facts),
-    ...(facts.guest && Object.keys(facts.wanted).length === 0 ? [block('disk', say('disk.missing', { disk }))] : []),
+  checks: ({ disk, ...input }, readings) => [
+    ...attachBook.checks({ disk, ...input }, readings),
+    ...(readings.guest && Object.keys(readings.wanted).length === 0
+      ? [block('disk', say('disk.missing', { disk }))]
+      : []),
   ],
 })
 
 const DeleteInput = z.object({ vmid: Vmid, disk: z.string().regex(/^unused\d{1,3}$/) })
 type Deleting = z.infer<typeof DeleteInput>
-type DeleteFacts = GuestFacts & { digest: string; volume: string; usedBy: readonly string[]; isProtected: boolean }
+type DeleteReadings = GuestReadings & {
+  digest: string
+  volume: string
+  usedBy: readonly string[]
+  isProtected: boolean
+}
 
 /** Deletes an unused disk of a guest. PVE deletes the volume together with its configuration line. */
-export const guestDiskDelete = defineRunbook<Deleting, DeleteFacts>({
+export const guestDiskDelete = defineRunbook<Deleting, DeleteReadings>({
   id: 'guest-disk-delete',
   rights: [{ privilege: 'VM.Config.Disk' }],
   input: DeleteInput,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, disk }, pve) {
-    const facts = await readGuest(vmid, pve)
-    if (!facts.guest) return { ...facts, digest: '', volume: '', usedBy: [], isProtected: false }
-    const { values, digest } = await pve.guest.config(facts.guest)
+    const readings = await readGuest(vmid, pve)
+    if (!readings.guest) return { ...readings, digest: '', volume: '', usedBy: [], isProtected: false }
+    const { values, digest } = await pve.guest.config(readings.guest)
     const { volume } = parseDisk(disk, values[disk] ?? '')
     return {
-      ...facts,
+      ...readings,
       digest,
       volume,
-      usedBy: volume === '' ? [] : await snapshotsWith(facts.guest, volume, pve),
+      usedBy: volume === '' ? [] : await snapshotsWith(readings.guest, volume, pve),
       isProtected: isOn(values['protection']),
     }
   },
   title: ({ vmid }, { guest, volume }) => say('hardware.delete-title', { ...titleParams(vmid, guest), volume }),
-  checks: ({ disk }, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...unlocked(facts),
-    ...unprotected(facts.isProtected),
-    facts.volume === '' ? block('disk', say('disk.missing', { disk })) : ok('disk', say('hardware.unused')),
-    ...(facts.usedBy.length > 0
-      ? [block('snapshots', say('hardware.in-snapshots', { names: facts.usedBy.join(', ') }))]
+  checks: ({ disk }, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...unlocked(readings),
+    ...unprotected(readings.isProtected),
+    readings.volume === '' ? block('disk', say('disk.missing', { disk })) : ok('disk', say('hardware.unused')),
+    ...(readings.usedBy.length > 0
+      ? [block('snapshots', say('hardware.in-snapshots', { names: readings.usedBy.join(', ') }))]
       : []),
   ],
-  steps: ({ disk }, facts) => [deleteStep(disk, facts)],
+  steps: ({ disk }, readings) => [deleteStep(disk, readings)],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('hardware.delete-costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
   needs: ({ vmid }, { volume }) => [
@@ -129,9 +136,9 @@ export const guestDiskDelete = defineRunbook<Deleting, DeleteFacts>({
   ],
 })
 
-function deleteStep(disk: string, facts: DeleteFacts): Step {
-  const guest = present(facts)
-  const { volume, digest } = facts
+function deleteStep(disk: string, readings: DeleteReadings): Step {
+  const guest = present(readings)
+  const { volume, digest } = readings
   const isThere = async (pve: PveReader) =>
     Object.entries((await pve.guest.config(guest)).values).some(([key, line]) => parseDisk(key, line).volume === volume)
   return {
@@ -147,7 +154,7 @@ function deleteStep(disk: string, facts: DeleteFacts): Step {
 }
 
 /** Snapshots whose configuration contains a volume. */
-export async function snapshotsWith(guest: GuestPlace, volume: string, pve: PveReader): Promise<string[]> {
+export async function snapshotsWith(guest: GuestLocation, volume: string, pve: PveReader): Promise<string[]> {
   const names = (await pve.guest.snapshots(guest)).map(({ name }) => name).filter((name) => name !== 'current')
   const configs = await Promise.all(names.map((name) => pve.guest.snapshotConfig(guest, name)))
   return names.filter((_, at) =>

@@ -1,36 +1,36 @@
+import { backup } from './en/backup.ts'
 import { backupJob } from './en/backup-job.ts'
 import { clone } from './en/clone.ts'
 import { cluster } from './en/cluster.ts'
+import { config } from './en/config.ts'
 import { convert } from './en/convert.ts'
 import { device } from './en/device.ts'
 import { engine } from './en/engine.ts'
-import { setting } from './en/setting.ts'
-import { snapshot } from './en/snapshot.ts'
-import { backup } from './en/backup.ts'
-import { migrate } from './en/migrate.ts'
-import { config } from './en/config.ts'
-import { removal } from './en/removal.ts'
 import { exported } from './en/export.ts'
 import { fields } from './en/fields.ts'
-import { hardware } from './en/hardware.ts'
-import { lock } from './en/lock.ts'
 import { fixes } from './en/fixes.ts'
+import { forceStop } from './en/force-stop.ts'
+import { hardware } from './en/hardware.ts'
+import { imported } from './en/import.ts'
+import { lock } from './en/lock.ts'
 import { many } from './en/many.ts'
-import { newGuest } from './en/new-guest.ts'
+import { migrate } from './en/migrate.ts'
 import { network } from './en/network.ts'
+import { newGuest } from './en/new-guest.ts'
 import { node } from './en/node.ts'
 import { notify } from './en/notify.ts'
 import { power } from './en/power.ts'
-import { imported } from './en/import.ts'
-import { putBack } from './en/put-back.ts'
+import { removal } from './en/removal.ts'
 import { repair } from './en/repair.ts'
+import { revert } from './en/revert.ts'
 import { safety } from './en/safety.ts'
 import { savePointTexts } from './en/save-point.ts'
+import { setting } from './en/setting.ts'
+import { snapshot } from './en/snapshot.ts'
 import { storage } from './en/storage.ts'
 import { template } from './en/template.ts'
 import { update } from './en/update.ts'
 import { wanted } from './en/wanted.ts'
-import { forceStop } from './en/force-stop.ts'
 
 /** `runs:<runbook>.<text>`, and `runs:engine.*` for texts of all runs. */
 export const en = {
@@ -52,7 +52,7 @@ export const en = {
     ...fixes,
     ...network,
     ...node,
-    ...putBack,
+    ...revert,
     ...repair,
     ...exported,
     ...imported,

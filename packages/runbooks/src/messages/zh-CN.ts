@@ -1,36 +1,36 @@
+import { backup } from './zh-CN/backup.ts'
 import { backupJob } from './zh-CN/backup-job.ts'
 import { clone } from './zh-CN/clone.ts'
 import { cluster } from './zh-CN/cluster.ts'
+import { config } from './zh-CN/config.ts'
 import { convert } from './zh-CN/convert.ts'
 import { device } from './zh-CN/device.ts'
 import { engine } from './zh-CN/engine.ts'
-import { setting } from './zh-CN/setting.ts'
-import { snapshot } from './zh-CN/snapshot.ts'
-import { backup } from './zh-CN/backup.ts'
-import { migrate } from './zh-CN/migrate.ts'
-import { config } from './zh-CN/config.ts'
-import { removal } from './zh-CN/removal.ts'
 import { exported } from './zh-CN/export.ts'
 import { fields } from './zh-CN/fields.ts'
-import { hardware } from './zh-CN/hardware.ts'
-import { lock } from './zh-CN/lock.ts'
 import { fixes } from './zh-CN/fixes.ts'
+import { forceStop } from './zh-CN/force-stop.ts'
+import { hardware } from './zh-CN/hardware.ts'
+import { imported } from './zh-CN/import.ts'
+import { lock } from './zh-CN/lock.ts'
 import { many } from './zh-CN/many.ts'
-import { newGuest } from './zh-CN/new-guest.ts'
+import { migrate } from './zh-CN/migrate.ts'
 import { network } from './zh-CN/network.ts'
+import { newGuest } from './zh-CN/new-guest.ts'
 import { node } from './zh-CN/node.ts'
 import { notify } from './zh-CN/notify.ts'
 import { power } from './zh-CN/power.ts'
-import { imported } from './zh-CN/import.ts'
-import { putBack } from './zh-CN/put-back.ts'
+import { removal } from './zh-CN/removal.ts'
 import { repair } from './zh-CN/repair.ts'
+import { revert } from './zh-CN/revert.ts'
 import { safety } from './zh-CN/safety.ts'
 import { savePointTexts } from './zh-CN/save-point.ts'
+import { setting } from './zh-CN/setting.ts'
+import { snapshot } from './zh-CN/snapshot.ts'
 import { storage } from './zh-CN/storage.ts'
 import { template } from './zh-CN/template.ts'
-import { wanted } from './zh-CN/wanted.ts'
 import { update } from './zh-CN/update.ts'
-import { forceStop } from './zh-CN/force-stop.ts'
+import { wanted } from './zh-CN/wanted.ts'
 
 export const zhCN = {
   runs: {
@@ -51,7 +51,7 @@ export const zhCN = {
     ...fixes,
     ...network,
     ...node,
-    ...putBack,
+    ...revert,
     ...repair,
     ...exported,
     ...imported,

@@ -14,27 +14,35 @@ import {
   onlineCheck,
   readNetwork,
   connectionInterfaces,
-  type NetworkFacts,
-} from './facts.ts'
+  type NetworkReadings,
+} from './readings.ts'
 import { revertCommands } from './revert-commands.ts'
-import { holdSec, holdStep, keepStep, protectedBy, readTimer, returnedSec, type Timer } from './way-back.ts'
+import {
+  rollbackAfterSec,
+  armRollbackStep,
+  keepStep,
+  protectedBy,
+  readTimer,
+  returnedSec,
+  type Timer,
+} from './rollback.ts'
 
 const Input = z.object({ node: nodeField() })
 type Input = z.infer<typeof Input>
-type Facts = NetworkFacts & {
+type Readings = NetworkReadings & {
   self: boolean
   timer: Timer
   /** The cluster has HA resources and other nodes. Absent in older records. */
   hasHa?: boolean
 }
 
-const changesOf = ({ changes }: NetworkFacts): InterfaceChange[] => readNetworkChanges(changes ?? '')
+const changesOf = ({ changes }: NetworkReadings): InterfaceChange[] => readNetworkChanges(changes ?? '')
 
-const changesExisting = (facts: NetworkFacts) => changesOf(facts).some(({ kind }) => kind !== 'new')
+const changesExisting = (readings: NetworkReadings) => changesOf(readings).some(({ kind }) => kind !== 'new')
 
 /** PVE's own diff, one interface after another. */
-const shown = (facts: NetworkFacts) =>
-  changesOf(facts).map(({ name, before, after }) => ({
+const shown = (readings: NetworkReadings) =>
+  changesOf(readings).map(({ name, before, after }) => ({
     what: name ?? '/etc/network/interfaces',
     from: before.join(' · ') || null,
     to: after.join(' · ') || null,
@@ -47,36 +55,37 @@ const settingsOf = (name: string, network: NetworkNow) => JSON.stringify(findInt
 /**
  * Nothing is pending, and the present settings are those of the plan: the change might have been reverted meanwhile.
  */
-async function isApplied(node: string, facts: NetworkFacts, pve: PveReader): Promise<boolean> {
+async function isApplied(node: string, readings: NetworkReadings, pve: PveReader): Promise<boolean> {
   const now = await pve.node.network(node)
-  const names = changesOf(facts).flatMap(({ name }) => name ?? [])
-  return now.changes === null && names.every((name) => settingsOf(name, now) === settingsOf(name, facts))
+  const names = changesOf(readings).flatMap(({ name }) => name ?? [])
+  return now.changes === null && names.every((name) => settingsOf(name, now) === settingsOf(name, readings))
 }
 
-const changedIn = (network: NetworkNow, facts: NetworkFacts): Interface[] =>
-  changesOf(facts).flatMap(({ name }) => findInterface(name ?? '', network) ?? [])
+const changedIn = (network: NetworkNow, readings: NetworkReadings): Interface[] =>
+  changesOf(readings).flatMap(({ name }) => findInterface(name ?? '', network) ?? [])
 
 const startsByItself = ({ settings }: Interface): boolean => settings['autostart'] === '1'
 
 /** PVE shows the settings of its file, whether or not the interface has come up with them. */
-async function checkActive(node: string, facts: NetworkFacts, pve: PveReader): Promise<Said | null> {
-  const down = changedIn(await pve.node.network(node), facts).filter((one) => startsByItself(one) && !one.active)
+async function checkActive(node: string, readings: NetworkReadings, pve: PveReader): Promise<Said | null> {
+  const down = changedIn(await pve.node.network(node), readings).filter((one) => startsByItself(one) && !one.active)
   return down.length === 0 ? null : say('network.not-active', { node, names: down.map(({ name }) => name).join(', ') })
 }
 
 /** Addresses that would be saved but never used. */
-const autostartChecks = (facts: NetworkFacts): RunCheck[] =>
-  changedIn(facts, facts)
+const autostartChecks = (readings: NetworkReadings): RunCheck[] =>
+  changedIn(readings, readings)
     .filter(
       (one) => !startsByItself(one) && !one.active && (one.settings['cidr'] ?? one.settings['cidr6']) !== undefined,
     )
     .map(({ name }) => warn(`autostart-${name}`, say('network.no-autostart', { name })))
 
 /** The parts of the connection to the node that change: its interfaces, and its address if that is removed. */
-function cutAt(facts: NetworkFacts): string[] {
-  const way = connectionInterfaces(facts)
-  const names = changesOf(facts).flatMap(({ name, before }) => {
-    const losesAddress = facts.address !== null && before.some((line) => line.includes(`address ${facts.address}`))
+function cutAt(readings: NetworkReadings): string[] {
+  const way = connectionInterfaces(readings)
+  const names = changesOf(readings).flatMap(({ name, before }) => {
+    const losesAddress =
+      readings.address !== null && before.some((line) => line.includes(`address ${readings.address}`))
     // PVE's diff may begin below the line that names the interface, so it can be any of them.
     if (name === null) return way.length > 0 ? way : ['/etc/network/interfaces']
     return way.includes(name) || losesAddress ? [name] : []
@@ -85,14 +94,14 @@ function cutAt(facts: NetworkFacts): string[] {
 }
 
 /** Of the file to which the node returns by itself, unless a person confirms the change; null if it cannot. */
-const formerOf = ({ timer }: Facts): string | null =>
+const formerOf = ({ timer }: Readings): string | null =>
   typeof timer === 'object' && timer !== null ? timer.digest : null
 
 /**
  * Applies the pending network changes. They may disconnect the node that receives the call: with SSH access, a timer on
  * the node restores the former settings. The commands to revert them are shown before in any case, and stay on the page.
  */
-export const networkApply = defineRunbook<Input, Facts>({
+export const networkApply = defineRunbook<Input, Readings>({
   id: 'network-apply',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -105,24 +114,24 @@ export const networkApply = defineRunbook<Input, Facts>({
     return { ...network, self: pve.self.node === node, timer, hasHa }
   },
   title: ({ node }) => say('network.apply-title', { node }),
-  checks({ node }, facts) {
-    if (!facts.online) return [onlineCheck(node, facts)]
-    if (facts.changes === null) return [block('changes', say('network.nothing', { node }))]
+  checks({ node }, readings) {
+    if (!readings.online) return [onlineCheck(node, readings)]
+    if (readings.changes === null) return [block('changes', say('network.nothing', { node }))]
     return [
-      onlineCheck(node, facts),
-      ...timerChecks(node, facts),
-      ...riskChecks(node, facts),
-      ...autostartChecks(facts),
+      onlineCheck(node, readings),
+      ...timerChecks(node, readings),
+      ...riskChecks(node, readings),
+      ...autostartChecks(readings),
     ]
   },
-  steps({ node }, facts) {
-    const digest = formerOf(facts)
-    if (digest === null) return [applyStep(node, facts)]
-    const held = { node, digest, isApplied: (pve: PveReader) => isApplied(node, facts, pve) }
+  steps({ node }, readings) {
+    const digest = formerOf(readings)
+    if (digest === null) return [applyStep(node, readings)]
+    const held = { node, digest, isApplied: (pve: PveReader) => isApplied(node, readings, pve) }
     const { guard, ...rest } = protectedBy(held)
-    const step = applyStep(node, facts)
+    const step = applyStep(node, readings)
     return [
-      holdStep(held),
+      armRollbackStep(held),
       {
         ...step,
         ...rest,
@@ -132,30 +141,30 @@ export const networkApply = defineRunbook<Input, Facts>({
       keepStep(held),
     ]
   },
-  impact: (_, facts) => ({
-    downtime: changesExisting(facts) ? 'maybe' : 'none',
+  impact: (_, readings) => ({
+    downtime: changesExisting(readings) ? 'maybe' : 'none',
     data: 'none',
     says: say('network.apply-costs'),
   }),
-  confirm: ({ node }, facts) => (cutAt(facts).length > 0 ? node : null),
+  confirm: ({ node }, readings) => (cutAt(readings).length > 0 ? node : null),
   needs: ({ node }) => networkNeeds(node),
   first: ({ node }) => networkNeeds(node),
 })
 
-function timerChecks(node: string, { timer }: Facts): RunCheck[] {
+function timerChecks(node: string, { timer }: Readings): RunCheck[] {
   if (timer === 'old') return [warn('timer', say('network.timer-old', { node }))]
   if (!timer) return []
   return [
     timer.waits
       ? block('timer', say('network.timer-waits', { node }))
-      : ok('timer', say('network.timer', { node, seconds: holdSec })),
+      : ok('timer', say('network.timer', { node, seconds: rollbackAfterSec })),
   ]
 }
 
-function riskChecks(node: string, facts: Facts): RunCheck[] {
-  const cut = cutAt(facts)
-  const isHeld = formerOf(facts) !== null
-  const guests = changesOf(facts).flatMap(({ name }) => ownValue(facts.guests, name ?? '') ?? [])
+function riskChecks(node: string, readings: Readings): RunCheck[] {
+  const cut = cutAt(readings)
+  const isHeld = formerOf(readings) !== null
+  const guests = changesOf(readings).flatMap(({ name }) => ownValue(readings.guests, name ?? '') ?? [])
   return [
     ...(cut.length > 0
       ? [
@@ -164,42 +173,42 @@ function riskChecks(node: string, facts: Facts): RunCheck[] {
             say(isHeld ? 'network.apply-way-held' : 'network.apply-way', {
               node,
               names: cut.join(', '),
-              address: facts.address ?? '',
+              address: readings.address ?? '',
             }),
           ),
         ]
       : []),
-    ...(cut.length > 0 && facts.self
+    ...(cut.length > 0 && readings.self
       ? [warn('self', say(isHeld ? 'network.apply-self-held' : 'network.apply-self', { node }))]
       : []),
     // Not only nodes with HA guests have an armed watchdog: so has the HA manager, which may be any node.
-    ...(facts.hasHa ? [warn('watchdog', say('network.apply-ha', { node }))] : []),
+    ...(readings.hasHa ? [warn('watchdog', say('network.apply-ha', { node }))] : []),
     ...(guests.length > 0
       ? [warn('guests', say('network.apply-guests', { count: guests.length, names: someOf(guests) }))]
       : []),
   ]
 }
 
-function applyStep(node: string, facts: Facts): Step {
+function applyStep(node: string, readings: Readings): Step {
   return {
     id: 'apply',
     title: say('network.apply-step'),
     act: call('PUT', path`/nodes/${node}/network`, { node, task: { types: ['srvreload'], id: 'networking' } }),
-    change: shown(facts),
+    change: shown(readings),
     // PVE saves the changes before it reloads the network: only the task shows whether they are active.
     byTask: true,
     guard: async (pve) => {
-      const isSame = (await pve.node.network(node)).changes === facts.changes
-      return isSame || (await isApplied(node, facts, pve)) ? null : say('network.changed-since', { node })
+      const isSame = (await pve.node.network(node)).changes === readings.changes
+      return isSame || (await isApplied(node, readings, pve)) ? null : say('network.changed-since', { node })
     },
     verify: async (pve) =>
-      (await isApplied(node, facts, pve)) ? checkActive(node, facts, pve) : say('network.not-applied', { node }),
+      (await isApplied(node, readings, pve)) ? checkActive(node, readings, pve) : say('network.not-applied', { node }),
     waitSec: 60,
     cutsOff: {
       says: say('network.cut-off', { node }),
       back: {
-        says: say(formerOf(facts) === null ? 'network.way-back' : 'network.way-back-held', { node }),
-        commands: revertCommands(node, facts),
+        says: say(formerOf(readings) === null ? 'network.way-back' : 'network.way-back-held', { node }),
+        commands: revertCommands(node, readings),
       },
     },
     undo: { notPossible: say('network.apply-undo') },
@@ -207,23 +216,23 @@ function applyStep(node: string, facts: Facts): Step {
 }
 
 /** Discards all pending changes, including those of other users. */
-export const networkDiscard = defineRunbook<Input, NetworkFacts>({
+export const networkDiscard = defineRunbook<Input, NetworkReadings>({
   id: 'network-discard',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node }) => say('network.discard-title', { node }),
-  checks({ node }, facts) {
-    const isEmpty = facts.online && facts.changes === null
-    return [onlineCheck(node, facts), ...(isEmpty ? [block('changes', say('network.nothing', { node }))] : [])]
+  checks({ node }, readings) {
+    const isEmpty = readings.online && readings.changes === null
+    return [onlineCheck(node, readings), ...(isEmpty ? [block('changes', say('network.nothing', { node }))] : [])]
   },
-  steps: ({ node }, facts) => [
+  steps: ({ node }, readings) => [
     {
       id: 'discard',
       title: say('network.discard-step'),
       act: call('DELETE', path`/nodes/${node}/network`, { node }),
-      change: shown(facts).map(({ what, from, to }) => ({ what, from: to, to: from })),
+      change: shown(readings).map(({ what, from, to }) => ({ what, from: to, to: from })),
       already: (pve) => nothingWaits(node, pve),
       verify: async (pve) => ((await nothingWaits(node, pve)) ? null : say('network.still-waits', { node })),
       undo: { notPossible: say('network.discard-undo') },

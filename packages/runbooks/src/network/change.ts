@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, ports as portsField, toggle, type About } from '../form/fields.ts'
 import { say } from '../say.ts'
+import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSettings } from './inputs.ts'
 import {
   applyNext,
   findInterface,
@@ -15,10 +16,9 @@ import {
   settingsChecks,
   connectionCheck,
   writeInterface,
-  type NetworkFacts,
+  type NetworkReadings,
   type Settings,
-} from './facts.ts'
-import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSettings } from './inputs.ts'
+} from './readings.ts'
 
 /** The form has the interface's settings under their API names, together with its `type`. */
 const is =
@@ -58,8 +58,8 @@ type Wanted = z.infer<typeof Input>
 export const isEditable = (type: string): boolean => ['bridge', 'bond', 'vlan', 'eth'].includes(type)
 
 /** The interface after the change; settings that are left out are kept. */
-function wantedOf({ node: _node, name, ports, mode, vlanAware, ...rest }: Wanted, facts: NetworkFacts): Settings {
-  const now = findInterface(name, facts)
+function wantedOf({ node: _node, name, ports, mode, vlanAware, ...rest }: Wanted, readings: NetworkReadings): Settings {
+  const now = findInterface(name, readings)
   const getsAddress = (['cidr', 'cidr6'] as const).some((key) => rest[key] && now?.settings[key] === undefined)
   return withSettings(now?.settings ?? {}, {
     // The installer's network cards have no `auto` line, without which their address is never set.
@@ -73,7 +73,7 @@ function wantedOf({ node: _node, name, ports, mode, vlanAware, ...rest }: Wanted
 }
 
 /** Changes ports, addresses or options of an existing interface. */
-export const networkEdit = defineRunbook<Wanted, NetworkFacts>({
+export const networkEdit = defineRunbook<Wanted, NetworkReadings>({
   id: 'network-edit',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -81,26 +81,26 @@ export const networkEdit = defineRunbook<Wanted, NetworkFacts>({
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node, name }) => say('network.edit-title', { node, name }),
-  checks(input, facts) {
+  checks(input, readings) {
     const { node, name } = input
-    const now = findInterface(name, facts)
-    const to = wantedOf(input, facts)
-    if (!facts.online) return [onlineCheck(node, facts)]
+    const now = findInterface(name, readings)
+    const to = wantedOf(input, readings)
+    if (!readings.online) return [onlineCheck(node, readings)]
     if (now === null) return [block('name', say('network.missing', { name }))]
     if (!isEditable(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
     return [
-      onlineCheck(node, facts),
+      onlineCheck(node, readings),
       // PVE would replace DHCP by "manual", and the address would be lost.
       ...(now.automatic && to['cidr'] === undefined ? [block('dhcp', say('network.dhcp', { name }))] : []),
       ...(now.automatic6 && to['cidr6'] === undefined ? [warn('auto6', say('network.automatic6', { name }))] : []),
-      ...settingsChecks({ name, type: now.type, to }, facts),
-      ...connectionCheck(node, [name], facts),
+      ...settingsChecks({ name, type: now.type, to }, readings),
+      ...connectionCheck(node, [name], readings),
     ]
   },
-  steps(input, facts) {
+  steps(input, readings) {
     const { node, name } = input
-    const now = findInterface(name, facts)
-    return now ? [saveStep({ node, name, type: now.type, from: now.settings, to: wantedOf(input, facts) })] : []
+    const now = findInterface(name, readings)
+    return now ? [saveStep({ node, name, type: now.type, from: now.settings, to: wantedOf(input, readings) })] : []
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
   needs: ({ node }) => networkNeeds(node),
@@ -111,34 +111,34 @@ export const networkEdit = defineRunbook<Wanted, NetworkFacts>({
 const RemoveInput = z.object({ node: nodeField(), name: networkInterface({ node: nodeOf }) })
 type Removing = z.infer<typeof RemoveInput>
 
-export const networkRemove = defineRunbook<Removing, NetworkFacts>({
+export const networkRemove = defineRunbook<Removing, NetworkReadings>({
   id: 'network-remove',
   rights: [{ privilege: 'Sys.Modify' }],
   input: RemoveInput,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node, name }) => say('network.remove-title', { node, name }),
-  checks(input, facts) {
-    if (!facts.online) return [onlineCheck(input.node, facts)]
+  checks(input, readings) {
+    if (!readings.online) return [onlineCheck(input.node, readings)]
     return [
-      onlineCheck(input.node, facts),
-      ...removeChecks(input, facts),
-      ...connectionCheck(input.node, [input.name], facts),
+      onlineCheck(input.node, readings),
+      ...removeChecks(input, readings),
+      ...connectionCheck(input.node, [input.name], readings),
     ]
   },
-  steps: (input, facts) => [removeStep(input, facts)],
+  steps: (input, readings) => [removeStep(input, readings)],
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
   needs: ({ node }) => networkNeeds(node),
   first: ({ node }) => networkNeeds(node),
   next: ({ node }) => applyNext(node),
 })
 
-export function removeChecks({ name }: Removing, facts: NetworkFacts): RunCheck[] {
-  const now = findInterface(name, facts)
+export function removeChecks({ name }: Removing, readings: NetworkReadings): RunCheck[] {
+  const now = findInterface(name, readings)
   if (now === null) return [block('name', say('network.missing', { name }))]
   if (!isEditable(now.type)) return [block('type', say('network.not-ours', { name, type: now.type }))]
-  const users = usersOf(name, facts.interfaces).map((one) => one.name)
-  const guests = ownValue(facts.guests, name) ?? []
+  const users = usersOf(name, readings.interfaces).map((one) => one.name)
+  const guests = ownValue(readings.guests, name) ?? []
   return [
     ...(users.length > 0 ? [block('users', say('network.in-use', { name, users: users.join(', ') }))] : []),
     ...(now.type === 'bridge'
@@ -154,8 +154,8 @@ export function removeChecks({ name }: Removing, facts: NetworkFacts): RunCheck[
 export const someOf = (names: readonly string[]): string =>
   names.length > 8 ? `${names.slice(0, 8).join(', ')} …` : names.join(', ')
 
-export function removeStep({ node, name }: Removing, facts: NetworkFacts): Step {
-  const now = findInterface(name, facts)
+export function removeStep({ node, name }: Removing, readings: NetworkReadings): Step {
+  const now = findInterface(name, readings)
   const back = { node, name, type: now?.type ?? 'eth', from: null, to: now?.settings ?? {} }
   return {
     id: 'remove',

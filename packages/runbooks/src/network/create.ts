@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { block, defineRunbook, type Runbook } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, number, ports as portsField, text, toggle } from '../form/fields.ts'
 import { say, type RunKey } from '../say.ts'
+import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSettings } from './inputs.ts'
 import {
   applyNext,
   findInterface,
@@ -10,10 +11,9 @@ import {
   readNetwork,
   saveStep,
   settingsChecks,
-  type NetworkFacts,
+  type NetworkReadings,
   type Settings,
-} from './facts.ts'
-import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSettings } from './inputs.ts'
+} from './readings.ts'
 
 /** The name of a new interface, and its settings. */
 type Made = { name: string; type: string; to: Settings }
@@ -26,7 +26,7 @@ function creating<Input extends { node: string }>(given: {
   make: (input: Input) => Made
 }): Runbook {
   const { id, input: schema, form, make } = given
-  return defineRunbook<Input, NetworkFacts>({
+  return defineRunbook<Input, NetworkReadings>({
     id,
     rights: [{ privilege: 'Sys.Modify' }],
     input: schema,
@@ -34,16 +34,16 @@ function creating<Input extends { node: string }>(given: {
     subject: ({ node }) => ({ kind: 'node', id: node }),
     read: ({ node }, pve) => readNetwork(node, pve),
     title: (input) => say('network.create-title', { node: input.node, name: make(input).name }),
-    checks(input, facts) {
+    checks(input, readings) {
       const made = make(input)
-      const online = onlineCheck(input.node, facts)
-      if (!facts.online) return [online]
-      const taken = findInterface(made.name, facts) !== null
+      const online = onlineCheck(input.node, readings)
+      if (!readings.online) return [online]
+      const taken = findInterface(made.name, readings) !== null
       return [
         online,
         ...(taken ? [block('name', say('network.taken', { name: made.name }))] : []),
         ...(made.name.length > 15 ? [block('name', say('network.too-long', { name: made.name }))] : []),
-        ...settingsChecks(made, facts),
+        ...settingsChecks(made, readings),
       ]
     },
     steps: (input) => [saveStep({ ...make(input), node: input.node, from: null })],

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { choice, number, text, type About } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
 import { say } from '../say.ts'
-import type { Settings } from './facts.ts'
+import type { Settings } from './readings.ts'
 
 type Ask = NonNullable<Parameters<typeof text>[0]>
 export const nodeOf = (about: About): string | null => chosen(about, 'node') || null

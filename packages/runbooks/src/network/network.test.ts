@@ -2,7 +2,7 @@ import { readInterface, type NetworkInterface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import { knownTo } from '../engine/record.ts'
 import type { NetworkNow } from '../pve-reader.ts'
-import { linesOfNetwork, networkPutBack } from '../revert/network.ts'
+import { linesOfNetwork, networkRevert } from '../revert/network.ts'
 import { networkApply } from './apply.ts'
 import { networkEdit, networkRemove } from './change.ts'
 import { networkBridge, networkVlan } from './create.ts'
@@ -128,7 +128,7 @@ test('a change that does not affect the connection to the node needs no typed co
 
 test('an automatic address is not put back as none, and not lost without a word', () => {
   const judge = (lines: Record<string, string | null>, rows = usual) =>
-    against(networkPutBack.checks({ node, lines, replaced: {} }, network({}, rows)))
+    against(networkRevert.checks({ node, lines, replaced: {} }, network({}, rows)))
   const bridge = { iface: 'vmbr0', type: 'bridge', bridge_ports: 'enp2s0' }
   const marked = linesOfNetwork([readInterface({ ...bridge, method: 'dhcp' })])
   expect(judge({ ...marked, 'vmbr0.cidr': null, 'vmbr0.gateway': null })).toContain('block dhcp-vmbr0')

@@ -2,7 +2,7 @@ import { readNetworkChanges, type InterfaceChange } from '@steward/pve-format'
 import { complete } from '../acts.ts'
 import type { NetworkNow } from '../pve-reader.ts'
 import { shellText, type Text } from '../text.ts'
-import { findInterface, removeInterface, writeInterface, type Settings } from './facts.ts'
+import { findInterface, removeInterface, writeInterface, type Settings } from './readings.ts'
 
 /** Options of /etc/network/interfaces and their API names. */
 const settingOf: Readonly<Record<string, string>> = {

@@ -22,8 +22,8 @@ test('only root@pam can enable features of a privileged container', () => {
       nesting,
       start: false,
     }
-    const facts = { online: true, quorate: true, to: null, today: '2026-01-01', there: true }
-    const step = containerCreate.steps(input, facts, knownTo({ steps: [] })).find(({ id }) => id === 'create')
+    const readings = { online: true, quorate: true, to: null, today: '2026-01-01', there: true }
+    const step = containerCreate.steps(input, readings, knownTo({ steps: [] })).find(({ id }) => id === 'create')
     return step?.act?.kind === 'pve' && step.act.asRoot
   }
   expect([needsRoot(true, true), needsRoot(true, false), needsRoot(false, true)]).toEqual([true, false, false])

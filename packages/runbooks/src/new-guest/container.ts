@@ -1,28 +1,28 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Need, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn, type Permission, type Step } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
 import type { About } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
 import { bestNode, bestStorage, chosen } from '../form/suggest.ts'
 import {
   addressChecks,
-  addressHolds,
+  addressLocks,
   isOutside,
   isOwnGateway,
   outsideGateway,
   ownGateway,
-  readAddressFacts,
-  type AddressFacts,
+  readAddresses,
+  type AddressReadings,
 } from '../guest/clone/addresses.ts'
 import { createGuest, made, startGuest } from '../guest/clone/new-guest.ts'
-import { allocate, atVmid, vmidField, vmidHolds } from '../guest/clone/vmid.ts'
+import { allocate, atVmid, vmidField, vmidLocks } from '../guest/clone/vmid.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { isThere, type FilePlace, volidOf } from '../storage/files.ts'
+import { isThere, type FileLocation, volidOf } from '../storage/files.ts'
 import { call } from '../template/calls.ts'
 import { path, text } from '../text.ts'
-import { placeChecks, readPlace, spaceForGuest, type PlaceFacts } from './place.ts'
+import { placeChecks, readPlacement, spaceForGuest, type PlacementReadings } from './placement.ts'
 
 const nodeOf = (about: About) => chosen(about, 'node')
 const fromList = (about: About) => chosen(about, 'from') !== 'file'
@@ -117,13 +117,13 @@ const Input = z
   .refine((input) => !isOutside(input), outsideGateway)
   .refine((input) => !isOwnGateway(input), ownGateway)
 type Input = z.infer<typeof Input>
-type Facts = PlaceFacts & {
+type Readings = PlacementReadings & {
   there: boolean
   /** null: the container uses DHCP. Absent in older records. */
-  addresses?: AddressFacts | null
+  addresses?: AddressReadings | null
 }
 
-const templateOf = ({ node, source, listed, file }: Input): FilePlace => ({
+const templateOf = ({ node, source, listed, file }: Input): FileLocation => ({
   node,
   storage: file?.split(':')[0] ?? source,
   content: 'vztmpl',
@@ -131,7 +131,7 @@ const templateOf = ({ node, source, listed, file }: Input): FilePlace => ({
 })
 
 /** Creates a container from a template in PVE's list, or from a file. Unprivileged by default. */
-export const containerCreate = defineRunbook<Input, Facts>({
+export const containerCreate = defineRunbook<Input, Readings>({
   id: 'container-create',
   rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
@@ -149,25 +149,25 @@ export const containerCreate = defineRunbook<Input, Facts>({
   subject: ({ node }) => ({ kind: 'node', id: node }),
   holds: ({ node, newid, network, address }) => [
     { kind: 'node', id: node, shared: true },
-    ...vmidHolds(newid),
-    ...addressHolds(network === 'fixed' ? [address] : []),
+    ...vmidLocks(newid),
+    ...addressLocks(network === 'fixed' ? [address] : []),
   ],
   async read(input, pve) {
-    const place = await readPlace(input, pve)
+    const place = await readPlacement(input, pve)
     return {
       ...place,
       there: place.online && (await isThere(pve, templateOf(input))),
-      addresses: input.network === 'fixed' ? await readAddressFacts([input.address ?? ''], pve) : null,
+      addresses: input.network === 'fixed' ? await readAddresses([input.address ?? ''], pve) : null,
     }
   },
   title: ({ name }) => say('new.ct-title', { name }),
-  checks: (input, facts) => [
-    ...placeChecks(input, facts),
-    ...(facts.online ? templateChecks(input, facts) : []),
-    ...(facts.addresses ? addressChecks(facts.addresses) : []),
+  checks: (input, readings) => [
+    ...placeChecks(input, readings),
+    ...(readings.online ? templateChecks(input, readings) : []),
+    ...(readings.addresses ? addressChecks(readings.addresses) : []),
   ],
-  steps: (input, facts, known) => [
-    ...(facts.there ? [] : [fetchTemplate(input)]),
+  steps: (input, readings, known) => [
+    ...(readings.there ? [] : [fetchTemplate(input)]),
     allocate({ vmid: input.newid, node: input.node, known }),
     createGuest({
       kind: 'lxc',
@@ -180,7 +180,7 @@ export const containerCreate = defineRunbook<Input, Facts>({
         ...(input.password && { password: text`${input.password}` }),
         ...(input.keys.length > 0 && { 'ssh-public-keys': input.keys.join('\n') }),
       },
-      options: optionsOf(input, facts),
+      options: optionsOf(input, readings),
       known,
       // Only root@pam may set features of a privileged container (pve-container: src/PVE/LXC.pm).
       asRoot: input.privileged && input.nesting,
@@ -190,14 +190,14 @@ export const containerCreate = defineRunbook<Input, Facts>({
   ],
   effects: (input) => [spaceForGuest(input)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: (input, facts) => atVmid(input.newid, needsOf(input, facts)),
+  needs: (input, readings) => atVmid(input.newid, needsOf(input, readings)),
   next: ({ name, start }) =>
     start
       ? []
       : [{ runbook: 'guest-power', input: { vmid: made, action: 'start' }, title: say('import.start', { name }) }],
 })
 
-function templateChecks(input: Input, { there }: Facts): RunCheck[] {
+function templateChecks(input: Input, { there }: Readings): RunCheck[] {
   const { file, storage } = templateOf(input)
   return [
     there
@@ -229,7 +229,7 @@ function fetchTemplate(input: Input): Step {
   }
 }
 
-function optionsOf(input: Input, { today }: Facts): Record<string, string> {
+function optionsOf(input: Input, { today }: Readings): Record<string, string> {
   const { name, cores, memory, bridge, network, address = '', gateway, privileged, nesting } = input
   const family = address.includes(':') ? '6' : ''
   const ip = network === 'dhcp' ? 'ip=dhcp' : `ip${family}=${address}${gateway ? `,gw${family}=${gateway}` : ''}`
@@ -245,7 +245,7 @@ function optionsOf(input: Input, { today }: Facts): Record<string, string> {
   }
 }
 
-function needsOf(input: Input, { there }: Facts): Need[] {
+function needsOf(input: Input, { there }: Readings): Permission[] {
   const { storage, bridge, start, privileged } = input
   const source = templateOf(input).storage
   const ofContainer = [

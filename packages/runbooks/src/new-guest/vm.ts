@@ -8,7 +8,7 @@ import type { About } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
 import { bestNode, bestStorage, chosen } from '../form/suggest.ts'
 import { createGuest, made, startGuest } from '../guest/clone/new-guest.ts'
-import { allocate, atVmid, vmidField, vmidHolds } from '../guest/clone/vmid.ts'
+import { allocate, atVmid, vmidField, vmidLocks } from '../guest/clone/vmid.ts'
 import { kvmChecks, kvmField } from '../guest/config/kvm.ts'
 import { formatOn, usualOptions } from '../guest/config/slots.ts'
 import { createVmPrivileges } from '../guest/shared/vm-privileges.ts'
@@ -22,13 +22,13 @@ import {
   placeIn,
   readDownload,
   type Download,
-  type DownloadFacts,
+  type DownloadReadings,
 } from '../storage/download.ts'
 import { fetchedVolume } from '../storage/files.ts'
 import { takesTpmFormat } from '../storage/versions.ts'
 import { cpuFor, readCpus, type Cpu } from '../template/read.ts'
 import { text, type Known, type Output, type Text } from '../text.ts'
-import { coresCheck, placeChecks, readPlace, spaceForGuest, type PlaceFacts } from './place.ts'
+import { coresCheck, placeChecks, readPlacement, spaceForGuest, type PlacementReadings } from './placement.ts'
 
 const nodeOf = (about: About) => chosen(about, 'node')
 const isWindows = (about: About) => chosen(about, 'system') === 'windows'
@@ -159,11 +159,11 @@ const Input = z
     wrong(say('template.checksum-rule'), 'checksum'),
   )
 type Input = z.infer<typeof Input>
-type Facts = PlaceFacts & {
+type Readings = PlacementReadings & {
   cpus: Cpu[]
   version: string | null
   /** The ISO image that PVE downloads first. Absent in older records. */
-  download?: DownloadFacts | null
+  download?: DownloadReadings | null
 }
 
 /** null: the image already exists, or none is used. */
@@ -171,7 +171,7 @@ const downloadOf = ({ from, url = '', checksum, node, source = '' }: Input): Dow
   from === 'url' ? { url, checksum, node, storage: source, content: 'iso' } : null
 
 /** The volume that PVE puts into the CD drive. */
-function isoOf(input: Input, { download }: Facts): string | Output<'volume'> | undefined {
+function isoOf(input: Input, { download }: Readings): string | Output<'volume'> | undefined {
   const asked = downloadOf(input)
   const place = asked && download && placeIn(asked, download)
   return place ? fetchedVolume(place) : input.iso
@@ -180,7 +180,7 @@ function isoOf(input: Input, { download }: Facts): string | Output<'volume'> | u
 const files = ['iso', 'drivers'] as const
 
 /** Creates a VM that is installed from an ISO image, with the drivers that its system needs for disk and network. */
-export const vmCreate = defineRunbook<Input, Facts>({
+export const vmCreate = defineRunbook<Input, Readings>({
   id: 'vm-create',
   rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
@@ -195,9 +195,9 @@ export const vmCreate = defineRunbook<Input, Facts>({
     ],
   },
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  holds: ({ node, newid }) => [{ kind: 'node', id: node, shared: true }, ...vmidHolds(newid)],
+  holds: ({ node, newid }) => [{ kind: 'node', id: node, shared: true }, ...vmidLocks(newid)],
   async read(input, pve) {
-    const place = await readPlace(input, pve)
+    const place = await readPlacement(input, pve)
     const asked = downloadOf(input)
     return {
       ...place,
@@ -207,24 +207,24 @@ export const vmCreate = defineRunbook<Input, Facts>({
     }
   },
   title: ({ name }) => say('new.vm-title', { name }),
-  checks: (input, facts) => [
-    ...isoChecks(input, facts),
-    ...placeChecks(input, facts),
-    ...coresCheck(input, facts),
-    ...kvmChecks({ ...input, hvm: facts.hvm, starts: input.start }),
+  checks: (input, readings) => [
+    ...isoChecks(input, readings),
+    ...placeChecks(input, readings),
+    ...coresCheck(input, readings),
+    ...kvmChecks({ ...input, hvm: readings.hvm, starts: input.start }),
     ...(input.system === 'windows'
       ? [input.drivers === undefined ? warn('drivers', say('new.no-drivers')) : ok('drivers', say('new.with-drivers'))]
       : []),
   ],
-  steps: (input, facts, known) => [
-    ...isoSteps(input, facts, known),
+  steps: (input, readings, known) => [
+    ...isoSteps(input, readings, known),
     allocate({ vmid: input.newid, node: input.node, known }),
     createGuest({
       node: input.node,
       name: input.name,
       title: say('new.vm-step', { name: input.name }),
-      drives: drivesOf(input, facts),
-      options: optionsOf(input, facts),
+      drives: drivesOf(input, readings),
+      options: optionsOf(input, readings),
       known,
       failure: ({ words }) => (/already exists on node/.test(words) ? say('import.vmid-taken') : null),
     }),
@@ -253,7 +253,7 @@ export const vmCreate = defineRunbook<Input, Facts>({
 /** Windows does not see a VirtIO disk until its drivers are installed from the second CD. */
 const diskSlot = ({ system, drivers }: Input) => (system === 'linux' || drivers !== undefined ? 'scsi0' : 'sata0')
 
-function isoChecks(input: Input, { download }: Facts): RunCheck[] {
+function isoChecks(input: Input, { download }: Readings): RunCheck[] {
   const asked = downloadOf(input)
   if (!asked || !download) return []
   const checks = downloadChecks(asked, download)
@@ -265,18 +265,18 @@ function isoChecks(input: Input, { download }: Facts): RunCheck[] {
   )
 }
 
-const isThereAlready = ({ isThere }: DownloadFacts, { checksum }: Download): boolean =>
+const isThereAlready = ({ isThere }: DownloadReadings, { checksum }: Download): boolean =>
   isThere && checksum === undefined
 
-function isoSteps(input: Input, { download }: Facts, known: Known): Step[] {
+function isoSteps(input: Input, { download }: Readings, known: Known): Step[] {
   const asked = downloadOf(input)
   return asked && download ? downloadSteps(asked, download, known) : []
 }
 
-function drivesOf(input: Input, facts: Facts): Record<string, Text> {
+function drivesOf(input: Input, readings: Readings): Record<string, Text> {
   const { storage, gib, drivers, system, firmware } = input
-  const { to, version } = facts
-  const iso = isoOf(input, facts)
+  const { to, version } = readings
+  const iso = isoOf(input, readings)
   const slot = diskSlot(input)
   return {
     [slot]: `${storage}:${gib}${formatOn(to?.kind ?? null)}${usualOptions(slot)}`,
@@ -291,7 +291,7 @@ function drivesOf(input: Input, facts: Facts): Record<string, Text> {
   }
 }
 
-function optionsOf(input: Input, { cpus, today }: Facts): Record<string, string> {
+function optionsOf(input: Input, { cpus, today }: Readings): Record<string, string> {
   const { name, node, system, cores, memory, bridge, from, drivers, firmware, kvm } = input
   const card = system === 'linux' || drivers !== undefined ? 'virtio' : 'e1000'
   return {

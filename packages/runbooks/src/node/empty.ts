@@ -1,12 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type FanOut, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, type Batch, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import { Vmid } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
-import { findHaMoves, findMoves, moveParts, stayChecks, Targets, targetsOf, type Move } from './moves.ts'
+import { findHaMoves, findMoves, migrationRuns, stayChecks, Targets, targetsOf, type Move } from './moves.ts'
 
 export type Emptying = {
   online: boolean
@@ -30,9 +30,9 @@ export const nodeEmpty = defineRunbook<Input, Emptying>({
   read: readEmptying,
   settled: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
   title: ({ node }) => say('empty.title', { node }),
-  checks: ({ node }, facts) => emptyingChecks(node, facts),
+  checks: ({ node }, readings) => emptyingChecks(node, readings),
   steps: () => [],
-  parts: ({ node }, facts) => ({ runs: emptyingParts(node, facts), atOnce: 2 }),
+  parts: ({ node }, readings) => ({ runs: drainRuns(node, readings), atOnce: 2 }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),
   needs: () => [],
   next: ({ node }, { moves, managed }) => {
@@ -73,16 +73,16 @@ export function emptyingChecks(node: string, { online, quorate, moves, managed, 
   ]
 }
 
-export const emptyingParts = (node: string, { moves, managed }: Emptying): FanOut['runs'] => [
+export const drainRuns = (node: string, { moves, managed }: Emptying): Batch['runs'] => [
   ...(managed.length > 0 ? [{ id: 'ha', runbook: 'node-maintenance', input: { node, on: true } }] : []),
-  ...moveParts(moves),
+  ...migrationRuns(moves),
 ]
 
 const BackInput = z.object({ node: nodeName, guests: z.array(Vmid).max(500), ha: z.boolean() })
-type BackFacts = { online: boolean; moves: readonly Move[] }
+type BackReadings = { online: boolean; moves: readonly Move[] }
 
 /** Moves guests back that were moved off a node. */
-export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackFacts>({
+export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>({
   id: 'node-refill',
   rights: [{ privilege: 'VM.Migrate' }],
   input: BackInput,
@@ -106,7 +106,10 @@ export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackFacts>({
       : [block('node', say('node-power.away', { node }))],
   steps: () => [],
   parts: ({ node, ha }, { moves }) => ({
-    runs: [...(ha ? [{ id: 'ha', runbook: 'node-maintenance', input: { node, on: false } }] : []), ...moveParts(moves)],
+    runs: [
+      ...(ha ? [{ id: 'ha', runbook: 'node-maintenance', input: { node, on: false } }] : []),
+      ...migrationRuns(moves),
+    ],
     atOnce: 2,
   }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),

@@ -5,13 +5,13 @@ import type { LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
 const Input = z.object({ upid: Upid })
-type Facts = { task: LiveTask | null; own: boolean }
+type Readings = { task: LiveTask | null; own: boolean }
 
 const nodeOf = (upid: string): string => upid.split(':')[1] ?? ''
 const typeOf = (upid: string): string => upid.split(':')[5] ?? '?'
 
 /** Ends a task that does not belong to a single guest: a backup job, an update, a download. */
-export const nodeEndTask = defineRunbook<z.infer<typeof Input>, Facts>({
+export const nodeEndTask = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'node-end-task',
   input: Input,
   subject: ({ upid }) => ({ kind: 'node', id: nodeOf(upid) }),

@@ -9,7 +9,7 @@ import { findHaMoves, stayChecks, type Move } from './moves.ts'
 
 const Input = z.object({ node: nodeName, on: z.boolean() })
 type Wanted = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   node: NodeNow | null
   quorate: boolean | null
   /** Guests that HA moves off the node. */
@@ -24,7 +24,7 @@ type Facts = {
  * HA's own maintenance mode: HA moves its guests off the node, and back when the mode ends
  * (docs/pve-behaviour.md §4.15).
  */
-export const nodeMaintenance = defineRunbook<Wanted, Facts>({
+export const nodeMaintenance = defineRunbook<Wanted, Readings>({
   id: 'node-maintenance',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -32,16 +32,16 @@ export const nodeMaintenance = defineRunbook<Wanted, Facts>({
   async read({ node: name, on }, pve) {
     const [nodes, quorate] = await Promise.all([pve.cluster.nodes(), pve.cluster.quorate()])
     const node = nodes.find((one) => one.name === name) ?? null
-    const facts = { node: node && { ...node }, quorate, guests: [] }
-    if (!node?.online) return facts
+    const readings = { node: node && { ...node }, quorate, guests: [] }
+    if (!node?.online) return readings
     if (!on) {
       const away = await Promise.all((await pve.node.awayForMaintenance(name)).map((vmid) => pve.guest.find(vmid)))
-      return { ...facts, returning: away.filter((guest) => guest !== null) }
+      return { ...readings, returning: away.filter((guest) => guest !== null) }
     }
     const managed = (await pve.node.guests(name)).filter(({ ha }) => ha.managed)
     const others = nodes.filter((one) => one !== node && one.online && !one.maintenance)
     const { moving, staying } = await findHaMoves(managed, others, pve)
-    return { ...facts, guests: moving, staying }
+    return { ...readings, guests: moving, staying }
   },
   title: ({ node, on }) => say(on ? 'maintenance.title' : 'maintenance.title-end', { node }),
   checks: ({ node: name }, { node, quorate, guests, staying = [], returning = [] }) => [

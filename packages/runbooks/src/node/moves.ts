@@ -1,6 +1,6 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
-import { warn, type Part } from '../define-runbook.ts'
+import { warn, type ChildRun } from '../define-runbook.ts'
 import { guestMigrate } from '../guest/migrate/migrate.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
@@ -79,7 +79,7 @@ async function findMove({ vmid, name }: GuestNow, order: readonly string[], pve:
 }
 
 /** `after`: parts that have to end first. */
-export const moveParts = (moves: readonly Move[], after: readonly string[] = []): Part[] =>
+export const migrationRuns = (moves: readonly Move[], after: readonly string[] = []): ChildRun[] =>
   moves.flatMap(({ vmid, target }) =>
     target === null
       ? []

@@ -14,10 +14,10 @@ const Input = z.object({
   before: Notes,
 })
 type Wanted = z.infer<typeof Input>
-type Facts = { now: string; digest: string; quorate: boolean | null }
+type Readings = { now: string; digest: string; quorate: boolean | null }
 
 /** Changes the notes of a node. */
-export const nodeNotes = defineRunbook<Wanted, Facts>({
+export const nodeNotes = defineRunbook<Wanted, Readings>({
   id: 'node-notes',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -28,10 +28,10 @@ export const nodeNotes = defineRunbook<Wanted, Facts>({
     return { now: notes, digest, quorate: await pve.cluster.quorate(node) }
   },
   title: ({ node }) => say('notes.title', { name: node }),
-  checks: (input, facts) => [
-    quorum(facts),
-    ...unchanged(input, facts.now),
-    ...(isSame(facts.now, input.notes) ? [ok('same', say('config.same'))] : []),
+  checks: (input, readings) => [
+    quorum(readings),
+    ...unchanged(input, readings.now),
+    ...(isSame(readings.now, input.notes) ? [ok('same', say('config.same'))] : []),
   ],
   steps: ({ node, notes }, { now, digest }) => {
     const write = (text: string, of: string | null) =>

@@ -5,7 +5,7 @@ import { nodePower } from './power.ts'
 
 const node = { name: 'alder', online: true, memoryFree: null, version: null, maintenance: false }
 const plan = (command: 'reboot' | 'shutdown', policy: ShutdownPolicy | null, maintenance = false) => {
-  const facts = {
+  const readings = {
     node: { ...node, maintenance },
     guests: [{ ...guest, ha: { managed: true, state: 'started' } }],
     tasks: [],
@@ -16,8 +16,8 @@ const plan = (command: 'reboot' | 'shutdown', policy: ShutdownPolicy | null, mai
     uptime: 1,
   }
   const input = { node: 'alder', command }
-  const says = nodePower.checks(input, facts).find(({ id }) => id === 'ha')?.says.key
-  return [says?.replace('node-power.ha-', ''), nodePower.impact(input, facts).downtime]
+  const says = nodePower.checks(input, readings).find(({ id }) => id === 'ha')?.says.key
+  return [says?.replace('node-power.ha-', ''), nodePower.impact(input, readings).downtime]
 }
 
 test('with every policy except one, HA stops its guests when their node shuts down', () => {

@@ -15,7 +15,7 @@ const Input = z.object({
   empty: z.literal(true).optional(),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   node: NodeNow | null
   guests: readonly GuestNow[]
   tasks: readonly LiveTask[]
@@ -30,7 +30,7 @@ type Facts = {
 /**
  * Restarts or shuts down a node, after a forecast: guests that stop, guests that HA moves, and the effect on quorum.
  */
-export const nodePower = defineRunbook<Wanted, Facts>({
+export const nodePower = defineRunbook<Wanted, Readings>({
   id: 'node-power',
   rights: [{ privilege: 'Sys.PowerMgmt' }],
   input: Input,
@@ -63,14 +63,14 @@ export const nodePower = defineRunbook<Wanted, Facts>({
     }
   },
   title: ({ node, command }) => say(`node-power.title-${command}`, { node }),
-  checks: (input, facts) => [
-    ...nodeCheck(input, facts),
-    ...(facts.node?.online ? forecast(input, facts) : []),
-    ...cephChecks(facts.ceph),
+  checks: (input, readings) => [
+    ...nodeCheck(input, readings),
+    ...(readings.node?.online ? forecast(input, readings) : []),
+    ...cephChecks(readings.ceph),
   ],
-  steps(input, facts) {
-    const { before, after } = cephSteps(input.node, facts.ceph)
-    return [...before, nodePowerStep(input, facts), ...after]
+  steps(input, readings) {
+    const { before, after } = cephSteps(input.node, readings.ceph)
+    return [...before, nodePowerStep(input, readings), ...after]
   },
   impact: ({ command }, { node, guests, policy }) => {
     const movesAway = haFate({ command, policy, node }) === 'moves'
@@ -86,7 +86,7 @@ export const nodePower = defineRunbook<Wanted, Facts>({
   first: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.PowerMgmt' }],
 })
 
-function nodeCheck({ node: name }: Wanted, { node }: Facts): RunCheck[] {
+function nodeCheck({ node: name }: Wanted, { node }: Readings): RunCheck[] {
   if (!node) return [block('node', say('node-power.missing', { node: name }))]
   return [
     node.online
@@ -100,13 +100,13 @@ function nodeCheck({ node: name }: Wanted, { node }: Facts): RunCheck[] {
  * starts them again. In maintenance mode the policy does not apply (pve-ha-manager: src/PVE/HA/LRM.pm,
  * shutdown_request).
  */
-function haFate({ command, policy, node }: Pick<Wanted, 'command'> & Pick<Facts, 'policy' | 'node'>) {
+function haFate({ command, policy, node }: Pick<Wanted, 'command'> & Pick<Readings, 'policy' | 'node'>) {
   if (node?.maintenance || policy === 'migrate') return 'moves'
   if (policy === null) return 'unknown'
   return policy === 'freeze' || (policy === 'conditional' && command === 'reboot') ? 'waits' : 'recovers'
 }
 
-function forecast({ node: name, command }: Wanted, { node, guests, tasks, policy, allSeen }: Facts): RunCheck[] {
+function forecast({ node: name, command }: Wanted, { node, guests, tasks, policy, allSeen }: Readings): RunCheck[] {
   const running = guests.filter((guest) => guest.status === 'running')
   const stays = running.filter((guest) => !guest.ha.managed)
   const byHa = running.filter((guest) => guest.ha.managed)
@@ -129,7 +129,7 @@ function forecast({ node: name, command }: Wanted, { node, guests, tasks, policy
   ]
 }
 
-export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick<Facts, 'uptime'>): Step {
+export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick<Readings, 'uptime'>): Step {
   return {
     id: command,
     title: say(`node-power.step-${command}`),

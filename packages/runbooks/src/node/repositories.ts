@@ -9,7 +9,7 @@ import { path } from '../text.ts'
 
 const Input = z.object({ node: nodeField() })
 type Input = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   online: boolean
   /** null: PVE could not list them. */
   paid: readonly RepositoryNow[] | null
@@ -28,7 +28,7 @@ const isFree = ({ components }: RepositoryNow) => components.includes('pve-no-su
  * Enables updates without a subscription: disables the repositories that answer “401 Unauthorized”, and enables the
  * free one.
  */
-export const nodeFreeRepositories = defineRunbook<Input, Facts>({
+export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   id: 'node-free-repositories',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,

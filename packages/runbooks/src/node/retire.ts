@@ -1,11 +1,11 @@
 import type * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { say } from '../say.ts'
-import { emptyingChecks, emptyingParts, EmptyInput, readEmptying, type Emptying } from './empty.ts'
+import { emptyingChecks, drainRuns, EmptyInput, readEmptying, type Emptying } from './empty.ts'
 import { targetsOf } from './moves.ts'
 import { nodePower } from './power.ts'
 
-type Facts = Emptying & {
+type Readings = Emptying & {
   /** The expected facts of the shutdown after the guests have been moved. */
   shutdown: ReturnType<typeof JSON.parse>
 }
@@ -14,7 +14,7 @@ type Facts = Emptying & {
  * The first half of removing an online node: its guests are moved, then it is shut down. Only a node that is off can be
  * removed, and references to it are only read then.
  */
-export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Facts>({
+export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Readings>({
   id: 'node-retire',
   rights: [{ privilege: 'Sys.Modify' }],
   input: EmptyInput,
@@ -28,17 +28,17 @@ export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Facts>({
   },
   settled: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
   title: ({ node }) => say('retire.title', { node }),
-  checks: ({ node }, facts) => {
-    const stay = facts.moves.filter(({ target }) => target === null).map(({ name }) => name)
+  checks: ({ node }, readings) => {
+    const stay = readings.moves.filter(({ target }) => target === null).map(({ name }) => name)
     return [
-      ...emptyingChecks(node, facts).filter(({ id }) => id !== 'guests'),
+      ...emptyingChecks(node, readings).filter(({ id }) => id !== 'guests'),
       ...(stay.length > 0 ? [block('first', say('retire.stay', { names: stay.join(', ') }))] : []),
       ok('next', say('retire.next', { node })),
     ]
   },
   steps: () => [],
-  parts({ node }, facts) {
-    const moves = emptyingParts(node, facts)
+  parts({ node }, readings) {
+    const moves = drainRuns(node, readings)
     return {
       runs: [
         ...moves,
@@ -47,7 +47,7 @@ export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Facts>({
           runbook: 'node-power',
           input: { node, command: 'shutdown', empty: true },
           after: moves.flatMap(({ id }) => id ?? []),
-          forecast: facts.shutdown,
+          forecast: readings.shutdown,
         },
       ],
       atOnce: 2,

@@ -1,25 +1,25 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type Act } from '../acts.ts'
-import { path } from '../text.ts'
 import type { PveService } from '../channel/commands.ts'
 import { pveServices } from '../channel/services.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { PveReader, NodeNow, ServiceNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { path } from '../text.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
   service: z.enum(pveServices),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = { node: NodeNow | null; state: ServiceNow; /** Last error of its journal. */ log: string | null }
+type Readings = { node: NodeNow | null; state: ServiceNow; /** Last error of its journal. */ log: string | null }
 
 /**
  * Starts a service that has stopped. PVE's own call does it if the node can answer; without pvedaemon, pveproxy or the
  * cluster file system it cannot, and the command runs in a shell of the node.
  */
-export const nodeStartService = defineRunbook<Wanted, Facts>({
+export const nodeStartService = defineRunbook<Wanted, Readings>({
   id: 'node-start-service',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -31,12 +31,12 @@ export const nodeStartService = defineRunbook<Wanted, Facts>({
     return { node: { ...node }, state, log: state === 'running' ? null : await pve.node.lastLogLine(name, service) }
   },
   title: (input) => say('service.title', input),
-  checks: (input, facts) => [
-    stateCheck(input, facts),
-    ...(facts.log === null ? [] : [ok('log', say('service.log', { line: facts.log }))]),
+  checks: (input, readings) => [
+    stateCheck(input, readings),
+    ...(readings.log === null ? [] : [ok('log', say('service.log', { line: readings.log }))]),
     ...(memberServices.has(input.service) ? [haCheck(input)] : []),
   ],
-  steps: (input, facts) => [startStep(input, facts)],
+  steps: (input, readings) => [startStep(input, readings)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   needs: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
   first: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
@@ -50,7 +50,7 @@ export const nodeStartService = defineRunbook<Wanted, Facts>({
 /** Without them, a node with HA resets itself after a minute. */
 const memberServices = new Set<PveService>(['corosync', 'pve-cluster'])
 
-function stateCheck({ node: name, service }: Wanted, { node, state }: Facts): RunCheck {
+function stateCheck({ node: name, service }: Wanted, { node, state }: Readings): RunCheck {
   const params = { node: name, service }
   if (!node) return block('node', say('node-power.missing', { node: name }))
   if (state === 'running') return block('state', say('service.runs', params))
@@ -61,7 +61,7 @@ function stateCheck({ node: name, service }: Wanted, { node, state }: Facts): Ru
 
 const haCheck = ({ service }: Wanted): RunCheck => warn('ha', say('service.one-at-a-time', { service }))
 
-function startStep(input: Wanted, { state }: Facts): Step {
+function startStep(input: Wanted, { state }: Readings): Step {
   const { node, service } = input
   return {
     id: 'start',

@@ -21,7 +21,7 @@ const Input = z.object({
   key: secret({ shown: () => false }).optional(),
 })
 type Input = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   quorate: boolean | null
   /** The address in PVE's existing target of this name. */
   before: string | null
@@ -52,7 +52,7 @@ const targetsIn = async (pve: PveReader): Promise<readonly string[] | null> =>
   (await pve.cluster.notifications()).matchers.find(({ name }) => name === matcher)?.targets ?? null
 
 /** Makes PVE send its own notifications (failed backups, fencing, mails to root …) to Steward. */
-export const pveNotifications = defineRunbook<Input, Facts>({
+export const pveNotifications = defineRunbook<Input, Readings>({
   id: 'pve-notifications',
   rights: [{ privilege: 'Mapping.Modify' }],
   input: Input,
@@ -66,7 +66,7 @@ export const pveNotifications = defineRunbook<Input, Facts>({
   },
   title: () => say('notify.title'),
   checks: checksOf,
-  steps: (input, facts) => [targetStep(input, facts), matcherStep(facts), testStep],
+  steps: (input, readings) => [targetStep(input, readings), matcherStep(readings), testStep],
   impact: () => ({ downtime: 'none', data: 'none', says: say('notify.costs') }),
   needs: (_, { mayFetch }) => [
     { path: '/mapping/notifications', privilege: 'Mapping.Modify' },
@@ -74,23 +74,23 @@ export const pveNotifications = defineRunbook<Input, Facts>({
   ],
 })
 
-function checksOf({ url }: Input, facts: Facts): RunCheck[] {
-  const { before } = facts
+function checksOf({ url }: Input, readings: Readings): RunCheck[] {
+  const { before } = readings
   const isLoopback = /^https?:\/\/(localhost|127\.|\[::1\])/.test(url)
   return [
-    quorum(facts),
+    quorum(readings),
     ...(isLoopback ? [warn('loopback', say('notify.loopback'))] : []),
-    ...(facts.trust
-      ? [{ ...warn('certificate', say('notify.trust')), command: facts.trust }]
+    ...(readings.trust
+      ? [{ ...warn('certificate', say('notify.trust')), command: readings.trust }]
       : url.startsWith('https:')
         ? [ok('certificate', say('notify.certificate'))]
         : []),
     ...(before !== null && before !== url ? [warn('before', say('notify.before', { url: before }))] : []),
-    ...(facts.matcher !== null && !facts.matcher.includes(target) ? [block('matcher', say('notify.taken'))] : []),
+    ...(readings.matcher !== null && !readings.matcher.includes(target) ? [block('matcher', say('notify.taken'))] : []),
   ]
 }
 
-function targetStep({ url, key }: Input, { before }: Facts): Step {
+function targetStep({ url, key }: Input, { before }: Readings): Step {
   const settings = { url, method: 'post', header, body, secret: key ? joined`name=key,value=${key}` : '' }
   const list = '/cluster/notifications/endpoints/webhook'
   return {
@@ -117,7 +117,7 @@ function targetStep({ url, key }: Input, { before }: Facts): Step {
   }
 }
 
-function matcherStep({ matcher: before }: Facts): Step {
+function matcherStep({ matcher: before }: Readings): Step {
   const list = '/cluster/notifications/matchers'
   return {
     id: 'matcher',

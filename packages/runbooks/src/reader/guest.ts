@@ -27,7 +27,7 @@ export type GuestNow = {
 }
 
 /** Enough to address a guest's own calls. */
-export type GuestPlace = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
+export type GuestLocation = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
 export type ConfigNow = {
   /** Changes with every change of the configuration; sent back with a write, so that PVE refuses a stale one. */
@@ -110,11 +110,11 @@ export type GuestReader = {
   find(vmid: number): Promise<GuestNow | null>
   /** The guest that has a VMID; null when the VMID is free. `name`: null for a guest that the person may not see. */
   ownerOf(vmid: number): Promise<{ name: string | null } | null>
-  config(guest: GuestPlace): Promise<ConfigNow>
+  config(guest: GuestLocation): Promise<ConfigNow>
   /** The configuration as the next start uses it; null in a run of hundreds, which does without it. */
-  atNextStart(guest: GuestPlace): Promise<ConfigValues | null>
+  atNextStart(guest: GuestLocation): Promise<ConfigValues | null>
   /** Volumes that its configuration names. */
-  disks(guest: GuestPlace): Promise<readonly FiledDisk[]>
+  disks(guest: GuestLocation): Promise<readonly FiledDisk[]>
   filed(vmid: number): Promise<FiledGuest | null>
   /** Processors of a VM by the configuration that was last read; null when none was. */
   vcpus(vmid: number): Promise<number | null>
@@ -122,11 +122,11 @@ export type GuestReader = {
   /** Cloud-init options that are not yet written to the guest's drive. */
   cloudInitWaiting(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<readonly string[]>
 
-  snapshots(guest: GuestPlace): Promise<readonly SnapshotNow[]>
+  snapshots(guest: GuestLocation): Promise<readonly SnapshotNow[]>
   /** The configuration that was saved with a snapshot. */
-  snapshotConfig(guest: GuestPlace, name: string): Promise<Readonly<Record<string, string>>>
+  snapshotConfig(guest: GuestLocation, name: string): Promise<Readonly<Record<string, string>>>
   /** Whether PVE can take a snapshot with the disks that it has now. */
-  canSnapshot(guest: GuestPlace): Promise<boolean>
+  canSnapshot(guest: GuestLocation): Promise<boolean>
   /**
    * The newest backup that the person may see from a node, by default the guest's own; null when there is none. Backups of
    * an earlier guest with the same VMID do not count. A damaged one is returned only if there is no other.
@@ -138,7 +138,7 @@ export type GuestReader = {
   /** The newest task that may have changed the guest, so neither a backup nor a console. Needs no Sys.Audit. */
   lastTask(guest: Pick<GuestNow, 'node' | 'vmid'>): Promise<LiveTask | null>
   /** null: nothing shows that the guest's lock file is held. Always null in a run of hundreds. */
-  lockFile(guest: GuestPlace): Promise<LockFileNow | null>
+  lockFile(guest: GuestLocation): Promise<LockFileNow | null>
   stuck(vmid: number): Promise<StuckNow>
 
   /** Asks the guest agent, except in a run of many; null when none is configured or the guest is off. */
@@ -156,7 +156,7 @@ export type GuestReader = {
   /** Nodes that its disks are replicated to, asked of the guest's own node. */
   replicatedTo(guest: GuestNow): Promise<readonly string[]>
   /** Its enabled replication jobs, asked of its own node; none if they cannot be read. */
-  replication(guest: GuestPlace): Promise<readonly ReplicationNow[]>
+  replication(guest: GuestLocation): Promise<readonly ReplicationNow[]>
   /** The same from any node; `syncedAt` is from the last time that the guest's own node answered. */
   replicas(vmid: number): Promise<readonly ReplicaNow[]>
   /** Other running guests of the same node. `name`: the VMID when the person may not see the guest. */

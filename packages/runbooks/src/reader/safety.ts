@@ -1,7 +1,7 @@
 import type { EffectKind, FindingSubject } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import type { VotesNow } from './cluster.ts'
-import type { GuestNow, GuestPlace } from './guest.ts'
+import type { GuestNow, GuestLocation } from './guest.ts'
 
 /** An effect with the objects that it touches. */
 export type EffectTarget = { kind: EffectKind; node: string; vmid: number | null; storages: readonly string[] }
@@ -51,7 +51,7 @@ export type SafetyReader = {
   /** Open problems that concern an effect, also snoozed and ignored ones. `checked`: rules whose input was just read. */
   problems(target: EffectTarget, checked: ReadonlySet<string>): Promise<ProblemsNow>
   /** The present configuration; in a run of many, the one that was last read. */
-  config(guest: GuestPlace): Promise<ConfigValues | null>
+  config(guest: GuestLocation): Promise<ConfigValues | null>
   /** The guests that the user may see, with their configurations as they were last read. */
   knownConfigs(): readonly (Pick<GuestNow, 'vmid' | 'kind'> & { values: ConfigValues })[]
   /** By storage, also of those that the user may not see. */

@@ -1,10 +1,10 @@
 import type { PveReader } from '../pve-reader.ts'
 
 type Group = 'cluster' | 'guest' | 'node' | 'safety' | 'storage' | 'task'
-export type ReaderParts = Partial<Omit<PveReader, Group>> & { [Key in Group]?: Partial<PveReader[Key]> }
+export type ReaderOverrides = Partial<Omit<PveReader, Group>> & { [Key in Group]?: Partial<PveReader[Key]> }
 
 /** A reader that answers only what a test gives it; later parts replace earlier ones. */
-export function readerWith(...parts: readonly ReaderParts[]): PveReader {
+export function readerWith(...parts: readonly ReaderOverrides[]): PveReader {
   const merged: Record<string, unknown> = {}
   for (const part of parts)
     for (const [key, value] of Object.entries(part))

@@ -1,7 +1,7 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
-import { membershipHold } from '../cluster/create.ts'
+import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import { quorum } from '../guest/shared/checks.ts'
@@ -13,7 +13,7 @@ const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
 /** The cluster's file, and the node's own if it can be read; `digest` none: it does not exist. */
 type Files = { at: string; digest: string; text: string; own: string }
-type Facts = {
+type Readings = {
   members: MembershipNow['members'] | null
   quorate: boolean | null
   files: Files | null
@@ -26,12 +26,12 @@ type Facts = {
  * cluster file system only writes with quorum, so a wrong copy is never corrected by itself
  * (docs/pve-behaviour.md §6.9).
  */
-export const corosyncRepair = defineRunbook<Wanted, Facts>({
+export const corosyncRepair = defineRunbook<Wanted, Readings>({
   id: 'corosync-repair',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
-  subject: () => membershipHold,
-  holds: ({ node }) => [membershipHold, { kind: 'node', id: node }],
+  subject: () => membershipLock,
+  holds: ({ node }) => [membershipLock, { kind: 'node', id: node }],
   async read({ node }, pve) {
     const [membership, quorate, files] = await Promise.all([
       pve.cluster.membership(),
@@ -79,7 +79,7 @@ async function isOnlineForOthers(pve: PveReader, node: string): Promise<boolean>
   return now !== null && now.quorate && now.members.some(({ name, online }) => name === node && online)
 }
 
-function checksFor({ node }: Wanted, { members, quorate, files, foreign = [] }: Facts): RunCheck[] {
+function checksFor({ node }: Wanted, { members, quorate, files, foreign = [] }: Readings): RunCheck[] {
   const member = members?.find(({ name }) => name === node)
   if (!member) return [block('member', say('remove.no-member', { node }))]
   if (member.online) return [block('online', say('off.online', { node }))]

@@ -16,16 +16,16 @@ const guest = {
   disks: [{ key: 'mp0', volid: '/srv/media', cdrom: false }],
   ran: true,
 }
-const facts = { guest, life: 'silent', quorate: true, leavesFolder: false }
+const readings = { guest, life: 'silent', quorate: true, leavesFolder: false }
 
 test('a directory of the old node is not said to be destroyed', () => {
-  const keys = guestDiscard.checks(input, facts).map(({ says }) => says.key)
+  const keys = guestDiscard.checks(input, readings).map(({ says }) => says.key)
   expect(keys).toContain('discard.path')
   expect(keys).not.toContain('discard.disk')
 })
 
 test('if PVE fails on a disk that only the old node had, the way on is named', () => {
-  const destroy = guestDiscard.steps(input, facts, knownTo({ steps: [] })).at(-1)
+  const destroy = guestDiscard.steps(input, readings, knownTo({ steps: [] })).at(-1)
   expect(
     destroy?.failure?.({ outcome: 'failed', words: 'Could not statfs: No such file or directory', warnings: 0 }),
   ).toEqual({

@@ -5,7 +5,7 @@ import { clonesOn, destroyStep } from '../guest/delete.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import { displayName, nameWithVmid, Vmid } from '../guest/shared/read-guest.ts'
 import { unprotectStep } from '../guest/shared/unprotect.ts'
-import type { FiledGuest, GuestPlace, NodeLife } from '../pve-reader.ts'
+import type { FiledGuest, GuestLocation, NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path } from '../text.ts'
 import { declaredOff, nodeName, offCheck } from './off.ts'
@@ -14,7 +14,7 @@ import { endIncomingSteps, leavesFolder, moveStep, placed, unlockStep } from './
 
 const Input = z.object({ vmid: Vmid, /** An online node, which removes it. */ by: nodeName })
 type Wanted = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   guest: FiledGuest | null
   life: NodeLife
   quorate: boolean | null
@@ -30,14 +30,14 @@ type Facts = {
  * the old node had (pve-container: src/PVE/LXC.pm, destroy_lxc_container).
  */
 const lacksDisk = /No such file or directory|Failed to find logical volume|is not available on node/
-const configFileOf = ({ node, kind, vmid }: GuestPlace): string =>
+const configFileOf = ({ node, kind, vmid }: GuestLocation): string =>
   `/etc/pve/nodes/${node}/${kind === 'lxc' ? 'lxc' : 'qemu-server'}/${vmid}.conf`
 
 /**
  * Removes a guest that a dead or removed node has left. PVE only removes guests on their own node, so the guest is
  * first assigned to another one; disks that were only on the old node are lost with that node.
  */
-export const guestDiscard = defineRunbook<Wanted, Facts>({
+export const guestDiscard = defineRunbook<Wanted, Readings>({
   id: 'guest-discard',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -61,8 +61,8 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
     return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves, unfreeable, neededBy }
   },
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest) }),
-  checks: (input, facts) =>
-    facts.guest ? checksFor(input, facts, facts.guest) : [block('exists', say('check.guest-missing'))],
+  checks: (input, readings) =>
+    readings.guest ? checksFor(input, readings, readings.guest) : [block('exists', say('check.guest-missing'))],
   steps: ({ by }, { guest }) => {
     if (!guest) return []
     const there = placed(guest, by)
@@ -95,14 +95,14 @@ export const guestDiscard = defineRunbook<Wanted, Facts>({
 })
 
 /** While its node is off, the flag can neither be read again nor be turned off, so every plan has this step. */
-const unprotect = ({ kind, node, vmid }: GuestPlace): Step =>
+const unprotect = ({ kind, node, vmid }: GuestLocation): Step =>
   unprotectStep(
     { kind, node, vmid: () => vmid, configPath: path`/nodes/${node}/${kind}/${vmid}/config` },
     say('discard.unprotect'),
   )
 
-function checksFor({ by }: Wanted, facts: Facts, guest: FiledGuest): RunCheck[] {
-  const { life, quorate, unfreeable = [], neededBy = [] } = facts
+function checksFor({ by }: Wanted, readings: Readings, guest: FiledGuest): RunCheck[] {
+  const { life, quorate, unfreeable = [], neededBy = [] } = readings
   if (guest.node === by) return [block('node', say('migrate.same', { target: by }))]
   return [
     offCheck(guest.node, life),

@@ -23,11 +23,11 @@ async function planFor({ online, members = 3, device }: World) {
     }),
   } as unknown as PveReader
   const input = { node: 'pve1' }
-  const facts = await clusterExpected.read(input, pve)
-  const steps = clusterExpected.steps(input, facts, () => {
+  const readings = await clusterExpected.read(input, pve)
+  const steps = clusterExpected.steps(input, readings, () => {
     throw new Error('nothing is known yet')
   })
-  return { title: clusterExpected.title(input, facts), acts: steps.flatMap(({ act }) => act ?? []) }
+  return { title: clusterExpected.title(input, readings), acts: steps.flatMap(({ act }) => act ?? []) }
 }
 const commandOf = async (world: World) =>
   (await planFor(world)).acts.map((act) => ('command' in act ? act.command : null))

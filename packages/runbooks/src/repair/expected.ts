@@ -1,6 +1,6 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
-import { membershipHold } from '../cluster/create.ts'
+import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import type { ClusterSide, NodeLife, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -11,7 +11,7 @@ const Input = z.object({
   node: nodeName,
 })
 type Wanted = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   side: ClusterSide | null
   /** Members that this side cannot reach. */
   missing: readonly { node: string; life: NodeLife }[]
@@ -27,11 +27,11 @@ type Facts = {
  * two writers, so each missing node must fail to answer in every possible way, and a person must confirm that it is
  * off.
  */
-export const clusterExpected = defineRunbook<Wanted, Facts>({
+export const clusterExpected = defineRunbook<Wanted, Readings>({
   id: 'cluster-expected',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
-  subject: () => membershipHold,
+  subject: () => membershipLock,
   async read({ node }, pve) {
     const side = await pve.node.side(node)
     if (!side) return { side, missing: [], votes: 0, shared: [] }
@@ -51,9 +51,10 @@ export const clusterExpected = defineRunbook<Wanted, Facts>({
     }
   },
   title: (_, { side, votes }) => (side ? say('expected.title', { count: votes }) : say('expected.title-silent')),
-  checks: (input, facts) =>
-    facts.side ? checksFor(facts, facts.side) : [block('node', say('expected.silent', { node: input.node }))],
-  steps: (input, facts) => (facts.side ? [expectedStep(input, facts, facts.side), watchStep(input, facts.side)] : []),
+  checks: (input, readings) =>
+    readings.side ? checksFor(readings, readings.side) : [block('node', say('expected.silent', { node: input.node }))],
+  steps: (input, readings) =>
+    readings.side ? [expectedStep(input, readings, readings.side), watchStep(input, readings.side)] : [],
   impact: () => ({ downtime: 'none', data: 'if-alive', says: say('expected.costs') }),
   confirm: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).text,
   declares: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).says,
@@ -79,7 +80,7 @@ async function votesOfDevice(pve: PveReader, node: string, { members }: ClusterS
   return members.length % 2 === 0 ? 1 : members.length - 1
 }
 
-function checksFor({ missing, votes, shared, inMaintenance }: Facts, side: ClusterSide): RunCheck[] {
+function checksFor({ missing, votes, shared, inMaintenance }: Readings, side: ClusterSide): RunCheck[] {
   if (side.quorate) return [block('quorum', say('expected.quorate'))]
   if (missing.length === 0) return [block('members', say('expected.complete'))]
   const total = side.members.reduce((sum, one) => sum + one.votes, 0)
@@ -105,7 +106,7 @@ function checksFor({ missing, votes, shared, inMaintenance }: Facts, side: Clust
   ]
 }
 
-function expectedStep({ node }: Wanted, { missing, votes }: Facts, planned: ClusterSide): Step {
+function expectedStep({ node }: Wanted, { missing, votes }: Readings, planned: ClusterSide): Step {
   const gone = missing.map((one) => one.node)
   const decides = async (pve: PveReader) => (await pve.node.side(node))?.quorate === true
   return {

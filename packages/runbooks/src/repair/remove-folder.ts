@@ -2,7 +2,7 @@ import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
-import { membershipHold } from '../cluster/create.ts'
+import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { FiledGuest, NodeLife, PveReader } from '../pve-reader.ts'
@@ -14,7 +14,7 @@ type Wanted = z.infer<typeof Input>
 
 /** As listed by a node with SSH access. `digest` null: the directory does not exist. */
 type Folder = { at: string; files: readonly string[]; digest: string | null }
-type Facts = {
+type Readings = {
   isMember: boolean
   quorate: boolean | null
   life: NodeLife
@@ -28,14 +28,14 @@ type Facts = {
  * Removes the files that a removed node has left in /etc/pve/nodes. Over SSH, only the files that were listed; by hand,
  * the effect is only visible if guests are among them.
  */
-export const nodeFolderRemove = defineRunbook<Wanted, Facts>({
+export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
   id: 'node-folder-remove',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   holds: ({ node }) => [
     { kind: 'node', id: node },
-    { ...membershipHold, shared: true },
+    { ...membershipLock, shared: true },
   ],
   async read({ node }, pve) {
     const [membership, quorate, life, folder, keys, left] = await Promise.all([
@@ -57,9 +57,9 @@ export const nodeFolderRemove = defineRunbook<Wanted, Facts>({
   },
   title: ({ node }) => say('folder.title', { node }),
   checks: checksFor,
-  steps: (input, facts) => [
-    ...(facts.folder?.digest === null ? [] : [removeStep(input, facts)]),
-    ...(facts.folder && facts.keys ? [keysStep(input, facts.folder)] : []),
+  steps: (input, readings) => [
+    ...(readings.folder?.digest === null ? [] : [removeStep(input, readings)]),
+    ...(readings.folder && readings.keys ? [keysStep(input, readings.folder)] : []),
   ],
   impact: (_, { left }) => ({
     downtime: left.length > 0 ? 'for-good' : 'none',
@@ -86,7 +86,7 @@ async function readKeys(pve: PveReader, node: string): Promise<number | null> {
   return printed?.status === 0 ? printed.output.split('\n').filter((line) => line.includes(' root@')).length : null
 }
 
-function checksFor({ node }: Wanted, { isMember, quorate, life, folder, keys, left }: Facts): RunCheck[] {
+function checksFor({ node }: Wanted, { isMember, quorate, life, folder, keys, left }: Readings): RunCheck[] {
   if (isMember) return [block('member', say('folder.member', { node }))]
   if (folder?.digest === null && !keys) return [block('folder', say('folder.none', { node }))]
   // The effect would not be visible, so there is a command instead of a run.
@@ -102,7 +102,7 @@ function checksFor({ node }: Wanted, { isMember, quorate, life, folder, keys, le
   ]
 }
 
-function removeStep({ node }: Wanted, { folder }: Facts): Step {
+function removeStep({ node }: Wanted, { folder }: Readings): Step {
   const isRemoved = async (pve: PveReader) =>
     folder ? (await readFolder(pve, node))?.digest === null : (await pve.node.filedGuests(node)).length === 0
   return {

@@ -1,7 +1,7 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { membershipHold } from '../cluster/create.ts'
+import { membershipLock } from '../cluster/create.ts'
 import { block, defineRunbook, type NextRun, ok, type Step, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { FiledGuest, MembershipNow, NodeLife, NodeMentions, PveReader } from '../pve-reader.ts'
@@ -13,7 +13,7 @@ import { folderNext } from './remove-folder.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   members: MembershipNow['members'] | null
   quorate: boolean | null
   life: NodeLife
@@ -28,12 +28,12 @@ type Facts = {
  * Permanently removes a node that is off from the cluster. PVE only removes it from corosync.conf; the lists that refer
  * to it are corrected first, because some of their entries cannot be removed afterwards (docs/pve-behaviour.md §6.11).
  */
-export const nodeRemove = defineRunbook<Wanted, Facts>({
+export const nodeRemove = defineRunbook<Wanted, Readings>({
   id: 'node-remove',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
-  subject: () => membershipHold,
-  holds: ({ node }) => [membershipHold, { kind: 'node', id: node }],
+  subject: () => membershipLock,
+  holds: ({ node }) => [membershipLock, { kind: 'node', id: node }],
   async read({ node }, pve) {
     const [membership, quorate, life, mentions, left, qdevice] = await Promise.all([
       pve.cluster.membership(),
@@ -56,9 +56,9 @@ export const nodeRemove = defineRunbook<Wanted, Facts>({
     }
   },
   title: ({ node }) => say('remove.title', { node }),
-  checks: (input, facts) =>
-    facts.members?.some(({ name }) => name === input.node)
-      ? checksFor(input, facts)
+  checks: (input, readings) =>
+    readings.members?.some(({ name }) => name === input.node)
+      ? checksFor(input, readings)
       : [block('member', say('remove.no-member', input))],
   steps: ({ node }, { mentions }) => [
     ...mentionSteps(node, { ...mentions, storages: [], backups: [] }).map((step) => ({
@@ -96,7 +96,7 @@ function leftoverNext({ vmid, name, template }: FiledGuest, members: MembershipN
   ]
 }
 
-function checksFor({ node }: Wanted, { members, quorate, life, mentions, left, qdevice, hasHa }: Facts): RunCheck[] {
+function checksFor({ node }: Wanted, { members, quorate, life, mentions, left, qdevice, hasHa }: Readings): RunCheck[] {
   const remaining = (members ?? []).filter(({ name }) => name !== node).map(({ name }) => name)
   const { services, orphans = [] } = mentions
   return [

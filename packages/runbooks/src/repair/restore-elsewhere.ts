@@ -12,7 +12,7 @@ import { displayName } from '../guest/shared/read-guest.ts'
 import type { BackupNow, FiledGuest, GuestNow, NodeNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { ageOf } from './age.ts'
-import { nodePartChecks, nodePartsIn, withNodeParts } from './node-parts.ts'
+import { nodeBoundDeviceChecks, nodeBoundDevicesIn, withNodeBoundDevices } from './node-bound-devices.ts'
 import { placed } from './start-elsewhere.ts'
 
 const Input = z.object({
@@ -32,7 +32,7 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 
-type Facts = {
+type Readings = {
   guest: FiledGuest | null
   target: NodeNow | null
   quorate: boolean | null
@@ -51,7 +51,7 @@ type Facts = {
  * Restores the last backup of a guest whose node does not answer. It gets a new VMID and new disks, so the old guest is
  * not touched, whatever its node does later.
  */
-export const guestRestoreElsewhere = defineRunbook<Wanted, Facts>({
+export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
   id: 'guest-restore-elsewhere',
   rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
@@ -75,7 +75,7 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Facts>({
     const asked = guest && backup ? { kind: guest.kind, node: name, volid: backup.volid, own, to } : null
     const held = asked && (await pve.storage.backupConfig({ node: name, volid: asked.volid }))
     return {
-      nodeParts: held ? nodePartsIn(held) : [],
+      nodeParts: held ? nodeBoundDevicesIn(held) : [],
       // Its disks are only created by the restore, so they cannot be checked before.
       cards: Object.fromEntries(Object.entries(held ?? {}).filter(([key]) => /^net\d+$/.test(key))),
       guest: guest && { ...guest },
@@ -88,15 +88,19 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Facts>({
     }
   },
   title: ({ vmid, target }, { guest }) => say('restore.title', { name: displayName(vmid, guest), target }),
-  checks: (input, facts) =>
-    facts.guest ? checksFor(input, facts, facts.guest) : [block('exists', say('check.guest-missing'))],
+  checks: (input, readings) =>
+    readings.guest ? checksFor(input, readings, readings.guest) : [block('exists', say('check.guest-missing'))],
   steps: (input, { guest, backup, newid, contents, nodeParts = [], cards = {} }) => {
     if (!guest || !backup) return []
     const made = restored(guest, newid, input.target)
     const chosen = input.storage === undefined ? undefined : { places: { storage: input.storage }, hasFolders: false }
     return [
       restoreStep(made, backup.volid, { contents: contents ?? chosen }),
-      withNodeParts(powerStep('start', made, { config: { values: cards }, optional: true }), nodeParts, input.target),
+      withNodeBoundDevices(
+        powerStep('start', made, { config: { values: cards }, optional: true }),
+        nodeParts,
+        input.target,
+      ),
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('restore.costs') }),
@@ -106,19 +110,19 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Facts>({
   ],
 })
 
-function checksFor({ target: name }: Wanted, facts: Facts, guest: FiledGuest): RunCheck[] {
-  const { target, backup, contents, newid } = facts
+function checksFor({ target: name }: Wanted, readings: Readings, guest: FiledGuest): RunCheck[] {
+  const { target, backup, contents, newid } = readings
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]
   if (!backup) return [block('backup', say('restore.none', { target: name }))]
-  const params = { ...ageOf(facts.ageSec), storage: backup.storage }
+  const params = { ...ageOf(readings.ageSec), storage: backup.storage }
   return [
-    quorum(facts),
+    quorum(readings),
     ok('backup', say(`restore.backup-${params.unit}`, params)),
     ok('vmid', say('restore.vmid', { vmid: newid })),
     ...ownChecks(contents, guest.name, { isOver: false }),
     ...storageChecks({ contents, kind: guest.kind, node: name }),
-    ...nodePartChecks(facts.nodeParts ?? [], name),
+    ...nodeBoundDeviceChecks(readings.nodeParts ?? [], name),
     ...(target.memoryFree !== null && target.memoryFree < guest.memory
       ? [warn('memory', say('migrate.memory', { target: name }))]
       : []),

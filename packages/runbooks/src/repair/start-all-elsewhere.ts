@@ -15,20 +15,20 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 type Left = Pick<FiledGuest, 'vmid' | 'name' | 'ran'>
-type Facts = {
+type Readings = {
   life: NodeLife
   /** Guests that were probably off when the node failed. Absent in older records. */
   left?: Left[]
 }
 
-const startedOf = ({ guests }: Wanted, { left = [] }: Facts): Wanted['guests'] =>
+const startedOf = ({ guests }: Wanted, { left = [] }: Readings): Wanted['guests'] =>
   guests.filter(({ vmid }) => !left.some((one) => one.vmid === vmid))
 
 /**
  * Starts the guests of a node that is off on other nodes: a person confirms once that it is off, and the check is
  * repeated for each guest.
  */
-export const nodeStartElsewhere = defineRunbook<Wanted, Facts>({
+export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
   id: 'node-start-elsewhere',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -39,17 +39,17 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Facts>({
       .filter(({ ran, template, ha }) => ran !== true && !template && !ha.managed)
       .map(({ vmid, name, ran }) => ({ vmid, name, ran })),
   }),
-  title: (input, facts) =>
-    say('elsewhere.title-all', { node: input.node, count: startedOf(input, facts).length || input.guests.length }),
-  checks(input, facts) {
+  title: (input, readings) =>
+    say('elsewhere.title-all', { node: input.node, count: startedOf(input, readings).length || input.guests.length }),
+  checks(input, readings) {
     const { node } = input
-    const { life, left = [] } = facts
+    const { life, left = [] } = readings
     const off = left.filter(({ ran }) => ran === false)
     const unknown = left.filter(({ ran }) => ran === null)
     return [
       // Each part has its own warning that a missing answer is no proof.
       ...(isGone(life) ? [] : [offCheck(node, life)]),
-      ...(startedOf(input, facts).length === 0 ? [block('guests', say('elsewhere.none-ran', { node }))] : []),
+      ...(startedOf(input, readings).length === 0 ? [block('guests', say('elsewhere.none-ran', { node }))] : []),
       ...(off.length === 0 ? [] : [ok('off-before', say('elsewhere.were-off', { node, names: namesOf(off) }))]),
       ...(unknown.length === 0
         ? []
@@ -57,8 +57,8 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Facts>({
     ]
   },
   steps: () => [],
-  parts: (input, facts) => ({
-    runs: startedOf(input, facts).map(({ vmid, target }) => ({
+  parts: (input, readings) => ({
+    runs: startedOf(input, readings).map(({ vmid, target }) => ({
       runbook: 'guest-start-elsewhere',
       input: { vmid, target, start: true },
       lanes: [`node/${target}`],

@@ -23,7 +23,7 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 
-type Facts = {
+type Readings = {
   guest: FiledGuest | null
   life: NodeLife
   target: NodeNow | null
@@ -42,7 +42,7 @@ type Facts = {
  * directory of the node that it belongs to. If the old node were still running, moving the configuration would give one
  * disk two writers, so that node has to be proven off, and is checked again right before.
  */
-export const guestStartElsewhere = defineRunbook<Wanted, Facts>({
+export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
   id: 'guest-start-elsewhere',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -51,8 +51,8 @@ export const guestStartElsewhere = defineRunbook<Wanted, Facts>({
   read: readFacts,
   title: ({ vmid, target, start }, { guest }) =>
     say(start ? 'elsewhere.title' : 'elsewhere.title-move', { name: displayName(vmid, guest), target }),
-  checks: (input, facts) =>
-    facts.guest ? checksFor(input, facts, facts.guest) : [block('exists', say('check.guest-missing'))],
+  checks: (input, readings) =>
+    readings.guest ? checksFor(input, readings, readings.guest) : [block('exists', say('check.guest-missing'))],
   steps: (input, { guest, missing }) => {
     if (!guest) return []
     const there = placed(guest, input.target)
@@ -103,7 +103,7 @@ export async function leavesFolder(pve: PveReader, { node: from }: FiledGuest): 
   )
 }
 
-async function readFacts({ vmid, target: name }: Wanted, pve: PveReader): Promise<Facts> {
+async function readFacts({ vmid, target: name }: Wanted, pve: PveReader): Promise<Readings> {
   const [guest, nodes, quorate] = await Promise.all([
     pve.guest.filed(vmid),
     pve.cluster.nodes(),
@@ -167,8 +167,8 @@ const storageOf = ({ volid }: FiledDisk): string => volid.split(':')[0] ?? ''
 const contentOf = (kind: FiledGuest['kind'], { cdrom }: FiledDisk): string =>
   cdrom ? 'iso' : kind === 'lxc' ? 'rootdir' : 'images'
 
-function checksFor({ target: name, start }: Wanted, facts: Facts, guest: FiledGuest): RunCheck[] {
-  const { target, quorate, life } = facts
+function checksFor({ target: name, start }: Wanted, readings: Readings, guest: FiledGuest): RunCheck[] {
+  const { target, quorate, life } = readings
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
   if (!target.online) return [block('target', say('migrate.away', { target: name }))]
@@ -181,7 +181,7 @@ function checksFor({ target: name, start }: Wanted, facts: Facts, guest: FiledGu
         : block('quorum', say('check.quorum-lost')),
     ...(guest.template && start ? [block('template', say('check.template', { name: guest.name }))] : []),
     ...haCheck(guest),
-    ...diskChecks(facts, guest, name),
+    ...diskChecks(readings, guest, name),
     ...(target.memoryFree !== null && target.memoryFree < guest.memory
       ? [warn('memory', say('migrate.memory', { target: name }))]
       : []),
@@ -193,7 +193,7 @@ function checksFor({ target: name, start }: Wanted, facts: Facts, guest: FiledGu
 const haCheck = ({ ha }: FiledGuest): RunCheck[] =>
   ha.managed ? [block('ha', say('elsewhere.ha', { state: ha.state ?? '?' }))] : []
 
-function diskChecks({ missing, replica, mayBePartial }: Facts, guest: FiledGuest, target: string): RunCheck[] {
+function diskChecks({ missing, replica, mayBePartial }: Readings, guest: FiledGuest, target: string): RunCheck[] {
   if (missing === null) return [warn('disks', say('elsewhere.disks-unknown'))]
   const gone = missing.filter(({ cdrom }) => !cdrom)
   if (gone.length > 0)
@@ -215,7 +215,7 @@ function diskChecks({ missing, replica, mayBePartial }: Facts, guest: FiledGuest
   ]
 }
 
-function sayReplica({ ageSec }: NonNullable<Facts['replica']>, target: string): Said {
+function sayReplica({ ageSec }: NonNullable<Readings['replica']>, target: string): Said {
   if (ageSec === null) return say('elsewhere.replica-unknown', { target })
   const { unit, count } = ageOf(ageSec)
   return say(`elsewhere.replica-${unit}`, { target, count })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { accessPutBack } from './access.ts'
+import { accessRevert } from './access.ts'
 
 const warns = (now: Record<string, string>, lines: Record<string, string | null>) =>
-  accessPutBack
+  accessRevert
     .checks({ path: '/', lines, replaced: {} }, { now, quorate: true, user: 'mia@pve', gone: [] })
     .some(({ id }) => id === 'own')
 

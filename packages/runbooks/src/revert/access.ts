@@ -14,7 +14,7 @@ const Input = z.object({
   ...formerLines(/^[^\s,;\p{Cc}]{1,200}$/u),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   now: KeptSettings
   quorate: boolean | null
   user: string
@@ -25,7 +25,7 @@ type Facts = {
 type Entry = { holder: string; role: string; from: boolean | null; to: boolean | null }
 
 /** Gives users, groups and tokens their former roles on one path. */
-export const accessPutBack = defineRunbook<Wanted, Facts>({
+export const accessRevert = defineRunbook<Wanted, Readings>({
   id: 'access-put-back',
   rights: [{ privilege: 'Permissions.Modify' }],
   input: Input,
@@ -40,18 +40,18 @@ export const accessPutBack = defineRunbook<Wanted, Facts>({
     return { now, quorate: await pve.cluster.quorate(), user: pve.user, gone }
   },
   title: ({ path }) => say('put-back.title-acl', { id: path }),
-  checks(input, facts) {
-    const entries = entriesOf(input, facts.now)
+  checks(input, readings) {
+    const entries = entriesOf(input, readings.now)
     // A first entry on a path replaces the roles from groups and from above (pve-access-control: src/PVE/AccessControl.pm).
     const takesAway = ({ holder, role, to }: Entry) =>
-      (to === null) !== (role === 'NoAccess') || (to !== null && !(holder in facts.now))
-    const isOwn = (entry: Entry) => (entry.holder === facts.user || /^@|!/.test(entry.holder)) && takesAway(entry)
+      (to === null) !== (role === 'NoAccess') || (to !== null && !(holder in readings.now))
+    const isOwn = (entry: Entry) => (entry.holder === readings.user || /^@|!/.test(entry.holder)) && takesAway(entry)
     const losing = [...new Set(entries.filter(isOwn).map(({ holder }) => holder))]
     return [
-      quorum(facts),
-      ...changedSince(input, facts.now),
+      quorum(readings),
+      ...changedSince(input, readings.now),
       ...leftChecks([], entries.length > 0),
-      ...facts.gone.map((id) => block(`gone-${id}`, say('put-back.gone', { id }))),
+      ...readings.gone.map((id) => block(`gone-${id}`, say('put-back.gone', { id }))),
       ...(losing.length > 0 ? [warn('own', say('put-back.acl-own', { names: losing.join(', ') }))] : []),
     ]
   },

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { sameValue } from '../guest/config/config-change.ts'
-import { linesBack } from './guest-lines.ts'
+import { revertedLines } from './guest-lines.ts'
 import { rootKeys } from './guest-rights.ts'
 
 const now = { boot: 'order=scsi0', tags: 'a', scsi0: 'local-lvm:vm-101-disk-0,discard=on,size=32G' }
 
 test('lines are set again, those that did not exist are removed, and a disk keeps its present size', () => {
   const former = { memory: '4096', tags: null, description: null, scsi0: 'local-lvm:vm-101-disk-0,size=16G' }
-  expect(linesBack(former, now)).toEqual({
+  expect(revertedLines(former, now)).toEqual({
     lines: { memory: '4096', tags: null, scsi0: 'local-lvm:vm-101-disk-0,size=32G' },
     left: {},
     order: null,
@@ -16,12 +16,16 @@ test('lines are set again, those that did not exist are removed, and a disk keep
 
 test('a CD drive comes back at its place in the boot order, unless its image is gone', () => {
   const former = { ide2: 'local:iso/a.iso,media=cdrom,size=1G', boot: 'order=ide2;scsi0' }
-  expect(linesBack(former, now)).toEqual({
+  expect(revertedLines(former, now)).toEqual({
     lines: { ide2: 'local:iso/a.iso,media=cdrom' },
     left: {},
     order: former.boot,
   })
-  expect(linesBack(former, now, ['ide2'])).toEqual({ lines: {}, left: { ide2: 'volume', boot: 'boot' }, order: null })
+  expect(revertedLines(former, now, ['ide2'])).toEqual({
+    lines: {},
+    left: { ide2: 'volume', boot: 'boot' },
+    order: null,
+  })
 })
 
 test.each([

@@ -1,6 +1,6 @@
 import {
   isDiskKey,
-  judgeGuestPutBack,
+  checkGuestRevert,
   parseBootOrder,
   parseDisk,
   printBootOrder,
@@ -10,7 +10,7 @@ import {
 } from '@steward/pve-format'
 import type { Lines } from './former.ts'
 
-export type LinesBack = {
+export type RevertedLines = {
   /** As they are sent to PVE. */
   lines: Lines
   left: Record<string, Obstacle>
@@ -19,9 +19,9 @@ export type LinesBack = {
 }
 
 /** `now`: the configuration for the next start. `missing`: keys whose former volume is no longer on its storage. */
-export function linesBack(former: Lines, now: ConfigValues, missing: readonly string[] = []): LinesBack {
+export function revertedLines(former: Lines, now: ConfigValues, missing: readonly string[] = []): RevertedLines {
   const asked = Object.entries(former).filter(([key]) => !missing.includes(key))
-  const { possible, left } = judgeGuestPutBack(Object.fromEntries(asked), now)
+  const { possible, left } = checkGuestRevert(Object.fromEntries(asked), now)
   for (const key of missing) left.set(key, 'volume')
   const sent = Object.fromEntries(
     Object.entries(possible).map(([key, line]) => [

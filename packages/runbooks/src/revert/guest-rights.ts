@@ -1,6 +1,6 @@
 import { isDiskKey, isHostPath, parseDisk, parseProperty } from '@steward/pve-format'
-import type { Need } from '../define-runbook.ts'
-import type { ChangeFacts } from '../guest/config/config-change.ts'
+import type { Permission } from '../define-runbook.ts'
+import type { ChangeReadings } from '../guest/config/config-change.ts'
 import { rightFor } from '../guest/config/config-keys.ts'
 import { mappingNeeds } from '../guest/shared/vm-privileges.ts'
 import type { GuestNow } from '../pve-reader.ts'
@@ -9,7 +9,7 @@ import type { GuestNow } from '../pve-reader.ts'
 // pve-container: src/PVE/LXC.pm, check_ct_modify_config_perm).
 
 type Guest = Pick<GuestNow, 'kind' | 'vmid'>
-type Change = Pick<ChangeFacts, 'before' | 'wanted'> & { isPrivileged?: boolean }
+type Change = Pick<ChangeReadings, 'before' | 'wanted'> & { isPrivileged?: boolean }
 
 const rootOnly = {
   qemu: /^(affinity|amd-sev|arch|args|hookscript|hugepages|intel-tdx|ivshmem|keephugepages|parallel\d+|spice_enhancements)$/,
@@ -48,7 +48,7 @@ export const opensNode = ({ wanted }: Change): boolean =>
       line !== null && (/^(args|hookscript|dev\d+)$/.test(key) || (isDiskKey(key) && usesNode(key, line))),
   )
 
-const privileges: readonly (readonly [keys: RegExp, right: Pick<Need, 'privilege' | 'or'>])[] = [
+const privileges: readonly (readonly [keys: RegExp, right: Pick<Permission, 'privilege' | 'or'>])[] = [
   [/^(smp|numa\d+)$/, { privilege: 'VM.Config.CPU' }],
   [/^allow-ksm$/, { privilege: 'VM.Config.Memory' }],
   [/^(smbios1|audio0)$/, { privilege: 'VM.Config.HWType' }],
@@ -58,7 +58,7 @@ const privileges: readonly (readonly [keys: RegExp, right: Pick<Need, 'privilege
 ]
 
 /** The permissions in addition to those of `needsOfChange`. */
-export const furtherNeeds = ({ kind, vmid }: Guest, { before, wanted }: Change): Need[] =>
+export const furtherNeeds = ({ kind, vmid }: Guest, { before, wanted }: Change): Permission[] =>
   Object.entries(wanted).flatMap(([key, line]) => {
     const right = privileges.find(([keys]) => keys.test(key))?.[1] ?? { privilege: 'VM.Config.Options' }
     return [
@@ -67,7 +67,7 @@ export const furtherNeeds = ({ kind, vmid }: Guest, { before, wanted }: Change):
     ]
   })
 
-function needsOfLine(key: string, line: string): Need[] {
+function needsOfLine(key: string, line: string): Permission[] {
   const { first, options } = parseProperty(line)
   if (key.startsWith('virtiofs'))
     return [{ path: `/mapping/dir/${options['dirid'] ?? first}`, privilege: 'Mapping.Use' }]

@@ -1,5 +1,5 @@
-import { putBackKeys, type KeptSettings } from '@steward/pve-format'
-import type { Need } from '../define-runbook.ts'
+import { revertibleKeys, type KeptSettings } from '@steward/pve-format'
+import type { Permission } from '../define-runbook.ts'
 import { path } from '../text.ts'
 
 /** One of PVE's lists of settings for the whole cluster. */
@@ -11,26 +11,26 @@ export type List = {
   defaults: KeptSettings
   /** How an object is added again; without it, objects are neither added nor removed. */
   add?: { path: string; idKey: string }
-  needs(settings: readonly KeptSettings[]): Need[]
+  needs(settings: readonly KeptSettings[]): Permission[]
 }
 
 export const lists = {
   storage: {
     pathOf: (id) => path`/storage/${id}`,
-    keys: putBackKeys.storage,
+    keys: revertibleKeys.storage,
     defaults: { disable: '0', shared: '0' },
     needs: () => [{ path: '/storage', privilege: 'Datastore.Allocate' }],
   },
   ha: {
     pathOf: (id) => path`/cluster/ha/resources/${id}`,
-    keys: putBackKeys.ha,
+    keys: revertibleKeys.ha,
     defaults: { state: 'started', failback: '1', max_relocate: '1', max_restart: '1' },
     add: { path: '/cluster/ha/resources', idKey: 'sid' },
     needs: () => [{ path: '/', privilege: 'Sys.Console' }],
   },
   job: {
     pathOf: (id) => path`/cluster/backup/${id}`,
-    keys: putBackKeys.job,
+    keys: revertibleKeys.job,
     defaults: { enabled: '1', all: '0', mode: 'snapshot' },
     add: { path: '/cluster/backup', idKey: 'id' },
     // A job deletes old backups on its storage (pve-manager: PVE/API2/Backup.pm).

@@ -13,8 +13,8 @@ import {
   readNetwork,
   saveStep,
   settingsChecks,
-  type NetworkFacts,
-} from '../network/facts.ts'
+  type NetworkReadings,
+} from '../network/readings.ts'
 import { say } from '../say.ts'
 import { changedSince, formerLines, leftChecks, withLines, type Lines } from './former.ts'
 
@@ -25,15 +25,18 @@ type Wanted = z.infer<typeof Input>
 type Change = { name: string; from: Interface | null; to: Interface | null }
 
 /** Gives a node's interfaces their former settings. Like all network changes, they stay pending until they are applied. */
-export const networkPutBack = defineRunbook<Wanted, NetworkFacts>({
+export const networkRevert = defineRunbook<Wanted, NetworkReadings>({
   id: 'network-put-back',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
   title: ({ node }) => say('put-back.title-network', { node }),
-  checks: (input, facts) => [onlineCheck(input.node, facts), ...(facts.online ? checksOf(input, facts) : [])],
-  steps: (input, facts) => changesOf(input.lines, facts).map((change) => step(input.node, change, facts)),
+  checks: (input, readings) => [
+    onlineCheck(input.node, readings),
+    ...(readings.online ? checksOf(input, readings) : []),
+  ],
+  steps: (input, readings) => changesOf(input.lines, readings).map((change) => step(input.node, change, readings)),
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
   needs: ({ node }) => networkNeeds(node),
   first: ({ node }) => networkNeeds(node),
@@ -70,8 +73,8 @@ function hasMethod(key: string, line: string | null, change: Change): boolean {
   return line === null || line === (change.to?.settings[six ? 'cidr6' : 'cidr'] ? 'static' : 'manual')
 }
 
-function changeOf(name: string, lines: Lines, facts: NetworkFacts): Change | null {
-  const from = findInterface(name, facts)
+function changeOf(name: string, lines: Lines, readings: NetworkReadings): Change | null {
+  const from = findInterface(name, readings)
   const own = Object.entries(lines).flatMap(([key, line]) => (nameIn(key) === name ? [[settingIn(key), line]] : []))
   const { type, ...settings } = withLines(
     { ...from?.settings, ...(from && { type: from.type }) },
@@ -99,17 +102,17 @@ function turnOf(change: Change): number {
 }
 const gainsNewPort = ({ from, to }: Change) => to?.ports.some((port) => !from?.ports.includes(port)) ?? false
 
-const changesOf = (lines: Lines, facts: NetworkFacts): Change[] =>
+const changesOf = (lines: Lines, readings: NetworkReadings): Change[] =>
   interfacesIn(lines)
-    .flatMap((name) => changeOf(name, lines, facts) ?? [])
+    .flatMap((name) => changeOf(name, lines, readings) ?? [])
     .filter((change) => !isSame(change))
     .toSorted((a, b) => turnOf(a) - turnOf(b))
 
-function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCheck[] {
-  const changes = changesOf(lines, facts)
-  const now = linesOfNetwork(facts.interfaces)
+function checksOf({ node, lines, replaced }: Wanted, readings: NetworkReadings): RunCheck[] {
+  const changes = changesOf(lines, readings)
+  const now = linesOfNetwork(readings.interfaces)
   const left = Object.entries(lines).flatMap(([key, line]) => {
-    const change = changeOf(nameIn(key), lines, facts)
+    const change = changeOf(nameIn(key), lines, readings)
     if (change?.to === null || derived.test(settingIn(key))) return []
     if (isMethod(key)) return change === null || hasMethod(key, line, change) ? [] : [key]
     return isSent(key) && (change !== null || (now[key] ?? null) === line) ? [] : [key]
@@ -120,9 +123,9 @@ function checksOf({ node, lines, replaced }: Wanted, facts: NetworkFacts): RunCh
     ...changedSince({ lines, replaced: sent }, now),
     ...leftChecks(left, changes.length > 0),
     ...(left.some(isMethod) ? [warn('method', say('put-back.method'))] : []),
-    ...inTurn(node, changes, facts),
+    ...inTurn(node, changes, readings),
     ...changes.flatMap((change) => automaticChecks(change, lines)),
-    ...connectionCheck(node, names, facts),
+    ...connectionCheck(node, names, readings),
   ]
 }
 
@@ -139,10 +142,10 @@ function automaticChecks({ name, from, to }: Change, lines: Lines): RunCheck[] {
 }
 
 /** Each change is judged by the interfaces that those before it have left, as PVE does. */
-function inTurn(node: string, changes: readonly Change[], facts: NetworkFacts): RunCheck[] {
-  let { interfaces } = facts
+function inTurn(node: string, changes: readonly Change[], readings: NetworkReadings): RunCheck[] {
+  let { interfaces } = readings
   const checks = changes.flatMap(({ name, to }) => {
-    const then = { ...facts, interfaces }
+    const then = { ...readings, interfaces }
     interfaces = [...interfaces.filter((one) => one.name !== name), ...(to ? [to] : [])]
     const own = to
       ? settingsChecks({ name, type: to.type, to: to.settings }, then)
@@ -159,9 +162,9 @@ function inTurn(node: string, changes: readonly Change[], facts: NetworkFacts): 
   return [...new Map(checks.map((check) => [check.id, check])).values()]
 }
 
-const step = (node: string, { name, from, to }: Change, facts: NetworkFacts): Step => ({
+const step = (node: string, { name, from, to }: Change, readings: NetworkReadings): Step => ({
   ...(to
     ? saveStep({ node, name, type: to.type, from: from?.settings ?? null, to: to.settings })
-    : removeStep({ node, name }, facts)),
+    : removeStep({ node, name }, readings)),
   id: name,
 })

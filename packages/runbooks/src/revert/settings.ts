@@ -1,5 +1,5 @@
 import { existsBy, type RunCheck, type Said } from '@steward/contracts'
-import { canPutBack, inOneSpelling, pathsIn, type KeptSettings } from '@steward/pve-format'
+import { canRevert, inOneSpelling, pathsIn, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
 import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
@@ -20,7 +20,7 @@ const Input = z.object({
 type Wanted = z.infer<typeof Input>
 /** The settings of an object; null: it does not exist. */
 type State = KeptSettings | null
-type Facts = {
+type Readings = {
   now: State
   quorate: boolean | null
   /** The guest of an HA resource: null if it is gone. */
@@ -41,7 +41,7 @@ type Facts = {
 }
 
 /** Gives a storage, an HA resource or a backup job its former settings. The last two are also added or removed again. */
-export const settingsPutBack = defineRunbook<Wanted, Facts>({
+export const settingsRevert = defineRunbook<Wanted, Readings>({
   id: 'settings-put-back',
   input: Input,
   subject: ({ kind, id }) => (kind === 'storage' ? { kind, id } : { kind: 'cluster', id: `${kind} ${id}` }),
@@ -49,27 +49,27 @@ export const settingsPutBack = defineRunbook<Wanted, Facts>({
     const { kind, id } = input
     const found = await pve.cluster.kept(kind, id)
     const newId = kind === 'job' && found === null && wasRemoved(input) ? newJobId(id) : undefined
-    const facts = {
+    const readings = {
       now: newId === undefined ? found : await pve.cluster.kept(kind, newId),
       quorate: await pve.cluster.quorate(),
       ...(newId !== undefined && { newId }),
     }
-    const former = formerOf(input, facts.now)
+    const former = formerOf(input, readings.now)
     if (kind === 'ha') {
       const guest = await pve.guest.find(Number(id.split(':')[1]))
       const rules = former === null ? await pve.cluster.haRulesOf(id) : []
       const group = former?.['group']
       const isGone =
-        group !== undefined && group !== facts.now?.['group'] && !(await pve.cluster.haGroups()).includes(group)
-      return { ...facts, guest: guest && { haState: guest.ha.state }, rules, ...(isGone && { goneGroup: group }) }
+        group !== undefined && group !== readings.now?.['group'] && !(await pve.cluster.haGroups()).includes(group)
+      return { ...readings, guest: guest && { haState: guest.ha.state }, rules, ...(isGone && { goneGroup: group }) }
     }
     const storage = kind === 'job' ? former?.['storage'] : undefined
     const isUsable = storage === undefined || (await pve.storage.content(storage))?.includes('backup')
-    const shorter = await shorterRetention(kind, { now: facts.now, former }, pve)
+    const shorter = await shorterRetention(kind, { now: readings.now, former }, pve)
     const excluded = kind === 'storage' && found && former && (await excludedUsers(id, { now: found, former }, pve))
     const unrecorded = kind === 'job' ? await findUnrecorded(input, pve) : []
     return {
-      ...facts,
+      ...readings,
       ...(unrecorded.length > 0 && { unrecorded }),
       ...(!isUsable && { unusable: storage }),
       ...(shorter !== undefined && { shorter }),
@@ -141,7 +141,7 @@ const wasAdded = ({ kind, lines }: Wanted) => lines[existsBy[kind]] === null
 const wasRemoved = ({ kind, lines }: Wanted) => typeof lines[existsBy[kind]] === 'string'
 
 const isPossible = (input: Wanted, now: State, key: string) =>
-  canPutBack(input.kind, { key, line: input.lines[key] ?? null }, now ?? {}) &&
+  canRevert(input.kind, { key, line: input.lines[key] ?? null }, now ?? {}) &&
   !(needsStorage(key) && input.lines[key] !== null && !withLines(now ?? {}, input.lines)['storage'])
 
 /** The object as it will be, with the settings that can be put back. */
@@ -161,9 +161,9 @@ const differing = (list: List, from: State, to: State): string[] =>
 const isSame = (list: List, from: State, to: State): boolean =>
   (from === null) === (to === null) && differing(list, from, to).length === 0
 
-function checksOf(input: Wanted, facts: Facts): RunCheck[] {
+function checksOf(input: Wanted, readings: Readings): RunCheck[] {
   const { id, lines } = input
-  const { now, guest, unusable, shorter, rules = [], excluded, newId, unrecorded, goneGroup } = facts
+  const { now, guest, unusable, shorter, rules = [], excluded, newId, unrecorded, goneGroup } = readings
   const list = listOf(input)
   if (now === null && !wasAdded(input) && !(wasRemoved(input) && list.add))
     return [block('gone', say(list.add ? 'put-back.gone' : 'put-back.storage-gone', { id }))]
@@ -175,7 +175,7 @@ function checksOf(input: Wanted, facts: Facts): RunCheck[] {
   const forRoot = input.kind === 'job' ? changed.filter(isForRoot) : []
   const moved = input.kind === 'storage' ? changed.filter(isLocation) : []
   return [
-    quorum(facts),
+    quorum(readings),
     ...(now === null ? [] : changedSince(input, now)),
     ...leftChecks(left, !isSame(list, now, former)),
     ...(guest === null && former !== null ? [block('guest', say('check.guest-missing'))] : []),

@@ -1,10 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import type * as z from 'zod'
-import { block, defineRunbook, ok, type Part } from '../define-runbook.ts'
+import { block, defineRunbook, ok, type ChildRun } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
 import { createContext, type Context } from '../effects/result.ts'
 import { rollsBackToNewestOnly } from '../effects/rollback.ts'
-import { checksToRollBack, readToRollBack, rollbackSteps, type RollbackFacts } from '../guest/snapshot/rollback.ts'
+import { rollbackChecks, readRollback, rollbackSteps, type RollbackReadings } from '../guest/snapshot/rollback.ts'
 import { momentOf, say } from '../say.ts'
 import {
   judgeEach,
@@ -17,7 +17,7 @@ import {
   type Remark,
 } from './each-guest.ts'
 import { savePointOf } from './mark.ts'
-import { changedNetworks, networkCheck, putBackOf, type ChangedNetwork } from './networks.ts'
+import { changedNetworks, networkCheck, networkRevertOf, type ChangedNetwork } from './networks.ts'
 import { SavePointInput } from './remove.ts'
 
 type Input = z.infer<typeof SavePointInput>
@@ -25,7 +25,7 @@ type Input = z.infer<typeof SavePointInput>
 /** `newer`: later save points, which have to be removed first. */
 type Able = {
   vmid: number
-  facts: RollbackFacts
+  facts: RollbackReadings
   runs: boolean
   /** It was running at the save point. Absent in older records. */
   ran?: boolean
@@ -33,7 +33,7 @@ type Able = {
   /** Warnings of the safety checks. Absent in older records. */
   notes?: readonly Remark[]
 }
-type Facts = {
+type Readings = {
   label: string | null
   at: number | null
   able: readonly Able[]
@@ -43,7 +43,7 @@ type Facts = {
 }
 
 /** Rolls all guests of a save point back to it, and starts those that were running then or are running now. */
-export const savePointReturn = defineRunbook<Input, Facts>({
+export const savePointReturn = defineRunbook<Input, Readings>({
   id: 'save-point-return',
   rights: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
   input: SavePointInput,
@@ -65,8 +65,17 @@ export const savePointReturn = defineRunbook<Input, Facts>({
       at: takenAt.length > 0 ? Math.min(...takenAt) : (points[0]?.at ?? null),
       able: judged.flatMap(({ vmid, found, reasons }) => {
         if (!found || reasons.length > 0) return []
-        const { facts, newer, notes } = found
-        return [{ vmid, facts, newer, notes, runs: facts.guest?.status === 'running', ran: running.includes(vmid) }]
+        const { facts: readings, newer, notes } = found
+        return [
+          {
+            vmid,
+            facts: readings,
+            newer,
+            notes,
+            runs: readings.guest?.status === 'running',
+            ran: running.includes(vmid),
+          },
+        ]
       }),
       leftOut: leftOutOf(judged),
       networks: await changedNetworks(networks, pve),
@@ -83,30 +92,30 @@ export const savePointReturn = defineRunbook<Input, Facts>({
   }),
   needs: () => [],
   confirm: (_, { label }) => label,
-  next: (_, { networks = [] }) => networks.map(putBackOf),
-  otherwise: (_, { networks = [] }) => networks.map(putBackOf),
+  next: (_, { networks = [] }) => networks.map(networkRevertOf),
+  otherwise: (_, { networks = [] }) => networks.map(networkRevertOf),
 })
 
 type Judging = { vmid: number; name: string; ran: boolean; overrides: readonly string[] }
 
 async function judge({ vmid, name, ran, overrides }: Judging, context: Context) {
   const { pve } = context
-  const facts = await readToRollBack(vmid, pve)
-  const own = facts.snapshots.find((one) => one.name === name)
+  const readings = await readRollback(vmid, pve)
+  const own = readings.snapshots.find((one) => one.name === name)
   const point = own ? savePointOf(own) : null
-  const later = facts.snapshots.filter((one) => own && (one.takenAt ?? 0) > (own.takenAt ?? 0))
+  const later = readings.snapshots.filter((one) => own && (one.takenAt ?? 0) > (own.takenAt ?? 0))
   // Snapshots of people are never removed: such a guest is left out, with the reason.
   const mayGo = later.length > 0 && later.every((one) => savePointOf(one) !== null)
-  const mustGo = mayGo && facts.guest && (await rollsBackToNewestOnly(facts.guest, name, context)) ? later : []
-  const without = { ...facts, snapshots: facts.snapshots.filter((one) => !mustGo.includes(one)) }
+  const mustGo = mayGo && readings.guest && (await rollsBackToNewestOnly(readings.guest, name, context)) ? later : []
+  const without = { ...readings, snapshots: readings.snapshots.filter((one) => !mustGo.includes(one)) }
   const against: RunCheck[] = [
     ...(own && !point ? [block('foreign', say('savepoint.foreign', { snapshot: name }))] : []),
     // Steward would return to that moment too, and forget this change in the middle of it.
-    ...(facts.self ? [block('self', say('savepoint.self'))] : []),
+    ...(readings.self ? [block('self', say('savepoint.self'))] : []),
   ]
   const newer = mustGo.map((one) => one.name)
-  const checks = [...against, ...checksToRollBack({ name }, without)]
-  const start = ran || facts.guest?.status === 'running'
+  const checks = [...against, ...rollbackChecks({ name }, without)]
+  const start = ran || readings.guest?.status === 'running'
   const steps = checks.some(({ level }) => level === 'block') ? [] : rollbackSteps({ vmid, name, start }, without)
   const effects = steps
     .flatMap((step) => step.effects ?? [])
@@ -118,7 +127,7 @@ async function judge({ vmid, name, ran, overrides }: Judging, context: Context) 
   }
 }
 
-function checksOf(_: Input, { able, leftOut, networks = [] }: Facts): RunCheck[] {
+function checksOf(_: Input, { able, leftOut, networks = [] }: Readings): RunCheck[] {
   return [
     ...(able.length === 0
       ? sayNoneAble(leftOut, say('savepoint.none-there'))
@@ -134,7 +143,7 @@ const lossesOf = ({ newer, runs, ran }: Able): Remark[] => [
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),
 ]
 
-function partsFor(name: string, { vmid, facts, runs, ran = false, newer }: Able): Part[] {
+function partsFor(name: string, { vmid, facts: readings, runs, ran = false, newer }: Able): ChildRun[] {
   // The newest first: some storages merge a removed snapshot into the next one.
   const removed = newer.toSorted().toReversed()
   const idOf = (snapshot: string) => `${vmid}/${snapshot}`
@@ -150,7 +159,7 @@ function partsFor(name: string, { vmid, facts, runs, ran = false, newer }: Able)
       runbook: 'guest-rollback',
       input: { vmid, name, start: runs || ran },
       after: removed.slice(-1).map(idOf),
-      forecast: facts,
+      forecast: readings,
     },
   ]
 }

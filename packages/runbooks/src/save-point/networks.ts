@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import type { KeptSettings } from '@steward/pve-format'
 import { warn, type NextRun } from '../define-runbook.ts'
-import { readNetwork } from '../network/facts.ts'
+import { readNetwork } from '../network/readings.ts'
 import type { PveReader } from '../pve-reader.ts'
 import type { Lines } from '../revert/former.ts'
 import { interfacesIn, isMethod, linesOfNetwork } from '../revert/network.ts'
@@ -45,7 +45,7 @@ export async function changedNetworks(marked: Networks, pve: PveReader): Promise
 }
 
 /** A network is a change of its own: applying it can cut off its node, and needs a person's confirmation. */
-export const putBackOf = (input: ChangedNetwork): NextRun => ({
+export const networkRevertOf = (input: ChangedNetwork): NextRun => ({
   runbook: 'network-put-back',
   input,
   title: say('put-back.title-network', { node: input.node }),

@@ -14,7 +14,7 @@ export const SavePointInput = z.object({
 })
 type Input = z.infer<typeof SavePointInput>
 
-type Facts = {
+type Readings = {
   label: string | null
   vmids: readonly number[]
   leftOut: readonly LeftOut[]
@@ -23,7 +23,7 @@ type Facts = {
 }
 
 /** Removes the snapshots of one save point, and no others. */
-export const savePointRemove = defineRunbook<Input, Facts>({
+export const savePointRemove = defineRunbook<Input, Readings>({
   id: 'save-point-remove',
   rights: [{ privilege: 'VM.Snapshot' }],
   input: SavePointInput,
@@ -31,15 +31,15 @@ export const savePointRemove = defineRunbook<Input, Facts>({
   holds: (_, { vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve) {
     const judged = await judgeEach(vmids, pve, async (vmid) => {
-      const facts = await readSnapshots(vmid, pve)
-      const own = facts.snapshots.find((one) => one.name === name)
+      const readings = await readSnapshots(vmid, pve)
+      const own = readings.snapshots.find((one) => one.name === name)
       const point = own ? savePointOf(own) : null
       return {
         found: { point },
         checks:
           own && !point
             ? [block('foreign', say('savepoint.foreign', { snapshot: name }))]
-            : checksToDelete({ name, force: false }, facts),
+            : checksToDelete({ name, force: false }, readings),
       }
     })
     return {

@@ -88,8 +88,8 @@ test('a save point warns that Steward’s own guest is not brought back', () => 
     facts: { guest: null, quorate: true, self, stuck: null, snapshots: [] } as never,
     notes: [],
   })
-  const facts = { name: nameAt(at), able: [guest(101, false), guest(120, true)], leftOut: [] }
-  const checks = savePoint.checks({ label: 'before', vmids: [101, 120], keepDays: 3 }, facts)
+  const readings = { name: nameAt(at), able: [guest(101, false), guest(120, true)], leftOut: [] }
+  const checks = savePoint.checks({ label: 'before', vmids: [101, 120], keepDays: 3 }, readings)
   expect(checks.filter(({ level }) => level === 'warning')).toMatchObject([
     { id: '120/self', says: { key: 'savepoint.self-skipped' } },
   ])

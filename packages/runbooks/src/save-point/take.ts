@@ -3,7 +3,7 @@ import { defineRunbook, ok, warn } from '../define-runbook.ts'
 import { checkEffects, type Safety } from '../effects/check.ts'
 import { createContext } from '../effects/result.ts'
 import { guests, number, text } from '../form/fields.ts'
-import { checksToTake, readToTake, type SnapshotFacts } from '../guest/snapshot/snapshot.ts'
+import { checksToTake, readToTake, type SnapshotReadings } from '../guest/snapshot/snapshot.ts'
 import type { PveReader, SavedWith } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
 import {
@@ -43,9 +43,9 @@ const Input = z.object({
 })
 type Input = z.infer<typeof Input>
 
-type Facts = {
+type Readings = {
   name: string
-  able: readonly { vmid: number; facts: SnapshotFacts; notes: readonly Remark[] }[]
+  able: readonly { vmid: number; facts: SnapshotReadings; notes: readonly Remark[] }[]
   leftOut: readonly LeftOut[]
   /** Absent in records of earlier releases, whose save points are not removed by themselves. */
   claims?: readonly Claim[]
@@ -58,7 +58,7 @@ const nameLastsSec = 15 * 60
 const togetherWithinSec = 60
 
 /** Snapshots of several guests that begin at the same time, to return to that moment. */
-export const savePoint = defineRunbook<Input, Facts>({
+export const savePoint = defineRunbook<Input, Readings>({
   id: 'save-point',
   rights: [{ privilege: 'VM.Snapshot' }],
   input: Input,
@@ -68,13 +68,13 @@ export const savePoint = defineRunbook<Input, Facts>({
   async read({ vmids, name }, pve, overrides = []) {
     const context = createContext(pve)
     const judged = await judgeEach(vmids, pve, async (vmid) => {
-      const facts = await readToTake({ vmid, ...plain }, pve)
-      const own = checksToTake(plain, facts)
-      const { guest } = facts
+      const readings = await readToTake({ vmid, ...plain }, pve)
+      const own = checksToTake(plain, readings)
+      const { guest } = readings
       const isPossible = guest !== null && own.every(({ level }) => level !== 'block')
       const effects = isPossible ? [{ kind: 'takes-snapshot', guest, unattended: true } as const] : []
       const safety = await checkEffects(effects, pve, { context, overrides })
-      return { found: { facts, safety }, checks: [...own, ...safety.checks] }
+      return { found: { facts: readings, safety }, checks: [...own, ...safety.checks] }
     })
     const taken = new Set(judged.flatMap(({ found }) => found?.facts.snapshots.map((one) => one.name) ?? []))
     const saved = judged.flatMap(({ found, reasons }) => (found && reasons.length === 0 ? [found] : []))
@@ -92,7 +92,7 @@ export const savePoint = defineRunbook<Input, Facts>({
         pve,
       ),
       networks: await markNetworks(
-        saved.flatMap(({ facts }) => facts.guest?.node ?? []),
+        saved.flatMap(({ facts: readings }) => readings.guest?.node ?? []),
         pve,
       ),
     }
@@ -104,7 +104,9 @@ export const savePoint = defineRunbook<Input, Facts>({
       ? sayNoneAble(leftOut, say('savepoint.none-able'))
       : [ok('able', say('savepoint.able', { count: able.length })), ...sayLeftOut(leftOut)]),
     ...able.flatMap(({ vmid, notes }) => warnOf(vmid, notes)),
-    ...able.flatMap(({ vmid, facts }) => (facts.self ? [warn(`${vmid}/self`, say('savepoint.self-skipped'))] : [])),
+    ...able.flatMap(({ vmid, facts: readings }) =>
+      readings.self ? [warn(`${vmid}/self`, say('savepoint.self-skipped'))] : [],
+    ),
     ...(pauses(able) && !input.keepHours ? [warn('removal', say('savepoint.removal-pauses'))] : []),
     ...(Object.keys(networks).length > 0
       ? [ok('networks', say('savepoint.networks', { nodes: Object.keys(networks).join(', ') }))]
@@ -118,7 +120,7 @@ export const savePoint = defineRunbook<Input, Facts>({
   parts: (input, { name, able }) => ({
     atOnce: Math.max(1, able.length),
     together: { withinSec: togetherWithinSec },
-    runs: able.map(({ vmid, facts }) => ({
+    runs: able.map(({ vmid, facts: readings }) => ({
       runbook: 'guest-snapshot',
       input: {
         vmid,
@@ -126,7 +128,7 @@ export const savePoint = defineRunbook<Input, Facts>({
         description: descriptionOf(pointOf(input, name)),
         within: togetherWithinSec,
       },
-      forecast: facts,
+      forecast: readings,
       lanes: [],
     })),
   }),
@@ -150,7 +152,7 @@ const notesOf = ({ checks }: Safety): Remark[] =>
     ({ id, overridden }) => overridden || !/^(?:room|reserved|metadata|unchecked)-/.test(id),
   )
 
-const pauses = (able: Facts['able']): boolean => able.some(({ notes }) => notes.some(({ id }) => id === 'pause'))
+const pauses = (able: Readings['able']): boolean => able.some(({ notes }) => notes.some(({ id }) => id === 'pause'))
 
 const StoredFacts = z.object({
   name: z.string(),
@@ -167,9 +169,9 @@ export function readSavePoint(record: {
   facts: unknown
 }): ({ point: SavePoint; vmids: number[]; storages: string[] } & SavedWith) | null {
   const input = Input.safeParse(record.input).data
-  const facts = StoredFacts.safeParse(record.facts).data
-  if (!input || !facts) return null
-  const { name, able, leftOut, claims, networks } = facts
+  const readings = StoredFacts.safeParse(record.facts).data
+  if (!input || !readings) return null
+  const { name, able, leftOut, claims, networks } = readings
   return {
     point: pointOf(input, name),
     vmids: [...able, ...leftOut].map(({ vmid }) => vmid),
@@ -199,7 +201,7 @@ function chooseName(name: string | undefined, taken: ReadonlySet<string>, pve: P
   return nameAt(at)
 }
 
-const backAndRemove = (name: string, able: Facts['able']) => {
+const backAndRemove = (name: string, able: Readings['able']) => {
   const input = { name, vmids: able.map(({ vmid }) => vmid) }
   return [
     { runbook: 'save-point-return', input, title: say('savepoint.bring-back') },

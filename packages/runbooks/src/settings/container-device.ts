@@ -5,8 +5,8 @@ import { choice, guest as guestField, number, text, toggle, type About } from '.
 import { chosen } from '../form/suggest.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
-import { containerBook, readContainerChange, type ContainerFacts } from './container.ts'
-import { lineOf, onOrAbsent, textOf, withParts } from './lines.ts'
+import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
+import { lineOf, onOrAbsent, textOf, withProperties } from './lines.ts'
 
 const usualPaths: Readonly<Record<string, string>> = {
   gpu: '/dev/dri/renderD128',
@@ -60,11 +60,11 @@ const Input = z.object({
   }).default(false),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = ContainerFacts & { key: string; usedBy: string | null }
+type Readings = ContainerReadings & { key: string; usedBy: string | null }
 const book = containerBook<Wanted>(() => true)
 
 /** Gives a container a device of its node, such as a GPU or a USB stick. The node can still use it. */
-export const guestContainerDevice = defineRunbook<Wanted, Facts>({
+export const guestContainerDevice = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-container-device',
   rights: [{ privilege: 'VM.Config' }],
@@ -79,17 +79,17 @@ export const guestContainerDevice = defineRunbook<Wanted, Facts>({
       usedBy = others.find((other) => parseDevice(config[other] ?? '').value === input.path) ?? null
       return { [key]: lineFor(input, config[key] ?? '') }
     }
-    const facts = await readContainerChange(input.vmid, make, pve)
-    return { ...facts, key, usedBy }
+    const readings = await readContainerChange(input.vmid, make, pve)
+    return { ...readings, key, usedBy }
   },
   title: ({ vmid, path, key }, { guest }) =>
     key === undefined
       ? say('device.title', { ...titleParams(vmid, guest), device: path })
       : say('config.title-keys', { ...titleParams(vmid, guest), keys: key }),
-  checks(input, facts) {
-    const { guest, usedBy, key, before } = facts
+  checks(input, readings) {
+    const { guest, usedBy, key, before } = readings
     return [
-      ...book.checks(input, facts),
+      ...book.checks(input, readings),
       ...(input.key !== undefined && before[key] === null
         ? [block('key', say('config.not-of-it', { keys: key }))]
         : []),
@@ -108,7 +108,7 @@ function freeKey(taken: ConfigValues): string {
 
 function lineFor({ path, group, forAll, readOnly }: Wanted, before: string): string {
   const { options } = parseDevice(before)
-  return withParts(lineOf(path, options), {
+  return withProperties(lineOf(path, options), {
     gid: textOf(group ?? null),
     // A mode that the field cannot show is kept.
     mode: forAll ? everyone : options['mode'] === everyone ? null : undefined,

@@ -1,21 +1,21 @@
 import { isOn, type ConfigValues } from '@steward/pve-format'
 import { block, type Runbook } from '../define-runbook.ts'
-import { configBook, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, withRoot } from '../guest/config/config-change.ts'
-import { partProblemChecks, type PartProblem } from '../guest/config/network-devices.ts'
+import { deviceProblemChecks, type DeviceProblem } from '../guest/config/network-devices.ts'
 import { readHostPaths } from '../guest/shared/host-paths.ts'
 import { present } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { changeOf, type NewLines } from './lines.ts'
 
-export type ContainerFacts = ConfigFacts & {
+export type ContainerReadings = ConfigReadings & {
   isUnprivileged: boolean
   isProtected: boolean
   /** Its own `lxc.idmap` lines; empty if it has PVE's default. */
   idMap: string
   /** Folders and devices of the change that the node lacks. */
-  paths: PartProblem[]
+  paths: DeviceProblem[]
 }
 
 /** `make` gets the configuration of the next start, and the keys that are in use. */
@@ -23,10 +23,10 @@ export async function readContainerChange(
   vmid: number,
   make: (config: ConfigValues, taken: ConfigValues) => NewLines,
   pve: PveReader,
-): Promise<ContainerFacts> {
+): Promise<ContainerReadings> {
   let config: ConfigValues = {}
   let written: ConfigValues = {}
-  const facts = await readChange(
+  const readings = await readChange(
     vmid,
     (_, { kind }, taken, next) => {
       config = next
@@ -37,30 +37,30 @@ export async function readContainerChange(
     pve,
   )
   return {
-    ...facts,
+    ...readings,
     // The general form refuses these keys, because they may need root@pam.
     impossible: [],
     isUnprivileged: isOn(config['unprivileged']),
     isProtected: isOn(config['protection']),
     idMap: config['lxc.idmap'] ?? '',
-    paths: facts.guest ? await readHostPaths(facts.guest.node, written, pve) : [],
+    paths: readings.guest ? await readHostPaths(readings.guest.node, written, pve) : [],
   }
 }
 
 /** The shared parts of changes that only containers have. */
 export function containerBook<Input extends { vmid: number }>(
-  needsRoot: (facts: ContainerFacts) => boolean,
-): Omit<Runbook<Input, ContainerFacts>, 'id' | 'input' | 'read' | 'title'> {
+  needsRoot: (readings: ContainerReadings) => boolean,
+): Omit<Runbook<Input, ContainerReadings>, 'id' | 'input' | 'read' | 'title'> {
   const book = configBook<Input>()
   return {
     ...book,
-    checks: (input, facts) =>
-      facts.guest?.kind === 'qemu'
+    checks: (input, readings) =>
+      readings.guest?.kind === 'qemu'
         ? [block('kind', say('setting.only-containers'))]
-        : [...book.checks(input, facts), ...partProblemChecks(facts.paths)],
-    steps(_, facts) {
-      const step = changeStep(present(facts), facts)
-      return [needsRoot(facts) ? withRoot(step) : step]
+        : [...book.checks(input, readings), ...deviceProblemChecks(readings.paths)],
+    steps(_, readings) {
+      const step = changeStep(present(readings), readings)
+      return [needsRoot(readings) ? withRoot(step) : step]
     },
   }
 }

@@ -3,14 +3,14 @@ import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { choice, disk as diskField, guest as guestField, text, toggle, type About } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
-import { configBook, readChange, type ConfigFacts } from '../guest/config/config.ts'
+import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
 import { isCdrom } from '../guest/config/drive-line.ts'
 import { unprotected } from '../guest/shared/checks.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { absolutePath } from './folder.ts'
-import { changeOf, isContainer, isVm, onOrAbsent, withParts, type NewLines } from './lines.ts'
+import { changeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from './lines.ts'
 
 const optionIn = (about: About, name: string) =>
   parseProperty(about.config?.[chosen(about, 'disk')] ?? '').options[name]
@@ -64,11 +64,11 @@ const Input = z.object({
   ).optional(),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = ConfigFacts & { isProtected: boolean }
+type Readings = ConfigReadings & { isProtected: boolean }
 const book = configBook<Wanted>()
 
 /** Changes the options of a disk or mount point. Its volume stays the same. */
-export const guestDiskOptions = defineRunbook<Wanted, Facts>({
+export const guestDiskOptions = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-disk-options',
   rights: [{ privilege: 'VM.Config.Disk' }],
@@ -76,33 +76,33 @@ export const guestDiskOptions = defineRunbook<Wanted, Facts>({
   form: { title: 'setting.disk-form' },
   async read(input, pve) {
     let isProtected = false
-    const facts = await readChange(
+    const readings = await readChange(
       input.vmid,
       (_, { kind }, __, next) => {
         const line = next[input.disk]
         isProtected = kind === 'lxc' && isOn(next['protection'])
         if (line === undefined || isCdrom(line)) return noChange
-        return changeOf({ [input.disk]: withParts(line, partsOf(input, line, kind === 'qemu')) })
+        return changeOf({ [input.disk]: withProperties(line, partsOf(input, line, kind === 'qemu')) })
       },
       pve,
     )
-    return { ...facts, isProtected }
+    return { ...readings, isProtected }
   },
   title: ({ vmid, disk }, { guest }) => say('config.title-keys', { ...titleParams(vmid, guest), keys: disk }),
-  checks(input, facts) {
+  checks(input, readings) {
     const { disk, backup, cache } = input
-    if (facts.guest && !(disk in facts.wanted)) return [block('disk', say('config.not-of-it', { keys: disk }))]
+    if (readings.guest && !(disk in readings.wanted)) return [block('disk', say('config.not-of-it', { keys: disk }))]
     return [
-      ...book.checks(input, facts),
-      ...unprotected(facts.isProtected),
+      ...book.checks(input, readings),
+      ...unprotected(readings.isProtected),
       ...(backup === false ? [warn('backup', say('setting.not-backed-up', { disk }))] : []),
       ...(cache === 'unsafe' ? [warn('cache', say('setting.cache-unsafe'))] : []),
     ]
   },
-  steps({ disk }, facts) {
-    const step = changeStep(present(facts), facts)
+  steps({ disk }, readings) {
+    const step = changeStep(present(readings), readings)
     // Only root@pam may write a line with a path of the node.
-    return [facts.wanted[disk]?.startsWith('/') ? withRoot(step) : step]
+    return [readings.wanted[disk]?.startsWith('/') ? withRoot(step) : step]
   },
 })
 

@@ -5,8 +5,8 @@ import { guest as guestField, toggle } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say, type RunKey } from '../say.ts'
-import { containerBook, readContainerChange, type ContainerFacts } from './container.ts'
-import { isAsked, onOrAbsent, withParts } from './lines.ts'
+import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
+import { isAsked, onOrAbsent, withProperties } from './lines.ts'
 
 const featuresIn = ({ features = '' }: ConfigValues) => parseProperty(features).options
 const mountsIn = (config: ConfigValues) => (featuresIn(config)['mount'] ?? '').split(/[; ]+/).filter(Boolean)
@@ -37,14 +37,14 @@ const Input = z
 type Wanted = z.infer<typeof Input>
 
 /** Only nesting of an unprivileged container needs no root@pam (pve-container: src/PVE/LXC.pm). */
-function needsRoot({ before, wanted, isUnprivileged }: ContainerFacts): boolean {
-  const [was, is] = [before, wanted].map(({ features }) => withParts(features ?? '', { nesting: null }))
+function needsRoot({ before, wanted, isUnprivileged }: ContainerReadings): boolean {
+  const [was, is] = [before, wanted].map(({ features }) => withProperties(features ?? '', { nesting: null }))
   return !isUnprivileged || was !== is
 }
 const book = containerBook<Wanted>(needsRoot)
 
 /** Allows a container more than PVE's default, such as running Docker. */
-export const guestFeatures = defineRunbook<Wanted, ContainerFacts>({
+export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
   ...book,
   id: 'guest-features',
   rights: [{ privilege: 'VM.Config' }],
@@ -52,19 +52,19 @@ export const guestFeatures = defineRunbook<Wanted, ContainerFacts>({
   form: { title: 'setting.features-title' },
   read: (input, pve) => readContainerChange(input.vmid, (config) => ({ features: lineFor(input, config) }), pve),
   title: ({ vmid }, { guest }) => say('setting.features-title', titleParams(vmid, guest)),
-  checks: (input, facts) => [
-    ...book.checks(input, facts),
+  checks: (input, readings) => [
+    ...book.checks(input, readings),
     ...(input.fuse ? [warn('fuse', say('setting.fuse-freezes'))] : []),
-    ...(input.nesting && !facts.isUnprivileged ? [warn('nesting', say('setting.nesting-privileged'))] : []),
+    ...(input.nesting && !readings.isUnprivileged ? [warn('nesting', say('setting.nesting-privileged'))] : []),
   ],
-  needs: ({ vmid }, facts) => (needsRoot(facts) ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }]),
+  needs: ({ vmid }, readings) => (needsRoot(readings) ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }]),
 })
 
 function lineFor({ nesting, keyctl, fuse, mknod, nfs, cifs }: Wanted, config: ConfigValues): string | null {
   const types: Readonly<Record<string, boolean | undefined>> = { nfs, cifs }
   const added = Object.keys(types).filter((type) => types[type])
   const mounts = [...new Set([...mountsIn(config), ...added])].filter((type) => types[type] !== false)
-  const line = withParts(config['features'] ?? '', {
+  const line = withProperties(config['features'] ?? '', {
     nesting: onOrAbsent(nesting),
     keyctl: onOrAbsent(keyctl),
     fuse: onOrAbsent(fuse),

@@ -9,8 +9,8 @@ import { unprotected } from '../guest/shared/checks.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
-import { containerBook, readContainerChange, type ContainerFacts } from './container.ts'
-import { lineOf, onOrAbsent, withParts } from './lines.ts'
+import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
+import { lineOf, onOrAbsent, withProperties } from './lines.ts'
 
 /** No comma or semicolon, which would end the value in its line, and no "." or "..", which PVE refuses. */
 export const absolutePath = /^(?!.*\/\.\.?(\/|$))(\/[^/,;=\p{Cc}]+)+\/?$/u
@@ -77,11 +77,11 @@ const Input = z.object({
   }).default(1000),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = ContainerFacts & { key: string | null; hasIdmap: boolean; pathUsedBy: string | null }
+type Readings = ContainerReadings & { key: string | null; hasIdmap: boolean; pathUsedBy: string | null }
 const book = containerBook<Wanted>(() => true)
 
 /** Mounts a folder of the node in a container. It never changes the owners of files on the node. */
-export const guestFolder = defineRunbook<Wanted, Facts>({
+export const guestFolder = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-folder',
   rights: [{ privilege: 'VM.Config.Disk' }],
@@ -100,15 +100,15 @@ export const guestFolder = defineRunbook<Wanted, Facts>({
       const maps = hasIdmap && isOn(config['unprivileged'])
       return key === null ? {} : { [key]: lineFor(input, config[key] ?? '', maps) }
     }
-    const facts = await readContainerChange(input.vmid, make, pve)
-    return { ...facts, key, hasIdmap, pathUsedBy }
+    const readings = await readContainerChange(input.vmid, make, pve)
+    return { ...readings, key, hasIdmap, pathUsedBy }
   },
   title: ({ vmid, folder }, { guest }) => say('setting.folder-title', { ...titleParams(vmid, guest), path: folder }),
-  checks: (input, facts) => [
-    ...book.checks(input, facts),
-    ...(facts.guest?.kind === 'lxc' ? [...placeChecks(input, facts), ...ownerChecks(input, facts)] : []),
+  checks: (input, readings) => [
+    ...book.checks(input, readings),
+    ...(readings.guest?.kind === 'lxc' ? [...placeChecks(input, readings), ...ownerChecks(input, readings)] : []),
   ],
-  impact: (input, facts) => ({ ...book.impact(input, facts), says: say('setting.folder-costs') }),
+  impact: (input, readings) => ({ ...book.impact(input, readings), says: say('setting.folder-costs') }),
 })
 
 const plain = (path: string) => path.replace(/\/$/, '')
@@ -122,7 +122,7 @@ function lineFor(input: Wanted, before: string, maps: boolean): string {
     shifted: null,
   }
   const { volume: _, ...options } = parseDisk('mp0', before).options
-  return withParts(lineOf(plain(input.folder), options), {
+  return withProperties(lineOf(plain(input.folder), options), {
     mp: plain(input.path),
     ro: onOrAbsent(input.readOnly),
     idmap: maps ? idmaps[input.owners] : undefined,
@@ -132,7 +132,7 @@ function lineFor(input: Wanted, before: string, maps: boolean): string {
 /** With write access to these, a container controls its node. */
 const systemFolder = /^\/(bin|boot|dev|etc|lib|lib64|proc|root|run|sbin|sys|usr)(\/|$)|^\/var(\/lib)?\/?$/
 
-function placeChecks(input: Wanted, { guest, key, before, pathUsedBy, isProtected }: Facts): RunCheck[] {
+function placeChecks(input: Wanted, { guest, key, before, pathUsedBy, isProtected }: Readings): RunCheck[] {
   if (key === null) return [block('slot', say('import.no-place'))]
   const line = before[key] ?? null
   const isFolder = line !== null && isHostPath(parseDisk(key, line))
@@ -156,7 +156,7 @@ export function idOnNode(idMap: string, type: 'u' | 'g', inside: number): number
   return null
 }
 
-function ownerChecks(input: Wanted, { guest, hasIdmap, idMap, isUnprivileged: isShifted }: Facts): RunCheck[] {
+function ownerChecks(input: Wanted, { guest, hasIdmap, idMap, isUnprivileged: isShifted }: Readings): RunCheck[] {
   const { owners, folder, userInside: inside, userOnNode } = input
   const node = guest?.node ?? ''
   if (!isShifted) return [ok('owners', say('setting.owners-are-same'))]

@@ -1,11 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
-import { isHostPath, parseDisks, putBackKeys, type KeptSettings } from '@steward/pve-format'
+import { isHostPath, parseDisks, revertibleKeys, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
 import { exists, notATemplate, quorum, unlocked } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../guest/shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path } from '../text.ts'
@@ -18,7 +18,7 @@ const Input = z.object({
     suggest: ({ guest }) => (guest?.ha ?? null) !== null,
   }),
 })
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   /** Its HA resource; null if it has none. */
   resource: KeptSettings | null
   rules: readonly string[]
@@ -31,20 +31,20 @@ type Facts = GuestFacts & {
 const sidOf = ({ kind, vmid }: GuestNow) => `${kind === 'qemu' ? 'vm' : 'ct'}:${vmid}`
 
 /** Adds a guest to HA in the state that it has now, or removes it. Neither starts or stops it. */
-export const guestHa = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-ha',
   rights: [{ privilege: 'Sys.Console' }],
   input: Input,
   form: { title: 'setting.ha-form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, managed }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const { guest } = facts
+    const readings = await readGuest(vmid, pve)
+    const { guest } = readings
     if (!guest || !pve.may('/', 'Sys.Audit'))
-      return { ...facts, resource: null, rules: [], nodes: 0, hasQdevice: false, tied: [] }
+      return { ...readings, resource: null, rules: [], nodes: 0, hasQdevice: false, tied: [] }
     const nodes = (await pve.cluster.nodes()).length
     return {
-      ...facts,
+      ...readings,
       resource: await pve.cluster.kept('ha', sidOf(guest)),
       rules: managed ? [] : await pve.cluster.haRulesOf(sidOf(guest)),
       nodes,
@@ -54,15 +54,15 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Facts>({
   },
   title: ({ vmid, managed }, { guest }) =>
     say(managed ? 'setting.ha-add' : 'setting.ha-remove', titleParams(vmid, guest)),
-  checks: ({ managed }, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...(facts.guest ? haChecks(managed, facts, facts.guest) : []),
+  checks: ({ managed }, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...(readings.guest ? haChecks(managed, readings, readings.guest) : []),
   ],
-  steps({ managed }, facts) {
-    const guest = present(facts)
+  steps({ managed }, readings) {
+    const guest = present(readings)
     const sid = sidOf(guest)
-    const from = facts.resource
+    const from = readings.resource
     const to = managed ? (from ?? { state: guest.status === 'running' ? 'started' : 'stopped' }) : null
     const isManaged = async (pve: PveReader) => (await pve.cluster.kept('ha', sid)) !== null
     const is = (wanted: boolean) => async (pve: PveReader) =>
@@ -108,8 +108,8 @@ async function readTied(guest: GuestNow, pve: PveReader): Promise<string[]> {
   return [...disks.map(({ key }) => key), ...devices]
 }
 
-function haChecks(managed: boolean, facts: Facts, guest: GuestNow): RunCheck[] {
-  const { resource, rules, nodes, hasQdevice, tied } = facts
+function haChecks(managed: boolean, readings: Readings, guest: GuestNow): RunCheck[] {
+  const { resource, rules, nodes, hasQdevice, tied } = readings
   if (managed === (resource !== null)) return [ok('same', say('config.same'))]
   if (!managed) {
     const state = guest.ha.state ?? ''
@@ -123,8 +123,8 @@ function haChecks(managed: boolean, facts: Facts, guest: GuestNow): RunCheck[] {
     ]
   }
   return [
-    ...notATemplate(facts),
-    ...unlocked(facts),
+    ...notATemplate(readings),
+    ...unlocked(readings),
     ...(nodes === 1 ? [warn('nodes', say('setting.ha-one-node'))] : []),
     ...(nodes === 2 && !hasQdevice ? [warn('nodes', say('setting.ha-two-nodes'))] : []),
     ...(tied.length > 0 ? [warn('tied', say('setting.ha-tied', { keys: tied.join(', '), node: guest.node }))] : []),
@@ -134,7 +134,7 @@ function haChecks(managed: boolean, facts: Facts, guest: GuestNow): RunCheck[] {
 function writeAct(sid: string, resource: KeptSettings | null): PveAct {
   if (resource === null)
     return pveAct('DELETE', path`/cluster/ha/resources/${sid}`, { shell: ['ha-manager', 'remove', sid] })
-  const settings = Object.entries(resource).filter(([key]) => putBackKeys.ha.has(key))
+  const settings = Object.entries(resource).filter(([key]) => revertibleKeys.ha.has(key))
   return pveAct('POST', '/cluster/ha/resources', {
     parameters: { sid, ...Object.fromEntries(settings) },
     shell: ['ha-manager', 'add', sid, ...settings.flatMap(([key, value]) => [`--${key}`, value])],

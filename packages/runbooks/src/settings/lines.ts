@@ -17,7 +17,7 @@ export const changeOf = (lines: NewLines): Change => ({
 })
 
 /** The same line with some options changed. All others are kept, also those that Steward does not know. */
-export const withParts = (line: string, parts: NewLines): string =>
+export const withProperties = (line: string, parts: NewLines): string =>
   Object.entries(parts).reduce(
     (text, [name, value]) => (value === undefined ? text : withOption(text, name, value)),
     line,

@@ -1,14 +1,14 @@
 import type { Said } from '@steward/contracts'
 import { parseBootOrder, withDefaultKey, type ConfigValues } from '@steward/pve-format'
 import type { Lines } from '../guest/config/config-change.ts'
-import type { PartProblem } from '../guest/config/network-devices.ts'
+import type { DeviceProblem } from '../guest/config/network-devices.ts'
 import { say } from '../say.ts'
 
-const risk = (part: string, says: Said): PartProblem => ({ part, isSure: false, says })
-const fault = (part: string, says: Said): PartProblem => ({ part, isSure: true, says })
+const risk = (part: string, says: Said): DeviceProblem => ({ part, isSure: false, says })
+const fault = (part: string, says: Said): DeviceProblem => ({ part, isSure: true, says })
 
 /** Changes that PVE accepts, but after which a VM may not start or boot. `before`: its whole configuration. */
-export function machineProblems(before: ConfigValues, wanted: Lines): PartProblem[] {
+export function machineProblems(before: ConfigValues, wanted: Lines): DeviceProblem[] {
   const after: Lines = { ...before, ...wanted }
   const keys = Object.keys(after).filter((key) => after[key] !== null)
   const changes = (key: string, standard: string) => (after[key] ?? standard) !== (before[key] ?? standard)

@@ -14,7 +14,7 @@ import { bootOrder, choice, guestName, nameservers, number, text, toggle, type A
 import { cpuLimitField } from '../guest/config/cpu-limit-field.ts'
 import type { RunKey } from '../say.ts'
 import { say } from '../say.ts'
-import { isAsked, isContainer, isVm, lineOf, onOrAbsent, textOf, withParts, type NewLines } from './lines.ts'
+import { isAsked, isContainer, isVm, lineOf, onOrAbsent, textOf, withProperties, type NewLines } from './lines.ts'
 
 const ofVm = { shown: isVm, rare: true } satisfies Ask
 const ofContainer = { shown: isContainer, rare: true } satisfies Ask
@@ -223,7 +223,7 @@ export function machineLines(asked: MachineOptions, config: ConfigValues): NewLi
 
 function agentLine(config: ConfigValues, trims: boolean): string {
   const { enabled, options } = parseAgent(config['agent'])
-  return withParts(lineOf(enabled ? '1' : '0', options), { fstrim_cloned_disks: onOrAbsent(trims) })
+  return withProperties(lineOf(enabled ? '1' : '0', options), { fstrim_cloned_disks: onOrAbsent(trims) })
 }
 
 /** 0 removes the device. Without the line, the device only reports the guest's memory use. */
@@ -236,7 +236,7 @@ function balloonLine({ ballooning, minMemory }: MachineOptions, { balloon }: Con
 function displayLine({ display, displayMemory }: MachineOptions, config: ConfigValues) {
   if (!isAsked(display, displayMemory)) return undefined
   const { value, options } = displayIn(config)
-  return withParts(lineOf(display ?? value, options), { memory: textOf(displayMemory) }) || null
+  return withProperties(lineOf(display ?? value, options), { memory: textOf(displayMemory) }) || null
 }
 
 /** A fixed version stays fixed: Windows sees another version as other hardware. */

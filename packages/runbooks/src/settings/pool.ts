@@ -3,7 +3,7 @@ import { pveAct, type PveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest as guestField, pool as poolField } from '../form/fields.ts'
 import { exists, quorum } from '../guest/shared/checks.ts'
-import { readGuest, titleParams, type GuestFacts } from '../guest/shared/read-guest.ts'
+import { readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -12,7 +12,7 @@ const Input = z.object({
   /** Left out: the guest leaves its pool. */
   pool: poolField({ none: 'setting.no-pool', suggest: ({ guest }) => guest?.pool ?? '' }).optional(),
 })
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   from: string | null
   isKnown: boolean
   /** Backup jobs that include the guest only through the pool that it leaves. */
@@ -20,18 +20,18 @@ type Facts = GuestFacts & {
 }
 
 /** Puts a guest into a pool, moves it to another one, or takes it out. */
-export const guestPool = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-pool',
   rights: [{ privilege: 'Pool.Allocate' }],
   input: Input,
   form: { title: 'setting.pool-form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, pool }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const from = facts.guest && (await pve.guest.pool(vmid))
+    const readings = await readGuest(vmid, pve)
+    const from = readings.guest && (await pve.guest.pool(vmid))
     const jobs = from !== null && from !== pool && pve.may('/', 'Sys.Audit') ? await pve.cluster.backupJobs() : []
     return {
-      ...facts,
+      ...readings,
       from,
       isKnown: pool === undefined || (await pve.cluster.pools()).includes(pool),
       jobs: jobs.flatMap(({ id, enabled, settings }) => (enabled && settings?.['pool'] === from ? [id] : [])),
@@ -42,12 +42,12 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Facts>({
       ...titleParams(vmid, guest),
       pool: pool ?? '',
     }),
-  checks: ({ pool = null }, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...(facts.isKnown ? [] : [block('pool', say('setting.pool-missing', { pool: pool ?? '' }))]),
-    ...(facts.from === pool ? [ok('same', say('config.same'))] : []),
-    ...(facts.jobs.length > 0 ? [warn('jobs', say('setting.pool-jobs', { names: facts.jobs.join(', ') }))] : []),
+  checks: ({ pool = null }, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...(readings.isKnown ? [] : [block('pool', say('setting.pool-missing', { pool: pool ?? '' }))]),
+    ...(readings.from === pool ? [ok('same', say('config.same'))] : []),
+    ...(readings.jobs.length > 0 ? [warn('jobs', say('setting.pool-jobs', { names: readings.jobs.join(', ') }))] : []),
   ],
   steps({ vmid, pool: to = null }, { from }) {
     const isIn = (pool: string | null) => async (pve: PveReader) =>

@@ -9,7 +9,7 @@ import { restartOf } from '../guest/config/config.ts'
 import { nextLines } from '../guest/config/config-change.ts'
 import { formatOn, freeSlots, takenIn } from '../guest/config/slots.ts'
 import { exists, notATemplate, quorum, unlocked } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../guest/shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import { storageChecks } from '../hardware/add-disk.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -38,7 +38,7 @@ const Input = z.object({
   }).default(false),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   digest: string
   to: StorageNow | null
   /** null: no slot is free. */
@@ -51,21 +51,21 @@ type Facts = GuestFacts & {
 const bytes = 4 * 1024 ** 2
 
 /** Adds one of the small drives that PVE fills itself: EFI variables, the state of a TPM, or cloud-init data. */
-export const guestSystemDrive = defineRunbook<Wanted, Facts>({
+export const guestSystemDrive = defineRunbook<Wanted, Readings>({
   id: 'guest-system-drive',
   rights: [{ privilege: 'VM.Config.Disk' }],
   input: Input,
   form: { title: 'setting.drive-form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, drive, storage }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const { guest } = facts
-    if (guest?.kind !== 'qemu') return { ...facts, digest: '', to: null, slot: null, hasOne: false, isUefi: false }
+    const readings = await readGuest(vmid, pve)
+    const { guest } = readings
+    if (guest?.kind !== 'qemu') return { ...readings, digest: '', to: null, slot: null, hasOne: false, isUefi: false }
     const config = await pve.guest.config(guest)
     const next = nextLines(config)
     const to = (await pve.storage.on(guest.node)).find((one) => one.storage === storage)
     return {
-      ...facts,
+      ...readings,
       digest: config.digest,
       to: to ? { ...to, content: [...to.content] } : null,
       slot: slotFor(drive, takenIn(config)),
@@ -74,31 +74,31 @@ export const guestSystemDrive = defineRunbook<Wanted, Facts>({
     }
   },
   title: ({ vmid, drive }, { guest }) => say(`setting.add-${drive}`, titleParams(vmid, guest)),
-  checks(input, facts) {
-    if (facts.guest?.kind !== 'qemu')
-      return [facts.guest ? block('kind', say('power.not-for-containers')) : exists(facts)]
+  checks(input, readings) {
+    if (readings.guest?.kind !== 'qemu')
+      return [readings.guest ? block('kind', say('power.not-for-containers')) : exists(readings)]
     return [
-      exists(facts),
-      quorum(facts),
-      ...unlocked(facts),
-      ...notATemplate(facts),
-      ...storageChecks(input, facts.to),
-      ...(facts.hasOne ? [block('drive', say('setting.has-drive'))] : []),
-      ...(facts.slot === null ? [block('slot', say('import.no-place'))] : []),
-      ...(input.drive === 'efi' && !facts.isUefi ? [warn('bios', say('setting.efi-unused'))] : []),
+      exists(readings),
+      quorum(readings),
+      ...unlocked(readings),
+      ...notATemplate(readings),
+      ...storageChecks(input, readings.to),
+      ...(readings.hasOne ? [block('drive', say('setting.has-drive'))] : []),
+      ...(readings.slot === null ? [block('slot', say('import.no-place'))] : []),
+      ...(input.drive === 'efi' && !readings.isUefi ? [warn('bios', say('setting.efi-unused'))] : []),
       ...(input.drive === 'cloudinit' ? [warn('instance', say('cloudinit.new-instance'))] : []),
     ]
   },
-  steps: (input, facts) => [
+  steps: (input, readings) => [
     attachStep({
-      guest: present(facts),
-      digest: facts.digest,
-      drives: { [facts.slot ?? '']: lineFor(input, facts) },
-      title: say(`setting.add-${input.drive}`, titleParams(input.vmid, facts.guest)),
+      guest: present(readings),
+      digest: readings.digest,
+      drives: { [readings.slot ?? '']: lineFor(input, readings) },
+      title: say(`setting.add-${input.drive}`, titleParams(input.vmid, readings.guest)),
       source: input.storage,
     }),
   ],
-  effects: ({ storage }, facts) => [takesSpace({ node: present(facts).node, storage }, 'disk', bytes)],
+  effects: ({ storage }, readings) => [takesSpace({ node: present(readings).node, storage }, 'disk', bytes)],
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',
@@ -122,7 +122,7 @@ function slotFor(drive: Wanted['drive'], taken: ConfigValues): string | null {
 }
 
 /** PVE ignores the size of these drives (qemu-server: src/PVE/API2/Qemu.pm, create_disks). */
-function lineFor({ drive, storage, secureBoot }: Wanted, { to }: Facts): string {
+function lineFor({ drive, storage, secureBoot }: Wanted, { to }: Readings): string {
   if (drive === 'cloudinit') return `${storage}:cloudinit`
   if (drive === 'tpm') return `${storage}:1,version=v2.0`
   return `${storage}:1${formatOn(to?.kind ?? null)},efitype=4m,pre-enrolled-keys=${secureBoot ? 1 : 0}`

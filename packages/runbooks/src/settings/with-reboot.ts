@@ -7,7 +7,7 @@ import { say } from '../say.ts'
 const Asked = z.object({ vmid: z.number(), reboot: z.boolean().optional() })
 
 /** The facts of the reboot. Runs without one have none. */
-const rebootIn = (facts: Json): Json | undefined => Object(facts).reboot
+const rebootIn = (readings: Json): Json | undefined => Object(readings).reboot
 
 /**
  * Lets a change of a guest's settings end with a reboot, which applies what a running guest cannot take at once. The
@@ -18,26 +18,26 @@ export function withReboot(book: Runbook): Runbook {
   const power = (input: unknown) => ({ vmid: Asked.parse(input).vmid, action: 'reboot' })
   /** The change's own list, followed by the reboot's. */
   const both =
-    <Item>(list: (of: Runbook, input: unknown, facts: Json) => readonly Item[]) =>
-    (input: unknown, facts: Json): Item[] => {
-      const reboot = rebootIn(facts)
-      return [...list(book, input, facts), ...(reboot === undefined ? [] : list(guestPower, power(input), reboot))]
+    <Item>(list: (of: Runbook, input: unknown, readings: Json) => readonly Item[]) =>
+    (input: unknown, readings: Json): Item[] => {
+      const reboot = rebootIn(readings)
+      return [...list(book, input, readings), ...(reboot === undefined ? [] : list(guestPower, power(input), reboot))]
     }
   return {
     ...book,
     input: book.input.safeExtend({ reboot: Asked.shape.reboot }),
     async read(input, pve, overrides) {
-      const facts = await book.read(input, pve, overrides)
-      if (!Asked.parse(input).reboot) return facts
-      return { ...Object(facts), reboot: await guestPower.read(power(input), pve) }
+      const readings = await book.read(input, pve, overrides)
+      if (!Asked.parse(input).reboot) return readings
+      return { ...Object(readings), reboot: await guestPower.read(power(input), pve) }
     },
-    checks(input, facts) {
-      const all = both((of, ...given) => of.checks(...given))(input, facts)
+    checks(input, readings) {
+      const all = both((of, ...given) => of.checks(...given))(input, readings)
       return [...new Map(all.map((check) => [JSON.stringify([check.id, check.says]), check])).values()]
     },
-    steps(input, facts, known) {
-      const steps = book.steps(input, facts, known)
-      const reboot = rebootIn(facts)
+    steps(input, readings, known) {
+      const steps = book.steps(input, readings, known)
+      const reboot = rebootIn(readings)
       if (reboot === undefined) return steps
       return [
         // Their remark is about pending values, which the reboot applies.
@@ -47,13 +47,14 @@ export function withReboot(book: Runbook): Runbook {
       ]
     },
     needs: both((of, ...given) => of.needs(...given)),
-    impact(input, facts) {
-      const impact = book.impact(input, facts)
-      if (rebootIn(facts) === undefined) return impact
+    impact(input, readings) {
+      const impact = book.impact(input, readings)
+      if (rebootIn(readings) === undefined) return impact
       const says = impact.says?.key === say('config.may-wait').key ? null : impact.says
       return { ...impact, downtime: 'restart', says }
     },
-    next: (input, facts, told) => (rebootIn(facts) === undefined ? (book.next?.(input, facts, told) ?? []) : []),
+    next: (input, readings, told) =>
+      rebootIn(readings) === undefined ? (book.next?.(input, readings, told) ?? []) : [],
   }
 }
 

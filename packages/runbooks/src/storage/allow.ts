@@ -12,10 +12,10 @@ const Input = z.object({
   storage: storage(),
   content: choice(contents.map((value) => ({ value, label: `storage.kind-${value}` }))),
 })
-type Facts = { now: StorageNow | null; content: string[] | null; quorate: boolean | null }
+type Readings = { now: StorageNow | null; content: string[] | null; quorate: boolean | null }
 
 /** Adds a content type to a storage. */
-export const storageContent = defineRunbook<z.infer<typeof Input>, Facts>({
+export const storageContent = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'storage-content',
   rights: [{ privilege: 'Datastore.Allocate' }],
   input: Input,
@@ -29,13 +29,13 @@ export const storageContent = defineRunbook<z.infer<typeof Input>, Facts>({
     }
   },
   title: ({ storage: id, content }) => say(`storage.allow-${content}`, { storage: id }),
-  checks: ({ storage: id }, facts) => [
-    !facts.now || facts.content === null
+  checks: ({ storage: id }, readings) => [
+    !readings.now || readings.content === null
       ? block('storage', say('template.no-storage', { storage: id }))
-      : keepsFiles(facts.now.kind)
-        ? ok('storage', say('storage.holds', { storage: id, kinds: facts.content.join(', ') }))
+      : keepsFiles(readings.now.kind)
+        ? ok('storage', say('storage.holds', { storage: id, kinds: readings.content.join(', ') }))
         : block('storage', say('storage.no-files', { storage: id })),
-    quorum(facts),
+    quorum(readings),
   ],
   steps: ({ storage: id, content }, { content: before }) => allowContent(id, before ?? [], [content]),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),

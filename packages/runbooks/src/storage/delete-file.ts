@@ -16,7 +16,7 @@ const Input = z.object({
     .max(400)
     .refine((volid) => placeOf('', volid) !== null || diskOf(volid) !== null),
 })
-type Facts = {
+type Readings = {
   there: boolean
   users: number[]
   quorate: boolean | null
@@ -47,13 +47,13 @@ async function ownerOf(pve: PveReader, volid: string): Promise<number | null> {
   return disk && (await pve.guest.find(disk.vmid)) ? disk.vmid : null
 }
 
-function usersCheck({ users }: Facts): RunCheck[] {
+function usersCheck({ users }: Readings): RunCheck[] {
   const says = sayInUse(users)
   return says ? [block('users', says)] : []
 }
 
 /** Deletes an unused image, ISO, container template, or disk of a guest that no longer exists. */
-export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Facts>({
+export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'storage-file-delete',
   rights: [{ privilege: 'Datastore.Allocate' }],
   input: Input,
@@ -69,13 +69,13 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Facts>({
     quorate: await pve.cluster.quorate(input.node),
   }),
   title: (input) => say('storage.remove-from', { file: ofInput(input).file, storage: ofInput(input).storage }),
-  checks: (input, facts) => [
-    facts.there
+  checks: (input, readings) => [
+    readings.there
       ? ok('file', say('storage.file', { volid: input.volid }))
       : block('file', say('storage.not-downloaded', { file: ofInput(input).file })),
-    ...(facts.owner ? [block('owner', say('storage.owned', { vmid: facts.owner }))] : []),
-    ...usersCheck(facts),
-    quorum(facts),
+    ...(readings.owner ? [block('owner', say('storage.owned', { vmid: readings.owner }))] : []),
+    ...usersCheck(readings),
+    quorum(readings),
   ],
   steps: (input) => {
     const place = ofInput(input)

@@ -2,7 +2,7 @@ import type { RunCheck, Said } from '@steward/contracts'
 import { formatBytes, formatMismatch, readChecksum } from '@steward/images'
 import { isUploadName, sizeText, uploadName, type UploadContent, keepsFiles } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Need, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn, type Permission, type Step } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { choice, node, storage, text, type About } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
@@ -14,7 +14,7 @@ import type { Known } from '../text.ts'
 import { checksum } from './checksum-field.ts'
 import { allowContent } from './content.ts'
 import { fetchNeeds, mayFetchAt } from './fetch-right.ts'
-import { download, fetchedVolume, isThere, type FilePlace } from './files.ts'
+import { download, fetchedVolume, isThere, type FileLocation } from './files.ts'
 import { takesImages, takesPlainTemplates } from './versions.ts'
 
 const typed = ({ typed: all }: About, name: string) => String(all[name] ?? '')
@@ -79,7 +79,7 @@ export type Download = z.infer<typeof Input>
 const contentIn = (about: About): UploadContent =>
   (['iso', 'vztmpl', 'import'] as const).find((kind) => kind === typed(about, 'content')) ?? 'iso'
 
-export type DownloadFacts = {
+export type DownloadReadings = {
   /** The result of following the address; null if that failed. */
   found: { bytes: number | null; via: string[]; host: string } | null
   trouble: Said | null
@@ -95,7 +95,7 @@ export type DownloadFacts = {
 }
 
 /** Lets a node download an ISO image, a container template or a disk image. */
-export const storageDownload = defineRunbook<Download, DownloadFacts>({
+export const storageDownload = defineRunbook<Download, DownloadReadings>({
   id: 'storage-download',
   rights: [{ privilege: 'Datastore.AllocateTemplate' }],
   input: Input,
@@ -106,14 +106,14 @@ export const storageDownload = defineRunbook<Download, DownloadFacts>({
     { kind: 'storage', id: to, shared: true },
   ],
   read: readDownload,
-  title: ({ storage: to }, facts) =>
-    facts.file ? say('storage.download-to', { file: facts.file, storage: to }) : say('storage.download-form'),
-  checks: (input, facts) => [...downloadChecks(input, facts), quorum(facts)],
+  title: ({ storage: to }, readings) =>
+    readings.file ? say('storage.download-to', { file: readings.file, storage: to }) : say('storage.download-form'),
+  checks: (input, readings) => [...downloadChecks(input, readings), quorum(readings)],
   steps: downloadSteps,
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   needs: downloadNeeds,
-  next: (input, facts) => {
-    const place = placeIn(input, facts)
+  next: (input, readings) => {
+    const place = placeIn(input, readings)
     return place && input.content === 'import'
       ? [
           {
@@ -133,37 +133,41 @@ export const storageDownload = defineRunbook<Download, DownloadFacts>({
   ],
 })
 
-export function downloadChecks(input: Download, facts: DownloadFacts): RunCheck[] {
-  return [...fileChecks(input, facts), ...storageChecks(input, facts)]
+export function downloadChecks(input: Download, readings: DownloadReadings): RunCheck[] {
+  return [...fileChecks(input, readings), ...storageChecks(input, readings)]
 }
 
-export function downloadSteps(input: Download, facts: DownloadFacts, known: Known): Step[] {
-  const place = placeIn(input, facts)
-  return place && facts.content
+export function downloadSteps(input: Download, readings: DownloadReadings, known: Known): Step[] {
+  const place = placeIn(input, readings)
+  return place && readings.content
     ? [
-        ...allowContent(input.storage, facts.content, [input.content]),
+        ...allowContent(input.storage, readings.content, [input.content]),
         {
-          ...download(place, { url: input.url, sum: readChecksum(input.checksum ?? ''), there: facts.isThere }, known),
-          effects: [takesSpace(place, 'file', facts.found?.bytes ?? null)],
+          ...download(
+            place,
+            { url: input.url, sum: readChecksum(input.checksum ?? ''), there: readings.isThere },
+            known,
+          ),
+          effects: [takesSpace(place, 'file', readings.found?.bytes ?? null)],
         },
       ]
     : []
 }
 
-export function downloadNeeds({ node: at, storage: to, content }: Download, facts: DownloadFacts): Need[] {
+export function downloadNeeds({ node: at, storage: to, content }: Download, readings: DownloadReadings): Permission[] {
   return [
     { path: `/storage/${to}`, privilege: 'Datastore.AllocateTemplate' },
-    ...fetchNeeds(`/nodes/${at}`, facts.mayFetch),
-    ...(facts.content?.includes(content) === false ? [{ path: '/storage', privilege: 'Datastore.Allocate' }] : []),
+    ...fetchNeeds(`/nodes/${at}`, readings.mayFetch),
+    ...(readings.content?.includes(content) === false ? [{ path: '/storage', privilege: 'Datastore.Allocate' }] : []),
   ]
 }
 
 export const placeIn = (
   { node: at, storage: to, content }: Download,
-  { file }: Pick<DownloadFacts, 'file'>,
-): FilePlace | null => (file === null ? null : { node: at, storage: to, content, file })
+  { file }: Pick<DownloadReadings, 'file'>,
+): FileLocation | null => (file === null ? null : { node: at, storage: to, content, file })
 
-export async function readDownload(input: Download, pve: PveReader): Promise<DownloadFacts> {
+export async function readDownload(input: Download, pve: PveReader): Promise<DownloadReadings> {
   const { node: at, storage: to, content } = input
   const [{ found, trouble, end }, storages, set, version] = await Promise.all([
     follow(input.url, pve.outside),
@@ -207,7 +211,7 @@ async function follow(url: string, outside: Outside) {
 
 function fileChecks(
   { content, checksum, storage }: Download,
-  { found, trouble, file, other = null, isThere: exists, version }: DownloadFacts,
+  { found, trouble, file, other = null, isThere: exists, version }: DownloadReadings,
 ): RunCheck[] {
   const sum = readChecksum(checksum ?? '')
   const isPlain = content === 'vztmpl' && /\.tar$/i.test(file ?? '')
@@ -240,16 +244,16 @@ function fileChecks(
   ]
 }
 
-function storageChecks({ node: at, storage: to, content }: Download, facts: DownloadFacts): RunCheck[] {
-  const { now, version, mayFetch } = facts
-  if (!now || facts.content === null) return [block('storage', say('template.no-storage', { storage: to }))]
+function storageChecks({ node: at, storage: to, content }: Download, readings: DownloadReadings): RunCheck[] {
+  const { now, version, mayFetch } = readings
+  if (!now || readings.content === null) return [block('storage', say('template.no-storage', { storage: to }))]
   if (!now.active) return [block('storage', say('template.storage-away', { storage: to }))]
   if (!keepsFiles(now.kind)) return [block('storage', say('storage.no-files', { storage: to }))]
   if (content === 'import' && !takesImages(version))
     return [block('version', say('template.too-old', { node: at, version: version ?? '?' }))]
   return [
     ...(mayFetch ? [] : [warn('network', say('storage.upload-instead'))]),
-    ...(facts.content.includes(content) ? [] : [warn('content', say('storage.will-allow', { storage: to }))]),
-    ok('room', say('storage.holds', { storage: to, kinds: facts.content.join(', ') })),
+    ...(readings.content.includes(content) ? [] : [warn('content', say('storage.will-allow', { storage: to }))]),
+    ok('room', say('storage.holds', { storage: to, kinds: readings.content.join(', ') })),
   ]
 }

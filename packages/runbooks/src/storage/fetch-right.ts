@@ -1,4 +1,4 @@
-import type { Need } from '../define-runbook.ts'
+import type { Permission } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 
 /**
@@ -8,5 +8,5 @@ import type { PveReader } from '../pve-reader.ts'
 export const mayFetchAt = (pve: Pick<PveReader, 'may'>, path: string): boolean =>
   pve.may(path, 'Sys.AccessNetwork') || (pve.may('/', 'Sys.Audit') && pve.may('/', 'Sys.Modify'))
 
-export const fetchNeeds = (path: string, mayFetch: boolean): Need[] =>
+export const fetchNeeds = (path: string, mayFetch: boolean): Permission[] =>
   mayFetch ? [] : [{ path, privilege: 'Sys.AccessNetwork' }]

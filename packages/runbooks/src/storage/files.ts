@@ -10,22 +10,23 @@ import { output, path, text, type Known, type Output } from '../text.ts'
 import { sayInUse } from './in-use.ts'
 
 /** A file on a storage: a disk image, an ISO image, a container template. */
-export type FilePlace = { node: string; storage: string; content: UploadContent; file: string }
+export type FileLocation = { node: string; storage: string; content: UploadContent; file: string }
 
-export const volidOf = ({ storage, content, file }: Omit<FilePlace, 'node'>): string => `${storage}:${content}/${file}`
+export const volidOf = ({ storage, content, file }: Omit<FileLocation, 'node'>): string =>
+  `${storage}:${content}/${file}`
 
 /** null for a volume of any other type. */
-export function placeOf(node: string, volid: string): FilePlace | null {
+export function placeOf(node: string, volid: string): FileLocation | null {
   const [, storage = '', content, file = ''] = /^([^:]+):(iso|vztmpl|import)\/([^/]+)$/.exec(volid) ?? []
   return content === 'iso' || content === 'vztmpl' || content === 'import' ? { node, storage, content, file } : null
 }
 
-export async function isThere(pve: PveReader, place: FilePlace): Promise<boolean> {
+export async function isThere(pve: PveReader, place: FileLocation): Promise<boolean> {
   const { node, storage, content } = place
   return (await pve.storage.files({ node, storage, content })).some(({ volid }) => volid === volidOf(place))
 }
 
-export const removeFile = (place: FilePlace): PveAct => removeVolume({ ...place, volid: volidOf(place) })
+export const removeFile = (place: FileLocation): PveAct => removeVolume({ ...place, volid: volidOf(place) })
 type Volume = { node: string; storage: string; volid: string; vmid?: number }
 /** The task for a guest's disk also has the VMID in its id. */
 export const removeVolume = ({ node, storage, volid, vmid }: Volume): PveAct =>
@@ -36,8 +37,8 @@ export const removeVolume = ({ node, storage, volid, vmid }: Volume): PveAct =>
 
 const step = 'download'
 /** The name and the volume of the file from `download`, whose name may differ from the plan. */
-export const fetchedName = ({ file }: Pick<FilePlace, 'file'>): Output<'name'> => output(step, 'name', file)
-export const fetchedVolume = (place: Omit<FilePlace, 'node'>): Output<'volume'> =>
+export const fetchedName = ({ file }: Pick<FileLocation, 'file'>): Output<'name'> => output(step, 'name', file)
+export const fetchedVolume = (place: Omit<FileLocation, 'node'>): Output<'volume'> =>
   output(step, 'volume', volidOf(place))
 
 /** A name that is unique to this content. */
@@ -57,10 +58,10 @@ type From = {
  * PVE downloads the file itself, and verifies the checksum before the file gets its name. It does not overwrite files:
  * if another one has that name, this one gets a unique name (pve-common: src/PVE/Tools.pm, download_file_from_url).
  */
-export function download(place: FilePlace, { url, sum, there = false }: From, known: Known): Step {
+export function download(place: FileLocation, { url, sum, there = false }: From, known: Known): Step {
   const { node, storage, content, file } = place
   const name = fetchedName(place)
-  const now = (): FilePlace => ({ ...place, file: known(name) })
+  const now = (): FileLocation => ({ ...place, file: known(name) })
   const wasThere = (before: Json, volid: string) =>
     // Older records only say whether the planned file existed.
     before === true || (Array.isArray(before) && before.includes(volid))
@@ -119,7 +120,7 @@ export function download(place: FilePlace, { url, sum, there = false }: From, kn
 }
 
 /** wget's exit codes give the reason that PVE's final message lacks (docs/pve-behaviour.md §10.2). */
-function whyNot(words: string, { storage }: FilePlace) {
+function whyNot(words: string, { storage }: FileLocation) {
   const [, got, wanted] = /checksum mismatch: got '(\w{8})\w*' != expect '(\w{8})/.exec(words) ?? []
   if (got !== undefined && wanted !== undefined) return say('storage.mismatch-sums', { got, wanted })
   if (/checksum mismatch/.test(words)) return say('storage.mismatch')

@@ -8,20 +8,20 @@ import { quorum } from '../guest/shared/checks.ts'
 import { say } from '../say.ts'
 import { takesImages } from '../storage/versions.ts'
 import type { Input } from './input.ts'
-import type { Facts } from './read.ts'
+import type { TemplateReadings } from './read.ts'
 
-export const checksOf = (input: Input, facts: Facts): RunCheck[] => [
-  ...imageChecks(facts),
-  ...nodeChecks(input, facts),
-  quorum(facts),
-  ...storageChecks(input, facts),
-  ...cpuChecks(input, facts),
-  ...kvmChecks({ ...input, hvm: facts.hvm, starts: false }),
-  ...vmidChecks(input.newid, facts.number),
-  accessCheck(input, facts),
+export const checksOf = (input: Input, readings: TemplateReadings): RunCheck[] => [
+  ...imageChecks(readings),
+  ...nodeChecks(input, readings),
+  quorum(readings),
+  ...storageChecks(input, readings),
+  ...cpuChecks(input, readings),
+  ...kvmChecks({ ...input, hvm: readings.hvm, starts: false }),
+  ...vmidChecks(input.newid, readings.number),
+  accessCheck(input, readings),
 ]
 
-function imageChecks({ source, trouble, from }: Facts): RunCheck[] {
+function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
   if (trouble) return [block('image', trouble)]
   if (!source) return []
   const { name, build, url, bytes, via, sum, there, renamed = false, mirrorLacks } = source
@@ -49,12 +49,12 @@ function imageChecks({ source, trouble, from }: Facts): RunCheck[] {
   ]
 }
 
-function nodeChecks({ node }: Input, { online, version }: Facts): RunCheck[] {
+function nodeChecks({ node }: Input, { online, version }: TemplateReadings): RunCheck[] {
   if (!online) return [block('node', say('template.node-offline', { node }))]
   return takesImages(version) ? [] : [block('version', say('template.too-old', { node, version: version ?? '?' }))]
 }
 
-function storageChecks({ source: name, storage }: Input, { from, to, content }: Facts): RunCheck[] {
+function storageChecks({ source: name, storage }: Input, { from, to, content }: TemplateReadings): RunCheck[] {
   const missing = (id: string) => block('storage', say('template.no-storage', { storage: id }))
   if (!from || content === null) return [missing(name)]
   if (!to) return [missing(storage)]
@@ -63,7 +63,7 @@ function storageChecks({ source: name, storage }: Input, { from, to, content }: 
   return content.includes('import') ? [] : [warn('content', say('template.content-missing', { storage: name }))]
 }
 
-function cpuChecks({ image: id, node }: Input, { cpus }: Facts): RunCheck[] {
+function cpuChecks({ image: id, node }: Input, { cpus }: TemplateReadings): RunCheck[] {
   const image = findImage(id)
   if (!image || image.cpu === 1) return []
   const level = `x86-64-v${image.cpu}`
@@ -77,9 +77,9 @@ function cpuChecks({ image: id, node }: Input, { cpus }: Facts): RunCheck[] {
     : [warn('cpu', say('template.cpu-some', { level, nodes: lacking.join(', ') }))]
 }
 
-function accessCheck({ keys, password, user }: Input, facts: Facts): RunCheck {
-  if (facts.keyTrouble) return block('access', facts.keyTrouble)
-  const count = keys.length + facts.keys.length
+function accessCheck({ keys, password, user }: Input, readings: TemplateReadings): RunCheck {
+  if (readings.keyTrouble) return block('access', readings.keyTrouble)
+  const count = keys.length + readings.keys.length
   if (user === undefined) return ok('access', say('template.by-own-user'))
   if (count === 0) return ok('access', say('template.by-password', { user }))
   return ok('access', say(password ? 'template.by-both' : 'template.by-key', { user, count }))

@@ -1,7 +1,7 @@
-import type { PersonAct } from '../acts.ts'
+import type { ManualAct } from '../acts.ts'
 import { isWindows } from '../guest/config/slots.ts'
 
-type Commands = PersonAct['commands']
+type Commands = ManualAct['commands']
 
 const managers = [
   {

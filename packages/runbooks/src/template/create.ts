@@ -1,8 +1,8 @@
 import type { Said } from '@steward/contracts'
-import { defineRunbook, type Need, type Step } from '../define-runbook.ts'
+import { defineRunbook, type Permission, type Step } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { createGuest, growDisk, made } from '../guest/clone/new-guest.ts'
-import { allocate, atVmid, vmidHolds } from '../guest/clone/vmid.ts'
+import { allocate, atVmid, vmidLocks } from '../guest/clone/vmid.ts'
 import { formatOn } from '../guest/config/slots.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -17,10 +17,10 @@ import { isFetched } from './image-source.ts'
 import { Input } from './input.ts'
 import { likeTemplate } from './like.ts'
 import { optionsOf } from './machine.ts'
-import { readFacts, type Facts } from './read.ts'
+import { readTemplate, type TemplateReadings } from './read.ts'
 
 /** Creates a template from a cloud image, entirely through the API, without a shell. */
-export const templateCreate = defineRunbook<Input, Facts>({
+export const templateCreate = defineRunbook<Input, TemplateReadings>({
   id: 'template-create',
   rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
@@ -48,10 +48,10 @@ export const templateCreate = defineRunbook<Input, Facts>({
   // Other runs may use the node too, but must not restart it meanwhile.
   holds: ({ node, source, newid }) => [
     { kind: 'node', id: node, shared: true },
-    ...vmidHolds(newid),
+    ...vmidLocks(newid),
     { kind: 'storage', id: source, shared: true },
   ],
-  read: readFacts,
+  read: readTemplate,
   title: ({ name }) => say('template.title', { name }),
   checks: checksOf,
   steps: stepsOf,
@@ -64,7 +64,7 @@ export const templateCreate = defineRunbook<Input, Facts>({
     data: 'none',
     says: source && isFetched(source) ? say('template.keeps', { storage }) : null,
   }),
-  needs: (input, facts) => atVmid(input.newid, needsOf(input, facts)),
+  needs: (input, readings) => atVmid(input.newid, needsOf(input, readings)),
   next: ({ name }) => [
     {
       runbook: 'template-test',
@@ -87,8 +87,8 @@ export const templateCreate = defineRunbook<Input, Facts>({
       : [],
 })
 
-function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
-  const { source, content, from } = facts
+function stepsOf(input: Input, readings: TemplateReadings, known: Known): Step[] {
+  const { source, content, from } = readings
   if (!source || !from || !content) return []
   const agent = installsAgent(input)
   const volid = input.file ?? `${from.storage}:import/${source.file}`
@@ -103,9 +103,9 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
       name: input.name,
       title: say('template.create', { name: input.name }),
       drives: {
-        scsi0: text`${input.storage}:0,import-from=${place && isFetched(source) ? fetchedVolume(place) : volid}${formatOn(facts.to?.kind ?? null)},iothread=1,discard=on,ssd=1`,
+        scsi0: text`${input.storage}:0,import-from=${place && isFetched(source) ? fetchedVolume(place) : volid}${formatOn(readings.to?.kind ?? null)},iothread=1,discard=on,ssd=1`,
       },
-      options: optionsOf(input, facts, source),
+      options: optionsOf(input, readings, source),
       known,
     }),
     growDisk({ node: input.node, place: 'scsi0', gib: input.gib, known }),
@@ -157,7 +157,10 @@ const createVmPrivileges = [
   'VM.Config.Options',
 ]
 
-function needsOf({ node, source: from, storage, bridge }: Input, { source, content, mayFetch }: Facts): Need[] {
+function needsOf(
+  { node, source: from, storage, bridge }: Input,
+  { source, content, mayFetch }: TemplateReadings,
+): Permission[] {
   return [
     ...createVmPrivileges.map((privilege) => ({ path: '/vms', privilege })),
     { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },

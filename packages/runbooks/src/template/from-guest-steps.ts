@@ -21,9 +21,9 @@ import {
   readInstallEnd,
   type Packages,
 } from './cleaning.ts'
-import type { Facts, Input } from './from-guest-facts.ts'
+import type { FromGuestReadings, Input } from './from-guest-readings.ts'
 
-type Making = { input: Input; facts: Facts; known: Known; byHand: boolean }
+type Making = { input: Input; facts: FromGuestReadings; known: Known; byHand: boolean }
 
 /** The future template: the guest itself, or a clone whose VMID is assigned during the run. */
 type Subject = {
@@ -42,8 +42,8 @@ export const packagesOf = ({ vim, git, docker, packages = '' }: Input): Packages
 })
 
 export function stepsOf(making: Making): Step[] {
-  const { input, facts, known, byHand } = making
-  const source = present(facts)
+  const { input, facts: readings, known, byHand } = making
+  const source = present(readings)
   const { node, vmid, status } = source
   const isCopy = input.way === 'copy'
   const ref = isCopy ? made : vmid
@@ -56,7 +56,7 @@ export function stepsOf(making: Making): Step[] {
     id: text`${ref}`,
   }
   const packages = packagesOf(input)
-  const cables = isCopy && status === 'running' ? networksIn(facts.config) : {}
+  const cables = isCopy && status === 'running' ? networksIn(readings.config) : {}
   const inside = byHand
     ? [insideByHand(subject, making)]
     : [
@@ -66,8 +66,8 @@ export function stepsOf(making: Making): Step[] {
         shutdownStep(subject),
       ]
   const steps = [
-    ...(isCopy ? [allocate({ vmid: input.newid, node, known }), cloneStep(subject, source, facts)] : []),
-    ...(isCopy && isEnabled(facts.config, 'protection') ? [unprotectCopy(subject)] : []),
+    ...(isCopy ? [allocate({ vmid: input.newid, node, known }), cloneStep(subject, source, readings)] : []),
+    ...(isCopy && isEnabled(readings.config, 'protection') ? [unprotectCopy(subject)] : []),
     ...(Object.keys(cables).length > 0 ? [cableStep(subject, cables, 'unplug')] : []),
     ...(isCopy || status === 'stopped' ? [startStep(subject)] : []),
     ...inside,
@@ -88,7 +88,7 @@ function unlessConverted(step: Step, subject: Subject): Step {
     : { ...step, already: async (pve) => (await isTemplate(pve, subject)) || ((await step.already?.(pve)) ?? false) }
 }
 
-function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { config }: Facts): Step {
+function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { config }: FromGuestReadings): Step {
   const isThere = async (pve: PveReader) => (await pve.guest.find(vmid()))?.name === name
   return {
     id: 'clone',
@@ -121,7 +121,7 @@ const unprotectCopy = ({ node, vmid, to, name }: Subject): Step =>
   unprotectStep({ kind: 'qemu', node, vmid, configPath: to('/config') }, say('convert.unprotect', { name }))
 
 /** The network cards without their MAC addresses, so that PVE creates new ones. */
-const networksIn = (config: Facts['config']): Record<string, string> =>
+const networksIn = (config: FromGuestReadings['config']): Record<string, string> =>
   Object.fromEntries(
     Object.entries(config).flatMap(([key, line]) =>
       isNetworkKey(key) ? [[key, line.replace(/=(?:[0-9A-F]{2}:){5}[0-9A-F]{2}/i, '')]] : [],
@@ -245,12 +245,12 @@ const shutdownStep = (subject: Subject): Step => ({
   undo: subject.isCopy ? 'nothing-to-undo' : { notPossible: say('power.undo-shutdown') },
 })
 
-const insideByHand = (subject: Subject, { input, facts }: Making): Step => {
+const insideByHand = (subject: Subject, { input, facts: readings }: Making): Step => {
   const packages = packagesOf(input)
-  const ostype = facts.config['ostype'] ?? ''
+  const ostype = readings.config['ostype'] ?? ''
   const system = isWindows(ostype) ? 'windows' : 'linux'
-  const isOnline = !(subject.isCopy && present(facts).status === 'running')
-  const names = facts.agent === null && isOnline ? ['qemu-guest-agent', ...packages.names] : packages.names
+  const isOnline = !(subject.isCopy && present(readings).status === 'running')
+  const names = readings.agent === null && isOnline ? ['qemu-guest-agent', ...packages.names] : packages.names
   return {
     id: 'inside',
     title: say('convert.step-inside', { name: subject.name }),
@@ -278,18 +278,18 @@ const convertStep = (subject: Subject): Step => ({
 })
 
 /** Replaces the source's notes by a description of how the template was made. */
-function notesStep({ node, name, vmid, to }: Subject, { facts }: Making): Step {
-  const source = present(facts)
-  const description = replaceNotes(facts.config['description'] ?? '', {
+function notesStep({ node, name, vmid, to }: Subject, { facts: readings }: Making): Step {
+  const source = present(readings)
+  const description = replaceNotes(readings.config['description'] ?? '', {
     template: name,
     image: null,
     name: source.name,
     build: null,
     source: guestSource(source.vmid),
     sum: null,
-    user: facts.config['ciuser'] ?? null,
-    agent: facts.agent === 'runs' || facts.agent === 'refuses' ? true : null,
-    created: facts.today,
+    user: readings.config['ciuser'] ?? null,
+    agent: readings.agent === 'runs' || readings.agent === 'refuses' ? true : null,
+    created: readings.today,
   })
   const isKept = async (pve: PveReader) =>
     (await pve.guest.config({ kind: 'qemu', node, vmid: vmid() })).values['description']?.trim() === description.trim()

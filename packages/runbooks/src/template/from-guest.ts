@@ -1,39 +1,39 @@
 import { agentIsOn } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
-import { block, defineRunbook, ok, warn, type Need } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import type { Effect } from '../effects/effect.ts'
 import { disksIn, sourceNeeds } from '../guest/clone/clone.ts'
 import { sourceChecks, spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
-import { vmidChecks, vmidHolds, readVmid } from '../guest/clone/vmid.ts'
+import { vmidChecks, vmidLocks, readVmid } from '../guest/clone/vmid.ts'
 import { isWindows } from '../guest/config/slots.ts'
 import { exists, notATemplate, quorum, responsive, unlocked } from '../guest/shared/checks.ts'
 import { displayName, present, readGuest, titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { output } from '../text.ts'
 import { isNone } from './cleaning.ts'
-import { Form, type Facts, type Input } from './from-guest-facts.ts'
+import { Form, type FromGuestReadings, type Input } from './from-guest-readings.ts'
 import { packagesOf, stepsOf } from './from-guest-steps.ts'
 
 /** Turns any VM, or a clone of it, into a template: everything that identifies the system is removed first. */
-export const templateFromGuest = defineRunbook<Input, Facts>({
+export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
   id: 'template-from-guest',
   rights: [{ privilege: 'VM.Allocate' }],
   input: Form,
   form: { title: 'convert.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ way, newid }) => vmidHolds(way === 'copy' ? newid : undefined),
+  holds: ({ way, newid }) => vmidLocks(way === 'copy' ? newid : undefined),
   async read({ vmid, way, newid }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const { guest: source } = facts
+    const readings = await readGuest(vmid, pve)
+    const { guest: source } = readings
     const today = new Date(pve.now() * 1000).toISOString().slice(0, 10)
-    if (source?.kind !== 'qemu') return { ...facts, agent: null, config: {}, snapshots: 0, today }
+    if (source?.kind !== 'qemu') return { ...readings, agent: null, config: {}, snapshots: 0, today }
     const { values } = await pve.guest.config(source)
     const { digest: _, ...config } = values
     const answers = await pve.guest.agent(source)
     const runs = answers === 'answers' ? await pve.guest.agentRuns(source) : null
     const isOff = source.status === 'stopped' && agentIsOn(values['agent'])
     return {
-      ...facts,
+      ...readings,
       agent: runs === null ? (isOff ? 'off' : answers && 'silent') : runs ? 'runs' : 'refuses',
       config,
       snapshots: (await pve.guest.snapshots(source)).length,
@@ -42,15 +42,15 @@ export const templateFromGuest = defineRunbook<Input, Facts>({
     }
   },
   title: ({ vmid, way }, { guest: source }) => say(`convert.title-${way}`, titleParams(vmid, source)),
-  checks: (input, facts) => [exists(facts), ...(facts.guest ? checksFor(input, facts) : [])],
-  steps: (input, facts, known) => stepsOf({ input, facts, known, byHand: isByHand(input, facts) }),
+  checks: (input, readings) => [exists(readings), ...(readings.guest ? checksFor(input, readings) : [])],
+  steps: (input, readings, known) => stepsOf({ input, facts: readings, known, byHand: isByHand(input, readings) }),
   effects: effectsOf,
   impact: ({ way }) =>
     way === 'copy'
       ? { downtime: 'none', data: 'none', says: null }
       : { downtime: 'for-good', data: 'identity', says: null },
   confirm: ({ way, vmid }, { guest: source }) => (way === 'itself' ? displayName(vmid, source) : null),
-  needs: (input, facts) => needsOf(input, facts),
+  needs: (input, readings) => needsOf(input, readings),
   next: ({ way, vmid, name }, { guest: source }) => [
     {
       runbook: 'template-test',
@@ -59,8 +59,8 @@ export const templateFromGuest = defineRunbook<Input, Facts>({
       ask: true,
     },
   ],
-  otherwise: (input, facts) =>
-    isByHand(input, facts)
+  otherwise: (input, readings) =>
+    isByHand(input, readings)
       ? []
       : [
           {
@@ -71,72 +71,72 @@ export const templateFromGuest = defineRunbook<Input, Facts>({
         ],
 })
 
-function effectsOf({ way }: Input, facts: Facts): Effect[] {
-  const source = present(facts)
+function effectsOf({ way }: Input, readings: FromGuestReadings): Effect[] {
+  const source = present(readings)
   const { node } = source
-  const config = { values: facts.config }
+  const config = { values: readings.config }
   if (way === 'itself')
     return [
       { kind: 'starts-guest', node, guest: source, ...(source.status === 'stopped' && { config }) },
       { kind: 'stops-guest', node, guest: source, after: 'more-steps' },
     ]
   return [
-    ...spaceForCopies(disksIn(facts.config), { node, isFull: true }),
-    ...spaceForCloudInit(facts.config, { node }),
+    ...spaceForCopies(disksIn(readings.config), { node, isFull: true }),
+    ...spaceForCloudInit(readings.config, { node }),
     { kind: 'starts-guest', node, guest: null, config },
     { kind: 'stops-guest', node, guest: null },
   ]
 }
 
 /** Whether a person has to run the commands inside. */
-const isByHand = ({ inside }: Input, { agent, config }: Facts): boolean =>
+const isByHand = ({ inside }: Input, { agent, config }: FromGuestReadings): boolean =>
   inside === 'hand' || isWindows(config['ostype'] ?? '') || (agent !== 'runs' && agent !== 'off')
 
-function checksFor(input: Input, facts: Facts): RunCheck[] {
-  const source = present(facts)
+function checksFor(input: Input, readings: FromGuestReadings): RunCheck[] {
+  const source = present(readings)
   if (source.kind !== 'qemu') return [block('kind', say('power.not-for-containers'))]
   const { name } = source
   return [
-    quorum(facts),
-    ...notATemplate(facts),
-    ...unlocked(facts),
-    ...responsive(facts),
-    ...(input.way === 'copy' ? copyChecks(input, facts) : itselfChecks(facts)),
-    isByHand(input, facts)
-      ? warn('inside', say(`convert.hand-${facts.agent ?? 'none'}`, { name }))
-      : facts.agent === 'off'
+    quorum(readings),
+    ...notATemplate(readings),
+    ...unlocked(readings),
+    ...responsive(readings),
+    ...(input.way === 'copy' ? copyChecks(input, readings) : itselfChecks(readings)),
+    isByHand(input, readings)
+      ? warn('inside', say(`convert.hand-${readings.agent ?? 'none'}`, { name }))
+      : readings.agent === 'off'
         ? warn('inside', say(input.way === 'copy' ? 'convert.agent-unseen' : 'convert.agent-unseen-itself', { name }))
         : ok('inside', say('convert.agent-cleans')),
   ]
 }
 
-function copyChecks(input: Input, facts: Facts): RunCheck[] {
-  const { status, name } = present(facts)
+function copyChecks(input: Input, readings: FromGuestReadings): RunCheck[] {
+  const { status, name } = present(readings)
   const runs = status === 'running'
   return [
     ok('keeps', say('convert.keeps', { name })),
-    ...sourceChecks(present(facts), facts.config),
-    ...vmidChecks(input.newid, facts.number),
+    ...sourceChecks(present(readings), readings.config),
+    ...vmidChecks(input.newid, readings.number),
     ...(runs && !isNone(packagesOf(input)) ? [block('packages', say('convert.no-network', { name }))] : []),
   ]
 }
 
-function itselfChecks(facts: Facts): RunCheck[] {
-  const { name, ha } = present(facts)
+function itselfChecks(readings: FromGuestReadings): RunCheck[] {
+  const { name, ha } = present(readings)
   return [
     warn('one-way', say('convert.one-way-or-copy', { name })),
-    ...(facts.snapshots > 0 ? [block('snapshots', say('convert.snapshots', { count: facts.snapshots }))] : []),
+    ...(readings.snapshots > 0 ? [block('snapshots', say('convert.snapshots', { count: readings.snapshots }))] : []),
     ...(ha.managed ? [block('ha', say('convert.ha', { name }))] : []),
   ]
 }
 
-function needsOf(input: Input, facts: Facts): Need[] {
+function needsOf(input: Input, readings: FromGuestReadings): Permission[] {
   const { vmid, way, newid } = input
   const at = way === 'itself' ? `/vms/${vmid}` : newid === undefined ? '/vms' : `/vms/${newid}`
   return [
     ...['VM.Allocate', 'VM.PowerMgmt', 'VM.Config.Options'].map((privilege) => ({ path: at, privilege })),
-    ...(way === 'copy' ? [...sourceNeeds(vmid, facts.config), { path: at, privilege: 'VM.Config.Network' }] : []),
+    ...(way === 'copy' ? [...sourceNeeds(vmid, readings.config), { path: at, privilege: 'VM.Config.Network' }] : []),
     // Before PVE 9, all functions of the agent required VM.Monitor.
-    ...(isByHand(input, facts) ? [] : [{ path: at, privilege: 'VM.GuestAgent.Unrestricted', or: 'VM.Monitor' }]),
+    ...(isByHand(input, readings) ? [] : [{ path: at, privilege: 'VM.GuestAgent.Unrestricted', or: 'VM.Monitor' }]),
   ]
 }

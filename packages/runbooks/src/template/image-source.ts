@@ -42,7 +42,7 @@ export type Source = {
 export type Fetched = Source & { url: string }
 export const isFetched = (source: Source): source is Fetched => source.url !== null
 
-export type Wanted = {
+export type ImageRequest = {
   image: string
   mirror: string
   url?: string | undefined
@@ -54,7 +54,7 @@ export type Wanted = {
  * Asks the vendor now, because the newest build can change at any time. Returns the problem if the image is not
  * available.
  */
-export async function findSource(wanted: Wanted, outside: Outside): Promise<Source | { trouble: Said }> {
+export async function findSource(wanted: ImageRequest, outside: Outside): Promise<Source | { trouble: Said }> {
   const image = findImage(wanted.image)
   try {
     if (image) return await ofCatalog(image, wanted.mirror, outside)

@@ -2,7 +2,7 @@ import { findImage, writeNotes, type Firmware } from '@steward/images'
 import { agentSnippet, installsAgent } from './agent-snippet.ts'
 import type { Source } from './image-source.ts'
 import type { Input } from './input.ts'
-import { cpuFor, type Facts } from './read.ts'
+import { cpuFor, type TemplateReadings } from './read.ts'
 
 /** PVE requires keys to be percent-encoded, whatever the encoding of the request. */
 const encodedKeys = (keys: readonly string[]) => encodeURIComponent(keys.join('\n'))
@@ -14,18 +14,18 @@ const firmwareOf = ({ image, firmware }: Input): Firmware =>
  * The options of a VM from a cloud image. Its cloud-init drive is on SCSI, where every image finds it, and it has a
  * serial port, without which some images panic after their disk has grown (docs/pve-behaviour.md §10.10).
  */
-export function optionsOf(input: Input, facts: Facts, source: Source): Record<string, string> {
+export function optionsOf(input: Input, readings: TemplateReadings, source: Source): Record<string, string> {
   const { name, cores, memory, bridge, vlan, storage, user, keys, dns, domain, upgrade } = input
   const image = findImage(input.image)
   const firmware = firmwareOf(input)
   const byClones = installsAgent(input)
-  const all = [...new Set([...keys, ...facts.keys])]
+  const all = [...new Set([...keys, ...readings.keys])]
   return {
     name,
     ostype: 'l26',
     cores: String(cores),
     memory: String(memory),
-    cpu: cpuFor(input, facts.cpus),
+    cpu: cpuFor(input, readings.cpus),
     ...(!input.kvm && { kvm: '0' }),
     scsihw: 'virtio-scsi-single',
     scsi1: `${storage}:cloudinit`,
@@ -54,7 +54,7 @@ export function optionsOf(input: Input, facts: Facts, source: Source): Record<st
       sum: source.sum,
       user: user ?? image?.user ?? null,
       agent: byClones || (image?.agent ?? null),
-      created: facts.today,
+      created: readings.today,
     }),
   }
 }

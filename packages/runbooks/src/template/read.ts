@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
 import { cpuLevel, findImage, type CpuLevel } from '@steward/images'
 import { isPublicKey } from '../form/fields.ts'
-import { readVmid, type VmidFacts } from '../guest/clone/vmid.ts'
+import { readVmid, type VmidReadings } from '../guest/clone/vmid.ts'
 import { OutsideError, sayOutside, type Outside } from '../outside.ts'
 import type { StorageNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -12,7 +12,7 @@ import type { Input } from './input.ts'
 /** The features of a node's CPU. */
 export type Cpu = { node: string; level: CpuLevel; aes: boolean }
 
-export type Facts = {
+export type TemplateReadings = {
   source: Source | null
   /** Why the image is not available. */
   trouble: Said | null
@@ -30,14 +30,14 @@ export type Facts = {
   quorate: boolean | null
   /** Absent in older records. */
   hvm?: boolean | null
-  number?: VmidFacts | null
+  number?: VmidReadings | null
   /** The user may download from the network on this node. */
   mayFetch: boolean
   /** YYYY-MM-DD */
   today: string
 }
 
-export async function readFacts(input: Input, pve: PveReader): Promise<Facts> {
+export async function readTemplate(input: Input, pve: PveReader): Promise<TemplateReadings> {
   const [found, account, storages, nodes] = await Promise.all([
     findSource(input, pve.outside),
     readKeys(input, pve.outside),
@@ -78,7 +78,10 @@ export async function readCpus(nodes: readonly string[], pve: PveReader): Promis
 }
 
 /** Both sites publish the keys of an account as text. */
-async function readKeys({ github, gitlab }: Input, outside: Outside): Promise<Pick<Facts, 'keys' | 'keyTrouble'>> {
+async function readKeys(
+  { github, gitlab }: Input,
+  outside: Outside,
+): Promise<Pick<TemplateReadings, 'keys' | 'keyTrouble'>> {
   const accounts = [
     ...(github === undefined ? [] : [{ host: 'github.com', name: github }]),
     ...(gitlab === undefined ? [] : [{ host: 'gitlab.com', name: gitlab }]),

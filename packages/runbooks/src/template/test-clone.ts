@@ -5,20 +5,20 @@ import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
 import { address, guest } from '../form/fields.ts'
 import {
   addressChecks,
-  addressHolds,
+  addressLocks,
   noAddress,
-  readAddressFacts,
-  type AddressFacts,
+  readAddresses,
+  type AddressReadings,
 } from '../guest/clone/addresses.ts'
 import { disksIn, losesFirstAddress, sourceNeeds } from '../guest/clone/clone.ts'
 import { spaceForCloudInit, spaceForCopies } from '../guest/clone/clone-sources.ts'
 import { dhcpInstead } from '../guest/clone/fresh-network.ts'
 import { hasOwnDisk, linkedStorages, linksOn } from '../guest/clone/linked.ts'
 import { made } from '../guest/clone/new-guest.ts'
-import { allocate, readVmid, vmidChecks, vmidField, vmidHolds, type VmidFacts } from '../guest/clone/vmid.ts'
+import { allocate, readVmid, vmidChecks, vmidField, vmidLocks, type VmidReadings } from '../guest/clone/vmid.ts'
 import { usesKvm } from '../guest/config/kvm.ts'
 import { exists, quorum, unlocked } from '../guest/shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../guest/shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import { isRootsCopy } from '../guest/shared/vm-privileges.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
@@ -31,7 +31,7 @@ const Input = z.object({
   address: address({ label: 'template.test-address', help: 'template.test-address-why', prefix: true }).optional(),
 })
 type Input = z.infer<typeof Input>
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   /** Whether the guest agent is installed; null if the notes do not mention it. */
   agent: boolean | null
   /** Its storage does not support linked clones, so it has to be cloned in full. */
@@ -42,14 +42,14 @@ type Facts = GuestFacts & {
   config?: Readonly<Record<string, string>>
   /** The name of an image that ignores a static address at its first start. */
   late: string | null
-  addresses: AddressFacts
+  addresses: AddressReadings
   /** Absent in older records. */
-  number?: VmidFacts | null
+  number?: VmidReadings | null
   kvm?: boolean
 }
 
 /** Starts a clone of a template, reads the greeting of its SSH server, and removes the clone. */
-export const templateTest = defineRunbook<Input, Facts>({
+export const templateTest = defineRunbook<Input, Readings>({
   id: 'template-test',
   rights: [{ privilege: 'VM.Clone' }],
   input: Input,
@@ -57,52 +57,52 @@ export const templateTest = defineRunbook<Input, Facts>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   holds: ({ vmid, newid, address }) => [
     { kind: 'guest', id: String(vmid), shared: true },
-    ...vmidHolds(newid),
-    ...addressHolds([address]),
+    ...vmidLocks(newid),
+    ...addressLocks([address]),
   ],
   async read({ vmid, address: given, newid }, pve) {
-    const facts = await readGuest(vmid, pve)
-    if (!facts.guest) return { ...facts, agent: null, full: false, network: {}, late: null, addresses: noAddress }
-    const { values } = await pve.guest.config(facts.guest)
-    const kinds = new Map((await pve.storage.on(facts.guest.node)).map(({ storage, kind }) => [storage, kind]))
+    const readings = await readGuest(vmid, pve)
+    if (!readings.guest) return { ...readings, agent: null, full: false, network: {}, late: null, addresses: noAddress }
+    const { values } = await pve.guest.config(readings.guest)
+    const kinds = new Map((await pve.storage.on(readings.guest.node)).map(({ storage, kind }) => [storage, kind]))
     return {
-      ...facts,
+      ...readings,
       agent: readNotes(values['description'] ?? '')?.agent ?? null,
       full:
         hasOwnDisk(values) || linkedStorages(values).some((storage) => !linksOn('qemu', kinds.get(storage) ?? null)),
       network: dhcpInstead(values),
       config: values,
       late: losesFirstAddress(values),
-      addresses: await readAddressFacts(given === undefined ? [] : [given], pve),
-      number: await readVmid(newid, facts.guest.node, pve),
+      addresses: await readAddresses(given === undefined ? [] : [given], pve),
+      number: await readVmid(newid, readings.guest.node, pve),
       kvm: usesKvm(values),
     }
   },
   title: ({ vmid }, { guest: template }) => say('template.test-title', titleParams(vmid, template)),
-  checks: (input, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...unlocked(facts),
-    ...vmidChecks(input.newid, facts.number),
-    ...(facts.kvm === false ? [warn('kvm', say('kvm.slow'))] : []),
-    ...(facts.guest && !facts.guest.template
-      ? [block('template', say('template.not-one', { name: facts.guest.name }))]
+  checks: (input, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...unlocked(readings),
+    ...vmidChecks(input.newid, readings.number),
+    ...(readings.kvm === false ? [warn('kvm', say('kvm.slow'))] : []),
+    ...(readings.guest && !readings.guest.template
+      ? [block('template', say('template.not-one', { name: readings.guest.name }))]
       : []),
     ...(input.address !== undefined
-      ? [ok('found-by', say('template.test-by-address')), ...addressChecks(facts.addresses)]
+      ? [ok('found-by', say('template.test-by-address')), ...addressChecks(readings.addresses)]
       : [
-          facts.agent === false
+          readings.agent === false
             ? warn('address', say('template.test-blind'))
             : ok('address', say('template.test-by-agent')),
         ]),
-    ...(input.address !== undefined && facts.late !== null
-      ? [warn('first-start', say('template.test-late', { image: facts.late }))]
+    ...(input.address !== undefined && readings.late !== null
+      ? [warn('first-start', say('template.test-late', { image: readings.late }))]
       : []),
   ],
   steps: stepsOf,
-  effects(_, facts) {
-    const { node } = present(facts)
-    const { config: values = {}, full } = facts
+  effects(_, readings) {
+    const { node } = present(readings)
+    const { config: values = {}, full } = readings
     return [
       ...spaceForCopies(disksIn(values), { node, isFull: full }),
       ...spaceForCloudInit(values, { node }),
@@ -125,8 +125,8 @@ export const templateTest = defineRunbook<Input, Facts>({
   ],
 })
 
-function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
-  const { node, vmid, name } = present(facts)
+function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
+  const { node, vmid, name } = present(readings)
   const copy = `${name.slice(0, 50)}-test`
   const clone = async (pve: PveReader) => {
     const found = await pve.guest.find(known(made))
@@ -143,12 +143,12 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
     task: { types: ['qmstop'], id: text`${made}` },
   })
   // The clone inherits the protection, and could not be removed again.
-  const isProtected = isEnabled(facts.config ?? {}, 'protection')
+  const isProtected = isEnabled(readings.config ?? {}, 'protection')
   const stillThere = say('template.test-still', { name: copy })
   const settings = {
     // Skips upgrades, so that the first start is fast.
     ciupgrade: '0',
-    ...facts.network,
+    ...readings.network,
     ...(input.address !== undefined && {
       ipconfig0: `${input.address.includes(':') ? 'ip6' : 'ip'}=${input.address}`,
     }),
@@ -160,8 +160,8 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
       title: say('template.test-clone', { name: copy }),
       act: call('POST', path`/nodes/${node}/qemu/${vmid}/clone`, {
         node,
-        parameters: { newid: text`${made}`, name: copy, ...(facts.full && { full: '1' }) },
-        asRoot: isRootsCopy(facts.config ?? {}),
+        parameters: { newid: text`${made}`, name: copy, ...(readings.full && { full: '1' }) },
+        asRoot: isRootsCopy(readings.config ?? {}),
         task: { types: ['qmclone'], id: String(vmid) },
       }),
       guard: async (pve) =>
@@ -211,7 +211,7 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
         harmless: true,
       },
     },
-    greetStep({ input, node, agent: facts.agent, known }),
+    greetStep({ input, node, agent: readings.agent, known }),
     {
       id: 'stop',
       title: say('template.test-stop', { name: copy }),
@@ -234,9 +234,9 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
       act: null,
       // The clone has been removed by now, whatever its result.
       verify: async () =>
-        known(output('greet', 'address')) === nowhere && !isBlind(input, facts) ? say('template.test-failed') : null,
+        known(output('greet', 'address')) === nowhere && !isBlind(input, readings) ? say('template.test-failed') : null,
       remark: async () =>
-        isBlind(input, facts)
+        isBlind(input, readings)
           ? say('template.test-not-checked')
           : say('template.test-greets', {
               address: known(output('greet', 'address')),
@@ -251,7 +251,8 @@ function stepsOf(input: Input, facts: Facts, known: Known): Step[] {
 /** The output for a clone that did not answer. */
 const nowhere = '-'
 /** There is no way to find the clone's address. */
-const isBlind = ({ address: given }: Input, { agent }: Pick<Facts, 'agent'>) => given === undefined && agent === false
+const isBlind = ({ address: given }: Input, { agent }: Pick<Readings, 'agent'>) =>
+  given === undefined && agent === false
 
 type Greeting = { input: Input; node: string; agent: boolean | null; known: Known }
 

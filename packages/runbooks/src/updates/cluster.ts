@@ -4,12 +4,12 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { guestsAway } from './facts.ts'
 import { inOrder } from './node.ts'
+import { guestsAway } from './readings.ts'
 
 const Input = z.object({ guests: guestsAway() })
 type Input = z.infer<typeof Input>
-type Facts = {
+type Readings = {
   quorate: boolean | null
   offline: readonly string[]
   /** Nodes that need an update, in their order. */
@@ -19,7 +19,7 @@ type Facts = {
 }
 
 /** Updates one node after another: the next one only starts when the one before works again with all its guests. */
-export const clusterUpdate = defineRunbook<Input, Facts>({
+export const clusterUpdate = defineRunbook<Input, Readings>({
   id: 'cluster-update',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
@@ -45,7 +45,7 @@ export const clusterUpdate = defineRunbook<Input, Facts>({
   otherwise: (input) => [{ runbook: 'cluster-update', input, title: say('update.rest') }],
 })
 
-async function readFacts(_: Input, pve: PveReader): Promise<Facts> {
+async function readFacts(_: Input, pve: PveReader): Promise<Readings> {
   const all = await pve.cluster.nodes()
   const online = all.filter((node) => node.online)
   const read = await Promise.all(
@@ -66,7 +66,7 @@ async function readFacts(_: Input, pve: PveReader): Promise<Facts> {
   }
 }
 
-function checksOf(_: Input, { quorate, offline, nodes, versions }: Facts): RunCheck[] {
+function checksOf(_: Input, { quorate, offline, nodes, versions }: Readings): RunCheck[] {
   if (nodes.length === 0) return [block('packages', say('update.none-at-all'))]
   const found = new Set(Object.values(versions))
   return [

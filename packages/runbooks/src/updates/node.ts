@@ -6,11 +6,11 @@ import { findHaMoves, findMoves, targetsOf } from '../node/moves.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { cephChecks, readCephBefore } from './ceph.ts'
-import { UpdateForm, type UpdateFacts, type UpdateInput } from './facts.ts'
+import { UpdateForm, type UpdateReadings, type UpdateInput } from './readings.ts'
 import { updateSteps } from './steps.ts'
 
 /** Updates the packages of one node: its guests are moved meanwhile, or are off during the reboot. */
-export const nodeUpdate = defineRunbook<UpdateInput, UpdateFacts>({
+export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   id: 'node-update',
   rights: [{ privilege: 'Sys.Modify' }],
   input: UpdateForm,
@@ -45,7 +45,7 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateFacts>({
   first: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
 })
 
-async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pve: PveReader): Promise<UpdateFacts> {
+async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pve: PveReader): Promise<UpdateReadings> {
   const nodes = await pve.cluster.nodes()
   const online = nodes.some((node) => node.name === name && node.online)
   const [quorate, updates, reboot, running, tasks, uptime] = await Promise.all([
@@ -93,12 +93,12 @@ async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pv
   }
 }
 
-function checksOf({ node, guests }: UpdateInput, facts: UpdateFacts): RunCheck[] {
-  const { online, quorate, updates, reboot, ssh, passengers, managed, tasks } = facts
+function checksOf({ node, guests }: UpdateInput, readings: UpdateReadings): RunCheck[] {
+  const { online, quorate, updates, reboot, ssh, passengers, managed, tasks } = readings
   if (!online) return [block('node', say('node-power.away', { node }))]
   if (updates.length === 0 && reboot === false) return [block('packages', say('update.none', { node }))]
   const staying = passengers.filter(({ target }) => target === null).map(({ guest }) => guest)
-  const pinned = staying.filter(({ vmid }) => facts.pinned?.includes(vmid))
+  const pinned = staying.filter(({ vmid }) => readings.pinned?.includes(vmid))
   const stopping = staying.filter((guest) => !pinned.includes(guest))
   const moving = [...passengers.filter(({ target }) => target !== null).map(({ guest }) => guest), ...managed]
   return [
@@ -120,7 +120,7 @@ function checksOf({ node, guests }: UpdateInput, facts: UpdateFacts): RunCheck[]
         ]
       : []),
     ...(pinned.length > 0 ? [warn('pinned', say('update.pinned', { names: listOf(pinned) }))] : []),
-    ...cephChecks(facts.ceph),
+    ...cephChecks(readings.ceph),
     ...tasks.map(({ upid, type, user }) => ({
       ...warn(`task-${upid}`, say('update.task', { type, user })),
       passes: true as const,

@@ -4,10 +4,10 @@ import { refresh } from '../node/repositories.ts'
 import { say } from '../say.ts'
 
 const Input = z.object({})
-type Facts = { nodes: readonly string[] }
+type Readings = { nodes: readonly string[] }
 
 /** Makes every node refresh its package lists, which PVE otherwise does once a day. */
-export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Facts>({
+export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'packages-refresh',
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,

@@ -11,7 +11,7 @@ import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { output } from '../text.ts'
 import { cephSteps } from './ceph.ts'
-import type { MovingGuest, UpdateFacts, UpdateInput } from './facts.ts'
+import type { MovingGuest, UpdateReadings, UpdateInput } from './readings.ts'
 
 /** Allows for the upgrade to a new release on a slow disk. */
 const upgradeSec = 2 * 3600
@@ -19,14 +19,14 @@ const upgradeSec = 2 * 3600
 const healthySec = 900
 
 /** Only the installed packages show whether the node has to reboot. */
-export function updateSteps({ node }: UpdateInput, facts: UpdateFacts): Step[] {
-  const { passengers, managed, ssh } = facts
+export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): Step[] {
+  const { passengers, managed, ssh } = readings
   const moving = passengers.flatMap(({ target, ...one }) => (target === null ? [] : [{ ...one, target }]))
   const stopping = passengers.filter(({ target }) => target === null).map(({ guest }) => guest)
   // In maintenance mode, HA would try to migrate these again and again.
-  const pinned = stopping.filter(({ vmid }) => facts.pinned?.includes(vmid))
+  const pinned = stopping.filter(({ vmid }) => readings.pinned?.includes(vmid))
   const boots = rebootWanted(node)
-  const ceph = cephSteps(node, facts.ceph, boots)
+  const ceph = cephSteps(node, readings.ceph, boots)
   return [
     refresh(node),
     ...pinned.map((guest) => off(guest, async () => true)),
@@ -35,8 +35,8 @@ export function updateSteps({ node }: UpdateInput, facts: UpdateFacts): Step[] {
     ...(ssh ? [listStep(node), upgradeStep(node)] : [byHandStep(node)]),
     ...stopping.flatMap((guest) => (pinned.includes(guest) ? [] : [off(guest, boots)])),
     ...ceph.before,
-    rebootStep(node, facts, boots),
-    healthyStep(node, facts),
+    rebootStep(node, readings, boots),
+    healthyStep(node, readings),
     ...ceph.after,
     ...(managed.length > 0 ? [{ ...modeStep({ node, on: false }), id: 'mode-end' }] : []),
     ...moving.map((one) => home(node, one)),
@@ -45,7 +45,7 @@ export function updateSteps({ node }: UpdateInput, facts: UpdateFacts): Step[] {
       id: `on-${guest.vmid}`,
     })),
     // Runs of earlier releases have no record of this step.
-    ...(managed.length > 0 && facts.pinned ? [returnedStep(node, managed)] : []),
+    ...(managed.length > 0 && readings.pinned ? [returnedStep(node, managed)] : []),
   ]
 }
 
@@ -180,7 +180,7 @@ const byHandStep = (node: string): Step => ({
   undo: { notPossible: say('update.undo') },
 })
 
-function rebootStep(node: string, { own, uptime }: UpdateFacts, boots: (pve: PveReader) => Promise<boolean>): Step {
+function rebootStep(node: string, { own, uptime }: UpdateReadings, boots: (pve: PveReader) => Promise<boolean>): Step {
   return {
     ...nodePowerStep({ node, command: 'reboot' }, { uptime }),
     title: say('update.reboot', { node }),
@@ -198,7 +198,7 @@ function rebootStep(node: string, { own, uptime }: UpdateFacts, boots: (pve: Pve
 }
 
 /** Guests only return, and the next node is only touched, when everything works as before. */
-const healthyStep = (node: string, { storages }: UpdateFacts): Step => ({
+const healthyStep = (node: string, { storages }: UpdateReadings): Step => ({
   id: 'healthy',
   title: say('update.healthy', { node }),
   act: null,

@@ -23,8 +23,8 @@ import type { Person } from './person.ts'
 import { createPlanner } from './plan/plans.ts'
 import { createRemovedGuests } from './removed-guests.ts'
 import { createCleanUps } from './schedule/clean-ups.ts'
-import { createPlannedTrouble } from './schedule/schedule-problems.ts'
-import { createPlannedStarts } from './schedule/scheduled-start.ts'
+import { createScheduleProblems } from './schedule/schedule-problems.ts'
+import { createScheduledStarts } from './schedule/scheduled-start.ts'
 import { createRunSecrets } from './secrets.ts'
 import { createRunService } from './service.ts'
 
@@ -83,7 +83,7 @@ export function createRuns(deps: Deps) {
     ticketOf: (cluster, user, run) =>
       sessions.ticketOf(cluster, user, run) ?? deps.boardTokens().ticketOf(cluster, user),
     releaseSignIn: (run) => sessions.release(run),
-    mayBegin: createPlannedStarts({
+    mayBegin: createScheduledStarts({
       clock,
       sessions,
       makePlan,
@@ -128,7 +128,7 @@ export function createRuns(deps: Deps) {
     directConnections,
     executor,
     service,
-    plannedTrouble: createPlannedTrouble(clock, store),
+    plannedTrouble: createScheduleProblems(clock, store),
     removedGuests: createRemovedGuests({
       clock,
       store,

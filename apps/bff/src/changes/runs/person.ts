@@ -1,6 +1,6 @@
 import type { PveAuth } from '@steward/pve-client'
-import type { Need } from '@steward/runbooks'
-import { holdsOf, type StoredRun } from '../../data/store/tables/runs.ts'
+import type { Permission } from '@steward/runbooks'
+import { locksOf, type StoredRun } from '../../data/store/tables/runs.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import { may } from '../../users/access/visibility.ts'
@@ -27,12 +27,12 @@ const rightsOf = ({ cluster, user }: Pick<Holder, 'cluster' | 'user'>) => cluste
 export const isAdmin = (viewer: Viewer): boolean => may(rightsOf(viewer), '/', 'Sys.Modify')
 
 /** Rights as PVE checks them, including those from the guest's pool. */
-export function holds(viewer: Holder, need: Need): boolean {
+export function hasPrivilege(viewer: Holder, need: Permission): boolean {
   const placed = inItsZone(need, viewer.clusterView.poller.gathered().facts)
   if (!placed) return true
   const { path, privilege, or, orOn } = placed
-  if (or !== undefined && holds(viewer, { path, privilege: or })) return true
-  if (orOn !== undefined && holds(viewer, { path: orOn, privilege })) return true
+  if (or !== undefined && hasPrivilege(viewer, { path, privilege: or })) return true
+  if (orOn !== undefined && hasPrivilege(viewer, { path: orOn, privilege })) return true
   if (may(rightsOf(viewer), path, privilege)) return true
   const guest = /^\/vms\/(\d+)$/.exec(path)?.[1]
   const pool = guest === undefined ? null : (viewer.clusterView.poller.picture().guests.get(guest)?.pool ?? null)
@@ -49,7 +49,7 @@ export const mayUseChannel = (user: string): boolean => user === 'root@pam'
 export function sees(viewer: Viewer, { record, plan }: StoredRun): boolean {
   if (record.user === viewer.user || isAdmin(viewer)) return true
   const { kind, id } = plan.subject
-  const guests = holdsOf(plan).filter((hold) => hold.kind === 'guest')
+  const guests = locksOf(plan).filter((hold) => hold.kind === 'guest')
   const seesAll =
     viewer.clusterView.poller === viewer.cluster.sharedPoller() && viewer.clusterView.view.access.key === 'all'
   // The run may be about a former guest with the same VMID.

@@ -10,15 +10,15 @@ import {
   isActive,
   isOver,
   type Json,
-  type PlannedStart,
+  type ScheduledStart,
   type RunRecord,
 } from '@steward/runbooks'
 import type { TicketAuth } from '@steward/pve-client'
-import { holdsOf, type RunStore, type StoredRun } from '../../data/store/tables/runs.ts'
+import { locksOf, type RunStore, type StoredRun } from '../../data/store/tables/runs.ts'
 import { AppError } from '../../http/app-error.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
-import type { StartedPart } from './batch/batch-deps.ts'
+import type { StartedChild } from './batch/batch-deps.ts'
 import { throwUnavailable } from './execute/errors.ts'
 import type { RootTickets } from './execute/root-tickets.ts'
 import type { RunExecutor } from './execute/run-executor.ts'
@@ -26,12 +26,12 @@ import { sees, type Person, type Viewer } from './person.ts'
 import { fromPlan } from './plan/from-plan.ts'
 import { hasNow } from './plan/missing.ts'
 import { overridesIn } from './plan/override.ts'
-import type { Made, Planner, Wanted } from './plan/plans.ts'
+import type { Made, Planner, RunRequest } from './plan/plans.ts'
 import type { SharedGuests } from './reader/guest/shared-guests.ts'
 import { decisionsFor, needsOf, toReply, toRow } from './views.ts'
 import { inEnglish } from './words.ts'
 
-export type Start = Wanted & {
+export type Start = RunRequest & {
   hash: string
   key: string
   confirm?: string | undefined
@@ -39,8 +39,8 @@ export type Start = Wanted & {
   root?: TicketAuth
   planned?: { from: number; until: number } | undefined
 }
-type Later = Pick<PlannedStart, 'from' | 'until' | 'follows'>
-export type Part = StartedPart & Pick<Wanted, 'override'> & { parent: number; shared: SharedGuests }
+type Later = Pick<ScheduledStart, 'from' | 'until' | 'follows'>
+export type ChildStart = StartedChild & Pick<RunRequest, 'override'> & { parent: number; shared: SharedGuests }
 export type Decision =
   | 'confirm'
   | 'cancel'
@@ -53,13 +53,13 @@ export type Decision =
   | 'keep-time'
 
 export type RunService = {
-  plan(person: Person, wanted: Wanted): Promise<RunPlan>
+  plan(person: Person, wanted: RunRequest): Promise<RunPlan>
   /** Starts exactly the shown plan; a repeated request returns the same run. */
   start(person: Person, start: Start): Promise<{ id: number }>
   /** Starts one part of a larger run, which is checked again but not shown. */
-  startPart(person: Person, part: Part): Promise<{ id: number }>
+  startPart(person: Person, part: ChildStart): Promise<{ id: number }>
   /** Schedules the run that cleans up after another one, whose plan has announced it. null: nothing is left. */
-  schedule(person: Person, later: Wanted & { at: number; follows: number }): Promise<{ id: number } | null>
+  schedule(person: Person, later: RunRequest & { at: number; follows: number }): Promise<{ id: number } | null>
   list(viewer: Viewer): Promise<RunRow[]>
   read(viewer: Viewer, id: number): Promise<RunReply>
   decide(person: Person, id: number, what: Decision): Promise<void>
@@ -92,7 +92,7 @@ export function createRunService({ clock, store, executor, roots, sessions, make
     )
 
   /** Reads again if another run has changed the objects during the reading. */
-  async function planNow(person: Person, wanted: Wanted): Promise<Made> {
+  async function planNow(person: Person, wanted: RunRequest): Promise<Made> {
     const made = await makePlan(person, wanted).catch(throwUnavailable)
     const other = await store.touchedBy(person.cluster.record.id, made.holds, made.since)
     return other === null ? made : makePlan(person, wanted).catch(throwUnavailable)
@@ -208,7 +208,7 @@ export function createRunService({ clock, store, executor, roots, sessions, make
       const reopens = isOver(stored.record) && what === 'undo' && decisionsFor(stored.record, person).undo
       // A run that has ended or waits for a person must reserve its subject again.
       const takesUp = ['undo', 'undo-anyway', 'retry'].includes(what) && !isActive(stored.record)
-      const busy = takesUp ? await store.busy(person.cluster.record.id, holdsOf(stored.plan)) : null
+      const busy = takesUp ? await store.busy(person.cluster.record.id, locksOf(stored.plan)) : null
       if (busy !== null) throw new AppError('run-busy', `Run R-${busy} is at work on it. Wait for it.`)
       // Simultaneous decisions and the engine share one record.
       const { record, plan } = executor.own(stored, reopens)

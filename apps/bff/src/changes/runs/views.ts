@@ -9,14 +9,14 @@ import {
   isOver,
   knownTo,
   manyId,
-  mayGoBack,
+  hasChangesToUndo,
   mayHaveChanged,
   newStep,
   say,
   toPlannedSteps,
   effectOfCancelling,
-  type Found,
-  type Need,
+  type StepOutputs,
+  type Permission,
   type NextRun,
   type RunRecord,
   type Step,
@@ -24,8 +24,8 @@ import {
   type WayOf,
 } from '@steward/runbooks'
 import type { RunStore, StoredRun } from '../../data/store/tables/runs.ts'
-import { partOf } from './batch/batch.ts'
-import { holds, type Viewer } from './person.ts'
+import { childIndexOf } from './batch/batch.ts'
+import { hasPrivilege, type Viewer } from './person.ts'
 import { hasSecrets } from './secrets.ts'
 import { whereaboutsOf } from './whereabouts.ts'
 
@@ -149,7 +149,7 @@ function hasMoreToCome(record: RunRecord): boolean {
   return at < 0 || at < steps.length - 1 || steps[at]?.stop !== undefined
 }
 
-const toFound = (outputs: Found): RunStepView['found'] =>
+const toFound = (outputs: StepOutputs): RunStepView['found'] =>
   Object.fromEntries(
     Object.entries(outputs).filter((entry): entry is [string, string | number] => entry[1] !== undefined),
   )
@@ -162,7 +162,7 @@ function againOf(record: RunRecord, parts: readonly StoredRun[]): NextRun[] {
   const { runs: all = [], together } = findRunbook(record.runbook)?.parts?.(record.input, record.facts) ?? {}
   // Their moment has passed.
   if (together) return []
-  const kept = new Set(parts.filter(({ record: { state } }) => state !== 'failed').map(partOf))
+  const kept = new Set(parts.filter(({ record: { state } }) => state !== 'failed').map(childIndexOf))
   const missing = record.state === 'partly' ? all.filter((_, at) => !kept.has(at)) : []
   if (missing.length === 0 || missing.some(({ after, input }) => after || hasSecrets(input))) return []
   const runs = missing.map(({ runbook, input }) => ({ runbook, input }))
@@ -240,7 +240,7 @@ const wayOf =
  * The rights for continuing another person's run: those of its own writes. Runs that need root or have many parts are
  * left to administrators.
  */
-export function needsOf(record: RunRecord): readonly Need[] {
+export function needsOf(record: RunRecord): readonly Permission[] {
   const all = findRunbook(record.runbook)?.needs(record.input, record.facts) ?? []
   const needs = all.filter(({ cluster }) => cluster === undefined)
   return needs.length > 0 ? needs : [{ path: '/', privilege: 'Sys.Modify' }]
@@ -254,14 +254,15 @@ export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may']
   const own = record.user === viewer.user
   const over = isOver(record)
   const stuck = record.state === 'needs-attention'
-  const able = own || needsOf(record).every((need) => holds(viewer, need))
+  const able = own || needsOf(record).every((need) => hasPrivilege(viewer, need))
   const ahead = isScheduled(record) && !over && !record.cancelling
   return {
     confirm: own && record.pausedFor === 'confirmation' && !record.cancelling,
     cancel: !over && !stuck && !record.cancelling && able,
     retry: stuck && own && !ahead && !record.since,
     undo:
-      own && (stuck ? mayGoBack(record) && hasAnyWayBack(record) : record.state === 'succeeded' && hasWayBack(record)),
+      own &&
+      (stuck ? hasChangesToUndo(record) && hasAnyWayBack(record) : record.state === 'succeeded' && hasWayBack(record)),
     undoAnyway: own && stuck && Boolean(record.since),
     giveUp: stuck && able,
     takeOver: !over && !own && able && !goesElsewhere(record) && (stuck || record.state === 'paused'),

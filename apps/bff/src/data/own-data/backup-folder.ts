@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { fingerprintOf } from '../store/backup/backup-file.ts'
 import { writeBackup, type BackupOptions } from '../store/backup/write-backup.ts'
 import { errorCode, inFolder } from '../store/file-errors.ts'
-import { replaceContent, type Place } from '../store/files.ts'
+import { replaceContent, type DataLocation } from '../store/files.ts'
 
 const Copy = z.object({
   name: z.string().regex(/^steward-[\d-]+\.backup$/),
@@ -46,7 +46,7 @@ async function readList(folder: BackupFolder): Promise<Copy[]> {
 }
 
 /** Writes a copy and, once it has been verified, deletes the oldest. */
-export function addCopy(place: Place, folder: BackupFolder, at: number, options: BackupOptions): Promise<void> {
+export function addCopy(place: DataLocation, folder: BackupFolder, at: number, options: BackupOptions): Promise<void> {
   return inFolder(folder.path, async () => {
     // Not recursively: a share that is not mounted must fail, instead of filling the disk below it.
     await mkdir(folder.path, { mode: 0o700 }).catch((error: unknown) =>

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { readConfig } from '../../config.ts'
 import { systemClock } from '../../runtime/clock.ts'
 import { createLog } from '../../runtime/log.ts'
-import { putBack } from '../store/backup/restore.ts'
+import { restoreBackup } from '../store/backup/restore.ts'
 import { openDatabase } from '../store/database.ts'
 import { openSeal } from '../store/seal.ts'
 import { createData, testFolder, tokenAfterStart } from '../store/testing/data.ts'
@@ -48,7 +48,7 @@ test('keeps the last seven copies, and deletes no file that it did not write', a
   expect(files()).toEqual([...others, ...kept])
   expect((await nightly.read()).copies.map(({ name }) => name)).toEqual(kept.toReversed())
   const elsewhere = { dataDir: testFolder(), keyFile: null }
-  await putBack(elsewhere, { file: join(folder, kept[6] ?? ''), passwords: async () => [password] })
+  await restoreBackup(elsewhere, { file: join(folder, kept[6] ?? ''), passwords: async () => [password] })
   expect(await tokenAfterStart(elsewhere)).toBe('token')
 })
 

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '../../runtime/clock.ts'
 import { createLog } from '../../runtime/log.ts'
 import { createDevices } from '../../users/boards/devices.ts'
-import { putBack } from '../store/backup/restore.ts'
+import { restoreBackup } from '../store/backup/restore.ts'
 import { writeBackup } from '../store/backup/write-backup.ts'
 import { openDatabase } from '../store/database.ts'
 import { openSeal } from '../store/seal.ts'
@@ -117,7 +117,7 @@ test('a restored backup says so for a week, and its tablets are no longer paired
   const file = join(testFolder(), 'backup')
   await writeBackup(source, { file, password: 'correct horse' })
   const place = { dataDir: testFolder(), keyFile: null }
-  const { rollback } = await putBack(place, { file, passwords: async () => ['correct horse'] })
+  const { rollback } = await restoreBackup(place, { file, passwords: async () => ['correct horse'] })
   const { time, devices, rollbacks } = await start(place.dataDir, rollback.at)
   expect(rollbacks.current()).toMatchObject({ cause: 'restore', to: 1000, devices: ['Kitchen'] })
   expect(await devices.find(key)).toBeNull()
@@ -145,6 +145,6 @@ test('the ids of lost runs are not used again after a rollback or a restore', as
   expect(await rolledBack.nextRunId()).toBeGreaterThan(lostId)
 
   const place = { dataDir: testFolder(), keyFile: null }
-  await putBack(place, { file, passwords: async () => ['correct horse'] })
+  await restoreBackup(place, { file, passwords: async () => ['correct horse'] })
   expect(await (await start(place.dataDir, 2000)).nextRunId()).toBeGreaterThan(lostId)
 })

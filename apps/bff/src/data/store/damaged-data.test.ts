@@ -3,12 +3,12 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, write
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { putBack } from './backup/restore.ts'
+import { restoreBackup } from './backup/restore.ts'
 import { removeLeftovers, withWorkFolder } from './backup/work-folder.ts'
 import { writeBackup } from './backup/write-backup.ts'
+import { lockData } from './data-lock.ts'
 import { openDatabase } from './database.ts'
-import { databasePath, keyPath, type Place } from './files.ts'
-import { holdData } from './hold-data.ts'
+import { databasePath, keyPath, type DataLocation } from './files.ts'
 import { keyText, newKey } from './seal.ts'
 import { createData, firstPageOf, testFolder, tokenAfterStart } from './testing/data.ts'
 
@@ -17,7 +17,7 @@ const passwords = async () => ['another spelling', password]
 const newData = (token = 'token') => createData({ dataDir: testFolder(), keyFile: null }, token)
 
 /** Writes a backup as earlier releases did, which checked nothing. */
-function earlierBackupOf(place: Place): string {
+function earlierBackupOf(place: DataLocation): string {
   const [salt, nonce] = [randomBytes(16), randomBytes(12)]
   const cipher = createCipheriv('aes-256-gcm', scryptSync(password, salt, 32), nonce)
   const content = cipher.update(
@@ -31,7 +31,7 @@ function earlierBackupOf(place: Place): string {
   return file
 }
 
-const damages: Record<string, (bytes: Buffer, place: Place) => Buffer> = {
+const damages: Record<string, (bytes: Buffer, place: DataLocation) => Buffer> = {
   'is cut in half': (bytes) => bytes.subarray(0, bytes.length / 2),
   'is empty': () => Buffer.alloc(0),
   'has lost its first page': (bytes) => bytes.fill(0, 0, 4096),
@@ -53,9 +53,9 @@ test.each(Object.entries(damages))(
     await expect(writeBackup(place, { file, password })).rejects.toThrow(/is damaged.*no backup was written/)
     expect(existsSync(file)).toBe(false)
     const bad = earlierBackupOf(place)
-    const { beside } = await putBack(place, { file: good, passwords })
+    const { beside } = await restoreBackup(place, { file: good, passwords })
     expect(readFileSync(beside ?? '').length).toBe(damaged.length)
-    await expect(putBack(place, { file: bad, passwords })).rejects.toThrow('Restore an earlier backup')
+    await expect(restoreBackup(place, { file: bad, passwords })).rejects.toThrow('Restore an earlier backup')
     expect(await tokenAfterStart(place)).toBe('token')
   },
 )
@@ -63,12 +63,14 @@ test.each(Object.entries(damages))(
 test('a damaged backup is told apart from a wrong password, and changes nothing', async () => {
   const file = earlierBackupOf(await newData('new'))
   const place = await newData('old')
-  await expect(putBack(place, { file, passwords: async () => ['wrong horse'] })).rejects.toThrow('password is wrong')
+  await expect(restoreBackup(place, { file, passwords: async () => ['wrong horse'] })).rejects.toThrow(
+    'password is wrong',
+  )
   const bytes = readFileSync(file)
   const otherTag = Buffer.concat([bytes.subarray(0, -16), randomBytes(16)])
   for (const damaged of [bytes.subarray(0, bytes.length / 2), otherTag]) {
     writeFileSync(file, damaged)
-    await expect(putBack(place, { file, passwords })).rejects.toThrow('is damaged or incomplete')
+    await expect(restoreBackup(place, { file, passwords })).rejects.toThrow('is damaged or incomplete')
   }
   expect(await tokenAfterStart(place)).toBe('old')
 })
@@ -83,7 +85,7 @@ test('a backup names a lost or foreign key, and a restore brings the key back', 
   await expect(backUp()).rejects.toThrow(`${keyFile} is not the key`)
   rmSync(keyFile)
   await expect(backUp()).rejects.toThrow(`${keyFile} is missing`)
-  await putBack(place, { file, passwords })
+  await restoreBackup(place, { file, passwords })
   expect(await tokenAfterStart(place)).toBe('token')
 })
 
@@ -94,7 +96,7 @@ test('the log of a killed server is kept with its database, and not applied to t
   const place = { dataDir: testFolder(), keyFile: null }
   cpSync(running.dataDir, place.dataDir, { recursive: true })
   await database.destroy()
-  await putBack(place, { file: earlierBackupOf(await newData('new')), passwords })
+  await restoreBackup(place, { file: earlierBackupOf(await newData('new')), passwords })
   expect(await tokenAfterStart(place)).toBe('new')
   for (const name of ['steward.db', 'steward.key'])
     cpSync(join(place.dataDir, `${name}.before-restore`), join(place.dataDir, name))
@@ -103,8 +105,8 @@ test('the log of a killed server is kept with its database, and not applied to t
 
 test('a restore is refused while a server holds the lock', async () => {
   const place = await newData()
-  const unlock = holdData(place.dataDir)
-  await expect(putBack(place, { file: earlierBackupOf(place), passwords })).rejects.toThrow('Stop it first')
+  const unlock = lockData(place.dataDir)
+  await expect(restoreBackup(place, { file: earlierBackupOf(place), passwords })).rejects.toThrow('Stop it first')
   unlock()
 })
 

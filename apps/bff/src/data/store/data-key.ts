@@ -4,13 +4,13 @@ import type { MissingKey } from '@steward/contracts'
 import type SQLite from 'better-sqlite3'
 import { AppError } from '../../http/app-error.ts'
 import { DataError, inFolder } from './file-errors.ts'
-import { databasePath, keyPath, replaceContent, setAside, unusedName, type Place } from './files.ts'
+import { databasePath, keyPath, replaceContent, setAside, unusedName, type DataLocation } from './files.ts'
 import { discardUnreadable } from './lost-secrets.ts'
 import { keyText, newKey, readKey, sealWith } from './seal.ts'
 import { opensSecrets, sealedValues, unreadableValues } from './sealed-values.ts'
 
 /** Null: the key opens the stored secrets, or this is a first start. Changes nothing. */
-export function findKeyProblem(place: Place, sqlite: SQLite.Database): MissingKey | null {
+export function findKeyProblem(place: DataLocation, sqlite: SQLite.Database): MissingKey | null {
   const file = keyPath(place)
   const key = readKey(file)
   if (typeof key !== 'string') return opensSecrets(sqlite, sealWith(key)) ? null : { file, problem: 'wrong' }
@@ -25,7 +25,7 @@ export function findKeyProblem(place: Place, sqlite: SQLite.Database): MissingKe
  * Continues without the lost key. The database is copied first, so that the key is still of use if it is found later. An
  * interruption leaves a key that does not fit, and this can be repeated.
  */
-export async function startWithNewKey(place: Place, sqlite: SQLite.Database): Promise<void> {
+export async function startWithNewKey(place: DataLocation, sqlite: SQLite.Database): Promise<void> {
   const file = keyPath(place)
   const present = readKey(file)
   const opensSome = (key: Buffer) => unreadableValues(sqlite, sealWith(key)).length < sealedValues(sqlite).length

@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path'
 import { errorCode } from './file-errors.ts'
 
 /** Where Steward's data is. `keyFile`: null if the key is in the data folder. */
-export type Place = { dataDir: string; keyFile: string | null }
+export type DataLocation = { dataDir: string; keyFile: string | null }
 
-export const databasePath = ({ dataDir }: Pick<Place, 'dataDir'>): string => join(dataDir, 'steward.db')
-export const keyPath = ({ dataDir, keyFile }: Place): string => keyFile ?? join(dataDir, 'steward.key')
+export const databasePath = ({ dataDir }: Pick<DataLocation, 'dataDir'>): string => join(dataDir, 'steward.db')
+export const keyPath = ({ dataDir, keyFile }: DataLocation): string => keyFile ?? join(dataDir, 'steward.key')
 
 /** Creates a file that only its owner can read, and waits until it is on the disk. */
 export const writePrivate = (file: string, content: string | AsyncIterable<Buffer>): Promise<void> =>

@@ -5,11 +5,11 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { expect, test, vi } from 'vitest'
 import { decodeBackup } from './backup/backup-file.ts'
-import { goBack } from './backup/downgrade.ts'
-import { putBack } from './backup/restore.ts'
+import { downgrade } from './backup/downgrade.ts'
+import { restoreBackup } from './backup/restore.ts'
 import { writeBackup } from './backup/write-backup.ts'
 import { openDatabase } from './database.ts'
-import type { Place } from './files.ts'
+import type { DataLocation } from './files.ts'
 import { migrations } from './migrations/migrations.ts'
 import { keyText, newKey } from './seal.ts'
 import { createData, testFolder, tokenAfterStart } from './testing/data.ts'
@@ -84,7 +84,7 @@ async function interrupt(template: string, work: (root: string) => Promise<unkno
   return results
 }
 
-const placeIn = (root: string, hasSeparateKey = false): Place => ({
+const placeIn = (root: string, hasSeparateKey = false): DataLocation => ({
   dataDir: join(root, 'data'),
   keyFile: hasSeparateKey ? join(root, 'secret/key') : null,
 })
@@ -125,7 +125,7 @@ test.each([
   mkdirSync(join(template, 'secret'))
   writeFileSync(join(template, 'secret/key'), keyText(newKey()))
   await createData(placeIn(template, hasSeparateKey), 'old')
-  const restore = (root: string) => putBack(placeIn(root, hasSeparateKey), { file, passwords })
+  const restore = (root: string) => restoreBackup(placeIn(root, hasSeparateKey), { file, passwords })
   const seen = new Set<unknown>()
   for (const { root, how } of await interrupt(template, restore)) {
     const place = placeIn(root, hasSeparateKey)
@@ -146,11 +146,11 @@ test('going back after an update can be interrupted and repeated', async () => {
   await createData(placeIn(template), 'old')
   await (await openDatabase(placeIn(template).dataDir, migrations, 'next')).destroy()
   await createData(placeIn(template), 'new')
-  for (const { root, how } of await interrupt(template, (one) => goBack(placeIn(one)))) {
+  for (const { root, how } of await interrupt(template, (one) => downgrade(placeIn(one)))) {
     const expected = { finished: /^old$/, failed: /^new$/, killed: /^(old|new)$/ }[how]
     expect(await tokenAfterStart(placeIn(root))).toMatch(expected)
     expect(temporaryFiles(root)).toEqual([])
-    await goBack(placeIn(root))
+    await downgrade(placeIn(root))
     expect(await tokenAfterStart(placeIn(root))).toBe('old')
   }
 })

@@ -20,10 +20,10 @@ import { installFullDisk } from './full-disk.ts'
 import { installGuard } from './guard.ts'
 import { installHeaders } from './headers.ts'
 import { addressBelow } from './own-path.ts'
-import { installPersonLimit } from './person-limit.ts'
 import { createRefusalNotes } from './refusals.ts'
 import { installSlowBodies } from './slow-bodies.ts'
 import { installUsedAddress } from './used-address.ts'
+import { installUserRateLimit } from './user-rate-limit.ts'
 
 type Deps = {
   config: Config
@@ -57,7 +57,7 @@ export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<
   installFullDisk(app, deps.ownData.disk, config.dataDir)
   installSlowBodies(app)
   installDepthLimit(app)
-  installPersonLimit(app, { requestAuth, clock })
+  installUserRateLimit(app, { requestAuth, clock })
   installUsedAddress(app, { requestAuth, ownAddresses, addressOf: addressBelow(config.path) })
   installFreshAccess(app, { requestAuth, registry, access })
 }

@@ -2,7 +2,7 @@ import { createReadStream, rmSync, statSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
-import { backupPath, type AboutFacts } from '@steward/contracts'
+import { backupPath, type AboutInfo } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 import type { OwnBackups } from '../../data/store/backup/own-backup.ts'
 import { backupName } from '../../data/store/backup/write-backup.ts'
@@ -52,7 +52,7 @@ export function aboutHandlers({
     return cpu
   }
   return {
-    async readAbout(_args, { request }): Promise<AboutFacts> {
+    async readAbout(_args, { request }): Promise<AboutInfo> {
       requestAuth.requireAllSettings(request)
       const { bavail, bsize } = await statfs(dataDir)
       return {

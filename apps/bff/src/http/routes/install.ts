@@ -37,6 +37,7 @@ import type { RequestAuth } from './auth.ts'
 import { boardHandlers, installBoardSummary } from './boards.ts'
 import { certificateHandlers, installRootFiles } from './certificate.ts'
 import { channelHandlers, installChannelScript } from './channel.ts'
+import { installClusterStateRoutes, pictureHandlers } from './cluster-state.ts'
 import { connectionHandlers } from './connections.ts'
 import { consoleHandlers, installConsoleRoute } from './consoles.ts'
 import { draftHandlers } from './drafts.ts'
@@ -48,7 +49,6 @@ import { nodeLogHandlers } from './node-log.ts'
 import { notificationHandlers } from './notifications.ts'
 import { installOpenIdReturn } from './openid.ts'
 import { ownDataHandlers } from './own-data.ts'
-import { installPictureRoutes, pictureHandlers } from './picture.ts'
 import { installPveNotificationsRoute } from './pve-notifications.ts'
 import { runHandlers } from './runs.ts'
 import { sessionHandlers } from './session.ts'
@@ -130,7 +130,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
       return { cluster: await demo.choose(body.scenario) }
     },
   })
-  installPictureRoutes(app, parts)
+  installClusterStateRoutes(app, parts)
   await installConsoleRoute(app, parts)
   await installPveNotificationsRoute(app, notifications.pveMessages)
   installRootFiles(app, certificate)

@@ -1,5 +1,5 @@
 import { isEnabled } from '@steward/pve-format'
-import { whole } from '../../pve/readers/fact-store.ts'
+import { whole } from '../../pve/readers/reading-store.ts'
 import { clusterId, guestId, type Measured } from './measured.ts'
 import { oneOf, samplesOf, type Metric, type Sample } from './text.ts'
 

@@ -1,10 +1,10 @@
-import type { ClusterFacts, FindingRow, GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import type { Picture, Readings } from '@steward/cluster-state'
-import type { FactStore } from '../../pve/readers/fact-store.ts'
+import type { ClusterStatus, FindingRow, GuestRow, NodeRow, StorageRow } from '@steward/contracts'
+import type { ClusterState, Readings } from '@steward/cluster-state'
+import type { ReadingStore } from '../../pve/readers/reading-store.ts'
 
 /** The part of a cluster that a user may see. `known` holds everything that was read; only data of these rows may be output. */
 export type Measured = {
-  facts: ClusterFacts
+  facts: ClusterStatus
   guests: readonly GuestRow[]
   nodes: readonly NodeRow[]
   storages: readonly StorageRow[]
@@ -12,10 +12,10 @@ export type Measured = {
   /** Unix seconds; null: never. */
   readAt: number | null
   known: {
-    facts: FactStore
+    facts: ReadingStore
     readings: Readings
     /** The traffic of each guest since its start, by VMID. */
-    totals: Picture['memory']['guests']
+    totals: ClusterState['memory']['guests']
   }
 }
 

@@ -1,6 +1,6 @@
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 
-type Guests = Picture['memory']['guests']
+type Guests = ClusterState['memory']['guests']
 type Motion = Guests extends ReadonlyMap<string, infer One> ? One : never
 
 /** A larger difference between two start times means that the guest was restarted. */

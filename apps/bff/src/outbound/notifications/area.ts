@@ -10,7 +10,7 @@ import { pveMessageStore } from '../../data/store/tables/pve-messages.ts'
 import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
 import { createOwnAddresses } from '../../http/own-address.ts'
 import type { Registry } from '../../pve/clusters/registry.ts'
-import { listChanges } from '../../pve/history/changes.ts'
+import { listEvents } from '../../pve/history/events.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { createDeliver } from './deliver.ts'
@@ -69,7 +69,7 @@ export async function createNotifications({ clock, log, config, database, seal, 
         const clusterView = cluster.sharedPoller() && cluster.terminalView()
         const { id, name } = cluster.record
         if (!clusterView) return []
-        return [{ id, name, changes: await listChanges({ clock, store: history, cluster: id, clusterView }, 31) }]
+        return [{ id, name, changes: await listEvents({ clock, store: history, cluster: id, clusterView }, 31) }]
       })
       return (await Promise.all(reports)).flat()
     },

@@ -18,7 +18,7 @@ export type Message = {
 
 /** How much a message says: everything, the names of problems, or only their number. */
 export type Shape = 'full' | 'headline' | 'count'
-export type Place = { id: string; name: string; origin: string | null }
+export type ClusterLink = { id: string; name: string; origin: string | null }
 
 /** More lines are not read on a phone. */
 const most = 12
@@ -31,7 +31,7 @@ export function speak(locale: Locale): Promise<Say> {
   return known
 }
 
-export async function compose(due: Due, locale: Locale, place: Place, shape: Shape = 'full'): Promise<Message> {
+export async function compose(due: Due, locale: Locale, place: ClusterLink, shape: Shape = 'full'): Promise<Message> {
   const { problems, resolved } = due
   const say = await speak(locale)
   if (shape === 'headline') return { ...(await compose(due, locale, place)), lines: [] }
@@ -94,7 +94,7 @@ export async function compose(due: Due, locale: Locale, place: Place, shape: Sha
 const hasNamedCause = ({ fix, params: { error = '–' } }: FindingRow) => fix === 'look-at-start' && error !== '–'
 
 /** Sent after an outage even if there is nothing to report: silence would look like the outage. */
-export async function composeBack(tries: number, { name, locale }: TargetChoices, origin: string | null) {
+export async function composeRecovery(tries: number, { name, locale }: TargetChoices, origin: string | null) {
   const say = await speak(locale)
   return {
     title: say('notification:back', { name }),

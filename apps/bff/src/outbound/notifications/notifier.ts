@@ -3,7 +3,7 @@ import type { FailingTarget, OwnInput } from '@steward/diagnostics'
 import type { Learned, NotificationStore, StoredTarget } from '../../data/store/tables/notifications.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { compose, composeBack, composeHeartbeat, composeSensors, type Message, type Shape } from './compose.ts'
+import { compose, composeRecovery, composeHeartbeat, composeSensors, type Message, type Shape } from './compose.ts'
 import { concerns, type Watched } from './concerns.ts'
 import { NotDelivered, type Deliver } from './deliver.ts'
 import { dueFor, isQuietAt, type Due, type KnownProblem } from './due.ts'
@@ -136,7 +136,7 @@ export async function createNotifier({
     // Problems come first, and a report does not show whether they get through.
     if (failure === null && choices.monthly) await report(recipient)
     if (failure !== null && !isQuietAt(choices.quiet, seconds(clock)))
-      await send(recipient, await composeBack(failure.tries, choices, linkOf(recipient)))
+      await send(recipient, await composeRecovery(failure.tries, choices, linkOf(recipient)))
   }
 
   /** Returns whether everything was sent. */

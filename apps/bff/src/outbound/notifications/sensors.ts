@@ -1,4 +1,4 @@
-import type { ClusterFacts, FindingRow, GuestRow, NodeRow, Route, StorageRow } from '@steward/contracts'
+import type { ClusterStatus, FindingRow, GuestRow, NodeRow, Route, StorageRow } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
 import { safeText } from '../../pve/diagnosis/safe-text.ts'
 import { sensorWords } from './words.ts'
@@ -9,7 +9,7 @@ export type Publication = { topic: string; payload: string }
 export type SensorSource = {
   id: string
   name: string
-  quorum: ClusterFacts['quorum']['state']
+  quorum: ClusterStatus['quorum']['state']
   guests: readonly GuestRow[]
   /** Objects that were removed in PVE. */
   gone: readonly { kind: 'guest' | 'node' | 'storage'; id: string }[]

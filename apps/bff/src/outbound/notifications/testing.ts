@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { FindingRow, NotificationTarget, TargetChoices } from '@steward/contracts'
 import { cluster, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { freePort } from '../../testing/listen.ts'
-import { eventually, factsOf, pollInRealTime } from '../../testing/steward.ts'
+import { eventually, clusterStatusOf, pollInRealTime } from '../../testing/steward.ts'
 import type { TypedTarget } from './targets.ts'
 
 /** Starts an MQTT broker on this machine, and waits until it accepts connections. */
@@ -33,7 +33,7 @@ export async function passIn(world: RunWorld, seconds: number): Promise<void> {
   await forwardIn(world, seconds)
   const from = world.steward.clock.now() / 1000 - 1
   await eventually(async () => {
-    const { parts } = await factsOf(world.root, cluster)
+    const { parts } = await clusterStatusOf(world.root, cluster)
     if (parts.some(({ part, readAt }) => part === 'diagnosis' && (readAt ?? 0) >= from)) return true
     await forwardIn(world, 1)
     return false

@@ -1,4 +1,4 @@
-import type { ClusterFacts, Connection, ConnectionNews, FindingRow, Freeze, Realm } from '@steward/contracts'
+import type { ClusterStatus, Connection, ConnectionNews, FindingRow, Freeze, Realm } from '@steward/contracts'
 import type { OwnInput } from '@steward/diagnostics'
 import {
   createApi,
@@ -206,7 +206,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       findings: pollers.diagnosisOf(poller).findings(),
       ...(poller === pollers.shared() && { held: newObjects.held }),
     }),
-    factsOf(poller): ClusterFacts {
+    factsOf(poller): ClusterStatus {
       const facts = poller.facts()
       const connection = connectionState(record, { transport, joined: joined(), reading: facts.connection })
       return { ...facts, connection, judgement: pollers.diagnosisOf(poller).judgement(), freeze: cluster.freeze }

@@ -1,11 +1,11 @@
-import type { CertificateChange, ClusterFacts, Connection, ConnectionState, Realm } from '@steward/contracts'
+import type { CertificateChange, ClusterStatus, Connection, ConnectionState, Realm } from '@steward/contracts'
 import type { PveTransport } from '@steward/pve-client'
 import type { StoredConnection } from '../../data/store/tables/connections.ts'
 import type { Budget } from '../readers/scheduler/budget.ts'
 
 type Sources = {
   transport: PveTransport
-  facts: Omit<ClusterFacts, 'freeze' | 'judgement'> | null
+  facts: Omit<ClusterStatus, 'freeze' | 'judgement'> | null
   realms: Realm[] | null
   /** The connected cluster that this single node has joined. */
   joined: { cluster: string; name: string } | null

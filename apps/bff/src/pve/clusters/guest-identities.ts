@@ -1,6 +1,6 @@
 import type { GuestRow, TaskRow } from '@steward/contracts'
 import { isSameGuest, nameIn, type ConfigValues } from '@steward/pve-format'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import { identityText, type GuestIdentity, type GuestIdentityStore } from '../../data/store/tables/guest-identities.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -39,7 +39,7 @@ type Config = { value: { values: ConfigValues }; readAt: number }
 /** `stale`: the configuration that was known when the doubt arose. */
 type Doubt = { at: number; cause: Cause; removedAt: number; stale: Config | undefined; isSuspect?: true }
 type Watch = {
-  guests: Picture['guests'] | null
+  guests: ClusterState['guests'] | null
   basis: readonly unknown[]
   doubts: Map<string, Doubt>
   compared: WeakSet<Config>
@@ -186,7 +186,7 @@ export async function createGuestIdentities<Source extends Poller>(
 }
 
 /** When a task last removed the guest with each VMID, by PVE's clock. */
-function removalsIn(tasks: Picture['tasks']): Map<string, number> {
+function removalsIn(tasks: ClusterState['tasks']): Map<string, number> {
   const removals = new Map<string, number>()
   for (const { type, subject, state, endedAt } of tasks.values())
     if (/^(qm|vz)destroy$/.test(type) && endedAt !== null && state !== 'failed')
@@ -195,7 +195,10 @@ function removalsIn(tasks: Picture['tasks']): Map<string, number> {
 }
 
 /** PVE goes on listing the tasks of a removed guest under its VMID. */
-export function withoutFormerGuests(tasks: Picture['tasks'], reused: ReadonlyMap<string, number>): Picture['tasks'] {
+export function withoutFormerGuests(
+  tasks: ClusterState['tasks'],
+  reused: ReadonlyMap<string, number>,
+): ClusterState['tasks'] {
   const removals = removalsIn(tasks)
   const isFormer = ({ subject, startedAt }: TaskRow) =>
     reused.has(subject) && startedAt < (removals.get(subject) ?? reused.get(subject) ?? 0)

@@ -1,6 +1,6 @@
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 
-type Rows = Pick<Picture, 'guests' | 'storages'>
+type Rows = Pick<ClusterState, 'guests' | 'storages'>
 
 /**
  * Guests and storages that have just appeared. A person may have fewer rights to them than to the pool or folder above

@@ -12,7 +12,7 @@ import type { Hub } from '../live/hub.ts'
 import { createClusterPoller, type ClusterPoller } from '../readers/cluster-poller.ts'
 import type { Budget } from '../readers/scheduler/budget.ts'
 import type { NewObjects } from './new-objects.ts'
-import { packPicture, unpackPicture } from './picture-store.ts'
+import { packClusterState, unpackClusterState } from './state-store.ts'
 import type { UserAccess } from './user-access.ts'
 
 /** A program that reads figures asks again within this time. */
@@ -111,7 +111,7 @@ export function createPollers(deps: Deps) {
       if (reading !== 'token' || token === null) return
       const stored = await store.picture(id)
       const remembered = await loadFindings(deps.findings, id)
-      const restored = stored ? unpackPicture(stored, seconds(clock)) : null
+      const restored = stored ? unpackClusterState(stored, seconds(clock)) : null
       if (restored) deps.newObjects.begin(restored.picture)
       shared = makePoller({ kind: 'token', token }, sharedPrefix, restored)
       diagnoses.set(shared, createDiagnosis({ cluster: id, clock, log, remembered, own: () => deps.own() }))
@@ -140,7 +140,7 @@ export function createPollers(deps: Deps) {
     async savePicture() {
       const readAt = shared?.readAt()
       if (shared && readAt)
-        await store.savePicture(id, readAt, packPicture(shared.picture(), shared.gathered().guestConfigs))
+        await store.savePicture(id, readAt, packClusterState(shared.picture(), shared.gathered().guestConfigs))
     },
     async stop() {
       await Promise.all(all().map((poller) => poller.stop()))

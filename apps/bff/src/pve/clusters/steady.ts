@@ -1,5 +1,5 @@
 import { guestFigures, nodeFigures, type SteadyGuest, type SteadyNode } from '@steward/contracts'
-import { isSameBut, type Picture } from '@steward/cluster-state'
+import { isSameBut, type ClusterState } from '@steward/cluster-state'
 
 /** The guests and nodes without the figures that change all the time. */
 export type Steady = {
@@ -11,8 +11,8 @@ const ofGuests: ReadonlySet<string> = new Set(guestFigures)
 const ofNodes: ReadonlySet<string> = new Set(nodeFigures)
 
 /** Follows the pictures: each list is the same object as before until something else than a figure has changed. */
-export function createSteady(): (picture: Pick<Picture, 'guests' | 'nodes'>) => Steady {
-  let last: Pick<Picture, 'guests' | 'nodes'> | null = null
+export function createSteady(): (picture: Pick<ClusterState, 'guests' | 'nodes'>) => Steady {
+  let last: Pick<ClusterState, 'guests' | 'nodes'> | null = null
   let steady: Steady = { guests: new Map(), nodes: new Map() }
   return ({ guests, nodes }) => {
     if (last?.guests === guests && last.nodes === nodes) return steady

@@ -1,4 +1,4 @@
-import type { ClusterFacts, LiveMessage } from '@steward/contracts'
+import type { ClusterStatus, LiveMessage } from '@steward/contracts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { AccessFilter } from '../../users/access/visibility.ts'
 import type { Diagnosis } from '../diagnosis/diagnosis.ts'
@@ -16,7 +16,7 @@ export type ClusterView = {
   view: View
   group: string
   diagnosis: Diagnosis
-  facts(): ClusterFacts
+  facts(): ClusterStatus
   /** Where the stored data of the present guest begins. Nothing counts as its own while it may be a new one. */
   originOf: (vmid: string) => GuestOrigin
   /** Checks and publishes again after a change to a note or an ignored problem. */
@@ -27,7 +27,7 @@ type Deps = {
   clock: Clock
   hub: Hub
   shownOf: (poller: ClusterPoller) => Shown
-  factsOf: (poller: ClusterPoller) => ClusterFacts
+  factsOf: (poller: ClusterPoller) => ClusterStatus
   diagnosisOf: (poller: ClusterPoller) => Diagnosis
   refresh: (poller: ClusterPoller) => void
   originOf: (poller: ClusterPoller, access: AccessFilter, vmid: string) => GuestOrigin
@@ -94,7 +94,7 @@ export function createClusterViews({ clock, hub, shownOf, factsOf, diagnosisOf, 
 }
 
 /** The facts that need a message of their own: all but the times of reading, which are sent as `read`. */
-const lastingPart = (facts: ClusterFacts) =>
+const lastingPart = (facts: ClusterStatus) =>
   JSON.stringify({
     ...facts,
     at: null,

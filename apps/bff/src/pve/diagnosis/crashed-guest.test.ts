@@ -1,7 +1,7 @@
 import type { CollectionReply, FindingRow } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { callAsRoot, eventually, factsOf } from '../../testing/steward.ts'
+import { callAsRoot, eventually, clusterStatusOf } from '../../testing/steward.ts'
 
 /** Whether a guest that starts with its node is reported as stopped, or has only gone for a while. */
 
@@ -9,7 +9,10 @@ let world: RunWorld
 beforeAll(async () => {
   world = await openWorld('healthy', 1, ['--quiet'])
   // The setting that starts a guest with its node is read guest by guest, in real time.
-  await eventually(async () => (await factsOf(world.root, cluster)).judgement.complete, 'the first round of checks')
+  await eventually(
+    async () => (await clusterStatusOf(world.root, cluster)).judgement.complete,
+    'the first round of checks',
+  )
   await pass(60)
 })
 afterAll(() => world.end())
@@ -20,7 +23,7 @@ async function pass(seconds: number) {
     await forward(Math.min(10, left))
     const from = world.steward.clock.now() / 1000 - 1
     await eventually(async () => {
-      const { parts } = await factsOf(world.root, cluster)
+      const { parts } = await clusterStatusOf(world.root, cluster)
       return ['diagnosis', 'tasks'].every((name) =>
         parts.some(({ part, readAt }) => part === name && (readAt ?? 0) >= from - 30),
       )

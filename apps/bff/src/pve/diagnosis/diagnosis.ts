@@ -1,4 +1,4 @@
-import type { FindingRow, JudgementFacts, RuleRow, RuleSettings, RulesReply } from '@steward/contracts'
+import type { FindingRow, DiagnosisStatus, RuleRow, RuleSettings, RulesReply } from '@steward/contracts'
 import {
   fold,
   isOn,
@@ -9,7 +9,7 @@ import {
   type Outcome,
   type Unseen,
   type InputName,
-  type Parts,
+  type RuleInputs,
   type RunSettings,
   type OwnInput,
 } from '@steward/diagnostics'
@@ -26,7 +26,7 @@ import { isLookedAt, uncheckedOf } from './judgement.ts'
 import { guestOf, live, nextTurn, type Life } from './life.ts'
 import { meterLimitsOf } from './meter-limits.ts'
 import { lookedAtOf, observe, packObserved, unpackObserved } from './observe.ts'
-import { newPartsMemory, partsOf } from './parts.ts'
+import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 
 /** Some rules depend on the time, so all of them run again this often even when nothing has changed. */
 const rerunAllMs = 5 * 60_000
@@ -50,7 +50,7 @@ export type Diagnosis = {
   /** A rule's newest result, including the subjects that the settings ignore. */
   outcomeForPlans(rule: AnyRule): Outcome | undefined
   rules(): RulesReply
-  judgement(): JudgementFacts
+  judgement(): DiagnosisStatus
   settings(): RuleSettings
   /** Since when this lock has been seen on the guest (Unix seconds). */
   lockSince(guest: string, lock: string | null): number | null
@@ -106,13 +106,13 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   let outcomes = new Map<string, Outcome>()
   const lookedBefore = lookedAtOf(remembered?.observed ?? null)
   let firstLook = clampFirstLook(firstLookOf(remembered?.observed ?? null), startedAt)
-  const memory = newPartsMemory()
+  const memory = newInputCache()
   const judgedOn = new Map<string, readonly unknown[]>()
   let lastAllMs = 0
   let lastSaveMs = 0
   let checkedAt: number | null = null
   let nextTurnAt = Infinity
-  let judgement: Omit<JudgementFacts, 'saveFailed'> = { complete: false, unchecked: [] }
+  let judgement: Omit<DiagnosisStatus, 'saveFailed'> = { complete: false, unchecked: [] }
   let saved: Life['rows'] = new Map(storedRows.map((row) => [row.id, row]))
   let saving = false
   let saveFailed = false
@@ -121,7 +121,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
   let withoutIgnores: ((rule: AnyRule) => Outcome) | null = null
 
   /** Runs the rules whose input has changed, and returns whether a result has. */
-  function run(parts: Parts, runSettings: RunSettings, all: boolean): boolean {
+  function run(parts: RuleInputs, runSettings: RunSettings, all: boolean): boolean {
     let hasChanged = false
     for (const rule of rules) {
       const needs = [...rule.needs, ...(rule.wants ?? [])].map((name: InputName) => parts[name])
@@ -163,7 +163,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
       thresholds: new Map(Object.entries(settings.thresholds)),
       ignores: compileIgnores(settings.ignores, poller.picture().guests),
     }
-    const parts = partsOf(poller, observed, memory, own?.(), reused)
+    const parts = ruleInputsOf(poller, observed, memory, own?.(), reused)
     const hasChanged = run(parts, runSettings, all)
     withoutIgnores = settings.ignores.length === 0 ? null : runOnce(parts, { ...runSettings, ignores: () => false })
     checkedAt = now
@@ -283,7 +283,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
 }
 
 /** A plan for many guests asks for the same rules again and again. */
-function runOnce(parts: Parts, settings: RunSettings): (rule: AnyRule) => Outcome {
+function runOnce(parts: RuleInputs, settings: RunSettings): (rule: AnyRule) => Outcome {
   const known = new Map<AnyRule, Outcome>()
   return (rule) => {
     const outcome = known.get(rule) ?? runRule(rule, parts, settings)

@@ -10,7 +10,7 @@ import {
 } from '@steward/diagnostics'
 import type { Source } from '../readers/cluster-poller.ts'
 import { nothingObserved, observe } from './observe.ts'
-import { newPartsMemory, partsOf } from './parts.ts'
+import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 
 export type Root = { cause: Judged; folded: Judged[] }
 export type Judgement = { roots: Root[]; outcomes: Outcome[] }
@@ -36,7 +36,7 @@ export function judgeOnce(
   now: number,
   before: Observed = nothingObserved,
 ): Judgement {
-  const parts = partsOf(source, observe(before, source.picture(), now), newPartsMemory())
+  const parts = ruleInputsOf(source, observe(before, source.picture(), now), newInputCache())
   const none = new Map<string, never>()
   const outcomes = runRules(rules, parts, {
     profile,

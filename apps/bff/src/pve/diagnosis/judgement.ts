@@ -1,4 +1,4 @@
-import type { JudgementFacts } from '@steward/contracts'
+import type { DiagnosisStatus } from '@steward/contracts'
 import { rules, type Outcome } from '@steward/diagnostics'
 
 /** Rules that may warn. Data that only notices need can wait. */
@@ -29,8 +29,8 @@ export function isLookedAt(outcomes: Iterable<Outcome>, before: boolean): boolea
 const counted = new Set(['no-right', 'read-failed'])
 
 /** The missing readings, each once, with the number of rules that need it. */
-export function uncheckedOf(outcomes: Iterable<Outcome>): JudgementFacts['unchecked'] {
-  const found = new Map<string, JudgementFacts['unchecked'][number]>()
+export function uncheckedOf(outcomes: Iterable<Outcome>): DiagnosisStatus['unchecked'] {
+  const found = new Map<string, DiagnosisStatus['unchecked'][number]>()
   for (const outcome of outcomes) {
     if (!warnings.has(outcome.rule) || outcome.state !== 'not-checked' || !counted.has(outcome.missing.reason)) continue
     const { part } = outcome

@@ -1,6 +1,6 @@
 import type { SteadyGuest } from '@steward/contracts'
 import type { Observed } from '@steward/diagnostics'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import type { FirstLook } from './first-look.ts'
 
 const storageStepSec = 3600
@@ -15,7 +15,7 @@ export const nothingObserved: Observed = {
 }
 
 type Guests = Pick<Observed, 'lockSince' | 'stateSince' | 'wentOff'>
-type Seen = Pick<Picture, 'nodes' | 'storages' | 'quorum'> & { guests: ReadonlyMap<string, SteadyGuest> }
+type Seen = Pick<ClusterState, 'nodes' | 'storages' | 'quorum'> & { guests: ReadonlyMap<string, SteadyGuest> }
 
 /**
  * Remembers since when locks, states and absences have lasted, and how storages fill up, which PVE does not report.

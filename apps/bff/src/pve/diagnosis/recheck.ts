@@ -1,7 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
 import { rules } from '@steward/diagnostics'
-import { whole } from '../readers/fact-store.ts'
-import { factNames, facts, type Base } from '../readers/facts.ts'
+import { readingNames, readingDefinitions, type Base } from '../readers/reading-definitions.ts'
+import { whole } from '../readers/reading-store.ts'
 import type { OutOfTurn } from '../readers/scheduler/round-schedule.ts'
 
 const withinMs = 60_000
@@ -12,8 +12,8 @@ const mostReadings = 4
 const rareOf = new Map(
   rules.map(({ id, needs }) => [
     id,
-    factNames.filter((name) => {
-      const { everySec, slow }: Base = facts[name]
+    readingNames.filter((name) => {
+      const { everySec, slow }: Base = readingDefinitions[name]
       return needs.some((need) => need === name) && everySec * 1000 > withinMs && !slow
     }),
   ]),
@@ -33,7 +33,7 @@ export function readingsBehind(findings: Iterable<FindingRow>): OutOfTurn[] {
     )
     .flatMap(({ rule, subject }) =>
       (rareOf.get(rule) ?? []).flatMap((round) => {
-        const { per } = facts[round]
+        const { per } = readingDefinitions[round]
         const target = per === 'cluster' ? whole : per === subject.kind ? subject.id.split('/')[0] : undefined
         return target === undefined ? [] : [[`${round} ${target}`, { round, target, withinMs }] as const]
       }),

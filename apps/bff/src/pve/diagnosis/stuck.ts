@@ -1,4 +1,4 @@
-import type { GuestRow, QuorumFacts, StuckReply } from '@steward/contracts'
+import type { GuestRow, QuorumStatus, StuckReply } from '@steward/contracts'
 import {
   agentEnabled,
   dataDisksOf,
@@ -13,7 +13,7 @@ import {
   type LockHolder,
   type Missing,
   type Read,
-  type StuckFacts,
+  type StuckInputs,
   type StuckVerdict,
 } from '@steward/diagnostics'
 import { PveError, type PveApi } from '@steward/pve-client'
@@ -31,7 +31,7 @@ export type StuckView = {
   poller: Pick<ClusterPoller, 'picture' | 'readings'>
   view: { access: Pick<AccessFilter, 'row'> }
   diagnosis: Pick<Diagnosis, 'lockSince'>
-  facts(): { quorum: QuorumFacts }
+  facts(): { quorum: QuorumStatus }
 }
 type Ask = {
   clusterView: StuckView
@@ -80,7 +80,7 @@ export async function readStuck({ clusterView, api, rights, vmid, clock, lockHol
   const names = isMissing(config)
     ? []
     : dataDisksOf({ values: config.value, pending: [] }).flatMap((disk) => disk.storage ?? [])
-  const facts: StuckFacts = {
+  const facts: StuckInputs = {
     now: seconds(clock),
     guest,
     node,
@@ -181,7 +181,7 @@ const plain = (config: Record<string, unknown>) =>
     Object.entries(config).flatMap(([key, value]) => (typeof value === 'string' ? [[key, value]] : [])),
   )
 
-function haOf(clusterView: StuckView, guest: GuestRow): StuckFacts['ha'] {
+function haOf(clusterView: StuckView, guest: GuestRow): StuckInputs['ha'] {
   const { ha } = clusterView.poller.readings()
   if (ha === null) return { reason: 'read-failed', message: 'the HA status could not be read' }
   const sid = `${guest.kind === 'qemu' ? 'vm' : 'ct'}:${guest.vmid}`

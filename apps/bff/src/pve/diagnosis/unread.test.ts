@@ -1,9 +1,9 @@
-import { assemble, emptyPicture, type Picture } from '@steward/cluster-state'
+import { assemble, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import type { FactName } from '../readers/facts.ts'
 import { nothingGathered, type Gathered } from '../readers/gathered.ts'
+import type { ReadingName } from '../readers/reading-definitions.ts'
 import { nothingObserved } from './observe.ts'
-import { newPartsMemory, partsOf } from './parts.ts'
+import { newInputCache, ruleInputsOf } from './rule-inputs.ts'
 import { isNothingToRead, unreadOf } from './unread.ts'
 
 const guest = (vmid: number, node: string, more = {}) => ({
@@ -23,7 +23,7 @@ const node = (name: string, status = 'online') => ({
   uptime: 900,
 })
 
-const pictureOf = (...resources: Parameters<typeof assemble>[0]['resources'] & object[]): Picture =>
+const pictureOf = (...resources: Parameters<typeof assemble>[0]['resources'] & object[]): ClusterState =>
   assemble(
     {
       now: 1000,
@@ -38,7 +38,7 @@ const pictureOf = (...resources: Parameters<typeof assemble>[0]['resources'] & o
       guestConfigs: new Map(),
       reportedAddresses: new Map(),
     },
-    emptyPicture,
+    emptyClusterState,
   )
 const lab = pictureOf(
   node('alder'),
@@ -60,8 +60,8 @@ function gatheredWith(configs: Record<string, ReturnType<typeof config>>): Gathe
   for (const [id, read] of Object.entries(configs)) store.read.set(id, read)
   return gathered
 }
-const partOf = (name: FactName, gathered: Gathered, picture = lab) =>
-  partsOf(
+const partOf = (name: ReadingName, gathered: Gathered, picture = lab) =>
+  ruleInputsOf(
     {
       picture: () => picture,
       readings: () => readings,
@@ -70,7 +70,7 @@ const partOf = (name: FactName, gathered: Gathered, picture = lab) =>
       facts: () => ({ parts: [] }),
     },
     nothingObserved,
-    newPartsMemory(),
+    newInputCache(),
   )[name]
 const readings = {
   now: 1000,

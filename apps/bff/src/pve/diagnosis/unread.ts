@@ -1,13 +1,13 @@
 import type { NodeRow } from '@steward/contracts'
 import { disksOf, type Missing } from '@steward/diagnostics'
-import type { Picture } from '@steward/cluster-state'
-import type { FactPart } from '../readers/fact-store.ts'
-import { facts, type FactName, type FactPer } from '../readers/facts.ts'
+import type { ClusterState } from '@steward/cluster-state'
 import type { Gathered } from '../readers/gathered.ts'
+import { readingDefinitions, type ReadingName, type ReadingScope } from '../readers/reading-definitions.ts'
+import type { ReadingSet } from '../readers/reading-store.ts'
 import { backupServers } from '../readers/rounds/broken-backups.ts'
 import { outdatedConfigs } from '../readers/rounds/config-round.ts'
-import { silentMachines } from '../readers/rounds/fact-rounds.ts'
 import { backupStorages } from '../readers/rounds/newest-backups.ts'
+import { silentMachines } from '../readers/rounds/reading-rounds.ts'
 
 export const notRead: Missing = { reason: 'not-read-yet', message: 'not read yet' }
 
@@ -15,13 +15,13 @@ export const notRead: Missing = { reason: 'not-read-yet', message: 'not read yet
  * Guests, nodes or storages whose data is missing in a part, each with its reason, so that a rule can say how many it
  * could not check. Templates have no configuration that a rule needs, and removed nodes have none at all.
  */
-export function unreadOf(name: FactName, gathered: Gathered, picture: Picture): Map<string, Missing> {
+export function unreadOf(name: ReadingName, gathered: Gathered, picture: ClusterState): Map<string, Missing> {
   const part = gathered.facts[name]
   const unread = new Map<string, Missing>()
   const note = (key: string, why: Missing) => {
     if (!part.read.has(key) && !part.missing.has(key)) unread.set(key, why)
   }
-  const { per } = facts[name]
+  const { per } = readingDefinitions[name]
   const storages = storagesPer(per, picture)
   if (storages) {
     for (const [storage, row] of storages)
@@ -37,16 +37,16 @@ export function unreadOf(name: FactName, gathered: Gathered, picture: Picture): 
 }
 
 /** Deleted guests and removed nodes and storages: readings of them no longer count. */
-export function goneFrom(name: FactName, part: FactPart, picture: Picture): Set<string> {
+export function goneFrom(name: ReadingName, part: ReadingSet, picture: ClusterState): Set<string> {
   const { guests, nodes } = picture
-  const { per } = facts[name]
+  const { per } = readingDefinitions[name]
   const servers = storagesPer(per, picture)
   const perGuest = per === 'guest' || per === 'some-guests'
   const isThere = (id: string) => servers?.has(id) ?? (perGuest ? guests.has(id) : nodes.get(id)?.ghost === false)
   return new Set([...part.read.keys(), ...part.missing.keys()].filter((id) => !isThere(id)))
 }
 
-const storagesPer = (per: FactPer, picture: Picture) =>
+const storagesPer = (per: ReadingScope, picture: ClusterState) =>
   per === 'backup-server' ? backupServers(picture) : per === 'backup-storage' ? backupStorages(picture) : null
 
 const whyUnread = (node: NodeRow | undefined): Missing =>
@@ -55,9 +55,10 @@ const whyUnread = (node: NodeRow | undefined): Missing =>
     : notRead
 
 /** Whether the part is empty because there is nothing to read. */
-export function isNothingToRead(name: FactName, gathered: Gathered, picture: Picture): boolean {
+export function isNothingToRead(name: ReadingName, gathered: Gathered, picture: ClusterState): boolean {
   if (name === 'qemuAnswers') return silentMachines(picture).length === 0
-  if (unreadOf(facts[name].per === 'some-guests' ? 'guestConfigs' : name, gathered, picture).size > 0) return false
+  if (unreadOf(readingDefinitions[name].per === 'some-guests' ? 'guestConfigs' : name, gathered, picture).size > 0)
+    return false
   if (name === 'agents') return gathered.agentEnabled.size === 0
   return name !== 'cloudInit' || !hasCloudInit(gathered)
 }

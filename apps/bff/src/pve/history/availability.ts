@@ -1,4 +1,4 @@
-import type { Availability, PastSpan, PastState } from '@steward/contracts'
+import type { Availability, HistorySpan, HistoryState } from '@steward/contracts'
 
 /** Longer gaps between readings are unknown time. */
 export const gapSec = 300
@@ -6,7 +6,7 @@ export const gapSec = 300
 export type Watch = { at: number; until: number }
 type Question = {
   /** Oldest first; the first state may have begun before the period. */
-  states: readonly PastState[]
+  states: readonly HistoryState[]
   watched: readonly Watch[]
   from: number
   to: number
@@ -20,8 +20,8 @@ const judge = (state: string) => (up.has(state) ? 'up' : unknown.has(state) ? 'u
 
 /** How long an object was up, down or in an unknown state. */
 export function availabilityOf({ states, watched, from, to }: Question): Availability {
-  const spans: PastSpan[] = []
-  const add = (span: PastSpan) => {
+  const spans: HistorySpan[] = []
+  const add = (span: HistorySpan) => {
     const last = spans.at(-1)
     if (span.to <= span.from) return
     if (last?.is === span.is && last.to === span.from) last.to = span.to
@@ -36,7 +36,7 @@ export function availabilityOf({ states, watched, from, to }: Question): Availab
     if (is === 'unknown' || proves.has(state)) add({ from: begin, to: end, is })
     else for (const part of partsOf({ from: begin, to: end, is }, watched)) add(part)
   }
-  const sum = (is: PastSpan['is']) =>
+  const sum = (is: HistorySpan['is']) =>
     spans.reduce((total, span) => (span.is === is ? total + span.to - span.from : total), 0)
   const known = states.filter(({ state }) => !unknown.has(state))
   const ends = known.flatMap(({ at, state }, index) => {
@@ -57,8 +57,8 @@ export function availabilityOf({ states, watched, from, to }: Question): Availab
 }
 
 /** Divides a span into times with readings and unknown times. */
-function partsOf({ from, to, is }: PastSpan, watched: readonly Watch[]): PastSpan[] {
-  const parts: PastSpan[] = []
+function partsOf({ from, to, is }: HistorySpan, watched: readonly Watch[]): HistorySpan[] {
+  const parts: HistorySpan[] = []
   let at = from
   for (const watch of watched) {
     if (watch.until <= at) continue

@@ -1,4 +1,4 @@
-import { emptyPicture, type Picture } from '@steward/cluster-state'
+import { emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import type { GuestRow } from '@steward/contracts'
 import { guestRow } from '@steward/contracts/testing'
 import { expect, test } from 'vitest'
@@ -6,11 +6,11 @@ import { follow, goneAfterSec, isSettled, type Followed } from './follow.ts'
 
 const t0 = 1_800_000_000
 const guest = (more: Partial<GuestRow> = {}) => guestRow(101, { startedAt: t0 - 1000, ...more })
-const picture = (...guests: GuestRow[]): Picture => ({
-  ...emptyPicture,
+const picture = (...guests: GuestRow[]): ClusterState => ({
+  ...emptyClusterState,
   guests: new Map(guests.map((row) => [row.id, row])),
 })
-const walk = (...steps: readonly (readonly [number, Picture])[]) => {
+const walk = (...steps: readonly (readonly [number, ClusterState])[]) => {
   let known: ReadonlyMap<string, Followed> = new Map()
   return steps.map(([after, seen]) => {
     const { next, notes } = follow(known, seen, t0 + after)

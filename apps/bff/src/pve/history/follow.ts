@@ -1,5 +1,5 @@
 import type { GuestRow, HistoryKind, NodeRow, StorageRow } from '@steward/contracts'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 
 /** An object's last known state, and since when it has had it (Unix seconds). */
 export type Followed = {
@@ -77,7 +77,7 @@ const ofStorage = (row: StorageRow): Now => ({
   fellWithNode: false,
 })
 
-function* rowsOf({ guests, nodes, storages }: Picture): Generator<Now> {
+function* rowsOf({ guests, nodes, storages }: ClusterState): Generator<Now> {
   for (const row of guests.values()) if (!row.template) yield ofGuest(row)
   for (const row of nodes.values()) if (!row.ghost) yield ofNode(row)
   const shared = new Map<string, Now>()
@@ -94,7 +94,7 @@ function* rowsOf({ guests, nodes, storages }: Picture): Generator<Now> {
  * Compares a picture with the last known states, without side effects; unchanged ones remain the same objects.
  * `lookedAt`: the time of the last reading.
  */
-export function follow(before: ReadonlyMap<string, Followed>, picture: Picture, now: number, lookedAt = 0) {
+export function follow(before: ReadonlyMap<string, Followed>, picture: ClusterState, now: number, lookedAt = 0) {
   const next = new Map<string, Followed>()
   const notes: Note[] = []
   for (const row of rowsOf(picture)) {
@@ -143,7 +143,7 @@ export function isSettled(subjects: ReadonlyMap<string, Followed>, now: number):
 }
 
 /** When guests were removed, according to PVE's tasks. */
-const removedIn = ({ tasks }: Picture) =>
+const removedIn = ({ tasks }: ClusterState) =>
   new Map(
     [...tasks.values()]
       .filter(

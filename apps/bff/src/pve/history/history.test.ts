@@ -1,4 +1,4 @@
-import type { Past } from '@steward/contracts'
+import type { ObjectHistory } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
@@ -10,9 +10,9 @@ beforeAll(async () => {
 afterAll(() => world.end())
 
 const past = (id: string, kind: 'guest' | 'node' | 'storage' = 'guest') =>
-  world.root.call('readPast', { params: { cluster, kind }, query: { id, days: 30 } })
-const changes = () => world.root.call('listChanges', { params, query: { days: 1 } })
-const until = (what: string, id: string, fits: (found: Past) => boolean) =>
+  world.root.call('readHistory', { params: { cluster, kind }, query: { id, days: 30 } })
+const changes = () => world.root.call('listEvents', { params, query: { days: 1 } })
+const until = (what: string, id: string, fits: (found: ObjectHistory) => boolean) =>
   eventually(async () => {
     // PVE is read every ten seconds.
     world.steward.clock.jump(2)
@@ -71,9 +71,10 @@ test('records how full storages and file systems are, and the temperature of dis
 test('a user who may see one guest sees its history, but no names of others', async () => {
   const other = world.steward.browser()
   await other.signIn(cluster, 'mia@pve')
-  const ask = (id: string) => other.refusal('readPast', { params: { cluster, kind: 'guest' }, query: { id, days: 30 } })
+  const ask = (id: string) =>
+    other.refusal('readHistory', { params: { cluster, kind: 'guest' }, query: { id, days: 30 } })
   expect(await ask('105')).toMatchObject({ status: 404 })
   expect(await ask('110')).toMatchObject({ status: 404 })
-  const seen = await other.call('listChanges', { params, query: { days: 1 } })
+  const seen = await other.call('listEvents', { params, query: { days: 1 } })
   expect(seen).toMatchObject({ changes: [], problems: null, storages: [] })
 })

@@ -1,7 +1,7 @@
 import type { Agent, NodeDisk, Read } from '@steward/diagnostics'
 import { capacityOf } from '@steward/pve-format'
 import type { Temperature } from '@steward/runbooks'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import type { Measured } from '../../data/store/tables/history.ts'
 import { keyOf, storageId } from './follow.ts'
 
@@ -9,7 +9,7 @@ type Moment = { at: number; step: number }
 type Since = { since: number; step: number }
 type Reads<Value> = ReadonlyMap<string, Read<Value>>
 
-export function measuredStorages({ storages }: Picture, { at, step }: Moment): Measured[] {
+export function measuredStorages({ storages }: ClusterState, { at, step }: Moment): Measured[] {
   const byId = new Map([...storages.values()].map((row) => [storageId(row), row]))
   return [...byId].flatMap(([id, row]) =>
     row.used === null || row.state !== 'available'
@@ -19,7 +19,7 @@ export function measuredStorages({ storages }: Picture, { at, step }: Moment): M
 }
 
 /** PVE itself reports a container's root disk. */
-export function measuredContainers({ guests }: Picture, { at, step }: Moment): Measured[] {
+export function measuredContainers({ guests }: ClusterState, { at, step }: Moment): Measured[] {
   return [...guests.values()].flatMap(({ id, kind, state, unknown, diskUsed, diskMax }) =>
     kind !== 'lxc' || state !== 'running' || unknown !== null || diskUsed === null
       ? []

@@ -1,7 +1,7 @@
 import type { FindingRow } from '@steward/contracts'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 
-type Rows = Pick<Picture, 'guests' | 'storages'>
+type Rows = Pick<ClusterState, 'guests' | 'storages'>
 /** Removes names of hidden guests and storages from a finding. */
 export type Redactor = { readonly key: string; hides(word: string): boolean; finding(row: FindingRow): FindingRow }
 

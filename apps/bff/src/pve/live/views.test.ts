@@ -1,6 +1,6 @@
 import { applyPatch, type FindingRow, type CollectionReply, type GuestRow, type Patch } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyPicture, type Picture } from '@steward/cluster-state'
+import { assemble, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { accessFilterOf, fullAccess } from '../../users/access/visibility.ts'
 import { createView } from './views.ts'
@@ -19,7 +19,7 @@ const guest = (vmid: number, cpu: number): PveResource => ({
   maxmem: 2,
 })
 const node: PveResource = { id: 'node/a', type: 'node', node: 'a', status: 'online', uptime: 500, cpu: 0.1 }
-const picture = (now: number, guests: PveResource[], before = emptyPicture) =>
+const picture = (now: number, guests: PveResource[], before = emptyClusterState) =>
   assemble(
     {
       now,
@@ -37,7 +37,7 @@ const picture = (now: number, guests: PveResource[], before = emptyPicture) =>
     before,
   )
 
-const shown = (picture: Picture) => ({ ...picture, findings: new Map<string, FindingRow>() })
+const shown = (picture: ClusterState) => ({ ...picture, findings: new Map<string, FindingRow>() })
 
 const listOf = (bytes: Buffer): CollectionReply<GuestRow> => JSON.parse(bytes.toString())
 

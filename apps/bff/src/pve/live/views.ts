@@ -1,5 +1,5 @@
 import type { FindingRow, CollectionName, Collections, Patch } from '@steward/contracts'
-import { diffRows, type Picture } from '@steward/cluster-state'
+import { diffRows, type ClusterState } from '@steward/cluster-state'
 import type { AccessFilter } from '../../users/access/visibility.ts'
 import { guestOf } from '../diagnosis/life.ts'
 import { createRedactor, type Redactor } from './redact.ts'
@@ -7,7 +7,7 @@ import { createRedactor, type Redactor } from './redact.ts'
 export const collectionNames: readonly CollectionName[] = ['guests', 'nodes', 'storages', 'tasks', 'findings']
 
 /** The data of the lists: the picture and the problems found in it. */
-export type Shown = Pick<Picture, 'guests' | 'nodes' | 'storages' | 'tasks'> & {
+export type Shown = Pick<ClusterState, 'guests' | 'nodes' | 'storages' | 'tasks'> & {
   findings: ReadonlyMap<string, FindingRow>
   /** New guests and storages (`guest/105`) that are not shown to anybody yet. */
   held?: ReadonlySet<string>

@@ -1,4 +1,4 @@
-import { emptyPicture } from '@steward/cluster-state'
+import { emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { guestsByBridge } from './bridge-guests.ts'
 
@@ -6,7 +6,7 @@ test('a bridge may have the name of a property that every object has', () => {
   const guest = { id: '101', name: 'web', node: 'ash' }
   const config = { value: { values: { net0: 'virtio=02:00:00:00:00:01,bridge=constructor' } } }
   const poller = {
-    picture: () => ({ ...emptyPicture, guests: new Map([['101', guest]]) }),
+    picture: () => ({ ...emptyClusterState, guests: new Map([['101', guest]]) }),
     gathered: () => ({ facts: { guestConfigs: { read: new Map([['101', config]]) } } }),
   }
   const view = { access: { row: { guests: (row: unknown) => row } } }

@@ -4,7 +4,7 @@ import type { Said, Upload } from '@steward/contracts'
 import { PveError, uploadFile, waitForTask } from '@steward/pve-client'
 import { isUploadName, uploadName, type UploadContent } from '@steward/pve-format'
 import { say } from '@steward/runbooks'
-import { holds, type Person } from '../../changes/runs/person.ts'
+import { hasPrivilege, type Person } from '../../changes/runs/person.ts'
 import { readUsage } from '../../changes/runs/reader/storages-now.ts'
 import { inEnglish } from '../../changes/runs/words.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
@@ -237,7 +237,7 @@ async function checkPlace(person: Person, { node, storage, content, name, bytes 
   if (!seen.content.includes(content)) throw refused('storage', say('upload.no-content', { storage, content }))
   const free = seen.free ?? (await readUsage(cluster.api(auth), node)).get(storage)?.free ?? null
   if (free !== null && free < bytes) throw refused('storage', say('upload.full', { storage }))
-  if (!holds(person, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateTemplate' }))
+  if (!hasPrivilege(person, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateTemplate' }))
     throw new AppError('forbidden', `This needs the right Datastore.AllocateTemplate on /storage/${storage}.`)
 }
 

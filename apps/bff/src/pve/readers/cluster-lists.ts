@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { PartName } from '@steward/contracts'
+import type { SectionName } from '@steward/contracts'
 import { PveError, type PveApi, type PveTransport } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
-import type { Picture, Readings } from '@steward/cluster-state'
+import type { ClusterState, Readings } from '@steward/cluster-state'
 import { AppError, codeOf, messageOf } from '../../http/app-error.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
@@ -11,18 +11,18 @@ import type { createConnection } from './connection.ts'
 import { readers, type Reader } from './definitions.ts'
 import type { Gathered } from './gathered.ts'
 import { createRestingGuests } from './guest-figures.ts'
-import { createLivePicture } from './live-picture.ts'
+import { createLiveState } from './live-state.ts'
 import { emptyReadings, mainAnswer, notingVia } from './main-answer.ts'
 import { hasUnlistedGuest, outdatedLists } from './outdated-lists.ts'
 import { noticedBeforeSec, brokenServiceOf } from './rounds/view-rounds.ts'
 import { backoffMs, noRightRetryMs, refusedRetryMs } from './scheduler/backoff.ts'
 import type { Budget } from './scheduler/budget.ts'
 import { createPace, isCalm } from './scheduler/pace.ts'
-import type { PartState, PartStates } from './scheduler/section-states.ts'
+import type { SectionState, SectionStates } from './scheduler/section-states.ts'
 import { createLastBackups } from './sources/last-backups.ts'
 
 /** These parts change within seconds. */
-const volatile = new Set<PartName>(['resources', 'status', 'tasks'])
+const volatile = new Set<SectionName>(['resources', 'status', 'tasks'])
 
 export type ListDeps = {
   cluster: { id: string; name: string }
@@ -47,7 +47,7 @@ export type ListDeps = {
   /** When the guest replaced another one with its VMID (Unix seconds); 0 if it is the first. */
   guestSince?: (vmid: string) => number
   onPicture: () => void
-  restored: { picture: Picture; readAt: number } | null
+  restored: { picture: ClusterState; readAt: number } | null
 }
 
 /** A list that is due this soon is read now, because the next look would be later still. */
@@ -66,7 +66,7 @@ type News = { of: 'picture' | 'rules'; canWait: boolean }
 
 type State = {
   gathered: Gathered
-  parts: PartStates
+  parts: SectionStates
   connection: ReturnType<typeof createConnection>
   confirmedGuests: ReturnType<typeof createConfirmedGuests>
   signal: AbortSignal
@@ -78,7 +78,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   const nowSec = () => seconds(clock)
   const lastBackup = createLastBackups({
     gathered,
-    picture: (): Picture => picture.latest(),
+    picture: (): ClusterState => picture.latest(),
     restored: deps.restored?.picture,
     since: deps.guestSince ?? (() => 0),
   })
@@ -97,7 +97,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   /** When the figures of all guests were taken into the picture (Unix seconds); null: never. */
   let figuresAt: number | null = null
   let wasCorrected = false
-  const picture = createLivePicture({
+  const picture = createLiveState({
     clock,
     transport: deps.transport,
     parts,
@@ -200,7 +200,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   }
 
   /** A problem has lasted long enough to be reported: whether it still exists is read first. */
-  function isWanted(part: PartName): boolean {
+  function isWanted(part: SectionName): boolean {
     const { readAt, error } = parts.of(part)
     const wantedAt = deps.wantedAt()
     return volatile.has(part) && error === null && wantedAt <= nowSec() && (readAt ?? 0) < wantedAt
@@ -270,7 +270,7 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
       if (error === null || failures > 0) parts.readBy(part, clock.monotonic())
   }
 
-  function failed(state: PartState, error: unknown, leastMs: number) {
+  function failed(state: SectionState, error: unknown, leastMs: number) {
     const kind = error instanceof PveError ? error.kind : null
     state.failures += 1
     state.doneAtMs = null
@@ -307,6 +307,6 @@ export function createClusterLists(deps: ListDeps, { gathered, parts, connection
   }
 }
 
-export function noteError(state: PartState, error: unknown, nowSec: number) {
+export function noteError(state: SectionState, error: unknown, nowSec: number) {
   state.error = { code: codeOf(error), message: messageOf(error), since: state.error?.since ?? nowSec }
 }

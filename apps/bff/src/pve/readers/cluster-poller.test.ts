@@ -1,5 +1,5 @@
 import type { PveApi, PveTransport } from '@steward/pve-client'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import { describe, expect, test } from 'vitest'
 import { createClusterPoller } from './cluster-poller.ts'
 import { createBudget } from './scheduler/budget.ts'
@@ -172,7 +172,7 @@ test('with no page open, readings of single nodes and guests are published with 
 })
 
 describe('while nobody looks', () => {
-  const events: Record<string, { change: Partial<Said>; isTold: (picture: Picture) => boolean }> = {
+  const events: Record<string, { change: Partial<Said>; isTold: (picture: ClusterState) => boolean }> = {
     'a guest that stops': {
       change: { guest: 'stopped' },
       isTold: ({ guests }) => guests.get('101')?.state === 'stopped',

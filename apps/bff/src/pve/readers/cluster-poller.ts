@@ -1,21 +1,21 @@
-import type { ClusterFacts, NodeHistory } from '@steward/contracts'
-import { releaseOf, type Picture, type Readings } from '@steward/cluster-state'
+import type { ClusterStatus, NodeLoadSeries } from '@steward/contracts'
+import { releaseOf, type ClusterState, type Readings } from '@steward/cluster-state'
 import { quietMs, seconds } from '../../runtime/clock.ts'
 import { createClusterLists, noteError, type ListDeps } from './cluster-lists.ts'
 import { createConfigsNow, type GuestConfigs } from './configs-now.ts'
 import { createConfirmedGuests } from './confirmed-guests.ts'
 import { createConnection } from './connection.ts'
 import { readers } from './definitions.ts'
-import { forgetGuestFacts } from './fact-store.ts'
 import { nothingGathered, type Gathered } from './gathered.ts'
 import { localNode, reachable } from './main-answer.ts'
 import { createMembersNow } from './members-now.ts'
+import { forgetGuestReadings } from './reading-store.ts'
 import { rounds } from './rounds/rounds.ts'
 import { connectionRound, lostViewRound } from './rounds/view-rounds.ts'
 import { createPace } from './scheduler/pace.ts'
 import type { RoundContext } from './scheduler/round.ts'
 import { createRoundSchedule, type RoundSchedule } from './scheduler/round-schedule.ts'
-import { createPartStates } from './scheduler/section-states.ts'
+import { createSectionStates } from './scheduler/section-states.ts'
 import { createPowerTasks } from './sources/power-tasks.ts'
 
 /** Seconds between two looks for something that is due. */
@@ -36,15 +36,19 @@ export type PollerDeps = Omit<ListDeps, 'onPicture'> & {
   agentViewerOf?: RoundContext['agentViewerOf']
   isRuleOff?: RoundContext['isRuleOff']
   renumbered?: RoundContext['renumbered']
-  restored: { picture: Picture; readAt: number; gathered: Pick<Gathered, 'guestConfigs' | 'reportedAddresses'> } | null
+  restored: {
+    picture: ClusterState
+    readAt: number
+    gathered: Pick<Gathered, 'guestConfigs' | 'reportedAddresses'>
+  } | null
 }
 
 /** Reads one cluster with one account and keeps the picture up to date, however many browsers are open. */
 export type ClusterPoller = {
-  picture(): Picture
+  picture(): ClusterState
   readAt(): number | null
-  facts(): Omit<ClusterFacts, 'freeze' | 'judgement'>
-  history(): NodeHistory[]
+  facts(): Omit<ClusterStatus, 'freeze' | 'judgement'>
+  history(): NodeLoadSeries[]
   /** When the figures of a node last moved (Unix seconds). */
   figuresMovedAt(node: string): number | null
   gathered(): Gathered
@@ -74,7 +78,7 @@ export type ClusterPoller = {
 
 /** Where readings come from: a poller that goes on reading, or one reading made at once. */
 export type Source = Pick<ClusterPoller, 'picture' | 'readings' | 'readAt' | 'gathered'> & {
-  facts(): Pick<ClusterFacts, 'parts'>
+  facts(): Pick<ClusterStatus, 'parts'>
 }
 
 export function createClusterPoller(deps: PollerDeps): ClusterPoller {
@@ -86,7 +90,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
   let pauseEnds = endOfPause()
   const pause = (ms: number) => clock.sleep(ms, pauseEnds)
   const gathered = nothingGathered()
-  const parts = createPartStates([...readers.map(({ part }) => part), ...rounds.flatMap(({ part }) => part ?? [])])
+  const parts = createSectionStates([...readers.map(({ part }) => part), ...rounds.flatMap(({ part }) => part ?? [])])
   const connection = createConnection(transport, nowSec)
   const confirmedGuests = createConfirmedGuests(() => clock.monotonic())
   if (deps.restored) {
@@ -263,7 +267,7 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
     readNow: schedule.readNow,
     noteWritten: (vmid) => configs.noteWritten(vmid),
     forgetGuest(vmid) {
-      forgetGuestFacts(gathered.facts, vmid)
+      forgetGuestReadings(gathered.facts, vmid)
       gathered.reportedAddresses.delete(vmid)
       schedule.forget(vmid)
       lists.noteNews({ of: 'picture', canWait: false })
@@ -285,9 +289,9 @@ export function createClusterPoller(deps: PollerDeps): ClusterPoller {
 
 function clusterOf(
   readings: Readings,
-  { quorum, nodes }: Picture,
+  { quorum, nodes }: ClusterState,
   { nodeDetails }: Gathered,
-): Pick<ClusterFacts, 'name' | 'singleNode' | 'quorum' | 'version'> {
+): Pick<ClusterStatus, 'name' | 'singleNode' | 'quorum' | 'version'> {
   const asked = nodes.get(localNode(readings) ?? '')
   return {
     name: readings.status?.find((row) => row.type === 'cluster')?.name ?? null,

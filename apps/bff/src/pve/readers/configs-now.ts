@@ -1,6 +1,6 @@
 import type { GuestConfig, Read } from '@steward/diagnostics'
 import type { PveApi } from '@steward/pve-client'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Gathered } from './gathered.ts'
 import { changesConfig, configIn, isBeingMade } from './rounds/config-round.ts'
@@ -22,7 +22,7 @@ type Deps = {
   clock: Clock
   budget: Budget
   signal: AbortSignal
-  picture: () => Picture
+  picture: () => ClusterState
   gathered: Gathered
 }
 

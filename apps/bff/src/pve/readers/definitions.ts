@@ -1,4 +1,4 @@
-import type { PartName } from '@steward/contracts'
+import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { Readings } from '@steward/cluster-state'
 import type { Intervals } from './scheduler/pace.ts'
@@ -13,7 +13,7 @@ export type ReadContext = {
 
 /** How one part of the picture is read, and how often. */
 export type Reader = {
-  part: PartName
+  part: SectionName
   everySec: Intervals
   /** Rights that PVE requires. Without them the part is "no right" and is tried again rarely. */
   read(context: ReadContext): Promise<Partial<Readings>>

@@ -1,12 +1,12 @@
 import type { GuestAddress } from '@steward/contracts'
 import type { CallReply } from '@steward/pve-client'
 import type { PveNodeStatus, PveTask } from '@steward/pve-format'
-import type { GuestConfigFacts, NodeAnswer } from '@steward/cluster-state'
-import { createFactStore, emptyPart, type FactPart, type FactStore } from './fact-store.ts'
+import type { GuestConfigSummary, NodeAnswer } from '@steward/cluster-state'
+import { createReadingStore, emptyReadingSet, type ReadingSet, type ReadingStore } from './reading-store.ts'
 
 /** Lists that are read for their versions, by their calls. */
 export type VersionedLists = {
-  readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules' | 'clusterConfigNodes']: FactPart<CallReply<Name>>
+  readonly [Name in 'acl' | 'roles' | 'groups' | 'haRules' | 'clusterConfigNodes']: ReadingSet<CallReply<Name>>
 }
 
 /** A finished backup task. `at` is its end; `results` says by VMID whether each guest's backup succeeded. */
@@ -14,7 +14,7 @@ export type BackupRun = { upid: string; startedAt: number; at: number; results: 
 
 /** Readings that are made node by node or guest by guest. */
 export type Gathered = {
-  facts: FactStore
+  facts: ReadingStore
   /** How often a fact that others follow has changed, by `fact/target`. */
   factChanges: Map<string, number>
   versioned: VersionedLists
@@ -25,7 +25,7 @@ export type Gathered = {
   detailsReadAt: Map<string, number>
   /** The size of ZFS's cache on each node; undefined if PVE does not report it. */
   arc: Map<string, { bytes: number | undefined; readAt: number }>
-  guestConfigs: Map<string, GuestConfigFacts>
+  guestConfigs: Map<string, GuestConfigSummary>
   /** Why each guest's configuration was due when it was read. A newer reason makes the reading outdated. */
   configReadAs: Map<string, string>
   /**
@@ -42,7 +42,7 @@ export type Gathered = {
   /** When PVE last refused the reading account the question to a VM's agent (Unix seconds). */
   agentRefusedAt: Map<string, number>
   /** The finished backup tasks of each node. */
-  backupRuns: FactPart<readonly BackupRun[]>
+  backupRuns: ReadingSet<readonly BackupRun[]>
   /** Bytes of each storage that are neither used nor available, by `node/storage`. */
   reserved: Map<string, number>
   /** Each node's failed tasks of the last day, and later tasks of the same objects. */
@@ -57,14 +57,14 @@ export type Gathered = {
 }
 
 export const nothingGathered = (): Gathered => ({
-  facts: createFactStore(),
+  facts: createReadingStore(),
   factChanges: new Map(),
   versioned: {
-    acl: emptyPart(),
-    roles: emptyPart(),
-    groups: emptyPart(),
-    haRules: emptyPart(),
-    clusterConfigNodes: emptyPart(),
+    acl: emptyReadingSet(),
+    roles: emptyReadingSet(),
+    groups: emptyReadingSet(),
+    haRules: emptyReadingSet(),
+    clusterConfigNodes: emptyReadingSet(),
   },
   agentEnabled: new Set(),
   nodeDetails: new Map(),
@@ -77,7 +77,7 @@ export const nothingGathered = (): Gathered => ({
   reportedAddresses: new Map(),
   agentFailedAt: new Map(),
   agentRefusedAt: new Map(),
-  backupRuns: emptyPart(),
+  backupRuns: emptyReadingSet(),
   reserved: new Map(),
   failures: new Map(),
   answers: new Map(),

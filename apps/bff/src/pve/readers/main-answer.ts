@@ -1,4 +1,4 @@
-import type { PartFacts } from '@steward/contracts'
+import type { SectionStatus } from '@steward/contracts'
 import type { PveApi, PveTransport } from '@steward/pve-client'
 import type { NodeAnswer, Readings } from '@steward/cluster-state'
 import type { Gathered } from './gathered.ts'
@@ -35,7 +35,7 @@ export const notingVia = (api: PveApi, note: (via: string) => void): PveApi => (
 export const localNode = ({ status }: Readings): string | null =>
   status?.find((row) => row.type === 'node' && row.local)?.name ?? null
 
-type Part = Pick<PartFacts, 'readAt' | 'error'> & { via: string | null }
+type Part = Pick<SectionStatus, 'readAt' | 'error'> & { via: string | null }
 type Asked = {
   status: Part | undefined
   ha: Part | undefined

@@ -1,4 +1,4 @@
-import type { PartName } from '@steward/contracts'
+import type { SectionName } from '@steward/contracts'
 import type { PveResource } from '@steward/pve-format'
 import type { Readings } from '@steward/cluster-state'
 
@@ -8,7 +8,7 @@ type Rows = readonly PveResource[] | null
  * The lists that say more about what has just changed among the cluster's resources. They are read at once, and so need
  * not be read often while nothing happens.
  */
-export function outdatedLists(before: Rows, now: Rows): PartName[] {
+export function outdatedLists(before: Rows, now: Rows): SectionName[] {
   if (before === null || now === null || before === now) return []
   let places: ReadonlyMap<string, PveResource> | null = null
   // Most rows have their former place, but PVE lists storages in any order.

@@ -1,15 +1,15 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { PartFacts, PartName } from '@steward/contracts'
+import type { SectionStatus, SectionName } from '@steward/contracts'
 import { PveError, type PveApi, type PveTransport } from '@steward/pve-client'
-import { assemble, emptyPicture, type Picture, type Readings } from '@steward/cluster-state'
+import { assemble, emptyClusterState, type ClusterState, type Readings } from '@steward/cluster-state'
 import { codeOf, messageOf } from '../../http/app-error.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Source } from './cluster-poller.ts'
 import { readers, type Reader } from './definitions.ts'
-import { noteMissing } from './fact-store.ts'
-import type { FactName } from './facts.ts'
 import { nothingGathered, type Gathered } from './gathered.ts'
 import { emptyReadings, mainAnswer, notingVia, reachable } from './main-answer.ts'
+import type { ReadingName } from './reading-definitions.ts'
+import { noteMissing } from './reading-store.ts'
 import { rounds } from './rounds/rounds.ts'
 import { versionRounds } from './rounds/version-rounds.ts'
 import type { Round, RoundContext, Target } from './scheduler/round.ts'
@@ -22,12 +22,12 @@ export type ReadOnceDeps = {
   /** At most this many guests are read one by one; a cluster with thousands would keep its nodes busy for minutes. */
   guests: number
   /** An earlier picture, needed to see which figures have moved since. */
-  before?: Picture
+  before?: ClusterState
 }
 
 /** Four at once leave one of a node's three API workers free even if all of them reach the same node. */
 const atOnce = 4
-const ofGuests: readonly FactName[] = ['guestConfigs', 'snapshots', 'agents', 'cloudInit']
+const ofGuests: readonly ReadingName[] = ['guestConfigs', 'snapshots', 'agents', 'cloudInit']
 /** The rules need none of these. */
 const unneeded = ['history', 'storageRoom', 'addresses', 'backupRuns']
 const wanted = rounds.filter((round) => !unneeded.includes(round.id) && !versionRounds.includes(round))
@@ -35,8 +35,8 @@ const wanted = rounds.filter((round) => !unneeded.includes(round.id) && !version
 /** Its calls have their own time limits. */
 const never = new AbortController().signal
 
-type Part = PartFacts & { via: string | null }
-type State = { readings: Readings; picture: Picture; gathered: Gathered; parts: Map<PartName, Part> }
+type Part = SectionStatus & { via: string | null }
+type State = { readings: Readings; picture: ClusterState; gathered: Gathered; parts: Map<SectionName, Part> }
 
 /**
  * Reads everything that the rules may need once, with the readers of the running server.
@@ -47,7 +47,7 @@ export async function readOnce(deps: ReadOnceDeps): Promise<Source> {
   const gathered = nothingGathered()
   const state: State = {
     readings: emptyReadings(gathered),
-    picture: deps.before ?? emptyPicture,
+    picture: deps.before ?? emptyClusterState,
     gathered,
     parts: new Map(),
   }

@@ -6,10 +6,10 @@ import {
   type UpdatesSummary,
 } from '@steward/contracts'
 import { covers, storageId } from '@steward/diagnostics'
-import { filledPart } from '@steward/pve-format'
+import { usageRatio } from '@steward/pve-format'
 import type { ClusterView } from '../clusters/views.ts'
-import { type PastDeps, readPast } from '../history/past.ts'
-import { whole } from '../readers/fact-store.ts'
+import { type HistoryDeps, readHistory } from '../history/read-history.ts'
+import { whole } from '../readers/reading-store.ts'
 
 /** As in PVE, jobs are only shown to users who may see the cluster itself. */
 export function jobsOf(clusterView: ClusterView): JobSummary[] | null {
@@ -29,14 +29,14 @@ export function jobsOf(clusterView: ClusterView): JobSummary[] | null {
 /** Each forecast reads a month of history, and a large cluster has a hundred storages. */
 const forecastsAtMost = 8
 
-export async function fillsFirst(deps: PastDeps): Promise<ClusterSummary['fillsFirst']> {
-  const known = deps.clusterView.view.rows('storages').filter((row) => row.unknown === null && filledPart(row) !== null)
+export async function fillsFirst(deps: HistoryDeps): Promise<ClusterSummary['fillsFirst']> {
+  const known = deps.clusterView.view.rows('storages').filter((row) => row.unknown === null && usageRatio(row) !== null)
   const fullest = [...new Map(known.map((row) => [storageId(row), row])).values()]
-    .toSorted((a, b) => (filledPart(b) ?? 0) - (filledPart(a) ?? 0))
+    .toSorted((a, b) => (usageRatio(b) ?? 0) - (usageRatio(a) ?? 0))
     .slice(0, forecastsAtMost)
   const forecasts = await Promise.all(
     fullest.map(async ({ id }) => {
-      const past = await readPast(deps, { kind: 'storage', id, days: 1 })
+      const past = await readHistory(deps, { kind: 'storage', id, days: 1 })
       return (past?.series ?? []).flatMap(({ full }) => (full ? [{ id, days: full.days }] : []))
     }),
   )

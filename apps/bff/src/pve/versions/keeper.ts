@@ -5,9 +5,9 @@ import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import type { Cluster } from '../clusters/cluster.ts'
 import type { ClusterPoller } from '../readers/cluster-poller.ts'
-import { whole } from '../readers/fact-store.ts'
+import { whole } from '../readers/reading-store.ts'
 import { changesBetween, withRawLines, withoutSpellings } from './settings.ts'
-import { sources, type Found, type Reading, type Source } from './sources.ts'
+import { sources, type SettingsById, type Reading, type Source } from './sources.ts'
 import { runSubjectsFor, tasksOn, whoMade } from './who.ts'
 
 /** One object, or without `subject` all of a kind. */
@@ -99,7 +99,7 @@ export function createVersionKeeper({ clock, log, store, clusters }: Deps): Vers
   }
 
   /** An object that appears in a known list was added, and one that is missing was removed: both are changes. */
-  async function keepList(seen: Seen, found: Found): Promise<FirstSettings[]> {
+  async function keepList(seen: Seen, found: SettingsById): Promise<FirstSettings[]> {
     const { cluster, kind, former } = seen
     const stored = await store.readTimes(cluster, kind)
     const knownAt = former?.readAt ?? (stored.size > 0 ? Math.max(...stored.values()) : null)

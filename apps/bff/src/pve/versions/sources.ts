@@ -7,7 +7,7 @@ import { guestSettings } from './settings.ts'
 export type Reading<Value = unknown> = { value: Value; readAt: number }
 /** `version` counts the readings. */
 type Part<Value> = { version: number; read: ReadonlyMap<string, Reading<Value>> }
-export type Found = ReadonlyMap<string, VersionSettings>
+export type SettingsById = ReadonlyMap<string, VersionSettings>
 
 export type Source<Value = unknown> = {
   kind: VersionKind
@@ -17,12 +17,12 @@ export type Source<Value = unknown> = {
   isList: boolean
   part(poller: ClusterPoller): Part<Value>
   /** The settings in a reading, by their objects. `target`: the guest or node that was read. null: not valid yet. */
-  settings(value: Value, target: string): Found | null
+  settings(value: Value, target: string): SettingsById | null
 }
 
 /** Lets each source keep the type of its readings, while all are in one list. */
 const source = <Value>(given: Source<Value>): Source => given
-const one = (subject: string, settings: VersionSettings): Found => new Map([[subject, settings]])
+const one = (subject: string, settings: VersionSettings): SettingsById => new Map([[subject, settings]])
 const factsOf = (poller: ClusterPoller) => poller.gathered().facts
 
 /** The settings whose versions are kept. Guests come last: thousands of them take several rounds at first. */

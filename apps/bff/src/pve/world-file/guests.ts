@@ -4,7 +4,7 @@ import { writeConfig, writeValue } from './guest-config.ts'
 import type { Renaming } from './renaming.ts'
 
 type Facts = ReturnType<Source['gathered']>['facts']
-export type Part = Record<string, unknown>
+export type WorldEntry = Record<string, unknown>
 
 /** States that the simulator knows too. A guest with an unknown state is on a node that is off. */
 const states = new Set([
@@ -27,7 +27,7 @@ type Context = {
   storages: readonly StorageRow[]
 }
 
-export function writeGuest(row: GuestRow, context: Context): Part {
+export function writeGuest(row: GuestRow, context: Context): WorldEntry {
   const { facts, names, now } = context
   const { id, vmid, kind, node } = row
   const snapshots = facts.snapshots.read.get(id)?.value.filter(({ name }) => name !== 'current') ?? []
@@ -62,7 +62,7 @@ export function writeGuest(row: GuestRow, context: Context): Part {
   }
 }
 
-function configOf(row: GuestRow, context: Context): Part {
+function configOf(row: GuestRow, context: Context): WorldEntry {
   const { facts, names } = context
   const config = facts.guestConfigs.read.get(row.id)?.value
   if (!config) return { config: usualConfig(row, context) }
@@ -86,7 +86,7 @@ function configOf(row: GuestRow, context: Context): Part {
  * Configurations of templates, and of guests on a node that is off, are not read. The list of guests provides enough
  * for one in which no rule finds a problem.
  */
-function usualConfig(row: GuestRow, { names, storages }: Context): Part {
+function usualConfig(row: GuestRow, { names, storages }: Context): WorldEntry {
   const { id, kind, node, memoryMax, cpuMax, diskMax, template, tags } = row
   const content = kind === 'lxc' ? 'rootdir' : 'images'
   const storage = storages.find((one) => one.node === node && one.content.includes(content))
@@ -113,7 +113,7 @@ const isShutdown = (type: string) => /^(qm|vz)(shutdown|reboot)$/.test(type)
 /** After this time, the guest is ignoring the shutdown. */
 const ignoredAfterSec = 15
 
-function behaviourOf({ id }: GuestRow, { facts, now, tasks }: Context): Part {
+function behaviourOf({ id }: GuestRow, { facts, now, tasks }: Context): WorldEntry {
   if (facts.qemuAnswers.read.get(id)?.value === false) return { behaviour: 'frozen-qemu' }
   const asked = tasks.some(
     ({ type, subject, state, startedAt }) =>
@@ -122,7 +122,7 @@ function behaviourOf({ id }: GuestRow, { facts, now, tasks }: Context): Part {
   return asked ? { behaviour: 'ignores-acpi' } : {}
 }
 
-function agentOf(id: string, { facts, names }: Context): Part {
+function agentOf(id: string, { facts, names }: Context): WorldEntry {
   const agent = facts.agents.read.get(id)?.value
   if (!agent) return {}
   if (!agent.answers) return { agent: 'dead' }
@@ -143,5 +143,5 @@ function agentOf(id: string, { facts, names }: Context): Part {
 
 const round = (value: number) => Math.round(value * 1000) / 1000
 /** Leaves out unknown values. */
-export const given = (part: Part): Part =>
+export const given = (part: WorldEntry): WorldEntry =>
   Object.fromEntries(Object.entries(part).filter(([, value]) => value !== undefined && value !== null))

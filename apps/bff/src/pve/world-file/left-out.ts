@@ -1,4 +1,4 @@
-import { isMissing, type Parts } from '@steward/diagnostics'
+import { isMissing, type RuleInputs } from '@steward/diagnostics'
 
 /** Parts that neither the overview nor the rules read, so they are never in the file. */
 const always = [
@@ -14,7 +14,7 @@ const reasons = {
 } as const
 
 /** The parts that could not be read. PVE's error texts are left out, because they name nodes and paths. */
-export function leftOutOf(parts: Parts): { part: string; why: string }[] {
+export function leftOutOf(parts: RuleInputs): { part: string; why: string }[] {
   const found = Object.entries(parts).flatMap(([part, value]) => {
     if (isMissing(value)) return [{ part, why: reasons[value.reason] }]
     if (!('missing' in value)) return []

@@ -1,7 +1,7 @@
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
 import { isDown, type NetworkInterface, type NodeNetwork, type Repositories } from '@steward/diagnostics'
 import type { Source } from '../readers/cluster-poller.ts'
-import { given, type Part } from './guests.ts'
+import { given, type WorldEntry } from './guests.ts'
 import type { Renaming } from './renaming.ts'
 
 type Context = {
@@ -18,7 +18,7 @@ const someTime = 3600
 
 const zfsStates = ['ONLINE', 'DEGRADED', 'FAULTED', 'OFFLINE', 'REMOVED', 'UNAVAIL', 'SUSPENDED']
 
-export function writeNode(row: NodeRow, context: Context): Part {
+export function writeNode(row: NodeRow, context: Context): WorldEntry {
   const { source, facts, names, now } = context
   const { name } = row
   const config = source.readings().configNodes?.find(({ node }) => node === name)
@@ -111,7 +111,7 @@ export function writeNode(row: NodeRow, context: Context): Part {
 }
 
 /** The load of a node without its guests, so that both together give the real figures. */
-function ownLoad({ name, cpu, cpuMax, memory }: NodeRow, { guests }: Context): Part {
+function ownLoad({ name, cpu, cpuMax, memory }: NodeRow, { guests }: Context): WorldEntry {
   const here = guests.filter(({ node, state }) => node === name && state !== 'stopped')
   const busy = here.reduce((sum, guest) => sum + (guest.cpu ?? 0) * (guest.cpuMax ?? 0), 0)
   const used = here.reduce((sum, guest) => sum + (guest.memory ?? 0), 0)
@@ -124,7 +124,7 @@ function ownLoad({ name, cpu, cpuMax, memory }: NodeRow, { guests }: Context): P
 const ownServices =
   /^(chrony|corosync|cron|ksmtuned|lxcfs|postfix|proxmox-firewall|pve-cluster|pve-firewall|pve-ha-crm|pve-ha-lrm|pvedaemon|pvefw-logger|pveproxy|pvescheduler|pvestatd|qmeventd|spiceproxy|sshd|syslog|systemd-journald|systemd-timesyncd)$/
 
-function servicesOf({ name: node, unknown }: NodeRow, { source, facts }: Context): Part | null {
+function servicesOf({ name: node, unknown }: NodeRow, { source, facts }: Context): WorldEntry | null {
   const told = (facts.nodeServices.read.get(node)?.value ?? []).flatMap((service): [name: string, state: string][] => {
     if (!ownServices.test(service.service)) return []
     const isFailed = service.state === 'failed' || service['active-state'] === 'failed'
@@ -144,7 +144,7 @@ function servicesOf({ name: node, unknown }: NodeRow, { source, facts }: Context
   return Object.keys(services).length === 0 ? null : services
 }
 
-function writeInterface(one: NetworkInterface, index: number, names: Renaming): Part {
+function writeInterface(one: NetworkInterface, index: number, names: Renaming): WorldEntry {
   const named = (text: string | undefined) =>
     text?.replaceAll(/[^\s,;]+/g, (part) => (part === 'none' ? part : writeInterfaceName(part, names)))
   const address = (text: string | undefined) => (text === undefined ? null : names.address(text))
@@ -190,7 +190,7 @@ function changesOf({ interfaces, changes }: NodeNetwork, names: Renaming): strin
   ].join('\n')
 }
 
-function repositoriesOf({ 'standard-repos': standard, files, errors }: Repositories): Part | null {
+function repositoriesOf({ 'standard-repos': standard, files, errors }: Repositories): WorldEntry | null {
   if (standard.length === 0 && files.length === 0 && errors.length === 0) return null
   const all = files.flatMap(({ repositories }) => repositories)
   /** PVE recognises only its own servers as "standard"; a mirror is recognised by its content. */
@@ -216,7 +216,7 @@ function repositoriesOf({ 'standard-repos': standard, files, errors }: Repositor
   })
 }
 
-function subscriptionOf(node: string, { facts }: Context): Part | null {
+function subscriptionOf(node: string, { facts }: Context): WorldEntry | null {
   const held = facts.nodeSubscription.read.get(node)?.value
   const status = oneOf(held?.status, ['new', 'notfound', 'active', 'invalid', 'expired', 'suspended'])
   if (!held || status === null) return null

@@ -1,7 +1,7 @@
 import type { StorageRow } from '@steward/contracts'
 import type { StorageConfig } from '@steward/diagnostics'
 import type { Source } from '../readers/cluster-poller.ts'
-import { given, type Part } from './guests.ts'
+import { given, type WorldEntry } from './guests.ts'
 import { oneOf } from './nodes.ts'
 import type { Renaming } from './renaming.ts'
 
@@ -12,7 +12,7 @@ const types = ['dir', 'nfs', 'lvmthin', 'zfspool', 'btrfs', 'pbs', 'cifs', 'lvm'
 const contents = ['images', 'rootdir', 'iso', 'vztmpl', 'backup', 'snippets', 'import', 'none']
 
 /** Uses `GET /storage`, or without the right to it, each node's row of the storage. */
-export function writeStorages(context: Context): Part[] {
+export function writeStorages(context: Context): WorldEntry[] {
   const { source } = context
   const rows = Map.groupBy(source.picture().storages.values(), ({ storage }) => storage)
   const configs = source.gathered().facts.storageConfig.read.get('*')?.value ?? []
@@ -22,7 +22,7 @@ export function writeStorages(context: Context): Part[] {
   return [...configs, ...others].map((config) => writeStorage(config, rows.get(config.storage) ?? [], context))
 }
 
-function writeStorage(config: StorageConfig, rows: readonly StorageRow[], context: Context): Part {
+function writeStorage(config: StorageConfig, rows: readonly StorageRow[], context: Context): WorldEntry {
   const { source, names, now } = context
   const { storage, type, path, server } = config
   const shared = config.shared === 1 || rows.some((row) => row.shared)
@@ -67,7 +67,7 @@ function writeStorage(config: StorageConfig, rows: readonly StorageRow[], contex
 }
 
 /** Backups that the server found damaged; others are not read. */
-function brokenOf(storage: string, { source, now }: Context): Part[] | null {
+function brokenOf(storage: string, { source, now }: Context): WorldEntry[] | null {
   const broken = source.gathered().facts.brokenBackups.read.get(storage)?.value ?? []
   const made = broken.flatMap(({ volid, vmid, takenAt }) =>
     vmid === null || takenAt === null

@@ -1,5 +1,5 @@
 import type { TaskRow } from '@steward/contracts'
-import type { Part } from './guests.ts'
+import type { WorldEntry } from './guests.ts'
 import type { Renaming } from './renaming.ts'
 
 /** The parts of error texts that distinguish failures; the rest may contain any name. */
@@ -27,7 +27,7 @@ const exitOf = (text: string) =>
 /** The remaining time of a running task that nothing blocks. */
 const oftenLeft = 600
 
-export function writeTask(task: TaskRow, { names, now }: { names: Renaming; now: number }): Part {
+export function writeTask(task: TaskRow, { names, now }: { names: Renaming; now: number }): WorldEntry {
   const { type, subject, startedAt, endedAt, exit } = task
   const waits = /^(qm|vz)(shutdown|reboot)$/.test(type)
   return {

@@ -2,9 +2,9 @@ import type { NodeRow, WorldFile } from '@steward/contracts'
 import type { PveHaRow } from '@steward/diagnostics'
 import { parseDisks } from '@steward/pve-format'
 import { nothingObserved } from '../diagnosis/observe.ts'
-import { partsOf, newPartsMemory } from '../diagnosis/parts.ts'
+import { ruleInputsOf, newInputCache } from '../diagnosis/rule-inputs.ts'
 import type { Source } from '../readers/cluster-poller.ts'
-import { given, writeGuest, type Part } from './guests.ts'
+import { given, writeGuest, type WorldEntry } from './guests.ts'
 import { leftOutOf } from './left-out.ts'
 import { oneOf, writeNode } from './nodes.ts'
 import { createRenaming, type Renaming } from './renaming.ts'
@@ -27,7 +27,7 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
   const guests = [...picture.guests.values()].toSorted((a, b) => a.vmid - b.vmid)
   const tasks = [...picture.tasks.values()].toSorted((a, b) => a.startedAt - b.startedAt)
   const storages = [...picture.storages.values()]
-  const parts: Part = {
+  const parts: WorldEntry = {
     cluster: clusterOf(source, names),
     nodes: nodes.map((row) => writeNode(row, { source, facts, names, now, guests, storages })),
     storages: writeStorages({ source, names, now }),
@@ -87,7 +87,7 @@ export function writeWorld(source: Source, now: number): { file: WorldFile; name
   }
   const world = given(parts)
   const release = nodes.find(({ version }) => version !== null)?.version ?? '9.2'
-  const all = partsOf(source, nothingObserved, newPartsMemory())
+  const all = ruleInputsOf(source, nothingObserved, newInputCache())
   return {
     file: {
       format: 'steward-world',
@@ -114,7 +114,7 @@ function allTextIn(source: Source): string {
   return JSON.stringify([resources, status, tasks, ha, configNodes, qdevice, facts])
 }
 
-function clusterOf(source: Source, names: Renaming): Part | null {
+function clusterOf(source: Source, names: Renaming): WorldEntry | null {
   const row = source.readings().status?.find(({ type }) => type === 'cluster')
   if (!row) return null
   const { quorum } = source.picture()
@@ -138,7 +138,7 @@ function cutOf(source: Source, names: Renaming): string[][] | null {
   return groups.size < 2 ? null : [...groups.values()].map((group) => group.map((node) => names.name('node', node)))
 }
 
-function haOf(source: Source, now: number): Part | null {
+function haOf(source: Source, now: number): WorldEntry | null {
   const rows = source.readings().ha ?? []
   const resources = source.gathered().facts.haResources.read.get('*')?.value ?? []
   const services = rows.filter(({ type, sid }) => type === 'service' && sid !== undefined)
@@ -164,7 +164,7 @@ function haOf(source: Source, now: number): Part | null {
     }),
   }
 }
-function cephOf(source: Source): Part | null {
+function cephOf(source: Source): WorldEntry | null {
   const held = source.gathered().facts.ceph.read.get('*')?.value
   const health = oneOf(held?.health, ['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR'])
   if (!held || health === null) return null
@@ -180,7 +180,7 @@ function cephOf(source: Source): Part | null {
 const word = (text: string | undefined) => (/^[a-z_]{3,20}$/.test(text ?? '') ? text : null)
 
 /** References to missing objects: the simulator refuses such a file unless they are listed. */
-function goneFrom(source: Source, names: Renaming, ha: readonly PveHaRow[]): Part {
+function goneFrom(source: Source, names: Renaming, ha: readonly PveHaRow[]): WorldEntry {
   const { guests, nodes, storages } = source.picture()
   const { facts } = source.gathered()
   const configs = facts.storageConfig.read.get('*')?.value ?? []

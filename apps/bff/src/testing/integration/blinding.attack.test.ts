@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { eventually, factsOf, guestsOf } from '../steward.ts'
+import { eventually, clusterStatusOf, guestsOf } from '../steward.ts'
 
 let world: RunWorld
 beforeAll(async () => {
@@ -34,7 +34,7 @@ test("one person's plans for fifty guests and calls to agents do not stop the mo
     for (let reading = 0; reading < 3; reading += 1) {
       const before = (await guestsReadAt()) ?? 0
       await eventually(async () => ((await guestsReadAt()) ?? 0) > before, 'the next reading during the flood')
-      expect((await factsOf(world.root, cluster)).connection.state).toBe('connected')
+      expect((await clusterStatusOf(world.root, cluster)).connection.state).toBe('connected')
     }
   } finally {
     over = true

@@ -7,7 +7,7 @@ import type { Simulator } from '../../../../../tools/testing/start-simulator.ts'
 import {
   environmentOf,
   eventually,
-  factsOf,
+  clusterStatusOf,
   guestsOf,
   idle,
   startSteward,
@@ -65,7 +65,7 @@ test.each([
     )
     const vmid = guest.vmid
     // The first look also has slow calls, which may run beside a quick one.
-    await eventually(async () => (await factsOf(root, cluster)).judgement.complete, 'the first look')
+    await eventually(async () => (await clusterStatusOf(root, cluster)).judgement.complete, 'the first look')
     const params = { cluster }
     const input = { vmid, action: 'stop' }
     const { hash } = await root.call('planRun', { params, body: { runbook: 'guest-power', input } })

@@ -8,7 +8,7 @@ import type { Simulator } from '../../../../../tools/testing/start-simulator.ts'
 import {
   environmentOf,
   eventually,
-  factsOf,
+  clusterStatusOf,
   guestsOf,
   startSteward,
   type Browser,
@@ -32,7 +32,7 @@ async function begin(scenario: string) {
   root = steward.browser()
   await root.signIn(cluster)
   // Before that, a node's clock might be read between a step of PVE's time and one of Steward's.
-  await eventually(async () => (await factsOf(root, cluster)).judgement.complete, 'the first look')
+  await eventually(async () => (await clusterStatusOf(root, cluster)).judgement.complete, 'the first look')
   const transport = createTransport({ endpoints: simulator.nodes })
   closeTransport = () => transport.close()
   const signed = await signIn(transport, { username: 'root', realm: 'pam', password: 'steward-demo' })
@@ -113,7 +113,7 @@ test('users start, stop, move, back up and reboot for an hour without a single f
   alarms.delete('node-offline:node/chestnut')
   expect([...alarms]).toEqual([])
   expect(await reported()).toEqual([])
-  expect((await factsOf(root, cluster)).judgement.unchecked).toEqual([])
+  expect((await clusterStatusOf(root, cluster)).judgement.unchecked).toEqual([])
 }, 400_000)
 
 test('a shutdown that a guest ignores is reported within 30 s, and stays reported after PVE has given up', async () => {

@@ -24,7 +24,7 @@ const until = <Found>(what: string, look: () => Promise<Found | null | undefined
   }, what)
 const aboutGuest = { params: { cluster, kind: 'guest' }, query: { id: String(vmid) } } as const
 const pastOf = (browser: Browser) =>
-  browser.call('readPast', { ...aboutGuest, query: { ...aboutGuest.query, days: 7 } })
+  browser.call('readHistory', { ...aboutGuest, query: { ...aboutGuest.query, days: 7 } })
 
 /** The replies of all reading routes, and the start of the live stream. */
 async function readEverything(browser: Browser): Promise<Map<string, string>> {

@@ -6,7 +6,15 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openSimulator } from '../../../../../tools/testing/open-simulator.ts'
 import type { Simulator } from '../../../../../tools/testing/start-simulator.ts'
 import { inOrder } from '../../users/sessions/sign-in.ts'
-import { callAsRoot, environmentOf, eventually, factsOf, guestsOf, startSteward, type TestSteward } from '../steward.ts'
+import {
+  callAsRoot,
+  environmentOf,
+  eventually,
+  clusterStatusOf,
+  guestsOf,
+  startSteward,
+  type TestSteward,
+} from '../steward.ts'
 
 let simulator: Simulator
 let env: Record<string, string>
@@ -179,7 +187,11 @@ describe('whose rights', () => {
     const nodes = (await mia.call('listNodes', { params: { cluster } })).rows
     expect(nodes.map((node) => node.state)).toEqual(['online', 'online', 'online'])
     expect(nodes.every((node) => node.cpu === null && node.unknown === 'no-right' && node.address === null)).toBe(true)
-    expect((await factsOf(mia, cluster)).quorum).toMatchObject({ state: 'quorate', unknown: 'no-right', votes: [] })
+    expect((await clusterStatusOf(mia, cluster)).quorum).toMatchObject({
+      state: 'quorate',
+      unknown: 'no-right',
+      votes: [],
+    })
     expect((await mia.call('listTasks', { params: { cluster } })).rows.every((task) => task.user === 'mia@pve')).toBe(
       true,
     )
@@ -330,7 +342,8 @@ describe('after a restart', () => {
     expect((await guestsOf(again, cluster)).map((row) => row.name)).toHaveLength(2)
     expect((await again.get(`/api/clusters/${cluster}/pve/cluster/options`)).status).toBe(401)
     const away = await eventually(
-      async () => (await factsOf(again, cluster)).connection.state === 'away' && (await factsOf(again, cluster)),
+      async () =>
+        (await clusterStatusOf(again, cluster)).connection.state === 'away' && (await clusterStatusOf(again, cluster)),
       'the connection to be away',
     )
     expect(away.parts.find((part) => part.part === 'resources')?.readAt).toBeGreaterThan(0)

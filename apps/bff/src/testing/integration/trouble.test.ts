@@ -7,7 +7,7 @@ import type { Simulator } from '../../../../../tools/testing/start-simulator.ts'
 import {
   environmentOf,
   eventually,
-  factsOf,
+  clusterStatusOf,
   guestsOf,
   passTime,
   startSteward,
@@ -74,7 +74,8 @@ describe('when PVE does not answer', () => {
     for (const node of simulator.nodes) await simulator.event('node-power-off', { node: node.name })
     await pass(6)
     const facts = await eventually(
-      async () => (await factsOf(root, cluster)).connection.state === 'away' && (await factsOf(root, cluster)),
+      async () =>
+        (await clusterStatusOf(root, cluster)).connection.state === 'away' && (await clusterStatusOf(root, cluster)),
       'away',
     )
     expect(facts.connection).toMatchObject({ state: 'away' })
@@ -90,7 +91,7 @@ describe('when PVE does not answer', () => {
     // After an early failure, the next attempt may come up to a minute later.
     await eventually(async () => {
       await pass(30)
-      return (await factsOf(root, cluster)).connection.state === 'connected'
+      return (await clusterStatusOf(root, cluster)).connection.state === 'connected'
     }, 'the return')
   })
 
@@ -102,7 +103,12 @@ describe('when PVE does not answer', () => {
     expect(guests.every((row) => row.state === 'unknown' && row.unknown === 'node-offline' && row.name !== null)).toBe(
       true,
     )
-    expect((await factsOf(root, cluster)).quorum).toMatchObject({ state: 'quorate', present: 2, needed: 2, mayFail: 0 })
+    expect((await clusterStatusOf(root, cluster)).quorum).toMatchObject({
+      state: 'quorate',
+      present: 2,
+      needed: 2,
+      mayFail: 0,
+    })
   })
 
   test('a lost node is shown as offline together with its problem, not before', async () => {
@@ -121,7 +127,7 @@ describe('when PVE does not answer', () => {
     await inTime(async () => (await nodeRow('cedar'))?.state === 'cut-off', 'cedar to be cut off')
     const guests = (await guestsOf(root, cluster)).filter((row) => row.node === 'cedar')
     expect(guests.some((row) => row.state === 'running' && row.unknown === null)).toBe(true)
-    expect((await factsOf(root, cluster)).quorum.state).toBe('split')
+    expect((await clusterStatusOf(root, cluster)).quorum.state).toBe('split')
   })
 
   test('when the node that Steward reads from is cut off, the others are not reported as gone', async () => {
@@ -160,7 +166,8 @@ test('a changed certificate stops the reading until it is confirmed', async () =
   await pass(10)
   const facts = await eventually(
     async () =>
-      (await factsOf(root, cluster)).connection.state === 'certificate-changed' && (await factsOf(root, cluster)),
+      (await clusterStatusOf(root, cluster)).connection.state === 'certificate-changed' &&
+      (await clusterStatusOf(root, cluster)),
     'the change to be seen',
   )
   if (facts.connection.state !== 'certificate-changed') throw new Error('unreachable')
@@ -177,7 +184,10 @@ test('a changed certificate stops the reading until it is confirmed', async () =
   expect(session).toBeNull()
   expect(clusters[0]?.news).toMatchObject({ what: 'certificate', by: 'root@pam' })
   await root.signIn(cluster)
-  await eventually(async () => (await factsOf(root, cluster)).connection.state === 'connected', 'the reading to go on')
+  await eventually(
+    async () => (await clusterStatusOf(root, cluster)).connection.state === 'connected',
+    'the reading to go on',
+  )
 })
 
 test('the code from the terminal can confirm a changed certificate, but change nothing else', async () => {
@@ -210,7 +220,10 @@ test('the code from the terminal can confirm a changed certificate, but change n
   expect((await terminal.call('readSession')).session).toMatchObject({ admin: false, administers: [] })
   await terminal.call('repinEndpoint', { params, body: { ...address, fingerprint: state.seen } })
   await root.signIn(cluster)
-  await eventually(async () => (await factsOf(root, cluster)).connection.state === 'connected', 'the reading to go on')
+  await eventually(
+    async () => (await clusterStatusOf(root, cluster)).connection.state === 'connected',
+    'the reading to go on',
+  )
   expect((await root.call('listAudit'))[0]).toMatchObject({
     user: 'terminal',
     action: 'certificate-confirmed',
@@ -244,7 +257,10 @@ test('in sign-in mode, a refused sign-in reports the changed certificate', async
 test('a revoked token causes one clear message and few attempts', async () => {
   await simulator.event('token-revoke', { token: simulator.readingToken.split('=')[0] })
   await pass(12)
-  await eventually(async () => (await factsOf(root, cluster)).connection.state === 'token-refused', 'the refusal')
+  await eventually(
+    async () => (await clusterStatusOf(root, cluster)).connection.state === 'token-refused',
+    'the refusal',
+  )
   const before = await requests()
   for (let minute = 0; minute < 5; minute += 1) {
     await pass(60)
@@ -304,8 +320,8 @@ describe('garbage from PVE', () => {
     await pass(12)
     const facts = await eventually(
       async () =>
-        (await factsOf(root, cluster)).parts.find((part) => part.part === 'tasks')?.error &&
-        (await factsOf(root, cluster)),
+        (await clusterStatusOf(root, cluster)).parts.find((part) => part.part === 'tasks')?.error &&
+        (await clusterStatusOf(root, cluster)),
       'the error',
     )
     expect(facts.connection.state).toBe('connected')

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type {
-  ClusterFacts,
+  ClusterStatus,
   FindingRow,
   CollectionName,
   Collections,
@@ -21,7 +21,7 @@ export type AccessFilter = {
   /** Equal for people with the same access. */
   key: string
   row: { [N in CollectionName]: (row: Collections[N]) => Collections[N] | null }
-  cluster(facts: ClusterFacts): ClusterFacts
+  cluster(facts: ClusterStatus): ClusterStatus
 }
 
 const outdated = 'outdated '
@@ -100,7 +100,7 @@ export function accessFilterOf(user: string, rights: Rights, denied: ReadonlySet
 }
 
 /** PVE's error texts may name objects that this person may not see. */
-const withoutWords = (facts: ClusterFacts): ClusterFacts => ({
+const withoutWords = (facts: ClusterStatus): ClusterStatus => ({
   ...facts,
   judgement: { ...facts.judgement, unchecked: facts.judgement.unchecked.map((part) => ({ ...part, message: '' })) },
   parts: facts.parts.map((part) => ({ ...part, error: part.error && { ...part.error, message: '' } })),

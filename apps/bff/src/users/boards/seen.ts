@@ -1,11 +1,11 @@
-import type { GuestRow, NodeRow, QuorumFacts, StorageRow } from '@steward/contracts'
+import type { GuestRow, NodeRow, QuorumStatus, StorageRow } from '@steward/contracts'
 
 /** A cluster as it was last read. */
 export type Seen = {
   guests: ReadonlyMap<string, GuestRow>
   nodes: ReadonlyMap<string, NodeRow>
   storages: ReadonlyMap<string, StorageRow>
-  quorum?: Pick<QuorumFacts, 'views'>
+  quorum?: Pick<QuorumStatus, 'views'>
   /** Whether there are signs that the VMID has just passed to another guest. */
   isSuspect?: (vmid: string) => boolean
   /** Unix seconds; null: never. */

@@ -30,12 +30,12 @@ export type LiveSession = {
   holders: Map<string, Holder>
   /** Opened with the code from the terminal: may read the last known state of every cluster and change nothing. */
   terminal: boolean
-  place: Place
+  place: SignInOrigin
   /** Belongs to no browser: it is kept for this planned run. */
   run: number | null
 }
 /** The origin of a sign-in, for the person's own list of sessions. */
-export type Place = { address: string | null; device: string | null }
+export type SignInOrigin = { address: string | null; device: string | null }
 
 /** PVE's own limit, which starts again with each renewal. */
 export const ticketLifeMs = 2 * 60 * minute
@@ -50,7 +50,11 @@ export type Sessions = {
    * Opens a session and returns the id for the cookie. Replaces `previous` (rotation at sign-in), keeping its other
    * holders.
    */
-  open(holder: Holder | null, previous: LiveSession | null, place: Place): Promise<{ id: string; session: LiveSession }>
+  open(
+    holder: Holder | null,
+    previous: LiveSession | null,
+    place: SignInOrigin,
+  ): Promise<{ id: string; session: LiveSession }>
   /** `used`: a person caused the request. Requests that a page sends by itself do not extend a session. */
   find(id: string | undefined, used: boolean): LiveSession | null
   /** Whether the session was ended because its user opened too many. */

@@ -1,5 +1,5 @@
-import type { ClusterFacts, FindingRow, GuestRow, NodeRow, QuorumFacts, StorageRow } from '@steward/contracts'
-import type { Picture } from '../picture.ts'
+import type { ClusterStatus, FindingRow, GuestRow, NodeRow, QuorumStatus, StorageRow } from '@steward/contracts'
+import type { ClusterData } from '../cluster-data.ts'
 
 const guestBase: Omit<GuestRow, 'id' | 'vmid' | 'name'> = {
   kind: 'qemu',
@@ -89,7 +89,7 @@ export const testStorage = (node: string, storage: string, more: Partial<Storage
   ...more,
 })
 
-export const testQuorum = (more: Partial<QuorumFacts> = {}): QuorumFacts => ({
+export const testQuorum = (more: Partial<QuorumStatus> = {}): QuorumStatus => ({
   state: 'quorate',
   unknown: null,
   votes: ['alder', 'birch', 'cedar'].map((node) => ({ node, votes: 1, present: true })),
@@ -108,10 +108,10 @@ export const testQuorum = (more: Partial<QuorumFacts> = {}): QuorumFacts => ({
   ...more,
 })
 
-export function testPicture(
-  more: Partial<Omit<Picture, 'cluster'>> & { cluster?: Partial<ClusterFacts> } = {},
-): Picture {
-  const cluster: ClusterFacts = {
+export function testClusterData(
+  more: Partial<Omit<ClusterData, 'cluster'>> & { cluster?: Partial<ClusterStatus> } = {},
+): ClusterData {
+  const cluster: ClusterStatus = {
     id: 'home',
     at: 1_000_000,
     name: 'home',

@@ -3,7 +3,7 @@ import { portTrouble } from '@steward/runbooks/forms'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { pve } from '../../api/index.ts'
-import { PvePart, useClusterId } from '../../cluster/index.ts'
+import { PveSection, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { sayRun } from '../../runs/index.ts'
 import { CheckField, inSentence, State } from '../../ui/index.ts'
@@ -36,7 +36,7 @@ export function PortsField({ node, of, onlyCards, label, hint, error, value, onC
     <fieldset className="m-0 border-0 p-0">
       <legend className="text-sm font-medium">{label}</legend>
       {hint !== undefined && <p className="text-xs text-ink-3">{hint}</p>}
-      <PvePart query={query} right={{ privilege: 'Sys.Audit', path: `/nodes/${node ?? ''}` }}>
+      <PveSection query={query} right={{ privilege: 'Sys.Audit', path: `/nodes/${node ?? ''}` }}>
         {(rows) => {
           const all = rows.map(readInterface)
           const fitting = all.filter(({ name, type }) => name !== of && (onlyCards ? cards : ports).has(type))
@@ -59,7 +59,7 @@ export function PortsField({ node, of, onlyCards, label, hint, error, value, onC
             </div>
           )
         }}
-      </PvePart>
+      </PveSection>
       {error !== undefined && (
         <State mark="critical" tone="critical">
           {error}

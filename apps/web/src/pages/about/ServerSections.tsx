@@ -1,4 +1,4 @@
-import type { AboutFacts } from '@steward/contracts'
+import type { AboutInfo } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { q, useNow } from '../../api/index.ts'
 import { formatDuration, formatPercent, formatSize } from '../../format/index.ts'
@@ -22,7 +22,7 @@ export function ServerSections() {
   )
 }
 
-function Server({ facts }: { facts: AboutFacts }) {
+function Server({ facts }: { facts: AboutInfo }) {
   const { t, locale } = useSpeech()
   const now = useNow()
   const { startedAt, cpu, memoryBytes, databaseBytes, freeBytes, dataDir, node } = facts

@@ -1,12 +1,12 @@
-import type { AboutFacts } from '@steward/contracts'
+import type { AboutInfo } from '@steward/contracts'
+import { useNow } from '../../api/index.ts'
 import { formatDay } from '../../format/index.ts'
 import { useSpeech } from '../../messages/index.ts'
-import { useNow } from '../../api/index.ts'
 import { CodeLine, Disclosure, Section } from '../../ui/index.ts'
 import { news } from './news.ts'
 
 /** The version, what is new in it, and the commands of this installation for the next one and the one before. */
-export function UpdateSection({ facts }: { facts: AboutFacts }) {
+export function UpdateSection({ facts }: { facts: AboutInfo }) {
   const { t, locale } = useSpeech()
   const now = useNow()
   const { version, build, committedAt, installation } = facts

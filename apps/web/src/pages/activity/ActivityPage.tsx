@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { FactsFrame, OwnTasksNote, useClusterId } from '../../cluster/index.ts'
+import { ClusterFrame, OwnTasksNote, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, DataTable, Empty, Sums } from '../../ui/index.ts'
@@ -17,7 +17,7 @@ export function ActivityPage() {
     <>
       <ActivityHead tab="tasks" lead={<TaskSums view={view} />} />
       <OwnTasksNote />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {facts.rows.length === 0 ? (
           <Empty title={t('activity:none')}>{t('activity:noneWhy')}</Empty>
         ) : (
@@ -33,7 +33,7 @@ export function ActivityPage() {
             )}
           </>
         )}
-      </FactsFrame>
+      </ClusterFrame>
       {!facts.isLoading && <OlderTasks search={view.search} names={view.names} />}
     </>
   )

@@ -31,7 +31,7 @@ import { meaningOf } from './exit-words.ts'
 import { guestOf, stateOf } from './filter.ts'
 import { LogView } from './LogView.tsx'
 import { parseProgress } from './progress.ts'
-import { TaskFacts } from './TaskFacts.tsx'
+import { TaskDetails } from './TaskDetails.tsx'
 import { typeWord } from './TaskWord.tsx'
 import { Took } from './Times.tsx'
 import { useTask } from './use-task.ts'
@@ -69,7 +69,7 @@ function OneTask({ upid, parts }: { upid: string; parts: Upid }) {
       {error && <ErrorNotice error={error} onAgain={again} />}
       <TaskEnd task={task} />
       <Section label={t('activity:facts')}>
-        <TaskFacts task={task} names={names} />
+        <TaskDetails task={task} names={names} />
       </Section>
       {isAway ? (
         <Section label={t('activity:log')}>

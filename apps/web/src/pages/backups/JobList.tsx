@@ -2,7 +2,7 @@ import type { GuestRow } from '@steward/contracts'
 import type { BackupJob } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { pve, useNow } from '../../api/index.ts'
-import { PvePart, rootRight, useClusterId, useGuests } from '../../cluster/index.ts'
+import { PveSection, rootRight, useClusterId, useGuests } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { type T, useSpeech, useT } from '../../messages/index.ts'
 import { Dotted, Empty, inSentence, Quote, Section, State } from '../../ui/index.ts'
@@ -14,7 +14,7 @@ export function JobList() {
   const jobs = useQuery({ ...pve(useClusterId(), 'backupJobs', {}), staleTime: 60_000 })
   const guests = useGuests().rows
   return (
-    <PvePart query={jobs} right={rootRight}>
+    <PveSection query={jobs} right={rootRight}>
       {(rows) => {
         if (rows.length === 0)
           return (
@@ -37,7 +37,7 @@ export function JobList() {
           </>
         )
       }}
-    </PvePart>
+    </PveSection>
   )
 }
 

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { pve, useNow } from '../../api/index.ts'
 import {
   GuestLinks,
-  PvePart,
+  PveSection,
   rootRight,
   shownState,
   useClusterId,
@@ -30,7 +30,7 @@ export function ReplicationList() {
   )
   return (
     <div className="pt-3">
-      <PvePart query={jobs} right={rootRight}>
+      <PveSection query={jobs} right={rootRight}>
         {(rows) =>
           rows.length === 0 ? (
             <Empty title={t('cluster:replicationNone')}>{t('cluster:replicationNoneWhy')}</Empty>
@@ -46,7 +46,7 @@ export function ReplicationList() {
             </>
           )
         }
-      </PvePart>
+      </PveSection>
     </div>
   )
 }

@@ -1,4 +1,4 @@
-import type { ClusterFacts } from '@steward/contracts'
+import type { ClusterStatus } from '@steward/contracts'
 import { ErrorNotice, useCluster, useClusterId, useNodes } from '../../cluster/index.ts'
 import { loadQuorumTexts, useT } from '../../messages/index.ts'
 import { type ClusterTab, clusterTabs, tabsOfCluster, useTab } from '../../routes/index.ts'
@@ -35,7 +35,7 @@ function Page({ tab }: { tab: ClusterTab }) {
   )
 }
 
-function Tab({ tab, facts }: { tab: ClusterTab; facts: ClusterFacts }) {
+function Tab({ tab, facts }: { tab: ClusterTab; facts: ClusterStatus }) {
   const isOld = useNodes().isStale || facts.connection.state !== 'connected'
   switch (tab) {
     case 'quorum':

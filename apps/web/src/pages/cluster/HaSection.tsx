@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { pve } from '../../api/index.ts'
-import { PvePart, rootRight, useClusterId } from '../../cluster/index.ts'
+import { PveSection, rootRight, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, KeyValues, type MarkName, Quote, Section, State, type Tone } from '../../ui/index.ts'
@@ -15,7 +15,7 @@ export function HaSection() {
   const columns = useMemo(() => toColumns(t, cluster), [t, cluster])
   return (
     <Section label={t('cluster:ha')}>
-      <PvePart query={ha} right={rootRight}>
+      <PveSection query={ha} right={rootRight}>
         {(rows) => {
           const services = rows.filter(({ type }) => type === 'service')
           return (
@@ -29,7 +29,7 @@ export function HaSection() {
             </>
           )
         }}
-      </PvePart>
+      </PveSection>
     </Section>
   )
 }

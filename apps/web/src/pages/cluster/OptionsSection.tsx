@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { pve } from '../../api/index.ts'
-import { PvePart, rootRight, useClusterId } from '../../cluster/index.ts'
+import { PveSection, rootRight, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { KeyValues, Quote, Section } from '../../ui/index.ts'
 
@@ -11,7 +11,7 @@ export function OptionsSection({ name }: { name: string | null }) {
   const options = useQuery({ ...pve(cluster, 'clusterOptions', {}), staleTime: 60_000 })
   return (
     <Section label={t('cluster:options')} small={t('cluster:optionsSmall')}>
-      <PvePart query={options} right={rootRight}>
+      <PveSection query={options} right={rootRight}>
         {(data) => {
           const set = Object.entries(data).flatMap(([key, value]) => {
             const text = sayValue(value)
@@ -21,7 +21,7 @@ export function OptionsSection({ name }: { name: string | null }) {
           if (set.length + known.length === 0) return <p className="text-sm text-ink-2">{t('cluster:optionsNone')}</p>
           return <KeyValues rows={[...known, ...set]} />
         }}
-      </PvePart>
+      </PveSection>
     </Section>
   )
 }

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { pve } from '../../api/index.ts'
-import { GuestLinks, PvePart, useClusterId, useGuests } from '../../cluster/index.ts'
+import { GuestLinks, PveSection, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Entries, Entry, Quote, Section, sortRows } from '../../ui/index.ts'
 
@@ -10,7 +10,7 @@ export function PoolsSection() {
   const members = Map.groupBy(useGuests().rows, ({ pool }) => pool)
   return (
     <Section label={t('shell:tab-pools')} small={t('cluster:poolsSmall')}>
-      <PvePart query={pools} right={{ privilege: 'Pool.Audit', path: '/pool' }}>
+      <PveSection query={pools} right={{ privilege: 'Pool.Audit', path: '/pool' }}>
         {(rows) =>
           rows.length === 0 ? (
             <p className="text-sm text-ink-2">{t('cluster:poolsNone')}</p>
@@ -36,7 +36,7 @@ export function PoolsSection() {
             </Entries>
           )
         }
-      </PvePart>
+      </PveSection>
     </Section>
   )
 }

@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { FactsFrame, UpFor, useClusterId, useNodes } from '../../cluster/index.ts'
+import { ClusterFrame, UpFor, useClusterId, useNodes } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, DataTable, Quote, Section, sortRows } from '../../ui/index.ts'
@@ -17,9 +17,9 @@ export function VersionsSection() {
   const small = versions.size === 0 ? null : t(versions.size > 1 ? 'cluster:versionsDiffer' : 'cluster:versionsSame')
   return (
     <Section label={t('cluster:versions')} small={small}>
-      <FactsFrame facts={nodes}>
+      <ClusterFrame facts={nodes}>
         <DataTable label={t('cluster:versions')} columns={columns} rows={rows} keyOf={({ id }) => id} />
-      </FactsFrame>
+      </ClusterFrame>
     </Section>
   )
 }

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, Navigate } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { q, toApiError, useAsTimeGoes, useSession } from '../../api/index.ts'
-import { FactsFrame, sayProblem } from '../../cluster/index.ts'
+import { ClusterFrame, sayProblem } from '../../cluster/index.ts'
 import { formatAge } from '../../format/index.ts'
 import { localeOf, type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -24,11 +24,11 @@ export function AllClustersPage() {
   return (
     <>
       <PageHead title={t('shell:allClusters')} />
-      <FactsFrame facts={{ isLoading: query.isPending, error, again: () => void query.refetch() }}>
+      <ClusterFrame facts={{ isLoading: query.isPending, error, again: () => void query.refetch() }}>
         <RuleTexts rows={Math.min(known.length, 12)}>
           <DataTable label={t('shell:allClusters')} columns={columns} rows={lines} keyOf={({ id }) => id} />
         </RuleTexts>
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

@@ -1,19 +1,19 @@
-import type { ClusterFacts, ClusterLine, FindingRow } from '@steward/contracts'
+import type { ClusterStatus, ClusterLine, FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { testFinding, testPicture } from '../../cluster/testing/world.ts'
+import { testFinding, testClusterData } from '../../cluster/testing/world.ts'
 import { judgeLines } from './lines.ts'
 
 const now = 5000
 const line = (
   name: string,
   findings: FindingRow[],
-  cluster: Partial<ClusterFacts> = {},
+  cluster: Partial<ClusterStatus> = {},
   readAt = now,
 ): ClusterLine => ({
   id: name,
   name,
   state: {
-    facts: testPicture({ cluster }).cluster,
+    facts: testClusterData({ cluster }).cluster,
     readAt,
     findings,
     nodes: { online: 1, all: 1 },

@@ -2,7 +2,7 @@ import type { FindingRow } from '@steward/contracts'
 import { useMemo } from 'react'
 import { useNow } from '../../api/index.ts'
 import {
-  FactsFrame,
+  ClusterFrame,
   openProblems,
   problemsOf,
   sayRule,
@@ -57,7 +57,7 @@ function Findings() {
         }
         aside={<ButtonLink {...paths.rules(cluster)}>{t('findings:rules')}</ButtonLink>}
       />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {facts.rows.length === 0 ? (
           <Empty title={t('findings:none')}>{t('findings:noneWhy')}</Empty>
         ) : (
@@ -111,7 +111,7 @@ function Findings() {
             {roots.length > 0 && <BundleButtons rows={roots} name="findings" />}
           </>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

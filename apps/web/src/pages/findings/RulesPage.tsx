@@ -2,7 +2,7 @@ import type { RuleRow, RulesReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { q, toApiError, useSubmit } from '../../api/index.ts'
-import { ErrorNotice, FormError, sayPart, sayRule, useClusterId } from '../../cluster/index.ts'
+import { ErrorNotice, FormError, sayRuleInput, sayRule, useClusterId } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import {
@@ -101,7 +101,7 @@ function RuleLine({ rule }: { rule: RuleRow }) {
         <p className="font-medium">{sayRule(t, rule.id, 'title')}</p>
         <p className="text-xs text-ink-3">
           <code>{rule.id}</code> ·{' '}
-          {t('findings:needs', { parts: rule.needs.map((part) => sayPart(t, part)).join(t('comma')) })}
+          {t('findings:needs', { parts: rule.needs.map((part) => sayRuleInput(t, part)).join(t('comma')) })}
         </p>
         {rule.why && (
           <p className="text-sm text-ink-2">

@@ -3,14 +3,14 @@ import { type Offer, offersFor } from '@steward/runbooks/offers'
 import type { LinkOptions } from '@tanstack/react-router'
 import type { ActionName } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import type { Wanted } from '../../runs/index.ts'
+import type { RunRequest } from '../../runs/index.ts'
 
 type Own = 'fix' | 'startService' | 'apply' | 'clearError' | 'regenerate' | 'setUpAgent' | 'freeRepositories'
 type Place = 'wayOut' | 'freeSpace' | 'snapshots' | 'log' | 'settings' | 'jobs' | 'change' | 'permissions'
 type Label = `actions:${ActionName}` | `findings:verb-${Own | Place}`
 
 /** The one button of a problem. `runbook`: what the user must be allowed to use. */
-export type Verb = { label: Label } & ({ plan: Wanted } | { link: LinkOptions; runbook?: string })
+export type Verb = { label: Label } & ({ plan: RunRequest } | { link: LinkOptions; runbook?: string })
 
 const offerLabels: Record<Offer['runbook'], Label> = {
   'guest-rescue': 'actions:rescue',

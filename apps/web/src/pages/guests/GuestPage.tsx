@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
-import { FactsFrame, isAway, useOverdueShutdown, useOwnFindings } from '../../cluster/index.ts'
+import { ClusterFrame, isAway, useOverdueShutdown, useOwnFindings } from '../../cluster/index.ts'
+import { HistorySection } from '../../history/index.ts'
 import { useT } from '../../messages/index.ts'
-import { PastSection } from '../../past/index.ts'
 import { type GuestTab, guestTabs, useTab } from '../../routes/index.ts'
 import { RunsAtWork } from '../../runs/index.ts'
 import { HelpTexts, PageHead, type PageTab, PageTabs } from '../../ui/index.ts'
@@ -26,15 +26,15 @@ export function GuestPage() {
   return (
     <>
       <PageHead title={facts.isLoading ? t('guest:title') : t('guest:missing', { id: vmid })} />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         <p className="pb-4 text-ink-2">{t('guest:missingWhy')}</p>
         <HelpTexts rows={2}>
           <OwnProblems rows={findings.guest({ id: vmid })} />
         </HelpTexts>
         <div className="pt-8">
-          <PastSection kind="guest" id={vmid} />
+          <HistorySection kind="guest" id={vmid} />
         </div>
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

@@ -3,7 +3,7 @@ import { useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { BulkBar, CreateMenu } from '../../actions/index.ts'
 import { useSession } from '../../api/index.ts'
-import { FactsFrame, useClusterId } from '../../cluster/index.ts'
+import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { useOffered } from '../../runs/index.ts'
@@ -73,7 +73,7 @@ export function GuestsPage() {
           </div>
         )}
       </div>
-      <FactsFrame facts={view.facts}>
+      <ClusterFrame facts={view.facts}>
         {isEmpty ? (
           <Empty title={t('guests:none')}>{t('guests:noneWhy')}</Empty>
         ) : (
@@ -100,7 +100,7 @@ export function GuestsPage() {
             )}
           </>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

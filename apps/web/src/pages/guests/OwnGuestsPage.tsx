@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { GuestActions } from '../../actions/index.ts'
 import { GuestAddress, GuestWebLink } from '../../addresses/index.ts'
 import { useSession } from '../../api/index.ts'
-import { countGuests, FactsFrame, GuestStateText, useClusterId, useGuests } from '../../cluster/index.ts'
+import { countGuests, ClusterFrame, GuestStateText, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { RunsNow } from '../../runs/index.ts'
@@ -29,7 +29,7 @@ export function OwnGuestsPage() {
         }
       />
       <RunsNow />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {guests.length === 0 ? (
           <Empty title={t('guests:mineNone')}>{t('guests:mineNoneWhy', { user: cleanText(user, 80).plain })}</Empty>
         ) : (
@@ -43,7 +43,7 @@ export function OwnGuestsPage() {
             </RunTexts>
           </Section>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

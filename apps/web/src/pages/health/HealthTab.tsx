@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useNow } from '../../api/index.ts'
 import {
-  FactsFrame,
+  ClusterFrame,
   openProblems,
   type Problem,
   sayProblem,
@@ -25,12 +25,12 @@ const lines: Readonly<Record<Layer, () => ReactNode>> = {
 /** Compute, network and storage side by side, each with the problems that the rules have found there. */
 export function HealthTab({ children }: { children: ReactNode }) {
   return (
-    <FactsFrame facts={useNodes()}>
+    <ClusterFrame facts={useNodes()}>
       <RuleTexts rows={4}>
         <Layers />
         {children}
       </RuleTexts>
-    </FactsFrame>
+    </ClusterFrame>
   )
 }
 

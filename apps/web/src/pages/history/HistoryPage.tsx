@@ -1,10 +1,10 @@
-import type { Changes, PastProblem } from '@steward/contracts'
+import type { Changes, HistoryProblem } from '@steward/contracts'
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { q, toApiError, useAsTimeGoes, useNow } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
+import { ProblemLine } from '../../history/index.ts'
 import { loadHistoryTexts, useSpeech, useT } from '../../messages/index.ts'
-import { ProblemLine } from '../../past/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { LateTexts, Loading, RuleTexts, Section, Segmented } from '../../ui/index.ts'
 import { ActivityHead } from '../activity/index.ts'
@@ -35,7 +35,7 @@ function Loaded() {
   const { search, change } = useAddress()
   const period = periods.find(({ value }) => value === search.days)?.value ?? '7'
   const changes = useQuery({
-    ...q('listChanges', { params: { cluster }, query: { days: Number(period) } }),
+    ...q('listEvents', { params: { cluster }, query: { days: Number(period) } }),
     refetchInterval: 60_000,
     placeholderData: keepPreviousData,
   })
@@ -83,7 +83,7 @@ function All({ found, days }: { found: Changes; days: number }) {
   )
 }
 
-function Problems({ problems }: { problems: readonly PastProblem[] }) {
+function Problems({ problems }: { problems: readonly HistoryProblem[] }) {
   const { t, locale } = useSpeech()
   const now = useNow()
   return (

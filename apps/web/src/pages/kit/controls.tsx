@@ -19,12 +19,12 @@ import {
   TextField,
   Tooltip,
 } from '../../ui/index.ts'
-import { Part, row } from './Part.tsx'
+import { KitSection, row } from './KitSection.tsx'
 
 export function Buttons() {
   const t = useT()
   return (
-    <Part name="Button, ButtonLink, IconButton">
+    <KitSection name="Button, ButtonLink, IconButton">
       <div className={row}>
         <Button look="primary">{t('again')}</Button>
         <Button icon="restart">{t('again')}</Button>
@@ -36,7 +36,7 @@ export function Buttons() {
         <Button busy>{t('again')}</Button>
       </div>
       <Button off={t('guests:noneWhy')}>{t('again')}</Button>
-    </Part>
+    </KitSection>
   )
 }
 
@@ -45,7 +45,7 @@ export function Fields() {
   const [view, setView] = useState('map')
   const [words, setWords] = useState('')
   return (
-    <Part name="TextField, SelectField, AreaField, CheckField, SwitchField, Segmented, FilterBar">
+    <KitSection name="TextField, SelectField, AreaField, CheckField, SwitchField, Segmented, FilterBar">
       <div className="grid gap-4 sm:grid-cols-2">
         <TextField label={t('guests:name')} defaultValue="jellyfin" hint={t('guests:placeholder')} />
         <TextField label={t('overview:memory')} defaultValue="8" unit="GiB" mono />
@@ -86,7 +86,7 @@ export function Fields() {
           onPick={() => undefined}
         />
       </FilterBar>
-    </Part>
+    </KitSection>
   )
 }
 
@@ -101,7 +101,7 @@ export function Floating() {
     </Button>
   )
   return (
-    <Part name="Dialog, Sheet, Menu, Tooltip, Tabs">
+    <KitSection name="Dialog, Sheet, Menu, Tooltip, Tabs">
       <div className={row}>
         <Button onClick={() => setOpen('dialog')}>Dialog</Button>
         <Button onClick={() => setOpen('sheet')}>Sheet</Button>
@@ -133,6 +133,6 @@ export function Floating() {
           { value: 'tag', label: t('guests:title'), content: 'smart-home' },
         ]}
       />
-    </Part>
+    </KitSection>
   )
 }

@@ -16,12 +16,12 @@ import {
   Tag,
   Unknown,
 } from '../../ui/index.ts'
-import { Part, row } from './Part.tsx'
+import { KitSection, row } from './KitSection.tsx'
 
 export function States() {
   const t = useT()
   return (
-    <Part name="Level, Badge, State, Tag">
+    <KitSection name="Level, Badge, State, Tag">
       <Level worst="fine" />
       <Level worst="warn" />
       <Level worst="critical" />
@@ -46,14 +46,14 @@ export function States() {
         <Unknown why={t('guests:state-unknown')} />
         <Tag text="smart-home" />
       </div>
-    </Part>
+    </KitSection>
   )
 }
 
 export function Figures() {
   const t = useT()
   return (
-    <Part name="Readouts, Meter, Progress, Sparkline, KeyValues">
+    <KitSection name="Readouts, Meter, Progress, Sparkline, KeyValues">
       <Readouts>
         <Readout label={t('overview:guests')} figure="12" unit={t('overview:running')} />
         <Readout label={t('overview:memory')} figure="97" unit="%" tone="critical" />
@@ -74,7 +74,7 @@ export function Figures() {
           { label: t('overview:node'), value: 'alder', raw: 'node' },
         ]}
       />
-    </Part>
+    </KitSection>
   )
 }
 
@@ -98,10 +98,10 @@ const columnsOf = (t: T): Column<Line>[] => [
 export function Tables() {
   const t = useT()
   return (
-    <Part name="DataTable, Loading, Empty">
+    <KitSection name="DataTable, Loading, Empty">
       <DataTable label={t('guests:title')} columns={columnsOf(t)} rows={lines} keyOf={({ name }) => name} />
       <Loading />
       <Empty title={t('guests:none')}>{t('guests:noneWhy')}</Empty>
-    </Part>
+    </KitSection>
   )
 }

@@ -18,12 +18,12 @@ import {
   Step,
   Steps,
 } from '../../ui/index.ts'
-import { Part } from './Part.tsx'
+import { KitSection } from './KitSection.tsx'
 
 export function Remarks() {
   const t = useT()
   return (
-    <Part name="Notice, Card, Forbidden, Failed, CodeLine, CallLine, CodeBlock, Disclosure, Section">
+    <KitSection name="Notice, Card, Forbidden, Failed, CodeLine, CallLine, CodeBlock, Disclosure, Section">
       <Notice>{t('guests:noneWhy')}</Notice>
       <Notice tone="warn">{t('guests:noneWhy')}</Notice>
       <Notice tone="critical">{t('guests:noneWhy')}</Notice>
@@ -37,14 +37,14 @@ export function Remarks() {
       <Section label={t('guests:title')} small={t('overview:running')}>
         {t('guests:noneWhy')}
       </Section>
-    </Part>
+    </KitSection>
   )
 }
 
 export function InOrder() {
   const t = useT()
   return (
-    <Part name="Entries, Points, Steps">
+    <KitSection name="Entries, Points, Steps">
       <Points>
         <Point mark="ok">{t('guests:noneWhy')}</Point>
         <Point mark="critical" small={t('guests:noneWhy')}>
@@ -67,6 +67,6 @@ export function InOrder() {
           </Step>
         ))}
       </Steps>
-    </Part>
+    </KitSection>
   )
 }

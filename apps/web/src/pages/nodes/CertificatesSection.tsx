@@ -6,9 +6,9 @@ import { formatDay } from '../../format/index.ts'
 import { type T, useSpeech, useT } from '../../messages/index.ts'
 import { type Column, DataTable, Quote, Section, State } from '../../ui/index.ts'
 import { certificateState } from './certificates.ts'
-import { type NodeParts, nodeRight } from './use-node-parts.ts'
+import { type NodeQueries, nodeRight } from './use-node-queries.ts'
 
-export function CertificatesSection({ parts, node }: { parts: NodeParts; node: string }) {
+export function CertificatesSection({ parts, node }: { parts: NodeQueries; node: string }) {
   const t = useT()
   const columns = useMemo(() => toColumns(t), [t])
   return (

@@ -5,9 +5,9 @@ import { formatPercent, sizeFigure } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { Button, type Column, DataTable, FigureText, Quote, Section, State } from '../../ui/index.ts'
 import { isFailing } from './disk-health.ts'
-import type { NodeParts } from './use-node-parts.ts'
+import type { NodeQueries } from './use-node-queries.ts'
 
-export function DisksSection({ parts, node }: { parts: NodeParts; node: string }) {
+export function DisksSection({ parts, node }: { parts: NodeQueries; node: string }) {
   const t = useT()
   const columns = useMemo(() => toColumns(t), [t])
   return (

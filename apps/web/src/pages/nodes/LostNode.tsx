@@ -1,7 +1,7 @@
 import type { NodeLoss, NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { ownPlace, q, toApiError, useSession, signInHere } from '../../api/index.ts'
+import { currentAppPath, q, toApiError, useSession, signInHere } from '../../api/index.ts'
 import { ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
@@ -32,7 +32,7 @@ export function LostNode({ node }: { node: NodeRow }) {
   if (!signedIn)
     return (
       <Section label={t('node:lostTodo')}>
-        <Link {...paths.signIn({ cluster, from: ownPlace() })} onClick={signInHere} className="link">
+        <Link {...paths.signIn({ cluster, from: currentAppPath() })} onClick={signInHere} className="link">
           {t('shell:signIn')}
         </Link>
       </Section>

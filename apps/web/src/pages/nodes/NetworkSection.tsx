@@ -10,10 +10,10 @@ import { toSearch, useOffered } from '../../runs/index.ts'
 import { ButtonLink, Entries, Entry, inSentence, Quote, Section, State } from '../../ui/index.ts'
 import { adviceFor, type Layout, layoutOf, nextName } from './network-layout.ts'
 import { NetworkChanges } from './NetworkChanges.tsx'
-import { type NodeParts, nodeRight } from './use-node-parts.ts'
+import { type NodeQueries, nodeRight } from './use-node-queries.ts'
 
 /** `name` as PVE has it, `node` cleaned for a sentence. */
-export function NetworkSection({ parts, node, name }: { parts: NodeParts; node: string; name: string }) {
+export function NetworkSection({ parts, node, name }: { parts: NodeQueries; node: string; name: string }) {
   const t = useT()
   const cluster = useClusterId()
   const offered = useOffered()

@@ -17,7 +17,7 @@ import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } f
 import { useSpeech, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { inSentence, Section, Segmented } from '../../ui/index.ts'
-import { nodeRight } from './use-node-parts.ts'
+import { nodeRight } from './use-node-queries.ts'
 
 const none: readonly Reading[] = []
 const minute = 60_000

@@ -4,7 +4,7 @@ import { useMemo } from 'react'
 import {
   bucketOf,
   countGuests,
-  FactsFrame,
+  ClusterFrame,
   GuestStateText,
   useClusterId,
   useGuests,
@@ -37,7 +37,7 @@ export function NodeGuests({ node }: { node: NodeRow }) {
         ].join(', ')
   return (
     <Section label={t('node:guests')} small={small}>
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {own.length === 0 ? (
           // A guest here may be one that this person may not see.
           <p className="text-sm text-ink-2">
@@ -57,7 +57,7 @@ export function NodeGuests({ node }: { node: NodeRow }) {
             )}
           </ul>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </Section>
   )
 }

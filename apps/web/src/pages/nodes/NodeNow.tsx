@@ -4,10 +4,10 @@ import { share, useOwnFindings, whyUnknown } from '../../cluster/index.ts'
 import { formatPercent, formatSize, percentFigure } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Dotted, Meter, Readout, Readouts, Unknown } from '../../ui/index.ts'
-import type { NodeParts } from './use-node-parts.ts'
+import type { NodeQueries } from './use-node-queries.ts'
 
 /** The four main figures. Some come with the live list of nodes, the others only from the node itself. */
-type Props = { node: NodeRow; parts: NodeParts }
+type Props = { node: NodeRow; parts: NodeQueries }
 
 export function NodeNow({ node, parts }: Props) {
   const t = useT()

@@ -2,11 +2,11 @@ import type { NodeRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { pve } from '../../api/index.ts'
-import { FactsFrame, useClusterId, useNodes, useOwnFindings, whyUnknown } from '../../cluster/index.ts'
+import { ClusterFrame, useClusterId, useNodes, useOwnFindings, whyUnknown } from '../../cluster/index.ts'
 import { formatSize } from '../../format/index.ts'
+import { HistorySection } from '../../history/index.ts'
 import { useT } from '../../messages/index.ts'
 import { NotesSection } from '../../notes/index.ts'
-import { PastSection } from '../../past/index.ts'
 import { type NodeTab, nodeTabs, paths, tabsOfNode, useTab } from '../../routes/index.ts'
 import { Empty, inSentence, PageHead, type PageTab, PageTabs, Section, TabRows, Unknown } from '../../ui/index.ts'
 import { OwnProblems } from '../findings/index.ts'
@@ -23,7 +23,7 @@ import { NodeNow } from './NodeNow.tsx'
 import { NodeTasks } from './NodeTasks.tsx'
 import { ServicesSection } from './ServicesSection.tsx'
 import { SoftwareSection } from './SoftwareSection.tsx'
-import { type NodeParts, useNodeParts } from './use-node-parts.ts'
+import { type NodeQueries, useNodeQueries } from './use-node-queries.ts'
 
 export function NodePage() {
   const t = useT()
@@ -36,7 +36,7 @@ export function NodePage() {
   return (
     <>
       <PageHead title={nodes.isLoading || nodes.error ? inSentence(name) : said} />
-      <FactsFrame facts={nodes}>
+      <ClusterFrame facts={nodes}>
         <Empty
           title={said}
           action={
@@ -47,7 +47,7 @@ export function NodePage() {
         >
           {t('node:missingWhy')}
         </Empty>
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }
@@ -71,7 +71,7 @@ function OneNode({ node }: { node: NodeRow }) {
   const t = useT()
   const cluster = useClusterId()
   const tab = useTab(nodeTabs)
-  const parts = useNodeParts(node, tab)
+  const parts = useNodeQueries(node, tab)
   const values = useTabValues(node)
   const tabs = tabsOfNode(t, cluster, node.name).map((one) => ({ ...one, value: values.get(one.key) }))
   return (
@@ -83,7 +83,7 @@ function OneNode({ node }: { node: NodeRow }) {
       ) : tab === 'activity' ? (
         <>
           <NodeTasks node={node} />
-          <PastSection kind="node" id={node.name} />
+          <HistorySection kind="node" id={node.name} />
         </>
       ) : parts.mayAsk ? (
         <FromNode node={node} parts={parts} tab={tab} />
@@ -114,7 +114,7 @@ function useTabValues({ rootUsed, rootMax, address, kernel, version }: NodeRow):
   ])
 }
 
-type TabProps = { node: NodeRow; parts: NodeParts }
+type TabProps = { node: NodeRow; parts: NodeQueries }
 
 function Summary({ node, parts, tabs }: TabProps & { tabs: readonly PageTab[] }) {
   const findings = useOwnFindings().node(node)

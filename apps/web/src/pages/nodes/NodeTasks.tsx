@@ -1,7 +1,7 @@
 import type { NodeRow } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
-import { FactsFrame, OwnTasksNote, useClusterId, useTasks } from '../../cluster/index.ts'
+import { ClusterFrame, OwnTasksNote, useClusterId, useTasks } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { DataTable, Section } from '../../ui/index.ts'
@@ -28,13 +28,13 @@ export function NodeTasks({ node }: { node: NodeRow }) {
   )
   return (
     <Section label={t('node:tasks')} small={t('node:tasksSmall')}>
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {rows.length === 0 ? (
           <p className="text-sm text-ink-2">{t('node:tasksNone')}</p>
         ) : (
           <DataTable label={t('node:tasks')} dense columns={columns} rows={rows} keyOf={({ id }) => id} />
         )}
-      </FactsFrame>
+      </ClusterFrame>
       <OwnTasksNote />
       <p className="text-sm pt-2.5">
         <Link {...paths.activity(cluster)} search={{ node: node.name }} className="link">

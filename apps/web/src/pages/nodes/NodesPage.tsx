@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { q } from '../../api/index.ts'
-import { FactsFrame, useClusterId, useGuests, useNodes, useOwnFindings } from '../../cluster/index.ts'
+import { ClusterFrame, useClusterId, useGuests, useNodes, useOwnFindings } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { fromSort, paths, toSort, useAddress } from '../../routes/index.ts'
@@ -18,7 +18,7 @@ function useNodeLines() {
   // An account without permissions gets an empty list, which must not be shown as "no guests".
   const seesNone = guestFacts.rows.length === 0 && facts.rows.some(({ unknown }) => unknown === 'no-right')
   const guests = guestFacts.isLoading || guestFacts.readAt === null || seesNone ? null : guestFacts.rows
-  const { data: history } = useQuery({ ...q('readHistory', { params: { cluster } }), staleTime: 240_000 })
+  const { data: history } = useQuery({ ...q('readLoad', { params: { cluster } }), staleTime: 240_000 })
   const { search, settled, change } = useAddress()
   const all = useMemo(() => toLines(facts.rows, guests, history ?? []), [facts.rows, guests, history])
   const sort = toSort(search.sort, isSortable) ?? byName
@@ -50,7 +50,7 @@ export function NodesPage() {
         lead={<NodeSums view={view} />}
         aside={<ButtonLink {...paths.updates(cluster)}>{t('updates:title')}</ButtonLink>}
       />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {facts.rows.length === 0 ? (
           <Empty title={t('nodes:none')}>{t('nodes:noneWhy')}</Empty>
         ) : (
@@ -86,7 +86,7 @@ export function NodesPage() {
             )}
           </>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

@@ -15,9 +15,9 @@ import {
   type Tone,
 } from '../../ui/index.ts'
 import { serviceState, type ServiceState, serviceTone } from './services.ts'
-import type { NodeParts } from './use-node-parts.ts'
+import type { NodeQueries } from './use-node-queries.ts'
 
-export function ServicesSection({ parts, node, name }: { parts: NodeParts; node: string; name: string }) {
+export function ServicesSection({ parts, node, name }: { parts: NodeQueries; node: string; name: string }) {
   const t = useT()
   return (
     <Section label={t('node:services')}>

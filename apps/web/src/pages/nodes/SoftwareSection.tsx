@@ -15,9 +15,9 @@ import {
   State,
   Unknown,
 } from '../../ui/index.ts'
-import { type NodeParts, nodeRight } from './use-node-parts.ts'
+import { type NodeQueries, nodeRight } from './use-node-queries.ts'
 
-export function SoftwareSection({ parts, node }: { parts: NodeParts; node: string }) {
+export function SoftwareSection({ parts, node }: { parts: NodeQueries; node: string }) {
   const t = useT()
   const status = parts.status.data?.data
   return (

@@ -1,4 +1,4 @@
-import type { GuestRow, NodeHistory, NodeRow } from '@steward/contracts'
+import type { GuestRow, NodeLoadSeries, NodeRow } from '@steward/contracts'
 import { share } from '../../cluster/index.ts'
 import { type Sort, sortRows, type SortValue } from '../../ui/index.ts'
 
@@ -19,13 +19,13 @@ export type NodeLine = {
   /** null while the guests or the state of one of them are unknown. */
   running: number | null
   all: number | null
-  history: NodeHistory | undefined
+  history: NodeLoadSeries | undefined
 }
 
 export function toLines(
   nodes: readonly NodeRow[],
   guests: readonly GuestRow[] | null,
-  history: readonly NodeHistory[],
+  history: readonly NodeLoadSeries[],
 ): NodeLine[] {
   const counts = new Map<string, { running: number | null; all: number }>()
   for (const guest of guests ?? []) {

@@ -1,9 +1,9 @@
-import { type BackupTally, type ClusterSummary, type QuorumFacts, tallyBackups } from '@steward/contracts'
+import { type BackupTally, type ClusterSummary, type QuorumStatus, tallyBackups } from '@steward/contracts'
 import { Link, type LinkOptions } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import {
   foldStorages,
-  type Picture,
+  type ClusterData,
   toneOf,
   useClusterId,
   useFindings,
@@ -18,7 +18,7 @@ import { type AnswerWords, sayBackups, sayNodeLoss, sayStorage, sayUpdates, unkn
 import { memoryRoom } from './counts.ts'
 
 type Props = {
-  picture: Picture
+  picture: ClusterData
   now: number
   /** Below a problem: one line each. */
   brief: boolean
@@ -140,7 +140,7 @@ function BackupCells({ tally }: { tally: BackupTally }) {
 }
 
 /** The storage that is fullest, or while all have room, the one that will be full first. */
-function StorageAnswer({ picture, forecast }: { picture: Picture; forecast: ClusterSummary['fillsFirst'] }) {
+function StorageAnswer({ picture, forecast }: { picture: ClusterData; forecast: ClusterSummary['fillsFirst'] }) {
   const t = useT()
   const cluster = useClusterId()
   const { meter } = useOwnFindings()
@@ -165,7 +165,7 @@ function StorageAnswer({ picture, forecast }: { picture: Picture; forecast: Clus
   )
 }
 
-function Voters({ quorum: { votes } }: { quorum: QuorumFacts }) {
+function Voters({ quorum: { votes } }: { quorum: QuorumStatus }) {
   const isNamed = votes.length <= 4
   return (
     <span

@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { q, useNow } from '../../api/index.ts'
 import {
   flagOf,
-  type Picture,
+  type ClusterData,
   type Problem,
   sayNames,
   sayRule,
@@ -16,7 +16,7 @@ import { formatMoment } from '../../format/index.ts'
 import { loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { cx, inSentence, LateTexts, Mark, RuleTexts } from '../../ui/index.ts'
-import { ChangedLines, changesBefore, momentOf, PutBack, useFresh, useObjects } from '../../versions/index.ts'
+import { ChangedLines, changesBefore, momentOf, RevertButton, useFresh, useObjects } from '../../versions/index.ts'
 import { aboutOf, goneNodeOf, NetworkApplied, useNamed } from '../findings/index.ts'
 import { CauseChart } from './CauseChart.tsx'
 import { Column, threeColumns } from './Column.tsx'
@@ -25,7 +25,7 @@ const day = 86_400
 const effectsAtMost = 3
 
 /** Below the headline: what the problem has caused, what was changed before it, and the chart that shows it. */
-export function Cause({ problem, picture }: { problem: Problem; picture: Picture }) {
+export function Cause({ problem, picture }: { problem: Problem; picture: ClusterData }) {
   const [row] = problem.rows
   if (!row) return null
   return (
@@ -37,7 +37,7 @@ export function Cause({ problem, picture }: { problem: Problem; picture: Picture
   )
 }
 
-function Columns({ row, picture }: { row: FindingRow; picture: Picture }) {
+function Columns({ row, picture }: { row: FindingRow; picture: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()
   const about = aboutOf(row)
@@ -86,7 +86,7 @@ function Columns({ row, picture }: { row: FindingRow; picture: Picture }) {
 }
 
 /** Without problems that follow from it, its own particulars take the place. */
-function Effects({ row, picture }: { row: FindingRow; picture: Picture }) {
+function Effects({ row, picture }: { row: FindingRow; picture: ClusterData }) {
   const t = useT()
   const cluster = useClusterId()
   const named = useNamed()
@@ -166,7 +166,7 @@ function Change({ version }: { version: ObjectVersion }) {
           {version.by ? `${inSentence(version.by.user, 60)}${t('comma')}${time}` : time}
         </p>
       </div>
-      <PutBack version={version} />
+      <RevertButton version={version} />
     </div>
   )
 }

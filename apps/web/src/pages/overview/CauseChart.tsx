@@ -3,14 +3,14 @@ import { useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import { pve, useSession } from '../../api/index.ts'
 import { Chart, type Reading, toTable } from '../../charts/index.ts'
-import { isAway, nameOf, type Picture, useClusterId } from '../../cluster/index.ts'
+import { isAway, nameOf, type ClusterData, useClusterId } from '../../cluster/index.ts'
 import { formatClock, formatDay, formatPercent } from '../../format/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'
 import { momentOf } from '../../versions/index.ts'
 import { measures } from './measures.ts'
 
-type Props = { row: FindingRow; picture: Picture; changes: readonly ObjectVersion[] }
+type Props = { row: FindingRow; picture: ClusterData; changes: readonly ObjectVersion[] }
 
 function useReadings({ row: { subject, params, rule }, picture }: Props) {
   const cluster = useClusterId()

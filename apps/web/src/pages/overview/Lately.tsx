@@ -3,8 +3,8 @@ import { Link, type LinkOptions } from '@tanstack/react-router'
 import { q } from '../../api/index.ts'
 import { OwnTasksNote, useClusterId, useGuests, useSummary, useTasks } from '../../cluster/index.ts'
 import { daysBetween, formatClock, formatDay } from '../../format/index.ts'
+import { sayChange } from '../../history/index.ts'
 import { loadHistoryTexts, loadVersionTexts, useSpeech, useT } from '../../messages/index.ts'
-import { sayChange } from '../../past/index.ts'
 import { paths } from '../../routes/index.ts'
 import { sayRun, useRuns } from '../../runs/index.ts'
 import { cx, inSentence, LateTexts, RunTexts } from '../../ui/index.ts'
@@ -91,7 +91,7 @@ function RecentLines({ now, since, days, atMost }: Props) {
   const params = { cluster }
   const { nameOf, pageOf } = useObjects()
   const versions = useQuery({ ...q('listVersions', { params, query: {} }), refetchInterval: 120_000 })
-  const changes = useQuery({ ...q('listChanges', { params, query: { days } }), refetchInterval: 300_000 })
+  const changes = useQuery({ ...q('listEvents', { params, query: { days } }), refetchInterval: 300_000 })
   if (versions.isPending || changes.isPending) return null
   const recent = recentOf(
     { versions: versions.data?.versions ?? [], changes: changes.data?.changes ?? [], tasks },

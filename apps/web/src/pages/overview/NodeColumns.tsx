@@ -5,7 +5,7 @@ import {
   isInError,
   mayHideGuests,
   nodeState,
-  type Picture,
+  type ClusterData,
   toneOf,
   useClusterId,
   useOwnFindings,
@@ -29,7 +29,7 @@ const acrossLooks = {
 const columnLooks = { 1: '', 2: 'sm:columns-2', 3: 'sm:columns-2 md:columns-3' }
 
 /** Each node with its load and its guests. */
-export function NodeColumns({ picture, brief }: { picture: Picture; brief: boolean }) {
+export function NodeColumns({ picture, brief }: { picture: ClusterData; brief: boolean }) {
   const byNode = Map.groupBy(
     picture.guests.filter(({ template }) => !template),
     ({ node }) => node,
@@ -44,7 +44,7 @@ export function NodeColumns({ picture, brief }: { picture: Picture; brief: boole
   )
 }
 
-type Props = { node: NodeRow; guests: readonly GuestRow[]; picture: Picture; layout: NodeLayout }
+type Props = { node: NodeRow; guests: readonly GuestRow[]; picture: ClusterData; layout: NodeLayout }
 
 function NodeColumn({ node, guests, picture, layout }: Props) {
   const t = useT()

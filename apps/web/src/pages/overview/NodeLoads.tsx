@@ -1,5 +1,5 @@
 import type { MeterKind, NodeRow, StorageRow } from '@steward/contracts'
-import { filledPart } from '@steward/pve-format'
+import { usageRatio } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import { q } from '../../api/index.ts'
@@ -19,7 +19,7 @@ export function NodeLoads({ node, storages, isWide }: Props) {
   const t = useT()
   const cluster = useClusterId()
   const { meter } = useOwnFindings()
-  const { data: history } = useQuery({ ...q('readHistory', { params: { cluster } }), staleTime: 240_000 })
+  const { data: history } = useQuery({ ...q('readLoad', { params: { cluster } }), staleTime: 240_000 })
   const name = inSentence(node.name)
   const memory = share(node.memory, node.memoryMax)
   const [disk] = storages
@@ -27,10 +27,10 @@ export function NodeLoads({ node, storages, isWide }: Props) {
       (row) =>
         row.node === node.name && !row.shared && row.content.some((kind) => kind === 'images' || kind === 'rootdir'),
     )
-    .toSorted((a, b) => (filledPart(b) ?? 0) - (filledPart(a) ?? 0))
+    .toSorted((a, b) => (usageRatio(b) ?? 0) - (usageRatio(a) ?? 0))
   const diskName = disk ? inSentence(disk.storage, 32) : t('overview:rootDisk')
   const diskKind = disk ? 'storage' : 'root'
-  const filled = disk ? (disk.unknown === null ? filledPart(disk) : null) : share(node.rootUsed, node.rootMax)
+  const filled = disk ? (disk.unknown === null ? usageRatio(disk) : null) : share(node.rootUsed, node.rootMax)
   return (
     <div
       className={cx(

@@ -4,7 +4,7 @@ import { useNow } from '../../api/index.ts'
 import {
   countGuests,
   flagOf,
-  type Picture,
+  type ClusterData,
   type Problem,
   runningOf,
   sayProblem,
@@ -20,7 +20,7 @@ import { ProblemMenu, ProblemVerb, useNamedProblem } from '../findings/index.ts'
 import { filled, type Headline } from './headline.ts'
 import { leadOf, sayHeadline, sayReading } from './lead.ts'
 
-type Props = { headline: Headline; readAt: number | null; isStale: boolean; picture: Picture }
+type Props = { headline: Headline; readAt: number | null; isStale: boolean; picture: ClusterData }
 
 /** The headline: the worst problem with its fix, or else how things are. */
 export function Opening(props: Props) {

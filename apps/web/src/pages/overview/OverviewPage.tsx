@@ -4,7 +4,7 @@ import { useAsTimeGoes } from '../../api/index.ts'
 import {
   ErrorNotice,
   openProblems,
-  type Picture,
+  type ClusterData,
   useCluster,
   useFindings,
   useGuests,
@@ -46,7 +46,7 @@ export function OverviewPage() {
 
 const levels = { fine: 'levelFine', warn: 'levelWarn', critical: 'levelCritical', unknown: 'levelUnknown' } as const
 
-function Known({ picture, readAt, isStale }: { picture: Picture; readAt: number | null; isStale: boolean }) {
+function Known({ picture, readAt, isStale }: { picture: ClusterData; readAt: number | null; isStale: boolean }) {
   const t = useT()
   const findings = useFindings()
   // A snooze ends on the minute.
@@ -120,7 +120,7 @@ function usePicture() {
   const facts = cluster.facts
   const rows = [guests.rows, nodes.rows, storages.rows, tasks.rows] as const
   const [guestRows, nodeRows, storageRows, taskRows] = rows
-  const picture = useMemo<Picture | null>(
+  const picture = useMemo<ClusterData | null>(
     () => facts && { cluster: facts, guests: guestRows, nodes: nodeRows, storages: storageRows, tasks: taskRows },
     [facts, guestRows, nodeRows, storageRows, taskRows],
   )

@@ -1,6 +1,6 @@
-import type { JudgementFacts } from '@steward/contracts'
+import type { DiagnosisStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { type Problem, sayPart, useClusterId, useFindings } from '../../cluster/index.ts'
+import { type Problem, sayRuleInput, useClusterId, useFindings } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Badge, ButtonLink, Dotted, Quote } from '../../ui/index.ts'
@@ -32,7 +32,7 @@ export function ProblemsNow({ problems, followsOne }: { problems: readonly Probl
 }
 
 /** Data that the rules could not check: neither fine nor a problem. */
-export function NotChecked({ unchecked }: { unchecked: JudgementFacts['unchecked'] }) {
+export function NotChecked({ unchecked }: { unchecked: DiagnosisStatus['unchecked'] }) {
   const t = useT()
   const cluster = useClusterId()
   if (unchecked.length === 0) return null
@@ -43,7 +43,7 @@ export function NotChecked({ unchecked }: { unchecked: JudgementFacts['unchecked
           key={part}
           flag={<Badge kind="unknown">{t('overview:flag-unknown')}</Badge>}
           essential
-          title={sayPart(t, part)}
+          title={sayRuleInput(t, part)}
           detail={
             <Dotted>
               {[

@@ -1,4 +1,4 @@
-import type { BackupTally, QuorumFacts, UpdatesSummary } from '@steward/contracts'
+import type { BackupTally, QuorumStatus, UpdatesSummary } from '@steward/contracts'
 import { type FoldedStorage, sayNames, whyUnknown } from '../../cluster/index.ts'
 import { formatAge, formatPercent, formatSize } from '../../format/index.ts'
 import { localeOf, type T } from '../../messages/index.ts'
@@ -87,7 +87,7 @@ export function sayStorage(t: T, { storage, tone, days, unknown }: StorageAnswer
 }
 
 /** `tone`: that of the rules about quorum. Two nodes without a QDevice are a choice, unless a rule warns of it. */
-export function sayNodeLoss(t: T, quorum: QuorumFacts, room: MemoryRoom, tone: AnswerWords['tone']): AnswerWords {
+export function sayNodeLoss(t: T, quorum: QuorumStatus, room: MemoryRoom, tone: AnswerWords['tone']): AnswerWords {
   if (quorum.state === 'lost' || quorum.state === 'split')
     return {
       value: t(`cluster:head-${quorum.state}`),

@@ -1,11 +1,11 @@
-import type { ClusterFacts, FindingRow } from '@steward/contracts'
+import type { ClusterStatus, FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { testFinding as row, testPicture } from '../../cluster/testing/world.ts'
+import { testFinding as row, testClusterData } from '../../cluster/testing/world.ts'
 import { headlineOf } from './headline.ts'
 
-const facts = (more: Partial<ClusterFacts> = {}) => testPicture({ cluster: more }).cluster
+const facts = (more: Partial<ClusterStatus> = {}) => testClusterData({ cluster: more }).cluster
 
-const headline = (cluster: ClusterFacts, findings: FindingRow[] | null, now: number, isStale = false) =>
+const headline = (cluster: ClusterStatus, findings: FindingRow[] | null, now: number, isStale = false) =>
   headlineOf(cluster, { findings, now, isStale })
 
 test('stale data is not called healthy, and earlier problems are still shown', () => {

@@ -1,4 +1,4 @@
-import type { ClusterFacts, FindingRow } from '@steward/contracts'
+import type { ClusterStatus, FindingRow } from '@steward/contracts'
 import { openProblems, type Problem } from '../../cluster/index.ts'
 
 type Texts = 'endpoint' | 'cluster' | 'time'
@@ -60,7 +60,7 @@ type Known = { findings: readonly FindingRow[] | null; now: number; isStale: boo
  * `findings` is null until they have arrived, which does not mean that there are none. Stale data is still reported if
  * something was wrong, but not as "no problems".
  */
-export function headlineOf(cluster: ClusterFacts, { findings, now, isStale }: Known): Headline {
+export function headlineOf(cluster: ClusterStatus, { findings, now, isStale }: Known): Headline {
   const { connection, judgement } = cluster
   if (connection.state === 'away') return say('away', 'critical')
   if (connection.state === 'certificate-changed')

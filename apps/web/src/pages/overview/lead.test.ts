@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { testPicture } from '../../cluster/testing/world.ts'
+import { testClusterData } from '../../cluster/testing/world.ts'
 import { loadPageTexts, loadTexts } from '../../messages/load-texts.ts'
 import { filled } from './headline.ts'
 import { leadOf, sayReading } from './lead.ts'
@@ -22,7 +22,7 @@ test('says what is still read for the first time, and about how long it takes', 
   const t = await loadTexts('en')
   await loadPageTexts('en')
   const complete = { complete: true, unchecked: [], saveFailed: false }
-  const { cluster } = testPicture({ cluster: { judgement: { ...complete, complete: false } } })
+  const { cluster } = testClusterData({ cluster: { judgement: { ...complete, complete: false } } })
   expect(sayReading(t, cluster, 'en')).toBe('still reading data')
   const firstLook = { part: 'guestConfigs', seconds: 40 }
   expect(sayReading(t, { ...cluster, firstLook }, 'en')).toBe('still reading: Guest configurations, about 40\u00a0s')

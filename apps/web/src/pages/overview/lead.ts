@@ -1,6 +1,6 @@
-import type { ClusterFacts } from '@steward/contracts'
+import type { ClusterStatus } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
-import { sayPart } from '../../cluster/index.ts'
+import { sayRuleInput } from '../../cluster/index.ts'
 import { formatClock, formatDuration } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'
@@ -23,11 +23,11 @@ export function sayHeadline(t: T, { key, params }: Headline, readAt: number | nu
 }
 
 /** The data that are still read for the first time, and about how long that takes; null when everything was read. */
-export function sayReading(t: T, { judgement, firstLook }: ClusterFacts, locale: Locale): string | null {
+export function sayReading(t: T, { judgement, firstLook }: ClusterStatus, locale: Locale): string | null {
   if (judgement.complete) return null
   return firstLook
     ? t('overview:leadReading', {
-        part: sayPart(t, firstLook.part),
+        part: sayRuleInput(t, firstLook.part),
         time: formatDuration(firstLook.seconds, locale),
       })
     : t('overview:leadChecking')

@@ -1,4 +1,4 @@
-import type { ObjectVersion, PastChange, SettingChange, TaskRow } from '@steward/contracts'
+import type { ObjectVersion, HistoryEvent, SettingChange, TaskRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { loadHistoryTexts, loadTexts, loadVersionTexts } from '../../messages/index.ts'
 import { recentOf, sayVersion } from './recent.ts'
@@ -27,7 +27,7 @@ const task = (type: string, startedAt: number, more: Partial<TaskRow> = {}): Tas
   unconfirmed: false,
   ...more,
 })
-const restarted = (at: number): PastChange => ({
+const restarted = (at: number): HistoryEvent => ({
   kind: 'guest',
   id: '104',
   name: 'paperless',

@@ -1,4 +1,4 @@
-import { cameOrWent, type GuestRow, type ObjectVersion, type PastChange, type TaskRow } from '@steward/contracts'
+import { cameOrWent, type GuestRow, type ObjectVersion, type HistoryEvent, type TaskRow } from '@steward/contracts'
 import { guestNames, nameInTask } from '../../cluster/index.ts'
 import { sizeFigure } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
@@ -9,7 +9,7 @@ import { momentOf, sayWhat, shownChanges } from '../../versions/index.ts'
 export type Recent = { at: number; user: string | null } & (
   | { version: ObjectVersion }
   | { task: TaskRow }
-  | { change: PastChange }
+  | { change: HistoryEvent }
 )
 
 const verbs = [
@@ -32,7 +32,7 @@ const isRoutine = ({ type }: TaskRow) => /^(vnc|spice|termproxy|vzdump$)/.test(t
 /** Steward sees the result of a task this much later at most. */
 const seenWithinSec = 300
 
-type Sources = { versions: readonly ObjectVersion[]; tasks: readonly TaskRow[]; changes: readonly PastChange[] }
+type Sources = { versions: readonly ObjectVersion[]; tasks: readonly TaskRow[]; changes: readonly HistoryEvent[] }
 
 /** Newest first. A change of state that a listed task explains is left out, and so is the start within a reboot. */
 export function recentOf({ versions, tasks, changes }: Sources, since: number): Recent[] {
@@ -49,7 +49,7 @@ export function recentOf({ versions, tasks, changes }: Sources, since: number): 
         task.state === 'failed' ||
         !reboots.some((reboot) => isNear(reboot, task.subject, task.startedAt)),
     )
-  const isExplained = ({ kind, id, at, what }: PastChange) =>
+  const isExplained = ({ kind, id, at, what }: HistoryEvent) =>
     kind === 'guest' && what !== 'new' && what !== 'gone' && told.some((task) => isNear(task, id, at))
   return [
     ...versions.map((version) => ({

@@ -2,7 +2,7 @@ import type { PveConfigNode } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
 import { pve, useSession } from '../../api/index.ts'
-import { PvePart, rootRight, useClusterId } from '../../cluster/index.ts'
+import { PveSection, rootRight, useClusterId } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { Button, CodeLine, type Column, DataTable, KeyValues, Quote, Section } from '../../ui/index.ts'
 import { type LinkedNode, linksOf, redundancyOf } from './links.ts'
@@ -17,9 +17,9 @@ export function LinksSection() {
   const nodes = useQuery({ ...pve(cluster, 'clusterNodes', {}), staleTime: 60_000 })
   return (
     <Section label={t('quorum:links')} small={t('quorum:linksSmall')}>
-      <PvePart query={nodes} right={rootRight}>
+      <PveSection query={nodes} right={rootRight}>
         {(rows) => <Links rows={rows} />}
-      </PvePart>
+      </PveSection>
     </Section>
   )
 }
@@ -102,7 +102,7 @@ function TotemLines() {
   const cluster = useClusterId()
   const totem = useQuery({ ...pve(cluster, 'clusterTotem', {}), staleTime: 60_000 })
   return (
-    <PvePart query={totem} right={rootRight}>
+    <PveSection query={totem} right={rootRight}>
       {(data) => {
         const lines = [
           { label: t('quorum:configVersion'), raw: 'config_version', text: data?.config_version },
@@ -120,6 +120,6 @@ function TotemLines() {
           />
         )
       }}
-    </PvePart>
+    </PveSection>
   )
 }

@@ -1,4 +1,4 @@
-import type { QuorumFacts } from '@steward/contracts'
+import type { QuorumStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -6,7 +6,7 @@ import { paths } from '../../routes/index.ts'
 import { ButtonLink, Section } from '../../ui/index.ts'
 
 /** The way from one node to several. */
-export function MembersSection({ quorum }: { quorum: QuorumFacts }) {
+export function MembersSection({ quorum }: { quorum: QuorumStatus }) {
   const t = useT()
   const cluster = useClusterId()
   // No node can join without quorum. The page of the quorum says what to do.

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { FactsFrame, useNodes } from '../../cluster/index.ts'
+import { ClusterFrame, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { inSentence, KeyValues, Quote, Section } from '../../ui/index.ts'
 import { listNames } from './names.ts'
@@ -13,7 +13,7 @@ export function MixedVersions() {
   const versions = useMemo(() => versionsOf(nodes.rows), [nodes.rows])
   return (
     <Section label={t('quorum:versions')}>
-      <FactsFrame facts={nodes}>
+      <ClusterFrame facts={nodes}>
         <div className="grid content-start gap-4">
           <Said versions={versions} />
           {versions.groups.length > 1 && (
@@ -25,7 +25,7 @@ export function MixedVersions() {
             />
           )}
         </div>
-      </FactsFrame>
+      </ClusterFrame>
     </Section>
   )
 }

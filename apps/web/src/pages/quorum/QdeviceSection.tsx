@@ -1,4 +1,4 @@
-import type { QuorumFacts } from '@steward/contracts'
+import type { QuorumStatus } from '@steward/contracts'
 import type { ReactNode } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -9,7 +9,7 @@ import { listNames } from './names.ts'
 import { Remark } from './Remark.tsx'
 
 /** Whether a vote from outside is there, whether it helps here, and the commands for exactly this cluster. */
-export function QdeviceSection({ quorum, isRead }: { quorum: QuorumFacts; isRead: boolean }) {
+export function QdeviceSection({ quorum, isRead }: { quorum: QuorumStatus; isRead: boolean }) {
   const t = useT()
   return (
     <Section label={t('quorum:qdevice')} small={t('quorum:qdeviceSmall')}>
@@ -33,7 +33,7 @@ export function QdeviceSection({ quorum, isRead }: { quorum: QuorumFacts; isRead
   )
 }
 
-function Advice({ quorum, isRead }: { quorum: QuorumFacts; isRead: boolean }) {
+function Advice({ quorum, isRead }: { quorum: QuorumStatus; isRead: boolean }) {
   const t = useT()
   const cluster = useClusterId()
   const names = quorum.votes.map(({ node }) => node)
@@ -118,7 +118,7 @@ function RemoveLink() {
   )
 }
 
-function Facts({ qdevice }: { qdevice: NonNullable<QuorumFacts['qdevice']> }) {
+function Facts({ qdevice }: { qdevice: NonNullable<QuorumStatus['qdevice']> }) {
   const t = useT()
   const connected = qdevice.state === 'Connected'
   return (

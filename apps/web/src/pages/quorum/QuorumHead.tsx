@@ -1,4 +1,4 @@
-import type { ClusterFacts } from '@steward/contracts'
+import type { ClusterStatus } from '@steward/contracts'
 import { StaleNote, useNodes, VotesFigure, whyUnknown } from '../../cluster/index.ts'
 import { formatClock } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
@@ -8,7 +8,7 @@ import { headOf, isUp } from './judge.ts'
 const levels = { fine: 'levelFine', critical: 'levelCritical', warn: 'levelWarn', unknown: 'levelUnknown' } as const
 
 /** The head of all tabs of Cluster. */
-export function QuorumHead({ facts }: { facts: ClusterFacts }) {
+export function QuorumHead({ facts }: { facts: ClusterStatus }) {
   const t = useT()
   const nodes = useNodes()
   const { quorum } = facts
@@ -44,7 +44,7 @@ export function QuorumHead({ facts }: { facts: ClusterFacts }) {
   )
 }
 
-function Lead({ facts }: { facts: ClusterFacts }) {
+function Lead({ facts }: { facts: ClusterStatus }) {
   const t = useT()
   const { present, expected, needed, unknown } = facts.quorum
   const { key } = headOf(facts)
@@ -56,7 +56,7 @@ function Lead({ facts }: { facts: ClusterFacts }) {
 }
 
 /** The votes, labelled if a node is missing, and the node whose view it is. */
-function Figure({ facts: { quorum } }: { facts: ClusterFacts }) {
+function Figure({ facts: { quorum } }: { facts: ClusterStatus }) {
   const t = useT()
   const isWhole = quorum.votes.every(({ present }) => present === true)
   const leader =

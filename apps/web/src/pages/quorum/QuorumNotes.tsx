@@ -1,10 +1,10 @@
-import type { ClusterFacts, PartFacts } from '@steward/contracts'
+import type { ClusterStatus, SectionStatus } from '@steward/contracts'
 import { useT } from '../../messages/index.ts'
 import { Notice, Quote } from '../../ui/index.ts'
 import { unreadOf } from './judge.ts'
 
 /** Reasons why the votes may be misleading: missing data, an old cache, or expected votes that were changed by hand. */
-export function QuorumNotes({ facts }: { facts: ClusterFacts }) {
+export function QuorumNotes({ facts }: { facts: ClusterStatus }) {
   const t = useT()
   const { quorum } = facts
   // The majority according to the configuration. `needed` is already the lowered number.
@@ -33,7 +33,7 @@ export function QuorumNotes({ facts }: { facts: ClusterFacts }) {
   )
 }
 
-function Why({ error }: { error: PartFacts['error'] }) {
+function Why({ error }: { error: SectionStatus['error'] }) {
   const t = useT()
   // Only users who may see the whole cluster get PVE's own words.
   if (error === null || error.message === '') return null

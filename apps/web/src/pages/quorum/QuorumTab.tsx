@@ -1,6 +1,6 @@
-import type { ClusterFacts } from '@steward/contracts'
+import type { ClusterStatus } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
-import { partOf, rootRight, useClusterId, useGuests } from '../../cluster/index.ts'
+import { sectionOf, rootRight, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Forbidden } from '../../ui/index.ts'
@@ -14,7 +14,7 @@ import { StepsSection } from './StepsSection.tsx'
 import { ViewsSection } from './ViewsSection.tsx'
 import { VotersSection } from './VotersSection.tsx'
 
-export function QuorumTab({ facts }: { facts: ClusterFacts }) {
+export function QuorumTab({ facts }: { facts: ClusterStatus }) {
   const { quorum } = facts
   const guests = useGuests()
   if (quorum.state === 'single-node')
@@ -34,14 +34,14 @@ export function QuorumTab({ facts }: { facts: ClusterFacts }) {
       <VotersSection quorum={quorum} />
       <MembersSection quorum={quorum} />
       <ViewsSection quorum={quorum} />
-      <QdeviceSection quorum={quorum} isRead={(partOf(facts, 'qdevice')?.readAt ?? null) !== null} />
+      <QdeviceSection quorum={quorum} isRead={(sectionOf(facts, 'qdevice')?.readAt ?? null) !== null} />
       <LinksSection />
       <MixedVersions />
     </>
   )
 }
 
-function NotKnown({ facts: { quorum } }: { facts: ClusterFacts }) {
+function NotKnown({ facts: { quorum } }: { facts: ClusterStatus }) {
   const t = useT()
   const cluster = useClusterId()
   // Either the API token or the user lacks the permission. The page of the permission check shows which.

@@ -1,4 +1,4 @@
-import type { QuorumFacts, QuorumStep } from '@steward/contracts'
+import type { QuorumStatus, QuorumStep } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import { useClusterId, useFindings } from '../../cluster/index.ts'
@@ -23,7 +23,7 @@ import { type Doubt, type Step as QuorumAdvice, stepsOf } from './judge.ts'
 import { listNames } from './names.ts'
 
 /** The steps to restore the quorum, in order. */
-export function StepsSection({ quorum }: { quorum: QuorumFacts }) {
+export function StepsSection({ quorum }: { quorum: QuorumStatus }) {
   const t = useT()
   const steps = stepsOf(quorum)
   if (steps.length === 0) return null

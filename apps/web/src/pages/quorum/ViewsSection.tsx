@@ -1,4 +1,4 @@
-import type { QuorumFacts, QuorumView } from '@steward/contracts'
+import type { QuorumStatus, QuorumView } from '@steward/contracts'
 import { useMemo } from 'react'
 import { formatClock } from '../../format/index.ts'
 import { type T, useT } from '../../messages/index.ts'
@@ -7,7 +7,7 @@ import { type Column, DataTable, Quote, Section, sortRows, State } from '../../u
 /** One column for each node while they fit. With more nodes, only the missing ones are named. */
 const columnsUpTo = 5
 
-export function ViewsSection({ quorum }: { quorum: QuorumFacts }) {
+export function ViewsSection({ quorum }: { quorum: QuorumStatus }) {
   const t = useT()
   const names = useMemo(() => quorum.votes.map(({ node }) => node), [quorum.votes])
   const columns = useMemo(() => toColumns(names, t), [names, t])

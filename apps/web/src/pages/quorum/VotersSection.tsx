@@ -1,4 +1,4 @@
-import type { QuorumFacts, QuorumStep } from '@steward/contracts'
+import type { QuorumStatus, QuorumStep } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { useClusterId } from '../../cluster/index.ts'
@@ -18,7 +18,7 @@ type Voter = {
 }
 
 /** Everybody with a vote, and what happens when each of them goes or comes alone. */
-export function VotersSection({ quorum }: { quorum: QuorumFacts }) {
+export function VotersSection({ quorum }: { quorum: QuorumStatus }) {
   const t = useT()
   const cluster = useClusterId()
   const { expected, needed } = quorum
@@ -45,7 +45,7 @@ export function VotersSection({ quorum }: { quorum: QuorumFacts }) {
   )
 }
 
-function votersOf({ votes, views, qdevice, ifFails, ifReturns }: QuorumFacts): Voter[] {
+function votersOf({ votes, views, qdevice, ifFails, ifReturns }: QuorumStatus): Voter[] {
   const withSteps = (voter: Voter): Voter => {
     const fails = ifFails.find(({ node }) => node === voter.node)
     const returns = ifReturns.find(({ node }) => node === voter.node)

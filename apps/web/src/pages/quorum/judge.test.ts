@@ -1,11 +1,11 @@
-import type { ClusterFacts, QuorumFacts } from '@steward/contracts'
+import type { ClusterStatus, QuorumStatus } from '@steward/contracts'
 import { describe, expect, test } from 'vitest'
-import { testPicture, testQuorum } from '../../cluster/testing/world.ts'
+import { testClusterData, testQuorum } from '../../cluster/testing/world.ts'
 import { headOf, sidesOf, stepsOf, unreadOf } from './judge.ts'
 
 const readParts = (['configNodes', 'qdevice', 'ha'] as const).map((part) => ({ part, readAt: 100, error: null }))
-const factsWith = (quorum: Partial<QuorumFacts>, more: Partial<ClusterFacts> = {}) =>
-  testPicture({ cluster: { quorum: testQuorum(quorum), parts: readParts, ...more } }).cluster
+const factsWith = (quorum: Partial<QuorumStatus>, more: Partial<ClusterStatus> = {}) =>
+  testClusterData({ cluster: { quorum: testQuorum(quorum), parts: readParts, ...more } }).cluster
 const fails = (...quorate: (boolean | null)[]) =>
   quorate.map((after, index) => ({ node: `n${index}`, votes: 2, quorate: after }))
 

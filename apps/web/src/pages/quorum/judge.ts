@@ -1,14 +1,14 @@
-import type { ClusterFacts, PartFacts, QuorumFacts, QuorumStep } from '@steward/contracts'
-import { partOf } from '../../cluster/index.ts'
+import type { ClusterStatus, SectionStatus, QuorumStatus, QuorumStep } from '@steward/contracts'
+import { sectionOf } from '../../cluster/index.ts'
 
 const counted = ['configNodes', 'qdevice', 'ha'] as const
-type Unread = { name: (typeof counted)[number]; error: PartFacts['error'] }
+type Unread = { name: (typeof counted)[number]; error: SectionStatus['error'] }
 
 /** The readings that the count rests on and that never came. Without them the count is a guess, and is said to be one. */
-export function unreadOf(facts: ClusterFacts): Unread[] {
+export function unreadOf(facts: ClusterStatus): Unread[] {
   if (facts.quorum.state === 'single-node' || facts.quorum.state === 'unknown') return []
   return counted.flatMap((name) => {
-    const part = partOf(facts, name)
+    const part = sectionOf(facts, name)
     return (part?.readAt ?? null) === null ? [{ name, error: part?.error ?? null }] : []
   })
 }
@@ -19,7 +19,7 @@ export type Head = {
 }
 
 /** The sentence of the page and its severity. Unread values never count as fine. */
-export function headOf(facts: ClusterFacts): Head {
+export function headOf(facts: ClusterStatus): Head {
   const { quorum } = facts
   switch (quorum.state) {
     case 'single-node':
@@ -35,7 +35,7 @@ export function headOf(facts: ClusterFacts): Head {
   }
 }
 
-function quorateHead(facts: ClusterFacts): Head {
+function quorateHead(facts: ClusterStatus): Head {
   const { ifFails, votes, qdevice, expectedLowered } = facts.quorum
   if (expectedLowered) return { key: 'lowered', level: 'warn' }
   if (ifFails.length === 0 || unreadOf(facts).length > 0) return { key: 'uncounted', level: 'unknown' }
@@ -62,10 +62,10 @@ export type Step =
 export type Doubt = { node: string; up: boolean }
 
 /** It answers Steward, be it only to say that one of its services is dead. */
-export const isUp = ({ online, notAsked }: QuorumFacts['views'][number]): boolean =>
+export const isUp = ({ online, notAsked }: QuorumStatus['views'][number]): boolean =>
   online !== null || notAsked === 'no-file-system' || notAsked === 'no-daemon' || notAsked === 'silent'
 
-export function stepsOf(quorum: QuorumFacts): Step[] {
+export function stepsOf(quorum: QuorumStatus): Step[] {
   const network: Step[] = quorum.unheard.length > 0 ? [{ kind: 'network', sides: sidesOf(quorum.views) }] : []
   const missing = quorum.votes.filter(({ present }) => present === false).map(({ node }) => node)
   switch (quorum.state) {
@@ -89,7 +89,7 @@ export function stepsOf(quorum: QuorumFacts): Step[] {
 }
 
 /** The reachable nodes, in groups that see each other. A node that no other sees is a group of its own. */
-export function sidesOf(views: QuorumFacts['views']): string[][] {
+export function sidesOf(views: QuorumStatus['views']): string[][] {
   const sides: (typeof views)[] = []
   for (const view of views.filter(({ online }) => online !== null)) {
     const index = sides.findIndex((side) => side.every((other) => hearEachOther(view, other)))
@@ -99,11 +99,11 @@ export function sidesOf(views: QuorumFacts['views']): string[][] {
   return sides.map((side) => side.map(({ node }) => node).toSorted()).toSorted((a, b) => b.length - a.length)
 }
 
-type View = QuorumFacts['views'][number]
+type View = QuorumStatus['views'][number]
 const hearEachOther = (a: View, b: View) => a.online?.includes(b.node) === true && b.online?.includes(a.node) === true
 
 /** Only who is silent can be switched on; who is up needs the network. */
-function back({ ifReturns, unheard, needed, present }: QuorumFacts): Step[] {
+function back({ ifReturns, unheard, needed, present }: QuorumStatus): Step[] {
   const up = new Set(unheard.map(({ node }) => node))
   const returns = ifReturns.filter(({ node }) => node === null || !up.has(node))
   if (returns.length === 0) return []
@@ -113,12 +113,12 @@ function back({ ifReturns, unheard, needed, present }: QuorumFacts): Step[] {
 }
 
 /** Offered only where none of the missing nodes is known to be up. */
-function lastOf(quorum: QuorumFacts, missing: readonly string[]): Step {
+function lastOf(quorum: QuorumStatus, missing: readonly string[]): Step {
   const doubts = doubtsOf(quorum, missing)
   const [side = []] = sidesOf(quorum.views)
   return { kind: 'last', doubts, on: doubts.some(({ up }) => up) ? null : (side[0] ?? null) }
 }
 
 /** A node that replies to Steward is certainly up. No reply proves nothing. */
-const doubtsOf = ({ views }: QuorumFacts, missing: readonly string[]): Doubt[] =>
+const doubtsOf = ({ views }: QuorumStatus, missing: readonly string[]): Doubt[] =>
   missing.map((node) => ({ node, up: views.some((view) => view.node === node && isUp(view)) }))

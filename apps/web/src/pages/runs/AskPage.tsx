@@ -1,10 +1,10 @@
 import { useSearch } from '@tanstack/react-router'
 import { lazy, Suspense } from 'react'
-import { FactsFrame, useGuests } from '../../cluster/index.ts'
+import { ClusterFrame, useGuests } from '../../cluster/index.ts'
 import { RunForm } from '../../forms/index.ts'
 import { useAddress } from '../../routes/index.ts'
 import { Loading, RunTexts } from '../../ui/index.ts'
-import { Planned } from './PlanPage.tsx'
+import { PlanLoader } from './PlanPage.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { useStartedHere } from './started-here.ts'
 import { StartedAlready } from './StartedAlready.tsx'
@@ -28,15 +28,15 @@ export function AskPage() {
       {step !== 'plan' && (
         <RunCrumbs {...(vmid !== undefined && !vmid.includes(',') && { subject: { kind: 'guest', id: vmid } })} />
       )}
-      <FactsFrame facts={guests}>
+      <ClusterFrame facts={guests}>
         {runbook === 'guests-wanted' ? (
           <Suspense fallback={<Loading rows={8} />}>
             <YamlForm key={vmid} vmids={vmid?.split(',') ?? []} />
           </Suspense>
         ) : (
-          <RunForm key={`${runbook} ${vmid} ${from}`} runbook={runbook} vmid={vmid} Plan={Planned} />
+          <RunForm key={`${runbook} ${vmid} ${from}`} runbook={runbook} vmid={vmid} Plan={PlanLoader} />
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </RunTexts>
   )
 }

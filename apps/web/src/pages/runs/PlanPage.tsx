@@ -14,9 +14,9 @@ import {
   sayRun,
   StartBar,
   StepItem,
-  toWanted,
+  toRunRequest,
   usePlan,
-  type Wanted,
+  type RunRequest,
 } from '../../runs/index.ts'
 import {
   Button,
@@ -31,7 +31,7 @@ import {
   Steps,
 } from '../../ui/index.ts'
 import { TryOnCopy } from '../../world-file/index.ts'
-import { ExportPart } from './ExportPart.tsx'
+import { ExportSection } from './ExportSection.tsx'
 import { RunCrumbs } from './RunCrumbs.tsx'
 import { SaveFirst } from './SaveFirst.tsx'
 import { useStartedHere } from './started-here.ts'
@@ -50,12 +50,12 @@ function Asked() {
   const cluster = useClusterId()
   const { runbook, input, action, guests, perNode, word } = useSearch({ strict: false })
   const wanted = useMemo(
-    () => toWanted({ ...given({ runbook, input, action, guests, perNode, word }) }),
+    () => toRunRequest({ ...given({ runbook, input, action, guests, perNode, word }) }),
     [runbook, input, action, guests, perNode, word],
   )
   const { run: started, forget } = useStartedHere()
   if (started !== null) return <StartedAlready id={started} onAnew={forget} />
-  if (wanted) return <Planned key={JSON.stringify(wanted)} wanted={wanted} />
+  if (wanted) return <PlanLoader key={JSON.stringify(wanted)} wanted={wanted} />
   return (
     <>
       <RunCrumbs />
@@ -72,13 +72,13 @@ const given = <Values extends Record<string, string | undefined>>(values: Values
   Object.fromEntries(Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== undefined))
 
 type PlannedProps = {
-  wanted: Wanted
+  wanted: RunRequest
   onStarted?: () => void
   /** To the form that asked for it. */
   onBack?: () => void
 }
 
-export function Planned({ wanted, onStarted, onBack }: PlannedProps) {
+export function PlanLoader({ wanted, onStarted, onBack }: PlannedProps) {
   const t = useT()
   const cluster = useClusterId()
   const router = useRouter()
@@ -102,7 +102,7 @@ export function Planned({ wanted, onStarted, onBack }: PlannedProps) {
 type Props = {
   view: PlanView
   plan: NonNullable<PlanView['plan']>
-  wanted: Wanted
+  wanted: RunRequest
   onBack: PlannedProps['onBack'] | undefined
 }
 
@@ -152,7 +152,7 @@ function Shown({ view, plan, wanted, onBack }: Props) {
       {!showsValues && steps}
       {plan.steps.length > 0 && (
         <Section label={t('run:exportTitle')}>
-          <ExportPart wanted={wanted} />
+          <ExportSection wanted={wanted} />
         </Section>
       )}
     </>
@@ -199,7 +199,7 @@ function BackupFirst({ vmid, restores }: { vmid: string; restores: boolean }) {
 }
 
 /** Kept in the address, and another plan. Not asked for where the snapshot brings the memory along. */
-function StartAfter({ wanted }: { wanted: Wanted }) {
+function StartAfter({ wanted }: { wanted: RunRequest }) {
   const t = useT()
   const { change } = useAddress()
   const input: Readonly<Record<string, unknown>> = Object(wanted.input)

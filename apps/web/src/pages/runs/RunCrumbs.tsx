@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router'
 import { useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
-import { runName, useRunPlace } from '../../runs/index.ts'
+import { runName, useRunNavItem } from '../../runs/index.ts'
 import { Crumbs, Icon, Quote } from '../../ui/index.ts'
 
 type Props = {
@@ -15,7 +15,7 @@ type Props = {
 /** Its place › what it works on › the run, or the bigger run that it belongs to. */
 export function RunCrumbs({ subject, id, parent }: Props) {
   const t = useT()
-  const place = useRunPlace()
+  const place = useRunNavItem()
   const cluster = useClusterId()
   return (
     <Crumbs label={t('run:title')}>

@@ -11,7 +11,7 @@ import {
   drawnAs,
   ForceStop,
   isOver,
-  needsPerson,
+  needsUser,
   planKind,
   runName,
   sayRun,
@@ -29,7 +29,7 @@ import { RunGuests } from './RunGuests.tsx'
 import { RunLog } from './RunLog.tsx'
 import { RunRail } from './RunRail.tsx'
 import { RunSteps } from './RunSteps.tsx'
-import { TaskPart } from './TaskPart.tsx'
+import { TaskSection } from './TaskSection.tsx'
 import { WaitsFor } from './WaitsFor.tsx'
 
 /** The stream says what changed; this is for a stream that is lost. */
@@ -93,7 +93,7 @@ function Shown({ run }: { run: RunReply }) {
           <Section label={t('run:plan')} small={t(planKind(run.steps))} heavy>
             <RunSteps run={run} />
           </Section>
-          {task?.upid && <TaskPart key={task.upid} upid={task.upid} />}
+          {task?.upid && <TaskSection key={task.upid} upid={task.upid} />}
         </div>
       )}
       <Section label={t('run:checksThen')}>
@@ -119,7 +119,7 @@ function RunHead({ run }: { run: RunReply }) {
   const head = headOf(run, t, locale)
   const leads = leadsOf(run, t, locale)
   const title = sayRun(t, run.title)
-  const isHeldUp = needsPerson(run) || (run.state === 'running' && run.runs.some(needsPerson))
+  const isHeldUp = needsUser(run) || (run.state === 'running' && run.runs.some(needsUser))
   return (
     <>
       <div className="mt-4 mb-2 flex flex-wrap items-center gap-x-3 gap-y-1 text-sm text-ink-2">

@@ -1,7 +1,7 @@
 import type { RunReply } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
-import { ownPlace, q, useAdministers, useMayOpen, useNow, useSession, signInHere } from '../../api/index.ts'
+import { currentAppPath, q, useAdministers, useMayOpen, useNow, useSession, signInHere } from '../../api/index.ts'
 import { useCluster, useClusterId } from '../../cluster/index.ts'
 import { useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -104,7 +104,7 @@ function SignIn({ run }: { run: RunReply }) {
         <p>{t('run:signInWhy', { user: run.user })}</p>
         {own && (
           <div className="flex flex-wrap items-center gap-2">
-            <ButtonLink {...paths.signIn({ from: ownPlace() })} onClick={signInHere} look="primary">
+            <ButtonLink {...paths.signIn({ from: currentAppPath() })} onClick={signInHere} look="primary">
               {t('run:signIn')}
             </ButtonLink>
           </div>

@@ -6,9 +6,9 @@ import { useDeferredValue, useMemo, useRef, useState } from 'react'
 import { api, pve, q, queryClient, toApiError, useSubmit } from '../../api/index.ts'
 import { ErrorNotice, FormError, useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
-import { sayRun, type Wanted } from '../../runs/index.ts'
+import { sayRun, type RunRequest } from '../../runs/index.ts'
 import { Button, CopyButton, inSentence, Loading, Notice, PageHead, saveAs, Section, State } from '../../ui/index.ts'
-import { Planned } from './PlanPage.tsx'
+import { PlanLoader } from './PlanPage.tsx'
 import { type Guests, readDocument, writeDocument, type Wrong } from './yaml-document.ts'
 import { YamlEditor } from './YamlEditor.tsx'
 
@@ -49,7 +49,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
   const typed = useDeferredValue(text)
   const read = useMemo(() => readDocument(typed), [typed])
   const [told, setTold] = useState<{ same: Said | null; wrong: readonly Wrong[] }>({ same: null, wrong: [] })
-  const [wanted, setWanted] = useState<Wanted | null>(null)
+  const [wanted, setWanted] = useState<RunRequest | null>(null)
   const change = (next: string) => {
     setText(next)
     setTold({ same: null, wrong: [] })
@@ -69,7 +69,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
     // A place of its own: the browser's way back leads to the document as it was left.
     void router.navigate({ to: '.', search: (before) => ({ ...before, step: 'plan' }) })
   })
-  if (wanted && step === 'plan') return <Planned wanted={wanted} onBack={() => router.history.back()} />
+  if (wanted && step === 'plan') return <PlanLoader wanted={wanted} onBack={() => router.history.back()} />
   const [only] = guests
   const name = guests.length === 1 && only ? inSentence(only.name ?? only.id, 63) : null
   const isOld = told.wrong.some(({ says }) => says.key === 'wanted.old')
@@ -155,7 +155,7 @@ function DocumentFile({ text, name, onOpen }: { text: string; name: string; onOp
 }
 
 /** One guest is a change of that guest; several are a change with one for each. */
-function toWanted(guests: Guests, anyDigest: boolean): Wanted {
+function toWanted(guests: Guests, anyDigest: boolean): RunRequest {
   const asked = Object.entries(guests).map(([vmid, { digest, ...guest }]) => ({
     vmid: Number(vmid),
     guest: { ...guest, ...(digest !== undefined && !anyDigest && { digest }) },

@@ -2,7 +2,7 @@ import type { Freeze, RunReply, RunRow } from '@steward/contracts'
 import type { Locale } from '@steward/messages'
 import { formatMoment, ownZone } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
-import { changedSteps, currentStep, isUntouched, needsPerson, nodeOf, sayRun } from '../../runs/index.ts'
+import { changedSteps, currentStep, isUntouched, needsUser, nodeOf, sayRun } from '../../runs/index.ts'
 import { cleanText } from '../../ui/index.ts'
 
 type Said = Pick<
@@ -61,7 +61,7 @@ const doneOf = ({ ended, total }: NonNullable<Said['children']>, t: T) => t('run
 
 /** If one part needs a user, that is the headline of the whole run: the others continue by themselves. */
 function waitingHead(parts: readonly RunRow[], t: T): string | null {
-  const waiting = parts.filter(needsPerson)
+  const waiting = parts.filter(needsUser)
   const [first] = waiting
   if (!first) return null
   if (waiting.length > 1) return t('run:nowNeeds', { count: waiting.length })
@@ -113,7 +113,7 @@ export function leadsOf(run: Said & Pick<RunReply, 'cancelling'>, t: T, locale: 
   const leads: string[] = []
   if (state === 'running' && steps.length > 1)
     leads.push(t('run:leadStep', { at: Math.max(1, currentStep(run) + 1), total: steps.length }))
-  if (state === 'running' && run.children && run.children.total > 1 && run.runs.some(needsPerson))
+  if (state === 'running' && run.children && run.children.total > 1 && run.runs.some(needsUser))
     leads.push(doneOf(run.children, t))
   if (run.planned && state === 'paused') {
     if (run.planned.until !== null)

@@ -1,18 +1,18 @@
-import { mostGuests, problemsOf, type Wanted, WantedGuests } from '@steward/runbooks/forms'
+import { mostGuests, problemsOf, type DesiredGuest, WantedGuests } from '@steward/runbooks/forms'
 import type { Said } from '@steward/contracts'
 import { Document, isAlias, isCollection, isMap, isScalar, LineCounter, type Node, parseDocument, visit } from 'yaml'
 
 /** By the VMID of its guest. */
-export type Guests = Readonly<Record<string, Wanted>>
+export type Guests = Readonly<Record<string, DesiredGuest>>
 /** Lines and columns begin at 1. */
-export type Place = { offset: number; line: number; column: number }
-export type Wrong = Place & { says: Said }
+export type TextPosition = { offset: number; line: number; column: number }
+export type Wrong = TextPosition & { says: Said }
 export type Read = {
   /** null while something is wrong. */
   guests: Guests | null
   wrong: readonly Wrong[]
   /** The position of a value or of its nearest parent; null if none of them exists. */
-  placeOf: (path: readonly string[]) => Place | null
+  placeOf: (path: readonly string[]) => TextPosition | null
 }
 
 /** Fifty guests with long notes. */
@@ -20,7 +20,10 @@ const mostCharacters = 600_000
 const inOneLine = new Set(['tags', 'boot'])
 
 /** `remarks` are put above it as comments. */
-export function writeDocument(guests: readonly { vmid: number; state: Wanted }[], remarks: readonly string[]): string {
+export function writeDocument(
+  guests: readonly { vmid: number; state: DesiredGuest }[],
+  remarks: readonly string[],
+): string {
   // Numbers are written as PVE does, without quotes.
   const document = new Document({ guests: new Map(guests.map(({ vmid, state }) => [vmid, state])) })
   document.commentBefore = remarks.map((line) => ` ${line}`).join('\n')
@@ -38,7 +41,7 @@ export function writeDocument(guests: readonly { vmid: number; state: Wanted }[]
  */
 export function readDocument(text: string): Read {
   const lines = new LineCounter()
-  const toPlace = (offset: number): Place => {
+  const toPlace = (offset: number): TextPosition => {
     const { line, col } = lines.linePos(offset)
     return { offset, line: Math.max(1, line), column: Math.max(1, col) }
   }

@@ -3,7 +3,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useDeferredValue, useState } from 'react'
 import { api, toApiError } from '../../api/index.ts'
-import { FactsFrame } from '../../cluster/index.ts'
+import { ClusterFrame } from '../../cluster/index.ts'
 import { formatMoment } from '../../format/index.ts'
 import { type T, useSpeech } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
@@ -173,7 +173,7 @@ export function AuditPage() {
           />
           <SaveButton text={text} />
         </FilterBar>
-        <FactsFrame facts={facts}>
+        <ClusterFrame facts={facts}>
           {rows.length === 0 ? (
             <Empty title={t(text === '' ? 'settings:auditEmpty' : 'settings:auditNoMatch')} />
           ) : (
@@ -193,7 +193,7 @@ export function AuditPage() {
               </Button>
             </p>
           )}
-        </FactsFrame>
+        </ClusterFrame>
       </Section>
       <ChainSection />
     </>

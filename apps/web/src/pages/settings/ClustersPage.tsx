@@ -2,7 +2,7 @@ import type { Connection } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { q, toApiError, useSession } from '../../api/index.ts'
-import { FactsFrame } from '../../cluster/index.ts'
+import { ClusterFrame } from '../../cluster/index.ts'
 import { type T, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, type Column, DataTable, Empty, Icon, PageHead, Quote, Section } from '../../ui/index.ts'
@@ -64,7 +64,7 @@ export function ClustersPage() {
         aside={session?.admin ? add : session?.mode !== 'known' && <p>{t('settings:notAdmin')}</p>}
       />
       <Section label={t('settings:clusters')} heavy>
-        <FactsFrame facts={facts}>
+        <ClusterFrame facts={facts}>
           {query.data?.length === 0 ? (
             <Empty title={t('settings:noClusters')}>{t('settings:noClustersTail')}</Empty>
           ) : (
@@ -75,7 +75,7 @@ export function ClustersPage() {
               keyOf={({ id }) => id}
             />
           )}
-        </FactsFrame>
+        </ClusterFrame>
       </Section>
     </>
   )

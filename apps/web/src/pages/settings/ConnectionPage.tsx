@@ -1,4 +1,4 @@
-import type { Connection, PartFacts } from '@steward/contracts'
+import type { Connection, SectionStatus } from '@steward/contracts'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
 import { type FormEvent, lazy, Suspense, useState } from 'react'
@@ -174,7 +174,7 @@ function Disconnect({ connection }: { connection: Connection }) {
   )
 }
 
-const columnsOf = (t: T): Column<PartFacts>[] => [
+const columnsOf = (t: T): Column<SectionStatus>[] => [
   { id: 'part', head: t('settings:part'), cell: ({ part }) => t(`settings:part-${part}`) },
   { id: 'read', head: t('settings:readAt'), onPhone: 'beside', cell: ({ readAt }) => <ReadAt at={readAt} /> },
   {
@@ -191,7 +191,7 @@ const columnsOf = (t: T): Column<PartFacts>[] => [
 ]
 
 /** Each kind of data, with its last time of reading or its error. */
-function PartsTable({ parts }: { parts: readonly PartFacts[] }) {
+function PartsTable({ parts }: { parts: readonly SectionStatus[] }) {
   const t = useT()
   return <DataTable label={t('settings:parts')} columns={columnsOf(t)} rows={parts} keyOf={({ part }) => part} />
 }

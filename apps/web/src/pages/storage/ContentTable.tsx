@@ -4,11 +4,11 @@ import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { fromSort, toSort, useAddress } from '../../routes/index.ts'
 import { DataTable, FilterBar, inSentence, PickBox, SearchBox } from '../../ui/index.ts'
-import { arrangeVolumes, filterVolumes, isSortable, type Place } from './content.ts'
+import { arrangeVolumes, filterVolumes, isSortable, type ContentScope } from './content.ts'
 import { volumeColumns } from './volume-columns.tsx'
 import { contentWord, inContentOrder } from './words.ts'
 
-export function ContentTable({ volumes, place }: { volumes: readonly StorageVolume[]; place: Place }) {
+export function ContentTable({ volumes, place }: { volumes: readonly StorageVolume[]; place: ContentScope }) {
   const t = useT()
   const cluster = useClusterId()
   const { search, settled, change } = useAddress()

@@ -1,12 +1,12 @@
 import type { StorageRow } from '@steward/contracts'
-import { capacityOf, filledPart } from '@steward/pve-format'
+import { capacityOf, usageRatio } from '@steward/pve-format'
 import { Link, Navigate, useParams } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { StorageActions } from '../../actions/index.ts'
-import { FactsFrame, useClusterId, useOwnFindings, useStorages, whyUnknown } from '../../cluster/index.ts'
+import { ClusterFrame, useClusterId, useOwnFindings, useStorages, whyUnknown } from '../../cluster/index.ts'
 import { formatPercent, formatSize } from '../../format/index.ts'
+import { HistorySection } from '../../history/index.ts'
 import { type T, useT } from '../../messages/index.ts'
-import { PastSection } from '../../past/index.ts'
 import { paths, storageTabs, tabsOfStorage, useAddress, useTab } from '../../routes/index.ts'
 import {
   Crumbs,
@@ -47,7 +47,7 @@ export function StoragePage() {
   return (
     <>
       <PageHead title={facts.isLoading || facts.error ? inSentence(storage) : said} />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         <Empty
           title={said}
           action={
@@ -58,7 +58,7 @@ export function StoragePage() {
         >
           {t('storage:missingWhy')}
         </Empty>
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }
@@ -68,7 +68,7 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
   const cluster = useClusterId()
   const tab = useTab(storageTabs)
   const { search } = useAddress()
-  const fraction = filledPart(row)
+  const fraction = usageRatio(row)
   const found = useOwnFindings().storage(row)
   const values = new Map([
     ['content', contentsOf(row, t)],
@@ -98,7 +98,7 @@ function OneStorage({ row, views }: { row: StorageRow; views: readonly StorageRo
         </>
       )}
       {tab === 'options' && <StorageSettings row={row} />}
-      {tab === 'activity' && <PastSection kind="storage" id={row.id} />}
+      {tab === 'activity' && <HistorySection kind="storage" id={row.id} />}
     </>
   )
 }

@@ -1,5 +1,5 @@
 import type { StorageRow } from '@steward/contracts'
-import { capacityOf, filledPart } from '@steward/pve-format'
+import { capacityOf, usageRatio } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { useMemo } from 'react'
 import { type OwnFindings, useClusterId, useOwnFindings, whyUnknown } from '../../cluster/index.ts'
@@ -73,7 +73,7 @@ const toColumns = ({ t, cluster, here, findings }: Around): Column<StorageRow>[]
       const { storage } = row
       return (
         <MeterPair
-          {...findings.meter('storage', filledPart(row))}
+          {...findings.meter('storage', usageRatio(row))}
           isMinimum={row.free === null}
           label={t('overview:filledOf', { storage: inSentence(storage) })}
         />

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { FactsFrame, useClusterId } from '../../cluster/index.ts'
+import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { formatCount } from '../../format/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Button, DataTable, Empty, inSentence, PageHead, Sums } from '../../ui/index.ts'
@@ -16,7 +16,7 @@ export function StoragesPage() {
   return (
     <>
       <PageHead title={t('storage:title')} lead={<StorageSums view={view} />} />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {facts.rows.length === 0 ? (
           <Empty title={t('storage:none')}>{t('storage:noneWhy')}</Empty>
         ) : (
@@ -32,7 +32,7 @@ export function StoragesPage() {
             )}
           </>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

@@ -4,7 +4,7 @@ import { queryClient } from '../../api/index.ts'
 import { useT } from '../../messages/index.ts'
 import { Loading, Section } from '../../ui/index.ts'
 
-const UploadPart = lazy(() => import('./UploadPart.tsx').then((module) => ({ default: module.UploadPart })))
+const UploadForm = lazy(() => import('./UploadForm.tsx').then((module) => ({ default: module.UploadForm })))
 
 /** The code for uploads is loaded when the button in the head is pressed. */
 export function UploadSection({ row }: { row: StorageRow }) {
@@ -12,7 +12,7 @@ export function UploadSection({ row }: { row: StorageRow }) {
   return (
     <Section label={t('storage:upload')}>
       <Suspense fallback={<Loading rows={2} />}>
-        <UploadPart row={row} onDone={() => void queryClient.invalidateQueries({ queryKey: ['pve'] })} />
+        <UploadForm row={row} onDone={() => void queryClient.invalidateQueries({ queryKey: ['pve'] })} />
       </Suspense>
     </Section>
   )

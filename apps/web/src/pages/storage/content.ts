@@ -14,11 +14,11 @@ export type Owner =
   | { kind: 'orphan'; id: string }
 
 /** The storage whose volumes are shown. `guests` is null until they have been read. */
-export type Place = { node: string; shared: boolean; guests: readonly GuestRow[] | null }
+export type ContentScope = { node: string; shared: boolean; guests: readonly GuestRow[] | null }
 
 const isDisk = (volume: StorageVolume) => volume.content === 'images' || volume.content === 'rootdir'
 
-export function ownerOf(volume: StorageVolume, { node, shared, guests }: Place): Owner {
+export function ownerOf(volume: StorageVolume, { node, shared, guests }: ContentScope): Owner {
   if (volume.vmid === undefined) return { kind: 'none' }
   const id = String(volume.vmid)
   // Until the guests have been read, none can be missing.

@@ -5,13 +5,13 @@ import { formatAge, formatMoment, formatSize, sizeFigure } from '../../format/in
 import { type T, useSpeech, useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { type Column, FigureText, inSentence, Mark, Quote, State, Tag } from '../../ui/index.ts'
+import { ownerOf, type ContentScope, shortName } from './content.ts'
 import { FileActs } from './FileActs.tsx'
-import { ownerOf, type Place, shortName } from './content.ts'
 import { contentWord } from './words.ts'
 
 const sorted = () => null
 
-export function volumeColumns(t: T, cluster: string, place: Place): Column<StorageVolume>[] {
+export function volumeColumns(t: T, cluster: string, place: ContentScope): Column<StorageVolume>[] {
   const columns: Column<StorageVolume>[] = [
     {
       id: 'name',
@@ -94,7 +94,7 @@ function Marks({ volume }: { volume: StorageVolume }) {
 }
 
 /** The guest, or with care what is not known about it: an orphan may only be out of sight. */
-function OwnerText({ volume, place, cluster }: { volume: StorageVolume; place: Place; cluster: string }) {
+function OwnerText({ volume, place, cluster }: { volume: StorageVolume; place: ContentScope; cluster: string }) {
   const t = useT()
   const owner = ownerOf(volume, place)
   if (owner.kind === 'none') return <span className="text-ink-3">–</span>

@@ -1,7 +1,7 @@
 import type { TemplateRow } from '@steward/contracts'
 import { useMemo } from 'react'
 import { toApiError, useSession } from '../../api/index.ts'
-import { FactsFrame, useClusterId } from '../../cluster/index.ts'
+import { ClusterFrame, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { useOffered } from '../../runs/index.ts'
@@ -40,7 +40,7 @@ export function TemplatesPage() {
           )
         }
       />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {rows.length === 0 ? (
           <Empty title={t('templates:none')}>{t('templates:noneWhy')}</Empty>
         ) : (
@@ -55,7 +55,7 @@ export function TemplatesPage() {
             )}
           </RunTexts>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

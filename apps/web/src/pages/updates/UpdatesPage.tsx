@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { usePerform } from '../../actions/index.ts'
-import { FactsFrame, useClusterId, useNodes } from '../../cluster/index.ts'
+import { ClusterFrame, useClusterId, useNodes } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths, tabsOfUpdates, updateTabs, useTab } from '../../routes/index.ts'
 import { toSearch, useOffered } from '../../runs/index.ts'
@@ -35,7 +35,7 @@ export function UpdatesPage() {
     <>
       <Head found={found} isLoading={facts.isLoading || found.isLoading} choice={choice} />
       <PageTabs tabs={tabs} current={tab} />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {tab === 'available' && (
           <Section
             label={t('updates:nodes')}
@@ -55,7 +55,7 @@ export function UpdatesPage() {
             .filter(({ state }) => state === 'online')
             .map((node) => <RepositoriesSection key={node.id} node={node} named />)}
         {tab === 'history' && <UpdateHistory />}
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

@@ -1,6 +1,6 @@
 import type { NodeRow, RunPlan } from '@steward/contracts'
 import { useQueries } from '@tanstack/react-query'
-import { q, retriesIfHeldBack } from '../../api/index.ts'
+import { q, retriesIfPaused } from '../../api/index.ts'
 import { useClusterId, useGuests, useOwnFindings } from '../../cluster/index.ts'
 import { type Estimate, estimateUpdate, minutesOf } from './estimate.ts'
 import type { Updates } from './use-updates.ts'
@@ -50,7 +50,7 @@ export function useNodeLines(nodes: readonly NodeRow[], found: Updates, choice: 
   const options = working.map(({ name: node }) => ({
     ...q('planRun', { params: { cluster }, body: { runbook: 'node-update', input: { node, guests: choice } } }),
     staleTime: 60_000,
-    retry: retriesIfHeldBack,
+    retry: retriesIfPaused,
   }))
   // One after another: each plan asks about every guest of its node.
   const plans = useQueries({ queries: options.map((one) => ({ ...one, enabled: false })) })

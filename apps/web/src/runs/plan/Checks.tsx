@@ -5,7 +5,7 @@ import { useClusterId, useGuests } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { ButtonLink, CodeLine, cx, Icon, Mark, Quote } from '../../ui/index.ts'
-import { manySearch, toSearch, type Wanted } from '../wanted.ts'
+import { manySearch, toSearch, type RunRequest } from '../run-request.ts'
 import { CheckText } from './CheckText.tsx'
 import { type CheckLine, groupChecks } from './group-checks.ts'
 
@@ -73,7 +73,7 @@ const acts = new Map<string, 'rescue' | 'stop' | 'put-back' | 'restore-beside' |
 ])
 
 /** The run that does it where this one cannot; of many guests for all that this is said of. */
-function Instead({ wanted, of }: { wanted: Wanted; of: readonly string[] }) {
+function Instead({ wanted, of }: { wanted: RunRequest; of: readonly string[] }) {
   const t = useT()
   const cluster = useClusterId()
   const act = acts.get(wanted.runbook) ?? null

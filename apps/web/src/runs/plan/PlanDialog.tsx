@@ -4,15 +4,15 @@ import { FormError, ErrorNotice, useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { Button, Dialog, Loading, Notice } from '../../ui/index.ts'
+import { toSearch, type RunRequest } from '../run-request.ts'
 import { sayRun } from '../say-run.ts'
-import { toSearch, type Wanted } from '../wanted.ts'
 import { needsFullPlan } from './needs-full-plan.ts'
 import { PlanChoice, PlanField } from './PlanOptions.tsx'
 import { PlanSummary } from './PlanSummary.tsx'
 import { StartBar } from './StartBar.tsx'
 import { usePlan } from './use-plan.ts'
 
-type Props = { wanted: Wanted; title: string; onClose: () => void; onStarted: (id: number) => void }
+type Props = { wanted: RunRequest; title: string; onClose: () => void; onStarted: (id: number) => void }
 
 /** Confirms a change where its button was pressed. */
 export function PlanDialog({ wanted: first, title, onClose, onStarted }: Props) {

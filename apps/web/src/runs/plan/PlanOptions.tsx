@@ -3,11 +3,11 @@ import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { paths } from '../../routes/index.ts'
 import { CheckField, TextField } from '../../ui/index.ts'
-import type { Wanted } from '../wanted.ts'
+import type { RunRequest } from '../run-request.ts'
 
-type Props = { wanted: Wanted; formId: string; onChange: (wanted: Wanted) => void }
+type Props = { wanted: RunRequest; formId: string; onChange: (wanted: RunRequest) => void }
 
-const fieldsOf = ({ input }: Wanted): Readonly<Record<string, unknown>> =>
+const fieldsOf = ({ input }: RunRequest): Readonly<Record<string, unknown>> =>
   typeof input === 'object' && input !== null ? { ...input } : {}
 
 /** The field that a dialog shows above its plan. */

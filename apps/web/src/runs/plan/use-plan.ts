@@ -5,15 +5,15 @@ import {
   api,
   invalidate,
   q,
-  retriesIfHeldBack,
+  retriesIfPaused,
   serverNow,
   toApiError,
-  useIsBack,
+  useHasReconnected,
   useSession,
   useSubmit,
 } from '../../api/index.ts'
 import { useClusterId } from '../../cluster/index.ts'
-import { newKey, type Wanted } from '../wanted.ts'
+import { newKey, type RunRequest } from '../run-request.ts'
 
 /** The interval at which the plan is requested again while another run changes the same object. */
 const askAgainMs = 3000
@@ -31,7 +31,7 @@ type Given = {
  * The plan of a change, made again whenever it is opened, and the way to start exactly this plan. The key of a press
  * is kept while it is not known what became of it, so that pressing again makes no second run.
  */
-export function usePlan(latest: Wanted, onStarted: (id: number) => void) {
+export function usePlan(latest: RunRequest, onStarted: (id: number) => void) {
   const cluster = useClusterId()
   const { wanted, isTyping } = useSettled(latest)
   const [override, setOverride] = useState<string[] | null>(null)
@@ -42,7 +42,7 @@ export function usePlan(latest: Wanted, onStarted: (id: number) => void) {
     staleTime: justReadMs,
     gcTime: 0,
     placeholderData: keepPreviousData,
-    retry: retriesIfHeldBack,
+    retry: retriesIfPaused,
     refetchInterval: ({ state }) => (state.data && state.data.busyWith !== null ? askAgainMs : false),
   })
   const plan = query.data
@@ -83,7 +83,7 @@ export function usePlan(latest: Wanted, onStarted: (id: number) => void) {
       throw error
     }
   })
-  const isBack = useIsBack(submit.error?.code === 'steward-away')
+  const isBack = useHasReconnected(submit.error?.code === 'steward-away')
   const began = useBegun({ plan, pressed, isAsked: isBack })
   useEffect(() => {
     if (typeof began === 'number') onStarted(began)
@@ -114,7 +114,7 @@ export function usePlan(latest: Wanted, onStarted: (id: number) => void) {
 }
 
 /** A plan reads from PVE, so it is not made for every key that is typed. */
-function useSettled(latest: Wanted): { wanted: Wanted; isTyping: boolean } {
+function useSettled(latest: RunRequest): { wanted: RunRequest; isTyping: boolean } {
   const [wanted, setWanted] = useState(latest)
   const text = JSON.stringify(latest)
   const isTyping = text !== JSON.stringify(wanted)

@@ -4,7 +4,7 @@ import { cx } from '../cx.ts'
 import { Quote } from '../Quote.tsx'
 import { useWindowTitle } from './PageHead.tsx'
 
-export type HeadFact = {
+export type HeadValue = {
   label: string
   value: ReactNode
   /** Phones have room for two facts. */
@@ -17,7 +17,7 @@ type Props = {
   /** Up to three buttons and the menu. */
   actions: ReactNode
   /** Up to six. */
-  facts: readonly HeadFact[]
+  facts: readonly HeadValue[]
 }
 
 /** The head of a guest, node or storage. It stays in place while the tabs below it change. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, node, paramsOf, read, storage, subjectsOf } from '../../testing/facts.ts'
+import { guest, node, paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
 import { readingAccountSeesNothing } from './reading-account-sees-nothing.ts'
 
 const facts = (guests: number, storages: number, nodes = 1) => ({

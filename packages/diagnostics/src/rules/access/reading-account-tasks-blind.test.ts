@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { readingAccountTasksBlind } from './reading-account-tasks-blind.ts'
 
 const facts = (...unknown: Parameters<typeof node>[1][]) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { userEnabledButExpired } from './user-enabled-but-expired.ts'
 
 const facts = (enable: number | undefined, expire: number | undefined) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { backupFailed } from './backup-failed.ts'
 
 const dump = (age: number, state: 'ok' | 'failed' | 'running', more = {}) =>

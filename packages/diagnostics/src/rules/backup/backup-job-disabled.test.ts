@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { read, subjectsOf } from '../../testing/facts.ts'
+import { read, subjectsOf } from '../../testing/inputs.ts'
 import { backupJobDisabled } from './backup-job-disabled.ts'
 
 const job = (more = {}) => ({ id: 'backup-1', enabled: 1, schedule: 'daily', storage: 'nas', ...more })

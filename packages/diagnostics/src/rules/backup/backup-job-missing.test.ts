@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { backupJobMissing } from './backup-job-missing.ts'
 
 test('accepts a cluster with a job, or without guests', () => {

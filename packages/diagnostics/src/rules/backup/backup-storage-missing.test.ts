@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { backupStorageMissing } from './backup-storage-missing.ts'
 
 const job = (more = {}) => ({ id: 'backup-1', enabled: 1, schedule: 'daily', storage: 'nas', ...more })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, guest, paramsOf, read, storage, subjectsOf } from '../../testing/facts.ts'
+import { byKey, guest, paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
 import { backupVerificationFailed } from './backup-verification-failed.ts'
 
 const broken = (vmid: number | null, volid = `pbs:backup/vm/${vmid}/2026-11-02T01:30:00Z`) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { BackupJob } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, guest, now, read } from '../../testing/facts.ts'
+import { byKey, findingsOf, guest, now, read } from '../../testing/inputs.ts'
 import { guestBackupOld } from './guest-backup-old.ts'
 
 const ago = (days: number) => [{ vmid: 101, takenAt: now - days * 86_400 - 60 }]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { read, subjectsOf } from '../../testing/facts.ts'
+import { read, subjectsOf } from '../../testing/inputs.ts'
 import { guestLostInRestore } from './guest-lost-in-restore.ts'
 import { guestNotRestored } from './guest-not-restored.ts'
 

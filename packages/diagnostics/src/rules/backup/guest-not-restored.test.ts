@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { guestNotRestored } from './guest-not-restored.ts'
 
 test('reports a guest that only exists as a backup, with that backup', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { guestsNotBackedUp } from './guests-not-backed-up.ts'
 
 const facts = (left: number[], jobs = [{ id: 'b' }]) => ({

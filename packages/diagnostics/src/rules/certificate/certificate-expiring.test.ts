@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, now, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, now, subjectsOf } from '../../testing/inputs.ts'
 import { certificates } from '../../testing/maintenance.ts'
 import { certificateExpiring } from './certificate-expiring.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { drive } from '../../testing/cloud-init.ts'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, pair, stopped, template } from '../../testing/guests.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitAddressDuplicate as rule } from './cloud-init-address-duplicate.ts'
 
 const of = (ip: string, rest = '') => ({

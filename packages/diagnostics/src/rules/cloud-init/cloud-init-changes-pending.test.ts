@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { PendingRow } from '../../engine/rule-input.ts'
-import { byKey, config, findingsOf, guest, now, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, config, findingsOf, guest, now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitChangesPending } from './cloud-init-changes-pending.ts'
 
 const facts = (rows: PendingRow[], values: Parameters<typeof guest>[1] = {}, drive = true) => ({

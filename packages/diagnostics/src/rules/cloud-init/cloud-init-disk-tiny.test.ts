@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud } from '../../testing/cloud-init.ts'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, template, vm } from '../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitDiskTiny as rule } from './cloud-init-disk-tiny.ts'
 
 const disk = (size: string) => `local-lvm:vm-100-disk-0,size=${size}`

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud } from '../../testing/cloud-init.ts'
-import { byKey, config, findingsOf, paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../testing/guests.ts'
+import { byKey, config, findingsOf, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitDriveMissing as rule } from './cloud-init-drive-missing.ts'
 
 test('accepts a guest without settings, or with a drive on any kind of storage', () => {

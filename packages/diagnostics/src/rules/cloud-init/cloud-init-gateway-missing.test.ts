@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud, twoCards } from '../../testing/cloud-init.ts'
-import { subjectsOf } from '../../testing/facts.ts'
 import { odd, template, vm } from '../../testing/guests.ts'
+import { subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitGatewayMissing as rule } from './cloud-init-gateway-missing.ts'
 
 const fixed = 'ip=192.0.2.7/24'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud } from '../../testing/cloud-init.ts'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, template, vm } from '../../testing/guests.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitGatewayOutside as rule } from './cloud-init-gateway-outside.ts'
 
 const of = (ip: string, gw: string) => cloud({ ipconfig0: `ip=${ip},gw=${gw}` })

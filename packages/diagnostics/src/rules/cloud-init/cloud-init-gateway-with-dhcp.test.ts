@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud } from '../../testing/cloud-init.ts'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, template, vm } from '../../testing/guests.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitGatewayWithDhcp as rule } from './cloud-init-gateway-with-dhcp.ts'
 
 test('accepts either a gateway or DHCP', () => {

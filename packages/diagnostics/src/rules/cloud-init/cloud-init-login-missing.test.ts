@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud } from '../../testing/cloud-init.ts'
-import { subjectsOf } from '../../testing/facts.ts'
 import { odd, template, vm } from '../../testing/guests.ts'
+import { subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitLoginMissing as rule } from './cloud-init-login-missing.ts'
 
 test('accepts a password, a key, or custom data', () => {

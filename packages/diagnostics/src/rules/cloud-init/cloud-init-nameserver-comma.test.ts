@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud } from '../../testing/cloud-init.ts'
-import { subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, template } from '../../testing/guests.ts'
+import { subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitNameserverComma as rule } from './cloud-init-nameserver-comma.ts'
 
 test('accepts one server, several with spaces, and none', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud, twoCards } from '../../testing/cloud-init.ts'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, template, vm } from '../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitNicUnconfigured as rule } from './cloud-init-nic-unconfigured.ts'
 
 test('accepts settings for all cards, or for none', () => {

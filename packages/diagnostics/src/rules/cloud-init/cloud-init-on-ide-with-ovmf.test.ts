@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud, drive } from '../../testing/cloud-init.ts'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, template } from '../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitOnIdeWithOvmf as rule } from './cloud-init-on-ide-with-ovmf.ts'
 
 test('accepts SeaBIOS, and other buses', () => {

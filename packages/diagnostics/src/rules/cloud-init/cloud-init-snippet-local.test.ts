@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { cloud } from '../../testing/cloud-init.ts'
-import { paramsOf, read, storage, subjectsOf } from '../../testing/facts.ts'
 import { alone, odd, template, together } from '../../testing/guests.ts'
+import { paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
 import { cloudInitSnippetLocal as rule } from './cloud-init-snippet-local.ts'
 
 const storages = { storages: read([storage('alder', 'local'), storage('alder', 'nas', { shared: true })]) }

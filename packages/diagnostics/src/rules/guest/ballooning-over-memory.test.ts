@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, vm } from '../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { ballooningOverMemory as rule } from './ballooning-over-memory.ts'
 
 test('accepts a minimum up to the memory, and disabled ballooning', () => {

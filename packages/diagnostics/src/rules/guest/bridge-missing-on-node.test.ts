@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { byKey, paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, stopped, template, vm } from '../../testing/guests.ts'
+import { byKey, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { bridge, card, network } from '../../testing/network.ts'
 import { bridgeMissingOnNode as rule } from './bridge-missing-on-node.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, read, subjectsOf } from '../../testing/facts.ts'
 import { odd, template } from '../../testing/guests.ts'
+import { byKey, config, guest, read, subjectsOf } from '../../testing/inputs.ts'
 import { cloneUnlikeTemplate as rule } from './clone-unlike-template.ts'
 
 const disk = { scsi0: 'local-lvm:base-900-disk-0/vm-100-disk-0,size=8G' }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, guest, read, subjectsOf } from '../../testing/inputs.ts'
 import { containerMemoryFull } from './container-memory-full.ts'
 
 const facts = (used: number | null, max: number | null, more = {}) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../testing/guests.ts'
+import { subjectsOf } from '../../testing/inputs.ts'
 import { containerPrivileged as rule } from './container-privileged.ts'
 
 test('accepts unprivileged containers', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { node, read, subjectsOf } from '../../testing/facts.ts'
 import { alone, ct, odd, template, together, vm } from '../../testing/guests.ts'
+import { node, read, subjectsOf } from '../../testing/inputs.ts'
 import { cpuHostInMixedCluster as rule } from './cpu-host-in-mixed-cluster.ts'
 
 const mixed = { nodes: read([node('alder'), node('birch', { cpuModel: 'Intel(R) N100' })]) }

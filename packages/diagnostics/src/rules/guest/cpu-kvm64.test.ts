@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { subjectsOf } from '../../testing/facts.ts'
 import { ct, template, vm } from '../../testing/guests.ts'
+import { subjectsOf } from '../../testing/inputs.ts'
 import { cpuKvm64 as rule } from './cpu-kvm64.ts'
 
 test('accepts every other type', () => {

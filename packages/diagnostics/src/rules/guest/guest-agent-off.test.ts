@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { byKey, config, findingsOf, subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, stopped, template, vm } from '../../testing/guests.ts'
+import { byKey, config, findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { guestAgentOff as rule } from './guest-agent-off.ts'
 
 test('accepts an enabled agent, in both spellings', () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { TaskRow } from '@steward/contracts'
 import type { Agent } from '../../engine/rule-input.ts'
-import { byKey, now, read, subjectsOf, task } from '../../testing/facts.ts'
 import { stopped, template, vm } from '../../testing/guests.ts'
+import { byKey, now, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { guestAgentSilent as rule } from './guest-agent-silent.ts'
 
 const silent: Agent = { answers: false, message: 'QEMU guest agent is not running', since: now - 60 }

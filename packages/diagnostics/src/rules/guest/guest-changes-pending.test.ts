@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { GuestConfig } from '../../engine/rule-input.ts'
-import { byKey, config, findingsOf, paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { stopped, vm } from '../../testing/guests.ts'
+import { byKey, config, findingsOf, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { guestChangesPending as rule } from './guest-changes-pending.ts'
 
 const facts = (pending: GuestConfig['pending'], more = {}) => ({

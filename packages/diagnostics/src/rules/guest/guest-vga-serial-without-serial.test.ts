@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { guestVgaSerialWithoutSerial as rule } from './guest-vga-serial-without-serial.ts'
 
 test('accepts an existing port, and other displays', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { byKey, config, subjectsOf } from '../../testing/facts.ts'
 import { ct, template, vm } from '../../testing/guests.ts'
+import { byKey, config, subjectsOf } from '../../testing/inputs.ts'
 import { guestWithoutNetwork as rule } from './guest-without-network.ts'
 
 test('accepts a network card with any number', () => {

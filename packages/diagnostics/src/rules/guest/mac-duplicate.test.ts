@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, pair, stopped, template, vm } from '../../testing/guests.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { macDuplicate as rule } from './mac-duplicate.ts'
 
 const net = (mac = 'BC:24:11:AA:BB:01', rest = ',bridge=vmbr0') => ({ net0: `virtio=${mac}${rest}` })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../testing/guests.ts'
+import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { memoryOverNode as rule } from './memory-over-node.ts'
 
 const nodes = { nodes: read([node('alder', { memoryMax: 16 * 1024 ** 3 })]) }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { byKey, paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../testing/guests.ts'
+import { byKey, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { nameWithDot as rule } from './name-with-dot.ts'
 
 const drive = { ide2: 'local-lvm:vm-100-cloudinit,media=cdrom' }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { ct, odd, stopped, template, vm } from '../../testing/guests.ts'
+import { now, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { onbootOffLongRunning as rule } from './onboot-off-long-running.ts'
 
 const day = 86_400

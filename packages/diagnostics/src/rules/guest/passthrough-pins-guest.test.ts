@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
 import { alone, ct, odd, template, together, vm } from '../../testing/guests.ts'
+import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { passthroughPinsGuest as rule } from './passthrough-pins-guest.ts'
 
 const of = (values: Record<string, string>, more = {}) => ({ ...vm(values, more), ...together })

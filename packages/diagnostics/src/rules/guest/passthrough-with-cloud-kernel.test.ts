@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, now, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, config, guest, now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { passthroughWithCloudKernel } from './passthrough-with-cloud-kernel.ts'
 
 const facts = (kernel: string | null | undefined, values: Record<string, string> = { hostpci0: '0000:01:00.0' }) => ({

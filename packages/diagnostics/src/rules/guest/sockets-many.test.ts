@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, template, vm } from '../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { socketsMany as rule } from './sockets-many.ts'
 
 test('accepts one socket, which is also the default', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
 import { alone, ct, odd, template, vm } from '../../testing/guests.ts'
+import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { vcpusOverNode as rule } from './vcpus-over-node.ts'
 
 test('accepts as many CPUs as the node has', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
 import { odd, stopped, template, vm } from '../../testing/guests.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { bridge, card, network } from '../../testing/network.ts'
 import { vlanTagOnUnawareBridge as rule } from './vlan-tag-on-unaware-bridge.ts'
 

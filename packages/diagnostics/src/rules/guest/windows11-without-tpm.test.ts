@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
 import { odd, template, vm } from '../../testing/guests.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { windows11WithoutTpm as rule } from './windows11-without-tpm.ts'
 
 test('accepts a guest with a TPM, and other systems', () => {

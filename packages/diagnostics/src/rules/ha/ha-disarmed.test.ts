@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
 import { fencing, service } from '../../testing/ha.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { haDisarmed } from './ha-disarmed.ts'
 
 test('accepts the states armed and standby', () => {

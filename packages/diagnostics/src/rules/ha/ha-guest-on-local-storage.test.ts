@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ReplicationJob } from '../../engine/rule-input.ts'
-import { byKey, config, guest, paramsOf, read, storage, subjectsOf } from '../../testing/facts.ts'
 import { service } from '../../testing/ha.ts'
+import { byKey, config, guest, paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
 import { haGuestOnLocalStorage } from './ha-guest-on-local-storage.ts'
 
 const facts = (values: Record<string, string>, jobs: ReplicationJob[] = [], nodes = ['alder', 'birch']) => ({

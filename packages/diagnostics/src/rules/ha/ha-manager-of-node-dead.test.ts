@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { PveHaRow } from '../../engine/rule-input.ts'
-import { findingsOf, node, now, read, subjectsOf } from '../../testing/facts.ts'
 import { manager, service } from '../../testing/ha.ts'
+import { findingsOf, node, now, read, subjectsOf } from '../../testing/inputs.ts'
 import { haManagerOfNodeDead } from './ha-manager-of-node-dead.ts'
 
 const dead = 'old timestamp - dead?, watchdog standby'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
 import { master, service } from '../../testing/ha.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { haMasterMissing } from './ha-master-missing.ts'
 
 const quorumRow = (quorate: number | undefined) => ({ id: 'quorum', type: 'quorum', quorate })

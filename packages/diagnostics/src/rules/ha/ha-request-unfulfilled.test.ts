@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { guest, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
 import { service } from '../../testing/ha.ts'
+import { guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { haRequestUnfulfilled } from './ha-request-unfulfilled.ts'
 
 const facts = (row: Parameters<typeof service>[1], values: Parameters<typeof guest>[1]) => ({

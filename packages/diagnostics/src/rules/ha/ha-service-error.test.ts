@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
 import { service } from '../../testing/ha.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { haServiceError } from './ha-service-error.ts'
 
 test('accepts all other states', () => {

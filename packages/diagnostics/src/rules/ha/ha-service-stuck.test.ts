@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
 import { service } from '../../testing/ha.ts'
+import { paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { haServiceStuck } from './ha-service-stuck.ts'
 
 const facts = (state: string | undefined, tasks: ReturnType<typeof task>[] = []) => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { PveHaRow } from '../../engine/rule-input.ts'
-import { findingsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
 import { fencing, service } from '../../testing/ha.ts'
+import { findingsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { haWithTwoNodes } from './ha-with-two-nodes.ts'
 
 const facts = (nodes: string[], rows: PveHaRow[], device = false) => ({

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
-import { lockFacts, lockSince, running } from '../../testing/locks.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
+import { lockInputs, lockSince, running } from '../../testing/locks.ts'
 import { lockHeldLong } from './lock-held-long.ts'
 
 const job = running({ subject: '101' })
 
 test('accepts a lock for up to six hours, and locks without a task', () => {
-  expect(subjectsOf(lockHeldLong, lockFacts('backup', 6 * 3600 - 1, [job]))).toEqual([])
-  expect(subjectsOf(lockHeldLong, lockFacts('backup', 9 * 3600))).toEqual([])
+  expect(subjectsOf(lockHeldLong, lockInputs('backup', 6 * 3600 - 1, [job]))).toEqual([])
+  expect(subjectsOf(lockHeldLong, lockInputs('backup', 9 * 3600))).toEqual([])
 })
 
 test('reports a lock after six hours', () => {
-  expect(paramsOf(lockHeldLong, lockFacts('backup', 6 * 3600, [job]))).toMatchObject({
+  expect(paramsOf(lockHeldLong, lockInputs('backup', 6 * 3600, [job]))).toMatchObject({
     hours: 6,
     type: 'vzdump',
     lock: 'backup',
@@ -19,7 +19,7 @@ test('reports a lock after six hours', () => {
 })
 
 test('handles an unknown start time', () => {
-  expect(subjectsOf(lockHeldLong, { ...lockFacts('backup', 9e5, [job]), observed: lockSince(9e5, 'other') })).toEqual(
+  expect(subjectsOf(lockHeldLong, { ...lockInputs('backup', 9e5, [job]), observed: lockSince(9e5, 'other') })).toEqual(
     [],
   )
 })

@@ -1,60 +1,60 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, subjectsOf } from '../../testing/facts.ts'
-import { lockFacts, running } from '../../testing/locks.ts'
+import { node, paramsOf, subjectsOf } from '../../testing/inputs.ts'
+import { lockInputs, running } from '../../testing/locks.ts'
 import { lockLeftOver } from './lock-left-over.ts'
 
 test('accepts guests without a lock, and locks that last on purpose', () => {
   for (const word of [null, 'suspended', 'mounted', 'create', 'clone'])
-    expect(subjectsOf(lockLeftOver, lockFacts(word, 9999))).toEqual([])
+    expect(subjectsOf(lockLeftOver, lockInputs(word, 9999))).toEqual([])
 })
 
 test('reports a lock after three minutes without a task that may own it', () => {
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 179))).toEqual([])
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 180))).toEqual(['guest/101/lock'])
-  expect(paramsOf(lockLeftOver, lockFacts('backup', 1200))).toMatchObject({ lock: 'backup', minutes: 20 })
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 179))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 180))).toEqual(['guest/101/lock'])
+  expect(paramsOf(lockLeftOver, lockInputs('backup', 1200))).toMatchObject({ lock: 'backup', minutes: 20 })
 })
 
 test('reports a lock after 20 s if the task that took it broke off long ago', () => {
   const task = (more: Parameters<typeof running>[0]) =>
     running({ type: 'vzdump', subject: '101', state: 'unknown', endedAt: 1000, ...more })
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 19, [task({})]))).toEqual([])
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 20, [task({})]))).toEqual(['guest/101/lock'])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 19, [task({})]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 20, [task({})]))).toEqual(['guest/101/lock'])
   // A task that takes another lock, or that ended well, explains nothing.
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 20, [task({ type: 'qmigrate' })]))).toEqual([])
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 20, [task({ state: 'ok' })]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 20, [task({ type: 'qmigrate' })]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 20, [task({ state: 'ok' })]))).toEqual([])
 })
 
 test('accepts a running task that may own it: the guest’s own, a backup of all guests, a clone or migration on another node', () => {
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 9999, [running()]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running()]))).toEqual([])
   expect(
-    subjectsOf(lockLeftOver, lockFacts('snapshot', 9999, [running({ type: 'qmsnapshot', subject: '101' })])),
+    subjectsOf(lockLeftOver, lockInputs('snapshot', 9999, [running({ type: 'qmsnapshot', subject: '101' })])),
   ).toEqual([])
   expect(
-    subjectsOf(lockLeftOver, lockFacts('migrate', 9999, [running({ type: 'qmigrate', subject: '7', node: 'birch' })])),
+    subjectsOf(lockLeftOver, lockInputs('migrate', 9999, [running({ type: 'qmigrate', subject: '7', node: 'birch' })])),
   ).toEqual([])
 })
 
 test('accepts a backup of all guests as the owner of backup locks on its node, and a bulk action as the owner of any lock', () => {
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 9999, [running({ node: 'birch' })]))).toEqual(['guest/101/lock'])
-  expect(subjectsOf(lockLeftOver, lockFacts('snapshot', 9999, [running()]))).toEqual([])
-  expect(subjectsOf(lockLeftOver, lockFacts('suspending', 9999, [running()]))).toEqual(['guest/101/lock'])
-  expect(subjectsOf(lockLeftOver, lockFacts('suspending', 9999, [running({ type: 'stopall' })]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running({ node: 'birch' })]))).toEqual(['guest/101/lock'])
+  expect(subjectsOf(lockLeftOver, lockInputs('snapshot', 9999, [running()]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('suspending', 9999, [running()]))).toEqual(['guest/101/lock'])
+  expect(subjectsOf(lockLeftOver, lockInputs('suspending', 9999, [running({ type: 'stopall' })]))).toEqual([])
   const bulk = running({ type: 'bulk-suspend', node: 'birch' })
-  expect(subjectsOf(lockLeftOver, lockFacts('suspending', 9999, [bulk]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('suspending', 9999, [bulk]))).toEqual([])
 })
 
 test('does not count consoles, tasks of other guests and unconfirmed tasks as owners', () => {
   expect(
-    subjectsOf(lockLeftOver, lockFacts('backup', 9999, [running({ type: 'vncproxy', subject: '101' })])),
+    subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running({ type: 'vncproxy', subject: '101' })])),
   ).toHaveLength(1)
   expect(
-    subjectsOf(lockLeftOver, lockFacts('backup', 9999, [running({ type: 'qmstart', subject: '102' })])),
+    subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running({ type: 'qmstart', subject: '102' })])),
   ).toHaveLength(1)
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 9999, [running({ unconfirmed: true })]))).toHaveLength(1)
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [running({ unconfirmed: true })]))).toHaveLength(1)
 })
 
 test('ignores nodes that are offline or hide the tasks of other users', () => {
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 9999, [], [node('alder', { unknown: 'no-right' })]))).toEqual([])
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 9999, [], [node('alder', { state: 'offline' })]))).toEqual([])
-  expect(subjectsOf(lockLeftOver, lockFacts('backup', 9999, [], []))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [], [node('alder', { unknown: 'no-right' })]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [], [node('alder', { state: 'offline' })]))).toEqual([])
+  expect(subjectsOf(lockLeftOver, lockInputs('backup', 9999, [], []))).toEqual([])
 })

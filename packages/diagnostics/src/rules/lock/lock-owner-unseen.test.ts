@@ -1,23 +1,26 @@
 import { expect, test } from 'vitest'
-import { node, subjectsOf } from '../../testing/facts.ts'
-import { lockFacts, running } from '../../testing/locks.ts'
+import { node, subjectsOf } from '../../testing/inputs.ts'
+import { lockInputs, running } from '../../testing/locks.ts'
 import { lockOwnerUnseen } from './lock-owner-unseen.ts'
 
 const blind = [node('alder', { unknown: 'no-right' })]
 
 test('accepts nodes whose tasks are visible', () => {
-  expect(subjectsOf(lockOwnerUnseen, lockFacts('backup', 9999))).toEqual([])
+  expect(subjectsOf(lockOwnerUnseen, lockInputs('backup', 9999))).toEqual([])
 })
 
 test('reports hidden tasks, on the guest’s node or another one', () => {
-  expect(subjectsOf(lockOwnerUnseen, lockFacts('backup', 1800, [], blind))).toEqual(['guest/101/lock'])
+  expect(subjectsOf(lockOwnerUnseen, lockInputs('backup', 1800, [], blind))).toEqual(['guest/101/lock'])
   expect(
-    subjectsOf(lockOwnerUnseen, lockFacts('backup', 1800, [], [node('alder'), node('birch', { unknown: 'no-right' })])),
+    subjectsOf(
+      lockOwnerUnseen,
+      lockInputs('backup', 1800, [], [node('alder'), node('birch', { unknown: 'no-right' })]),
+    ),
   ).toHaveLength(1)
-  expect(subjectsOf(lockOwnerUnseen, lockFacts('backup', 1799, [], blind))).toEqual([])
+  expect(subjectsOf(lockOwnerUnseen, lockInputs('backup', 1799, [], blind))).toEqual([])
 })
 
 test('ignores hibernated guests, and locks with a visible task', () => {
-  expect(subjectsOf(lockOwnerUnseen, lockFacts('suspended', 9999, [], blind))).toEqual([])
-  expect(subjectsOf(lockOwnerUnseen, lockFacts('backup', 9999, [running()], blind))).toEqual([])
+  expect(subjectsOf(lockOwnerUnseen, lockInputs('suspended', 9999, [], blind))).toEqual([])
+  expect(subjectsOf(lockOwnerUnseen, lockInputs('backup', 9999, [running()], blind))).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { NetworkInterface } from '../../engine/rule-input.ts'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { card, network } from '../../testing/network.ts'
 import { bridgePortMissing } from './bridge-port-missing.ts'
 

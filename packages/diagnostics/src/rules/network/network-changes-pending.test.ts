@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { bridge, network } from '../../testing/network.ts'
 import { networkChangesPending } from './network-changes-pending.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { bridge, card, network } from '../../testing/network.ts'
 import { wirelessInBridge } from './wireless-in-bridge.ts'
 

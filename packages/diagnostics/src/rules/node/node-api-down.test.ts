@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeApiDown } from './node-api-down.ts'
 
 const facts = (notAsked: 'no-daemon' | 'no-file-system' | 'offline' | null) => ({

@@ -1,6 +1,6 @@
 import type { NodeRow, QuorumView } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { findingsOf, node, now, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, node, now, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeApiSilent } from './node-api-silent.ts'
 
 const facts = (notAsked: QuorumView['notAsked'], values: Partial<NodeRow> = {}, silentFor = 60) => ({

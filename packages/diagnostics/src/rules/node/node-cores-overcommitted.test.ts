@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { guest, node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeCoresOvercommitted } from './node-cores-overcommitted.ts'
 
 const facts = (cores: number | null, more = {}, cpuMax: number | null = 4) => ({

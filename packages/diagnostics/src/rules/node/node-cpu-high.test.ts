@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, node, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeCpuHigh } from './node-cpu-high.ts'
 
 const facts = (cpu: number | null, more = {}) => ({ nodeUsage: read([node('alder', { cpu, ...more })]) })

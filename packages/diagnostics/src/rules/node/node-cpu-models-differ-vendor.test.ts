@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeCpuModelsDifferVendor } from './node-cpu-models-differ-vendor.ts'
 
 const facts = (...models: (string | null)[]) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, node, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, guest, node, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeGhost } from './node-ghost.ts'
 
 test('ignores members, even if they are off', () => {

@@ -1,6 +1,6 @@
 import type { NodeRow, QuorumView } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { findingsOf, node, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, node, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeHangs } from './node-hangs.ts'
 
 const facts = (notAsked: QuorumView['notAsked'], state: NodeRow['state']) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeIowaitHigh } from './node-iowait-high.ts'
 
 const facts = (ioWait: number | null, more = {}) => ({ nodeUsage: read([node('alder', { ioWait, ...more })]) })

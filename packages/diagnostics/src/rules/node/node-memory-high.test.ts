@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { PveNodeStatus } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, node, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeMemoryHigh } from './node-memory-high.ts'
 
 const gib = 1024 ** 3

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { GuestConfig } from '../../engine/rule-input.ts'
-import { byKey, config, findingsOf, guest, node, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, config, findingsOf, guest, node, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeMemoryOvercommitted } from './node-memory-overcommitted.ts'
 
 const gib = 1024 ** 3

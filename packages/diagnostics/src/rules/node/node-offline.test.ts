@@ -1,5 +1,16 @@
 import { expect, test } from 'vitest'
-import { byKey, config, findingsOf, guest, node, quorum, read, storage, subjectsOf, task } from '../../testing/facts.ts'
+import {
+  byKey,
+  config,
+  findingsOf,
+  guest,
+  node,
+  quorum,
+  read,
+  storage,
+  subjectsOf,
+  task,
+} from '../../testing/inputs.ts'
 import { nodeOffline } from './node-offline.ts'
 
 const facts = (state: 'online' | 'offline' | 'unknown', guests = [guest(100)], more = {}) => ({

@@ -1,7 +1,7 @@
 import type { SteadyGuest } from '@steward/contracts'
 import { defineRule, type Subject } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
-import { type RuleInput, isMissing, type Parts } from '../../engine/rule-input.ts'
+import { type RuleInput, isMissing, type RuleInputs } from '../../engine/rule-input.ts'
 import { dataDisksOf } from '../../helpers/guest-config.ts'
 import { figuresOfNode, guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
 import { listed } from '../../helpers/numbers.ts'
@@ -57,7 +57,7 @@ export const nodeOffline = defineRule({
       }),
 })
 
-type Disks = { storages: RuleInput['storages']; guestConfigs: Parts['guestConfigs'] }
+type Disks = { storages: RuleInput['storages']; guestConfigs: RuleInputs['guestConfigs'] }
 
 /** All its disks are on shared storage: once the node is certainly off, the guest can be started on another one. */
 function isOnShared({ id, node }: SteadyGuest, { storages, guestConfigs }: Disks): boolean {
@@ -68,20 +68,20 @@ function isOnShared({ id, node }: SteadyGuest, { storages, guestConfigs }: Disks
 }
 
 /** For a node that was off when Steward started, the guests' disks are not known. */
-const isRead = (guests: readonly SteadyGuest[], configs: Parts['guestConfigs']): boolean =>
+const isRead = (guests: readonly SteadyGuest[], configs: RuleInputs['guestConfigs']): boolean =>
   guests.every(({ id }) => !isMissing(configs) && configs.read.has(id))
 
-const viewOf = (name: string, quorum: Parts['quorum']) =>
+const viewOf = (name: string, quorum: RuleInputs['quorum']) =>
   isMissing(quorum) ? undefined : quorum.value.views.find((view) => view.node === name)
 
 /** Steward waits for its answer, or it answers Steward but not the others: the next reading will show a split. */
-const mayLive = (name: string, quorum: Parts['quorum']): boolean => {
+const mayLive = (name: string, quorum: RuleInputs['quorum']): boolean => {
   const view = viewOf(name, quorum)
   return view !== undefined && (view.notAsked === 'not-yet' || view.online !== null)
 }
 
 /** A node that is disconnected, or whose services have stopped, is on, and has its own rules. */
-const isToldOtherwise = (name: string, quorum: Parts['quorum']): boolean => {
+const isToldOtherwise = (name: string, quorum: RuleInputs['quorum']): boolean => {
   const view = viewOf(name, quorum)
   const isSplit = !isMissing(quorum) && quorum.value.state === 'split' && view?.quorate === false
   return isSplit || ['no-file-system', 'no-daemon', 'silent'].includes(view?.notAsked ?? '')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { node, now, paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { node, now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { nodeRebootedLately } from './node-rebooted-lately.ts'
 
 const minute = 60

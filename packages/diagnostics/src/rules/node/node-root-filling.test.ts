@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, node, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeRootFilling } from './node-root-filling.ts'
 
 const gib = 1024 ** 3

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Service } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, node, now, read, subjectsOf, task } from '../../testing/facts.ts'
+import { byKey, findingsOf, node, now, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { nodeServiceDown } from './node-service-down.ts'
 
 const service = (name: string, state: string, unit: string | undefined = 'enabled'): Service => ({

@@ -1,6 +1,6 @@
 import { defineRule, type Subject } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
-import { isMissing, type Parts } from '../../engine/rule-input.ts'
+import { isMissing, type RuleInputs } from '../../engine/rule-input.ts'
 import { missedSeverity } from '../../helpers/node-services.ts'
 import { hasJustBooted, nodeSubject, readOnline } from '../../helpers/nodes.ts'
 
@@ -43,7 +43,7 @@ export const nodeServiceDown = defineRule({
 })
 
 /** After a boot, some services wait until the last guest was started, which may take many minutes. */
-const startsGuests = (node: string, tasks: Parts['tasks']): boolean =>
+const startsGuests = (node: string, tasks: RuleInputs['tasks']): boolean =>
   !isMissing(tasks) &&
   tasks.value.some((task) => task.node === node && task.type === 'startall' && task.state === 'running')
 

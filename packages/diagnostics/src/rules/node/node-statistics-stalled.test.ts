@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, node, now, read, storage, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, guest, node, now, read, storage, subjectsOf } from '../../testing/inputs.ts'
 import { nodeStatisticsStalled } from './node-statistics-stalled.ts'
 
 const facts = (values: Parameters<typeof node>[1]) => ({

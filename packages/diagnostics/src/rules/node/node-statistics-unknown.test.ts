@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, guest, node, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, guest, node, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeStatisticsUnknown } from './node-statistics-unknown.ts'
 
 const facts = (values: Parameters<typeof node>[1]) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, now, read } from '../../testing/facts.ts'
+import { findingsOf, now, read } from '../../testing/inputs.ts'
 import { nodeStoppedByChange } from './node-stopped-by-change.ts'
 
 const found = (ageSec: number) =>

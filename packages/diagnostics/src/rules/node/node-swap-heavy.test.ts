@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeSwapHeavy } from './node-swap-heavy.ts'
 
 const facts = (swapUsed: number | null, memory: number | null, more = {}) => ({

@@ -1,6 +1,6 @@
 import type { PveMessage } from '@steward/contracts'
 import { expect, test } from 'vitest'
-import { findingsOf, now, read } from '../../testing/facts.ts'
+import { findingsOf, now, read } from '../../testing/inputs.ts'
 import { pveMessageReceived } from './pve-message-received.ts'
 
 const message = (more: Partial<PveMessage>): PveMessage => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { removedNodeRunning } from './removed-node-running.ts'
 
 test('accepts removed nodes that stay off', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { GuestRow, TaskRow } from '@steward/contracts'
-import { byKey, config, findingsOf, guest, node, now, read, subjectsOf, task } from '../../testing/facts.ts'
+import { byKey, config, findingsOf, guest, node, now, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { guestDownUnexpectedly } from './guest-down-unexpectedly.ts'
 
 type More = {

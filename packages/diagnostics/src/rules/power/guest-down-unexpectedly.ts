@@ -4,7 +4,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import type { RuleInput } from '../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
-import { isConsole, mayHold } from '../../helpers/task-kinds.ts'
+import { isConsole, mayLock } from '../../helpers/task-kinds.ts'
 
 /**
  * Unless it was seen to stop by itself, it may still be started: by its node, which starts guests one after another, or
@@ -64,7 +64,7 @@ function hasTask(guest: SteadyGuest, { tasks, observed, offSince }: Work): boole
   // A backup of a guest that was off before does not change its state.
   if (guest.lock === 'backup') return (observed.value.lockSince.get(`${guest.id}:backup`) ?? offSince) <= offSince
   if (guest.lock !== null) return true
-  return tasks.value.some((task) => task.state === 'running' && !task.unconfirmed && mayHold(task, guest))
+  return tasks.value.some((task) => task.state === 'running' && !task.unconfirmed && mayLock(task, guest))
 }
 
 /** Its newest task is a migration that failed, or whose node was lost. */

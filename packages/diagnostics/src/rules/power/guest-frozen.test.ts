@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, guest, now, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, guest, now, read, subjectsOf } from '../../testing/inputs.ts'
 import { guestFrozen } from './guest-frozen.ts'
 
 const facts = (answers: boolean, more: Parameters<typeof guest>[1] = {}) => ({

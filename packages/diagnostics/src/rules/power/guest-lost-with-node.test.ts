@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, config, guest, read, subjectsOf } from '../../testing/inputs.ts'
 import { guestLostWithNode } from './guest-lost-with-node.ts'
 
 const facts = (more: Parameters<typeof guest>[1], onboot?: string) => ({

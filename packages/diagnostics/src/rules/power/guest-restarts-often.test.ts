@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, now, paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { guest, now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { guestRestartsOften } from './guest-restarts-often.ts'
 
 const starts = (count: number, more = {}) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { guestShutInside } from './guest-shut-inside.ts'
 
 test('ignores running, stopped and unknown guests', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { guest, now, paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { guest, now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { guestStartFailed } from './guest-start-failed.ts'
 
 const failed = task({ subject: '101', state: 'failed', exit: 'start failed: org.qemu…', startedAt: now - 600 })

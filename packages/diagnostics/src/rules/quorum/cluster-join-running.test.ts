@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { clusterJoinRunning } from './cluster-join-running.ts'
 
 const running = { state: 'running', endedAt: null, exit: null } as const

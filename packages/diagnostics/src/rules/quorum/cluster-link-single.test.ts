@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { clusterLinkSingle } from './cluster-link-single.ts'
 
 const member = (node: string, ...links: unknown[]) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { PveConfigNode, NetworkInterface } from '../../engine/rule-input.ts'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { bridge, card, network } from '../../testing/network.ts'
 import { clusterLinksShareCard } from './cluster-links-share-card.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { QuorumView } from '@steward/contracts'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { clusterViewsUnasked } from './cluster-views-unasked.ts'
 
 const facts = (...reasons: QuorumView['notAsked'][]) => ({

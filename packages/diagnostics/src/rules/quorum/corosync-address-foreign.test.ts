@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { NetworkInterface } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, quorum, read } from '../../testing/facts.ts'
+import { byKey, findingsOf, quorum, read } from '../../testing/inputs.ts'
 import { bridge } from '../../testing/network.ts'
 import { corosyncAddressForeign } from './corosync-address-foreign.ts'
 

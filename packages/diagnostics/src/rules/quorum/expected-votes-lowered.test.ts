@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { expectedVotesLowered } from './expected-votes-lowered.ts'
 
 test('accepts the configured number of votes', () => {

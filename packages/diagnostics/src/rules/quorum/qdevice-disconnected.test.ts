@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { qdeviceDisconnected } from './qdevice-disconnected.ts'
 
 const withState = (state: string, host: string | null = '192.0.2.9:5403') => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { qdeviceWithOddNodes } from './qdevice-with-odd-nodes.ts'
 
 const facts = (nodes: number, device = true) => ({

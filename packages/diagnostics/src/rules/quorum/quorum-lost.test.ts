@@ -1,8 +1,8 @@
 import type { QuorumView } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import type { PveHaRow } from '../../engine/rule-input.ts'
-import { findingsOf, now, outcomeOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
 import { manager, master, service } from '../../testing/ha.ts'
+import { findingsOf, now, outcomeOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { quorumLost } from './quorum-lost.ts'
 
 test('ignores a cluster with quorum, a single node and a split', () => {

@@ -2,7 +2,7 @@ import type { QuorumVote } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { isMissing, type PveHaRow } from '../../engine/rule-input.ts'
-import { activeOf, holdsWatchdog, isDisarmed } from '../../helpers/ha.ts'
+import { activeOf, hasArmedWatchdog, isDisarmed } from '../../helpers/ha.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /**
@@ -74,6 +74,6 @@ function aboutToReset(
   )
   if (isDisarmed(rows) || passed(lostAt, resetAfterSec)) return []
   const services = activeOf(rows)
-  const armed = [...services.filter(({ state }) => state === 'started'), ...rows.filter(holdsWatchdog)]
+  const armed = [...services.filter(({ state }) => state === 'started'), ...rows.filter(hasArmedWatchdog)]
   return [...new Set(armed.flatMap(({ node }) => (isPresent(node) ? (node ?? []) : [])))]
 }

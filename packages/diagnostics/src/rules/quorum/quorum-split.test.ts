@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { quorumSplit } from './quorum-split.ts'
 
 const view = (node: string, quorate: boolean | null) => ({

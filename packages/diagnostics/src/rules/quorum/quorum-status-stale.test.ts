@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { quorumStatusStale } from './quorum-status-stale.ts'
 
 test('accepts two answers that agree', () => {

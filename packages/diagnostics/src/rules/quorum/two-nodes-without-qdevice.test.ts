@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { twoNodesWithoutQdevice } from './two-nodes-without-qdevice.ts'
 
 const of = (...names: string[]) => names.map((node) => ({ node, votes: 1, present: true }))

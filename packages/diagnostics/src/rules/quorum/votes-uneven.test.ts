@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, quorum, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, quorum, read, subjectsOf } from '../../testing/inputs.ts'
 import { votesUneven } from './votes-uneven.ts'
 
 const votes = (...each: number[]) => each.map((count, index) => ({ node: `node${index}`, votes: count, present: true }))

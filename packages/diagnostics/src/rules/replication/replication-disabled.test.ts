@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { job, jobs } from '../../testing/replication.ts'
 import { replicationDisabled } from './replication-disabled.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { now, paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { job, jobs } from '../../testing/replication.ts'
 import { replicationOverdue } from './replication-overdue.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { job, jobs } from '../../testing/replication.ts'
 import { replicationTargetGone } from './replication-target-gone.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { packageSources, repositories } from '../../testing/maintenance.ts'
 import { repositorySuitesMixed } from './repository-suites-mixed.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { packageSources, repositories } from '../../testing/maintenance.ts'
 import { repositoryTestEnabled } from './repository-test-enabled.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Subscription } from '../../engine/rule-input.ts'
-import { byKey, findingsOf, node, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
 import { subscriptionExpired } from './subscription-expired.ts'
 
 const facts = (subscription: Subscription) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { boardDeviceLocked } from './board-device-locked.ts'
 
 test('reports a tablet whose key was copied', () => {

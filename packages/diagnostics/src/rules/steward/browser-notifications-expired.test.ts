@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { browserNotificationsExpired } from './browser-notifications-expired.ts'
 
 const facts = (isExpired: boolean) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { notificationTargetFailing } from './notification-target-failing.ts'
 
 const facts = (tries: number, answer = '401 unauthorized') => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { plannedChangeStopped } from './planned-change-stopped.ts'
 
 test('reports a scheduled change that waits for a user', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { read, subjectsOf } from '../../testing/facts.ts'
+import { read, subjectsOf } from '../../testing/inputs.ts'
 import { stewardBackupFailed } from './steward-backup-failed.ts'
 
 test('reports a failed nightly backup', () => {

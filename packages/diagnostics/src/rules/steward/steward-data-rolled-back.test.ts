@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { read, subjectsOf } from '../../testing/facts.ts'
+import { read, subjectsOf } from '../../testing/inputs.ts'
 import { stewardDataRolledBack } from './steward-data-rolled-back.ts'
 
 test('reports that the data has gone back in time', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { read, subjectsOf } from '../../testing/facts.ts'
+import { read, subjectsOf } from '../../testing/inputs.ts'
 import { stewardDiskFull } from './steward-disk-full.ts'
 
 test('reports that the disk of the data folder is full', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, read } from '../../testing/facts.ts'
+import { findingsOf, read } from '../../testing/inputs.ts'
 import { stewardOverLimit } from './steward-over-limit.ts'
 
 test('warns while a limit is exceeded, and names it', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, read } from '../../testing/facts.ts'
+import { findingsOf, read } from '../../testing/inputs.ts'
 import { stewardReleaseNewer } from './steward-release-newer.ts'
 
 test('reports a newer version as a notice', () => {

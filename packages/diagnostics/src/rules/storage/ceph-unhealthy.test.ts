@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { CephStatus } from '../../engine/rule-input.ts'
-import { findingsOf, read } from '../../testing/facts.ts'
+import { findingsOf, read } from '../../testing/inputs.ts'
 import { cephUnhealthy } from './ceph-unhealthy.ts'
 
 const status = (more: Partial<CephStatus> = {}): CephStatus => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { disks } from '../../testing/disks.ts'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { diskHealthFailed } from './disk-health-failed.ts'
 
 const disk = (health: string | undefined) => ({ devpath: '/dev/sda', health, model: 'OLD HDD', serial: 'X1' })

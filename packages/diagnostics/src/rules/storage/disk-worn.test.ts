@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { disks } from '../../testing/disks.ts'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { diskWorn } from './disk-worn.ts'
 
 const disk = (wearout: number | string | undefined, type = 'nvme') => ({ devpath: '/dev/nvme0n1', wearout, type })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, config, guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { storageDisabledInUse } from './storage-disabled-in-use.ts'
 
 const facts = (disable: number | undefined, disk: string) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, config, findingsOf, guest, read, storage, subjectsOf } from '../../testing/facts.ts'
+import { byKey, config, findingsOf, guest, read, storage, subjectsOf } from '../../testing/inputs.ts'
 import { storageFilling } from './storage-filling.ts'
 
 const facts = (...rows: ReturnType<typeof storage>[]) => ({ storages: read(rows) })

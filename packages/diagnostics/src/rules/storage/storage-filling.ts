@@ -1,8 +1,8 @@
 import type { StorageRow } from '@steward/contracts'
-import { filledPart } from '@steward/pve-format'
+import { usageRatio } from '@steward/pve-format'
 import { defineRule, type Subject } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
-import { isMissing, type Parts } from '../../engine/rule-input.ts'
+import { isMissing, type RuleInputs } from '../../engine/rule-input.ts'
 import { guestSubject } from '../../helpers/guests.ts'
 import { gib, percentOf } from '../../helpers/numbers.ts'
 import { oncePerStorage, storageParams, storageSubject, usersOf } from '../../helpers/storages.ts'
@@ -13,7 +13,7 @@ import { oncePerStorage, storageParams, storageSubject, usersOf } from '../../he
 const full = 99.5
 
 /** QEMU pauses a guest if a write fails. PVE does not say which disk it was, so it must be one on a full storage. */
-function pausedBy(row: StorageRow, { guests, guestConfigs }: Pick<Parts, 'guests' | 'guestConfigs'>): Subject[] {
+function pausedBy(row: StorageRow, { guests, guestConfigs }: Pick<RuleInputs, 'guests' | 'guestConfigs'>): Subject[] {
   if (isMissing(guests) || isMissing(guestConfigs)) return []
   const there = { ...guests, value: guests.value.filter((guest) => guest.state === 'io-error') }
   const nodes = row.shared ? new Set(there.value.map((guest) => guest.node)) : [row.node]
@@ -38,7 +38,7 @@ export const storageFilling = defineRule({
   fix: 'free-storage',
   check: ({ storages, guests, guestConfigs }, { settings }) =>
     oncePerStorage(storages.value).flatMap((row) => {
-      const percent = row.state === 'available' ? percentOf(filledPart(row), 1) : null
+      const percent = row.state === 'available' ? percentOf(usageRatio(row), 1) : null
       if (percent === null || percent < settings.filling) return []
       return [
         {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, read, storage, subjectsOf } from '../../testing/facts.ts'
+import { now, paramsOf, read, storage, subjectsOf } from '../../testing/inputs.ts'
 import { storageFullSoon } from './storage-full-soon.ts'
 
 const day = 86_400

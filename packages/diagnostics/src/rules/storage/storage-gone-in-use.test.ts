@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, config, guest, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, config, guest, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { storageGoneInUse } from './storage-gone-in-use.ts'
 
 const facts = (isGone: boolean, line: string) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { node, read, subjectsOf } from '../../testing/facts.ts'
+import { node, read, subjectsOf } from '../../testing/inputs.ts'
 import { storageSharedButLocal } from './storage-shared-but-local.ts'
 
 const facts = (type: string, shared: number | undefined, count = 2) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, config, findingsOf, guest, node, read, storage, subjectsOf } from '../../testing/facts.ts'
+import { byKey, config, findingsOf, guest, node, read, storage, subjectsOf } from '../../testing/inputs.ts'
 import { storageUnavailable } from './storage-unavailable.ts'
 
 const facts = (

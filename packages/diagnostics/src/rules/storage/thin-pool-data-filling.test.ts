@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { thin } from '../../testing/disks.ts'
-import { findingsOf, storage, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, storage, subjectsOf } from '../../testing/inputs.ts'
 import { thinPoolDataFilling } from './thin-pool-data-filling.ts'
 
 const pool = (used: number | undefined, lv_size: number | undefined = 1000, lv = 'data') => ({

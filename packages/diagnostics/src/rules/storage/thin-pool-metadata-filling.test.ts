@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { thin } from '../../testing/disks.ts'
-import { findingsOf, storage, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, storage, subjectsOf } from '../../testing/inputs.ts'
 import { thinPoolMetadataFilling } from './thin-pool-metadata-filling.ts'
 
 const pool = (metadata_used: number | undefined, metadata_size: number | undefined = 1000, lv = 'data') => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { zfs } from '../../testing/disks.ts'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { zfsPoolDegraded } from './zfs-pool-degraded.ts'
 
 test('accepts online pools, and nodes without pools', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ZfsPoolStatus } from '../../engine/rule-input.ts'
 import { zfs } from '../../testing/disks.ts'
-import { findingsOf } from '../../testing/facts.ts'
+import { findingsOf } from '../../testing/inputs.ts'
 import { zfsPoolErrors } from './zfs-pool-errors.ts'
 
 const found = (more: Partial<ZfsPoolStatus>) =>

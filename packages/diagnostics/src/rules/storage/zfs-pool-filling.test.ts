@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { zfs } from '../../testing/disks.ts'
-import { findingsOf, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, subjectsOf } from '../../testing/inputs.ts'
 import { zfsPoolFilling } from './zfs-pool-filling.ts'
 
 const gib = 1024 ** 3

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { zfs } from '../../testing/disks.ts'
-import { paramsOf, subjectsOf } from '../../testing/facts.ts'
+import { paramsOf, subjectsOf } from '../../testing/inputs.ts'
 import { zfsPoolFragmented } from './zfs-pool-fragmented.ts'
 
 const pool = (frag: number | undefined) => zfs([{ name: 'tank', health: 'ONLINE', frag }])

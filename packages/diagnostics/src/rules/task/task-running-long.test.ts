@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { now, paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { now, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { taskRunningLong } from './task-running-long.ts'
 
 const running = (hours: number, more = {}) =>

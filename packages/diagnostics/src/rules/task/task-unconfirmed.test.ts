@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { fold } from '../../engine/run-rules.ts'
-import { findingsOf, guest, node, paramsOf, read, subjectsOf, task } from '../../testing/facts.ts'
+import { findingsOf, guest, node, paramsOf, read, subjectsOf, task } from '../../testing/inputs.ts'
 import { nodeOffline } from '../node/node-offline.ts'
 import { taskUnconfirmed } from './task-unconfirmed.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, node, now, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, node, now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeClockDrift } from './node-clock-drift.ts'
 
 const facts = (offsets: Record<string, number>, askedAt: Record<string, number> = {}, away: string[] = []) => ({

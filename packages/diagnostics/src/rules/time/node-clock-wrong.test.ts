@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, findingsOf, node, now, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, findingsOf, node, now, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeClockWrong } from './node-clock-wrong.ts'
 
 const facts = (offsets: Record<string, number>) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, node, now, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, node, now, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeTimezonesDiffer } from './node-timezones-differ.ts'
 
 const facts = (zones: Record<string, string>) => ({

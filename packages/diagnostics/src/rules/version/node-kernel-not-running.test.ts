@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Package } from '../../engine/rule-input.ts'
-import { byKey, node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { byKey, node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeKernelNotRunning } from './node-kernel-not-running.ts'
 
 const facts = (

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { node, paramsOf, read, subjectsOf } from '../../testing/facts.ts'
+import { node, paramsOf, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeKernelsDiffer } from './node-kernels-differ.ts'
 
 const facts = (...kernels: (string | null)[]) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findingsOf, node, read, subjectsOf } from '../../testing/facts.ts'
+import { findingsOf, node, read, subjectsOf } from '../../testing/inputs.ts'
 import { nodeVersionsDiffer } from './node-versions-differ.ts'
 
 const facts = (...versions: (string | null)[]) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { PveReader, StorageNow } from '../../pve-reader.ts'
-import { readerWith, type ReaderParts } from '../../reader/testing.ts'
+import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
 import { contentNeeds, ownChecks, placesFor, readContents, replaceChecks, storageChecks } from './backup-contents.ts'
 
 const one = { rootfs: 'tank:vm-107-disk-0,size=8G', mp0: 'tank:vm-107-disk-1,mp=/data,size=512M,backup=1' }
@@ -34,7 +34,7 @@ const storage = (id: string, content: string[]): StorageNow => ({
 })
 type Held = Awaited<ReturnType<PveReader['storage']['backupConfig']>>
 const look = (held: Held, own: Held, here: StorageNow[], to?: string) => {
-  const pve: ReaderParts = {
+  const pve: ReaderOverrides = {
     storage: { backupConfig: () => Promise.resolve(held), on: () => Promise.resolve(here) },
   }
   const asked = { kind: 'lxc' as const, node: 'pve1', volid: 'nas:backup/vzdump-lxc-107-x.tar', own, to }

@@ -12,9 +12,9 @@ import {
   type ConfigValues,
   type Disk,
 } from '@steward/pve-format'
-import { block, ok, type Need, warn } from '../../define-runbook.ts'
+import { block, ok, type Permission, warn } from '../../define-runbook.ts'
 import type { PveReader, StorageNow } from '../../pve-reader.ts'
-import { nodePartsIn } from '../../repair/node-parts.ts'
+import { nodeBoundDevicesIn } from '../../repair/node-bound-devices.ts'
 import { say } from '../../say.ts'
 import { addressesIn } from '../config/config.ts'
 import { identityIn, type Identity } from '../shared/identity.ts'
@@ -88,7 +88,7 @@ export async function readContents(pve: PveReader, { kind, node, volid, own, to 
     isForRoot: isRootsCopy(config) || Object.keys(config).some(isRawKey),
     identity: identityIn(config),
     startsAtBoot: isOn(config['onboot']),
-    nodeParts: nodePartsIn(config),
+    nodeParts: nodeBoundDevicesIn(config),
     needsToStart: neededToStart(config),
     sharedAddresses: addressesIn(config).filter((address) => addressesIn(own ?? {}).includes(address)),
   }
@@ -238,9 +238,9 @@ export function replaceChecks(
 export function contentNeeds(
   contents: Contents | undefined,
   { archive, owner, vmid }: { archive: string; owner: number | null; vmid: number },
-): Need[] {
+): Permission[] {
   const [storage = ''] = archive.split(':')
-  const reading: Need[] =
+  const reading: Permission[] =
     owner === vmid
       ? []
       : [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readerWith, type ReaderParts } from '../../reader/testing.ts'
+import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
 import { guest } from '../testing/guest.ts'
 import { readBackupProblems } from './backup-start.ts'
 
@@ -8,7 +8,7 @@ const values = {
   ide2: 'local:iso/gone.iso,media=cdrom',
   net0: 'virtio,bridge=vmbr9',
 }
-const reads: ReaderParts = {
+const reads: ReaderOverrides = {
   guest: {
     atNextStart: async () => values,
     config: async () => ({ digest: 'd1', pending: {}, values }),
@@ -23,7 +23,7 @@ const reads: ReaderParts = {
     ],
   },
 }
-const parts = async (status: string, mode: string, own: ReaderParts = {}) =>
+const parts = async (status: string, mode: string, own: ReaderOverrides = {}) =>
   (await readBackupProblems({ ...guest, status }, mode, readerWith(reads, own))).map(({ part }) => part)
 
 test('a VM that is off is started for its backup, so everything for a start must exist', async () => {

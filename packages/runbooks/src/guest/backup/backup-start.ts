@@ -2,7 +2,7 @@ import { parseDisks } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { lacksKvm } from '../config/kvm.ts'
-import type { PartProblem } from '../config/network-devices.ts'
+import type { DeviceProblem } from '../config/network-devices.ts'
 import { readTooMany } from '../config/processors.ts'
 import { readGoneDisks, readNextStart } from '../power/next-start.ts'
 import { isUnsaved } from './backup-contents.ts'
@@ -13,7 +13,7 @@ const noDisk: ReadonlySet<string> = new Set(['cdrom', 'cloudinit', 'unused'])
  * The reasons for which PVE could not make a backup. A VM that is off is started for it in a paused state (qemu-server:
  * src/PVE/VZDump/QemuServer.pm, enforce_vm_running_for_backup), so everything that a start needs must exist.
  */
-export async function readBackupProblems(guest: GuestNow, mode: string, pve: PveReader): Promise<PartProblem[]> {
+export async function readBackupProblems(guest: GuestNow, mode: string, pve: PveReader): Promise<DeviceProblem[]> {
   const isOff = guest.status === 'stopped' || mode === 'stop'
   if (guest.kind === 'lxc' || !isOff) return readGoneDisks(guest, pve)
   const { values } = await pve.guest.config(guest)

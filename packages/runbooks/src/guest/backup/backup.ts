@@ -17,10 +17,10 @@ import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
 import { path } from '../../text.ts'
-import { partProblemChecks, type PartProblem } from '../config/network-devices.ts'
+import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
 import { endAct } from '../power/end-task.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
 import { readSnapshotObstacles } from '../snapshot/snapshot-storages.ts'
 import { isUnsaved, storagesOf } from './backup-contents.ts'
 import { readBackupProblems } from './backup-start.ts'
@@ -44,12 +44,12 @@ const Input = z.object({
     { label: 'backup.mode' },
   ).default('snapshot'),
 })
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   storage: StorageNow | null
   running: LiveTask | null
   refused?: readonly string[]
   /** Absent in older records. */
-  gone?: PartProblem[]
+  gone?: DeviceProblem[]
   /** Disks that are excluded, and bind mounts. Absent in older records. */
   leftOut?: readonly string[]
   bound?: readonly string[]
@@ -64,16 +64,16 @@ type Facts = GuestFacts & {
 }
 
 /** Makes a backup now. PVE makes one at a time on each node; further ones wait inside PVE. */
-export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-backup',
   rights: [{ privilege: 'VM.Backup' }, { privilege: 'Datastore.AllocateSpace' }],
   input: Input,
   form: { title: 'backup.title' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, storage, mode }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const { guest } = facts
-    if (!guest) return { ...facts, storage: null, running: null }
+    const readings = await readGuest(vmid, pve)
+    const { guest } = readings
+    if (!guest) return { ...readings, storage: null, running: null }
     const running = (await pve.node.activeTasks(guest.node)).find((task) => task.type === 'vzdump')
     const storages = await pve.storage.on(guest.node)
     const found = storages.find((one) => one.storage === storage)
@@ -82,7 +82,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
     const used = guest.kind === 'lxc' ? own : []
     const isReady = found?.active === true && found.content.includes('backup')
     return {
-      ...facts,
+      ...readings,
       ...(isReady && { kept: await readKept(guest, storage, pve) }),
       storage: found ? { ...found, content: [...found.content] } : null,
       running: running ?? null,
@@ -95,25 +95,25 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
     }
   },
   title: ({ vmid }, { guest }) => say('backup.title', titleParams(vmid, guest)),
-  checks: (input, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...unlocked(facts),
-    ...responsive(facts),
-    ...storageChecks(input.storage, facts),
-    ...(facts.refused && facts.refused.length > 0
-      ? [block('disks', say('backup.refused', { storages: facts.refused.join(', ') }))]
+  checks: (input, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...unlocked(readings),
+    ...responsive(readings),
+    ...storageChecks(input.storage, readings),
+    ...(readings.refused && readings.refused.length > 0
+      ? [block('disks', say('backup.refused', { storages: readings.refused.join(', ') }))]
       : []),
-    ...partProblemChecks(facts.gone),
-    ...leftOutChecks(facts),
-    ...(facts.isSame ? [warn('same', say('backup.same-storage', { storage: input.storage }))] : []),
-    ...keptChecks(input.storage, facts),
-    ...modeChecks(input.mode, facts),
-    ...(facts.suspends ? [warn('suspend', say('backup.suspends'))] : []),
+    ...deviceProblemChecks(readings.gone),
+    ...leftOutChecks(readings),
+    ...(readings.isSame ? [warn('same', say('backup.same-storage', { storage: input.storage }))] : []),
+    ...keptChecks(input.storage, readings),
+    ...modeChecks(input.mode, readings),
+    ...(readings.suspends ? [warn('suspend', say('backup.suspends'))] : []),
   ],
-  steps: ({ vmid, storage, mode }, facts) => {
-    const { node } = present(facts)
-    const { kept } = facts
+  steps: ({ vmid, storage, mode }, readings) => {
+    const { node } = present(readings)
+    const { kept } = readings
     // By default PVE deletes older backups by the storage's rules, even if there is space for another one.
     const isFull = kept !== undefined && isAtLimit(kept)
     const keep = kept === undefined || isFull ? {} : { remove: '0' }
@@ -130,11 +130,11 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
       },
     ]
   },
-  effects: ({ storage, mode }, facts) => {
-    const guest = present(facts)
+  effects: ({ storage, mode }, readings) => {
+    const guest = present(readings)
     const stops = mode === 'stop' && guest.status === 'running'
     return [
-      takesSpace({ node: guest.node, storage }, 'backup', facts.kept?.lastBytes ?? null),
+      takesSpace({ node: guest.node, storage }, 'backup', readings.kept?.lastBytes ?? null),
       ...(stops ? [{ kind: 'stops-guest', node: guest.node, guest, after: 'restarts' } as const] : []),
     ]
   },
@@ -154,7 +154,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Facts>({
   ],
 })
 
-function storageChecks(name: string, { storage, running }: Facts): RunCheck[] {
+function storageChecks(name: string, { storage, running }: Readings): RunCheck[] {
   if (!storage) return [block('storage', say('backup.no-storage', { storage: name }))]
   if (!storage.content.includes('backup')) return [block('storage', say('backup.no-content', { storage: name }))]
   return [
@@ -177,7 +177,7 @@ async function readKept(
   { vmid, node, kind }: GuestNow,
   storage: string,
   pve: PveReader,
-): Promise<NonNullable<Facts['kept']>> {
+): Promise<NonNullable<Readings['kept']>> {
   const [rules, files] = await Promise.all([
     pve.storage.keepRules({ node, storage }),
     pve.storage.files({ node, storage, content: 'backup' }),
@@ -200,7 +200,7 @@ const isAtLimit = ({ most, count }: { most: number; count: number }): boolean =>
 const dayOf = (volid: string): string =>
   new Date((readBackupName(volid)?.madeAt ?? 0) * 1000).toISOString().slice(0, 19).replace('T', ' ')
 
-function keptChecks(storage: string, { kept }: Facts): RunCheck[] {
+function keptChecks(storage: string, { kept }: Readings): RunCheck[] {
   if (!kept || kept.most === 0) return []
   const { most, count, deletes } = kept
   if (!isAtLimit(kept)) return [ok('kept', say('backup.room', { storage, count, most }))]
@@ -218,7 +218,7 @@ function keptChecks(storage: string, { kept }: Facts): RunCheck[] {
  * PVE refuses stop mode for a guest that HA keeps running (pve-manager: PVE/VZDump.pm), but not if its requested state
  * is stopped.
  */
-function modeChecks(mode: string, { guest }: Facts): RunCheck[] {
+function modeChecks(mode: string, { guest }: Readings): RunCheck[] {
   return mode === 'stop' && guest?.ha.managed && guest.ha.state !== 'stopped'
     ? [block('mode', say('backup.no-stop-ha'))]
     : []

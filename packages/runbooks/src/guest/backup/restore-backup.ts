@@ -6,7 +6,7 @@ import { backup as backupField, freeVmid, guestName, node, storage, toggle, type
 import { chosen } from '../../form/suggest.ts'
 import type { GuestNow, NodeNow } from '../../pve-reader.ts'
 import { ageOf } from '../../repair/age.ts'
-import { nodePartChecks, withNodeParts } from '../../repair/node-parts.ts'
+import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../repair/node-bound-devices.ts'
 import { say } from '../../say.ts'
 import { powerStep } from '../power/power.ts'
 import { quorum } from '../shared/checks.ts'
@@ -55,7 +55,7 @@ const Input = z.object({
 })
 type Wanted = z.infer<typeof Input>
 
-type Facts = {
+type Readings = {
   target: NodeNow | null
   quorate: boolean | null
   isInReach: boolean
@@ -74,7 +74,7 @@ type Facts = {
 }
 
 /** Restores a backup as a guest, even if the original no longer exists: with its old VMID if that is free. */
-export const backupRestore = defineRunbook<Wanted, Facts>({
+export const backupRestore = defineRunbook<Wanted, Readings>({
   id: 'backup-restore',
   rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
@@ -118,24 +118,24 @@ export const backupRestore = defineRunbook<Wanted, Facts>({
   },
   title: ({ archive, target }, { vmid }) =>
     say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
-  checks: ({ archive, target: name, start }, facts) => [
-    ...(facts.target?.online ? [] : [block('target', say('migrate.away', { target: name }))]),
-    quorum(facts),
-    ...backupChecks(name, facts),
-    facts.isTaken
+  checks: ({ archive, target: name, start }, readings) => [
+    ...(readings.target?.online ? [] : [block('target', say('migrate.away', { target: name }))]),
+    quorum(readings),
+    ...backupChecks(name, readings),
+    readings.isTaken
       ? block(
           'vmid',
-          facts.takenBy
-            ? say('rule.vmid-taken', { vmid: facts.vmid, name: facts.takenBy })
-            : say('clone.taken', { vmid: facts.vmid }),
+          readings.takenBy
+            ? say('rule.vmid-taken', { vmid: readings.vmid, name: readings.takenBy })
+            : say('clone.taken', { vmid: readings.vmid }),
         )
-      : ok('vmid', say('restore.as', { vmid: facts.vmid })),
-    ...contentChecks({ archive, target: name }, facts),
-    ...identityChecks(facts),
-    ...(start && facts.contents?.isTemplate ? [block('start', say('restore.template-start'))] : []),
+      : ok('vmid', say('restore.as', { vmid: readings.vmid })),
+    ...contentChecks({ archive, target: name }, readings),
+    ...identityChecks(readings),
+    ...(start && readings.contents?.isTemplate ? [block('start', say('restore.template-start'))] : []),
   ],
-  steps({ archive, target, storage: to, name, start }, facts) {
-    const { vmid, owner = null, contents, unique } = facts
+  steps({ archive, target, storage: to, name, start }, readings) {
+    const { vmid, owner = null, contents, unique } = readings
     const guest = guestOf(archive, { vmid, node: target, name: name ?? contents?.name ?? String(vmid) })
     const before = to === undefined ? undefined : { places: { storage: to }, hasFolders: false }
     return [
@@ -143,10 +143,10 @@ export const backupRestore = defineRunbook<Wanted, Facts>({
         contents: contents ?? before,
         unique: unique ?? false,
         called: name,
-        staysOff: owner !== null && staysOff(facts),
+        staysOff: owner !== null && staysOff(readings),
       }),
       ...(start
-        ? [withNodeParts(powerStep('start', guest, startOf(contents)), contents?.nodeParts ?? [], target)]
+        ? [withNodeBoundDevices(powerStep('start', guest, startOf(contents)), contents?.nodeParts ?? [], target)]
         : []),
     ]
   },
@@ -176,24 +176,24 @@ export const backupRestore = defineRunbook<Wanted, Facts>({
 })
 
 /** Two guests with the same MAC address disconnect each other. */
-function identityChecks({ unique, owner }: Facts): RunCheck[] {
+function identityChecks({ unique, owner }: Readings): RunCheck[] {
   if (unique === undefined) return []
   if (unique) return [ok('identity', say('restore.new-identity'))]
   return owner ? [warn('identity', say('restore.old-identity', { name: owner }))] : []
 }
 
-function contentChecks({ archive, target }: Pick<Wanted, 'archive' | 'target'>, facts: Facts): RunCheck[] {
-  const { owner, contents } = facts
+function contentChecks({ archive, target }: Pick<Wanted, 'archive' | 'target'>, readings: Readings): RunCheck[] {
+  const { owner, contents } = readings
   const kind = ownerOf(archive)?.kind ?? 'qemu'
   return [
     ...(owner ? ownChecks(contents, owner, { isOver: false }) : []),
-    ...(owner ? twinChecks(facts) : []),
+    ...(owner ? twinChecks(readings) : []),
     ...storageChecks({ contents, kind, node: target }),
-    ...(facts.ownerNode === target ? [] : nodePartChecks(contents?.nodeParts ?? [], target)),
+    ...(readings.ownerNode === target ? [] : nodeBoundDeviceChecks(contents?.nodeParts ?? [], target)),
   ]
 }
 
-function backupChecks(target: string, { isInReach, isThere, ageSec }: Facts): RunCheck[] {
+function backupChecks(target: string, { isInReach, isThere, ageSec }: Readings): RunCheck[] {
   if (!isInReach) return [block('backup', say('restore.not-in-reach', { node: target }))]
   if (!isThere) return [block('backup', say('restore.gone'))]
   if (ageSec === null) return []

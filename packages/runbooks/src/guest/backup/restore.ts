@@ -6,7 +6,7 @@ import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.
 import { takesSpace, type StartsGuest } from '../../effects/effect.ts'
 import type { FileNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { ageOf } from '../../repair/age.ts'
-import { nodePartChecks } from '../../repair/node-parts.ts'
+import { nodeBoundDeviceChecks } from '../../repair/node-bound-devices.ts'
 import { savePointOf } from '../../save-point/mark.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
@@ -22,7 +22,7 @@ import {
   readGuest,
   titleParams,
   Vmid,
-  type GuestFacts,
+  type GuestReadings,
 } from '../shared/read-guest.ts'
 import { guestStake } from '../shared/target-state.ts'
 import {
@@ -44,7 +44,7 @@ const Input = z.object({
   over: z.boolean(),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   backup: FileNow | null
   ageSec: number
   newid: number
@@ -65,7 +65,7 @@ type Facts = GuestFacts & {
 }
 
 /** Restores a backup of an existing guest: next to it, which changes nothing, or in its place. */
-export const guestRestore = defineRunbook<Wanted, Facts>({
+export const guestRestore = defineRunbook<Wanted, Readings>({
   id: 'guest-restore',
   rights: [{ privilege: 'Datastore.AllocateSpace' }],
   input: Input,
@@ -75,19 +75,19 @@ export const guestRestore = defineRunbook<Wanted, Facts>({
     ...(over ? [] : [{ kind: 'guest' as const, id: String(newid) }]),
   ],
   async read({ vmid, archive, from, over }, pve) {
-    const facts = await readGuest(vmid, pve)
+    const readings = await readGuest(vmid, pve)
     const [storage = ''] = archive.split(':')
-    const node = over && facts.guest ? facts.guest.node : from
+    const node = over && readings.guest ? readings.guest.node : from
     const isInReach = (await pve.storage.on(node)).some((one) => one.storage === storage && one.active)
     const files = isInReach ? await pve.storage.files({ node, storage, content: 'backup' }) : []
     // The link to a plan could name another guest's backup, which would replace this guest.
     const backup = files.find((one) => one.volid === archive && one.vmid === vmid) ?? null
-    const now = facts.guest && (await pve.guest.config(facts.guest))
+    const now = readings.guest && (await pve.guest.config(readings.guest))
     const config = now?.values ?? {}
-    const asked = facts.guest && backup ? { kind: facts.guest.kind, node, volid: archive, own: config } : null
+    const asked = readings.guest && backup ? { kind: readings.guest.kind, node, volid: archive, own: config } : null
     const newid = await pve.cluster.freeVmid()
     return {
-      ...facts,
+      ...readings,
       backup: backup && { ...backup },
       ageSec: backup?.takenAt ? pve.now() - backup.takenAt : 0,
       newid,
@@ -96,7 +96,7 @@ export const guestRestore = defineRunbook<Wanted, Facts>({
       isInReach,
       unique: !over,
       ...(asked && { contents: await readContents(pve, asked) }),
-      ...(over && facts.guest && (await readLostSnapshots(facts.guest, pve))),
+      ...(over && readings.guest && (await readLostSnapshots(readings.guest, pve))),
       ...(over && now && { doomed: beforeRemoval(now) }),
     }
   },
@@ -104,34 +104,34 @@ export const guestRestore = defineRunbook<Wanted, Facts>({
     over
       ? say('restore.title-over', { ...titleParams(vmid, guest), name: nameWithVmid(vmid, guest) })
       : say('restore.title-beside', { ...titleParams(vmid, guest), newid }),
-  checks: ({ over, from }, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...backupChecks(facts),
-    ...(facts.guest ? contentChecks(facts, facts.guest, { over, from }) : []),
+  checks: ({ over, from }, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...backupChecks(readings),
+    ...(readings.guest ? contentChecks(readings, readings.guest, { over, from }) : []),
     ...(over
-      ? overChecks(facts)
+      ? overChecks(readings)
       : [
-          ok('vmid', say('restore.vmid', { vmid: facts.newid })),
+          ok('vmid', say('restore.vmid', { vmid: readings.newid })),
           ok('identity', say('restore.new-identity')),
-          ...twinChecks(facts),
+          ...twinChecks(readings),
         ]),
   ],
-  steps({ archive, from, over }, facts) {
-    const guest = present(facts)
+  steps({ archive, from, over }, readings) {
+    const guest = present(readings)
     if (!over)
       return [
-        restoreStep({ ...guest, vmid: facts.newid, node: from }, archive, {
-          contents: facts.contents,
-          unique: facts.unique ?? false,
-          staysOff: staysOff(facts),
+        restoreStep({ ...guest, vmid: readings.newid, node: from }, archive, {
+          contents: readings.contents,
+          unique: readings.unique ?? false,
+          staysOff: staysOff(readings),
         }),
       ]
     const runs = guest.status !== 'stopped'
     return [
       ...(runs ? [powerStep('shutdown', guest)] : []),
-      overStep(guest, archive, facts),
-      ...(runs ? [powerStep('start', guest, startOf(facts.contents))] : []),
+      overStep(guest, archive, readings),
+      ...(runs ? [powerStep('start', guest, startOf(readings.contents))] : []),
     ]
   },
   impact: ({ over }, { guest }) =>
@@ -153,56 +153,56 @@ type Twin = { contents?: Contents; maySetOptions?: boolean }
 const startsToo = ({ contents }: Twin): boolean => contents?.startsAtBoot === true && contents.isOwn !== false
 
 /** A copy that started with its node would use the static addresses of its original. */
-export const staysOff = (facts: Twin): boolean => startsToo(facts) && facts.maySetOptions === true
+export const staysOff = (readings: Twin): boolean => startsToo(readings) && readings.maySetOptions === true
 
-export function twinChecks(facts: Twin): RunCheck[] {
-  if (facts.contents?.isOwn === false) return []
-  const addresses = facts.contents?.sharedAddresses?.join(', ')
+export function twinChecks(readings: Twin): RunCheck[] {
+  if (readings.contents?.isOwn === false) return []
+  const addresses = readings.contents?.sharedAddresses?.join(', ')
   const twice = [
     warn('twice', say('restore.twice-beside')),
-    ...folderChecks(facts.contents),
+    ...folderChecks(readings.contents),
     ...(addresses ? [warn('addresses', say('restore.same-addresses', { addresses }))] : []),
   ]
-  if (!startsToo(facts)) return twice
-  return [...twice, staysOff(facts) ? ok('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too'))]
+  if (!startsToo(readings)) return twice
+  return [...twice, staysOff(readings) ? ok('boot', say('restore.stays-off')) : warn('boot', say('restore.starts-too'))]
 }
 
 const contentChecks = (
-  { contents, snapshots = 0 }: Facts,
+  { contents, snapshots = 0 }: Readings,
   { name, kind, node }: GuestNow,
   { over, from }: Pick<Wanted, 'over' | 'from'>,
 ): RunCheck[] => [
   ...ownChecks(contents, name, { isOver: over }),
   ...storageChecks({ contents, kind, node: over ? node : from }),
   ...(over ? replaceChecks(contents, { name, kind, snapshots }) : []),
-  ...(over || from === node ? [] : nodePartChecks(contents?.nodeParts ?? [], from)),
+  ...(over || from === node ? [] : nodeBoundDeviceChecks(contents?.nodeParts ?? [], from)),
 ]
 
-function backupChecks({ backup, ageSec, isInReach, guest }: Facts): RunCheck[] {
+function backupChecks({ backup, ageSec, isInReach, guest }: Readings): RunCheck[] {
   if (!isInReach) return [block('backup', say('restore.not-in-reach', { node: guest?.node ?? '' }))]
   if (!backup) return [block('backup', say('restore.gone'))]
   const { unit, count } = ageOf(ageSec)
   return backup.takenAt === null ? [] : [ok('backup', say(`restore.age-${unit}`, { count }))]
 }
 
-async function readLostSnapshots(guest: GuestNow, pve: PveReader): Promise<Pick<Facts, 'snapshots' | 'savePoints'>> {
+async function readLostSnapshots(guest: GuestNow, pve: PveReader): Promise<Pick<Readings, 'snapshots' | 'savePoints'>> {
   const all = await pve.guest.snapshots(guest)
   const savePoints = all.flatMap((one) => savePointOf(one)?.label ?? [])
   return { snapshots: all.length - savePoints.length, savePoints }
 }
 
-const overChecks = (facts: Facts): RunCheck[] => [
-  ...(facts.savePoints ?? []).map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
-  ...unlocked(facts),
-  ...(facts.isProtected ? [block('protection', say('delete.protected'))] : []),
-  ...notATemplate(facts),
+const overChecks = (readings: Readings): RunCheck[] => [
+  ...(readings.savePoints ?? []).map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
+  ...unlocked(readings),
+  ...(readings.isProtected ? [block('protection', say('delete.protected'))] : []),
+  ...notATemplate(readings),
 ]
 
 /** Overwrites the guest; PVE removes its present disks when it unpacks the backup. */
 const overStep = (
   guest: GuestNow,
   archive: string,
-  { contents, doomed }: Pick<Facts, 'contents' | 'doomed'>,
+  { contents, doomed }: Pick<Readings, 'contents' | 'doomed'>,
 ): Step => ({
   ...restoreStep(guest, archive, { contents, force: true }),
   ...(doomed && { deletes: [doomed.digest] }),

@@ -1,4 +1,4 @@
-import type { RunCheck, RunHold } from '@steward/contracts'
+import type { RunCheck, RunLock } from '@steward/contracts'
 import { isNear, plainAddress } from '@steward/pve-format'
 import { block, ok, warn } from '../../define-runbook.ts'
 import { wrong } from '../../form/form.ts'
@@ -6,17 +6,17 @@ import type { PveReader, UsedAddress } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
 /** The present users of the addresses that a guest will get. */
-export type AddressFacts = {
+export type AddressReadings = {
   used: readonly UsedAddress[]
   /** Addresses at which a host answers that is neither a guest nor a node of this cluster. */
   strangers: readonly string[]
   /** Nodes whose addresses are not all known. */
   unread: readonly string[]
 }
-export const noAddress: AddressFacts = { used: [], strangers: [], unread: [] }
+export const noAddress: AddressReadings = { used: [], strangers: [], unread: [] }
 
 /** Until the run has ended, the new address is in no configuration, so other runs cannot see that it is in use. */
-export const addressHolds = (given: readonly (string | null | undefined)[]): RunHold[] =>
+export const addressLocks = (given: readonly (string | null | undefined)[]): RunLock[] =>
   given.flatMap((text) => {
     const id = plainAddress(text)
     return id === null ? [] : [{ kind: 'address', id }]
@@ -26,11 +26,11 @@ export const addressHolds = (given: readonly (string | null | undefined)[]): Run
 const greetsWithinMs = 1500
 
 /** `own`: the guest that the addresses are for, which may already have them. */
-export async function readAddressFacts(
+export async function readAddresses(
   wanted: readonly string[],
   pve: Pick<PveReader, 'cluster' | 'outside'>,
   own?: number,
-): Promise<AddressFacts> {
+): Promise<AddressReadings> {
   if (wanted.length === 0) return noAddress
   const spelled = new Map(wanted.map((address) => [plainAddress(address), address.split('/')[0] ?? '']))
   const { used: inUse, unread } = await pve.cluster.usedAddresses()
@@ -47,7 +47,7 @@ export async function readAddressFacts(
   }
 }
 
-export function addressChecks({ used, strangers, unread }: AddressFacts): RunCheck[] {
+export function addressChecks({ used, strangers, unread }: AddressReadings): RunCheck[] {
   const ofGuests = new Set(used.flatMap((one) => ('vmid' in one ? [`${one.address} (${one.vmid})`] : [])))
   const ofNodes = new Map(used.flatMap((one) => ('vmid' in one ? [] : [[one.address, one] as const])))
   return [

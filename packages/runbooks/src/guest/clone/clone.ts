@@ -12,7 +12,7 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { defineRunbook, type Need, type Step } from '../../define-runbook.ts'
+import { defineRunbook, type Permission, type Step } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { secret, type Secret } from '../../form/fields.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
@@ -23,7 +23,7 @@ import { rightFor } from '../config/config-keys.ts'
 import { notGrownInside, growAct, sizeNow, sizeOf } from '../config/disk.ts'
 import { isDataDisk } from '../config/drive-line.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { bridgeNeeds, isRootsCopy, mappingNeeds, unlike } from '../shared/vm-privileges.ts'
 
 const Input = z.object({
@@ -44,30 +44,30 @@ const Input = z.object({
   wait: z.boolean().default(false),
 })
 export type Clone = z.infer<typeof Input>
-export type CloneFacts = GuestFacts & {
+export type CloneReadings = GuestReadings & {
   disk: string | null
   /** The source's configuration, which the clone starts with. */
   config: Readonly<Record<string, string>>
 }
 
 /** One clone of a guest, with its own name, address and size. */
-export const guestClone = defineRunbook<Clone, CloneFacts>({
+export const guestClone = defineRunbook<Clone, CloneReadings>({
   id: 'guest-clone',
   input: Input,
   subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
   holds: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
   async read({ vmid }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const config = facts.guest ? (await pve.guest.config(facts.guest)).values : {}
-    return { ...facts, config, disk: systemDisk(config) }
+    const readings = await readGuest(vmid, pve)
+    const config = readings.guest ? (await pve.guest.config(readings.guest)).values : {}
+    return { ...readings, config, disk: systemDisk(config) }
   },
   title: ({ vmid, newid, name }, { guest }) =>
     say('clone.title-one', { source: titleParams(vmid, guest).name, name, vmid: newid }),
-  checks: (_, facts) => [exists(facts), quorum(facts), ...unlocked(facts), ...responsive(facts)],
-  steps(wanted, facts) {
-    const source = present(facts)
+  checks: (_, readings) => [exists(readings), quorum(readings), ...unlocked(readings), ...responsive(readings)],
+  steps(wanted, readings) {
+    const source = present(readings)
     const made = { ...source, vmid: wanted.newid, name: wanted.name, node: wanted.target ?? source.node }
-    const { disk, config } = facts
+    const { disk, config } = readings
     return [
       copyStep(source, made, { wanted, config }),
       ...(Object.keys(wanted.lines).length > 0 || wanted.password || isEnabled(config, 'protection')
@@ -80,9 +80,9 @@ export const guestClone = defineRunbook<Clone, CloneFacts>({
     ]
   },
   // The wizard counts the space of all its clones together.
-  effects: ({ full }, facts) =>
-    disksIn(facts.config).map(({ storage }) =>
-      takesSpace({ node: present(facts).node, storage: full?.storage ?? storage }, 'growth', null),
+  effects: ({ full }, readings) =>
+    disksIn(readings.config).map(({ storage }) =>
+      takesSpace({ node: present(readings).node, storage: full?.storage ?? storage }, 'growth', null),
     ),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   needs: cloneNeeds,
@@ -110,7 +110,7 @@ export function losesFirstAddress(config: ConfigValues): string | null {
  * PVE requires permissions for everything that the source has, even if the clone gets something else (qemu-server:
  * src/PVE/API2/Qemu.pm, clone_vm).
  */
-export function sourceNeeds(vmid: number, config: ConfigValues, to?: string): Need[] {
+export function sourceNeeds(vmid: number, config: ConfigValues, to?: string): Permission[] {
   const storages = to === undefined ? disksIn(config).map(({ storage }) => storage) : [to]
   const state = config['vmstatestorage']
   return unlike([
@@ -124,8 +124,11 @@ export function sourceNeeds(vmid: number, config: ConfigValues, to?: string): Ne
   ])
 }
 
-export function cloneNeeds({ vmid, newid, full, lines, password, gib, start, pool }: Clone, facts: CloneFacts): Need[] {
-  const { config, guest } = facts
+export function cloneNeeds(
+  { vmid, newid, full, lines, password, gib, start, pool }: Clone,
+  readings: CloneReadings,
+): Permission[] {
+  const { config, guest } = readings
   const set = [...Object.keys(lines), ...(password === undefined ? [] : ['ciuser'])]
   return unlike([
     ...sourceNeeds(vmid, config, full?.storage ?? undefined),
@@ -206,7 +209,7 @@ function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted
 }
 
 /** Each setting is read back and compared. */
-function configureStep(made: GuestNow, { lines: own, password }: Clone, before: CloneFacts['config']): Step {
+function configureStep(made: GuestNow, { lines: own, password }: Clone, before: CloneReadings['config']): Step {
   // A clone inherits the protection of its source, and could not be removed again.
   const lines = { ...own, ...(isEnabled(before, 'protection') && { protection: null }) }
   return {
@@ -255,7 +258,7 @@ const sshLine = (user: string | undefined, address: string): string =>
   user === undefined ? `ssh ${address}` : `ssh ${user}@${address}`
 
 /** With a static address, there is no need to ask the guest agent. */
-function addressStep(made: GuestNow, { lines, wait }: Clone, config: CloneFacts['config']): Step[] {
+function addressStep(made: GuestNow, { lines, wait }: Clone, config: CloneReadings['config']): Step[] {
   const values = { ...config, ...lines }
   if (fixedAddress(values) !== null || !wait || !agentIsOn(values['agent'])) return []
   const address = async (pve: PveReader) => (await pve.guest.addresses(made))?.[0] ?? null
@@ -278,7 +281,7 @@ function addressStep(made: GuestNow, { lines, wait }: Clone, config: CloneFacts[
 }
 
 /** QEMU runs at once, but the system inside needs time before its SSH server answers. */
-function signInLater({ lines }: Clone, config: CloneFacts['config']): Said | null {
+function signInLater({ lines }: Clone, config: CloneReadings['config']): Said | null {
   const values = { ...config, ...lines }
   const address = fixedAddress(values)
   if (address === null) return null

@@ -8,7 +8,7 @@ import { guestClones } from './clones.ts'
 
 test('a full clone on a file-based storage gets the format that supports snapshots', () => {
   const place = { free: null, shared: true, linkable: false }
-  const facts = {
+  const readings = {
     guest,
     quorate: true,
     self: false,
@@ -20,7 +20,7 @@ test('a full clone on a file-based storage gets the format that supports snapsho
     addresses: noAddress,
   }
   const fullOf = (more: object) =>
-    guestClones.parts?.({ vmid: 101, name: 'copy', count: 1, copy: 'full', start: false, ...more }, facts).runs[0]
+    guestClones.parts?.({ vmid: 101, name: 'copy', count: 1, copy: 'full', start: false, ...more }, readings).runs[0]
       ?.input
   expect(fullOf({ storage: 'nas' })).toMatchObject({ full: { storage: 'nas', format: 'qcow2' } })
   expect(fullOf({})).toMatchObject({ full: { storage: null } })
@@ -29,7 +29,7 @@ test('a full clone on a file-based storage gets the format that supports snapsho
 
 test('each clone gets the next address of both families, with a warning about a DNS server that it cannot reach', () => {
   const config = { scsi0: 'nas:vm-101-disk-0,size=8G', ide2: 'nas:vm-101-cloudinit,media=cdrom', sshkeys: 'x' }
-  const facts = {
+  const readings = {
     guest,
     quorate: true,
     self: false,
@@ -43,12 +43,12 @@ test('each clone gets the next address of both families, with a warning about a 
   }
   const typed = { vmid: 101, name: 'web', count: 2, ip: '10.0.0.20/24', ip6: 'fd00::9/64', gateway6: 'fe80::1' }
   const wanted = guestClones.input.parse(typed)
-  const lines = guestClones.parts?.(wanted, facts).runs.map(({ input }) => input)
+  const lines = guestClones.parts?.(wanted, readings).runs.map(({ input }) => input)
   expect(lines).toMatchObject([
     { lines: { ipconfig0: 'ip=10.0.0.20/24,ip6=fd00::9/64,gw6=fe80::1' } },
     { lines: { ipconfig0: 'ip=10.0.0.21/24,ip6=fd00::a/64,gw6=fe80::1' } },
   ])
-  const levels = (more: object) => guestClones.checks(wanted, { ...facts, ...more }).map(({ id }) => id)
+  const levels = (more: object) => guestClones.checks(wanted, { ...readings, ...more }).map(({ id }) => id)
   expect(levels({})).toContain('dns')
   expect(levels({ dns: ['192.168.1.1'] })).not.toContain('dns')
   expect(guestClones.input.safeParse({ ...typed, ip: 'fd00::1/64' }).success).toBe(false)
@@ -56,7 +56,7 @@ test('each clone gets the next address of both families, with a warning about a 
 })
 
 test('the second card’s address is checked like the first one, and a typed IPv6 address replaces automatic configuration', () => {
-  const facts = {
+  const readings = {
     guest,
     quorate: true,
     self: false,
@@ -70,7 +70,7 @@ test('the second card’s address is checked like the first one, and a typed IPv
   const typed = { vmid: 101, name: 'web', ip1: '10.9.0.7/24' }
   const blocked = (more: object) =>
     guestClones
-      .checks(guestClones.input.parse(typed), { ...facts, ...more })
+      .checks(guestClones.input.parse(typed), { ...readings, ...more })
       .flatMap(({ level, says }) => (level === 'block' ? [says.key] : []))
   expect(blocked({})).toEqual(['clone.address-taken'])
   expect(blocked({ config: {}, addresses: noAddress })).toEqual(['clone.no-second-card'])
@@ -79,14 +79,14 @@ test('the second card’s address is checked like the first one, and a typed IPv
     guestClones.input.safeParse({ ...typed, ip: '10.9.0.6/24', gateway: '10.9.0.1', count }).success
   expect([isFine(1), isFine(2)]).toEqual([true, false])
   const six = guestClones.input.parse({ vmid: 101, name: 'web', ip6: 'fd00::9/64', auto6: true })
-  expect(guestClones.parts?.(six, facts).runs[0]?.input).toMatchObject({ lines: { ipconfig0: 'ip6=fd00::9/64' } })
+  expect(guestClones.parts?.(six, readings).runs[0]?.input).toMatchObject({ lines: { ipconfig0: 'ip6=fd00::9/64' } })
 })
 
 test('only an unused cloud image needs a key or a password: an installed system has its accounts', () => {
   const notes = '- Image: Debian 13 (debian-13)\n- Source: https://example.org/d.qcow2\n- Created: 2026-01-02'
   const judged = (template: boolean, description: string) => {
     const config = { scsi0: 'nas:vm-101-disk-0,size=8G', ide2: 'nas:vm-101-cloudinit,media=cdrom', description }
-    const facts = {
+    const readings = {
       guest: { ...guest, template },
       quorate: true,
       self: false,
@@ -98,7 +98,7 @@ test('only an unused cloud image needs a key or a password: an installed system 
       addresses: noAddress,
     }
     const wanted = { vmid: 101, name: 'copy', count: 1, copy: 'full' as const, start: false }
-    return guestClones.checks(wanted, facts).find(({ id }) => id === 'access')?.level
+    return guestClones.checks(wanted, readings).find(({ id }) => id === 'access')?.level
   }
   expect(judged(true, notes)).toBe('block')
   expect(judged(false, notes)).toBe('warning')
@@ -135,7 +135,7 @@ test('field and plan warn of a cloud image whose disk stays below 4 GiB', () => 
   expect(remarkOf('guest-clones', 'gib', '3', imageOf('2G'))).toEqual(tiny(3))
   expect(remarkOf('guest-clones', 'gib', '4', imageOf('3584M'))).toEqual(tiny(3.5))
   expect(remarkOf('guest-clones', 'gib', '4', imageOf('2G'))).toBeNull()
-  const facts = {
+  const readings = {
     guest,
     quorate: true,
     self: false,
@@ -147,7 +147,7 @@ test('field and plan warn of a cloud image whose disk stays below 4 GiB', () => 
   }
   const warningOf = (config: Record<string, string>, more: object = {}) =>
     guestClones
-      .checks(guestClones.input.parse({ vmid: 101, name: 'web', ...more }), { ...facts, config })
+      .checks(guestClones.input.parse({ vmid: 101, name: 'web', ...more }), { ...readings, config })
       .find(({ id }) => id === 'disk-tiny')
   expect(warningOf(imageOf('2G'))).toMatchObject({ level: 'warning', says: tiny(2) })
   expect(warningOf(imageOf('2G'), { gib: 4 })).toBeUndefined()

@@ -6,8 +6,8 @@ import { say } from '../../say.ts'
 import { needsQcow2 } from '../config/slots.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
 import { present, readGuest } from '../shared/read-guest.ts'
-import { addressChecks, addressHolds, noAddress, readAddressFacts, type AddressFacts } from './addresses.ts'
-import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneFacts, type Clone } from './clone.ts'
+import { addressChecks, addressLocks, noAddress, readAddresses, type AddressReadings } from './addresses.ts'
+import { accessIn, cloneNeeds, disksIn, losesFirstAddress, type CloneReadings, type Clone } from './clone.ts'
 import { allAddresses, waysOf } from './clone-addresses.ts'
 import { cloneName } from './clone-name.ts'
 import { snippetStorages, sourceChecks, spaceForCloudInit, spaceForCopies } from './clone-sources.ts'
@@ -15,11 +15,11 @@ import { ClonesInput, cloudInitIn, isUntouchedImage, tinyDisk, type ClonesWanted
 import { dhcpInstead, withAddresses, withAutomatic6, withSecondAddress } from './fresh-network.ts'
 import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
 
-type Facts = CloneFacts & {
+type Readings = CloneReadings & {
   vmids: readonly number[]
   /** The storages of the source's node. */
   storages: Readonly<Record<string, { shared: boolean; linkable: boolean; qcow2?: boolean }>>
-  addresses: AddressFacts
+  addresses: AddressReadings
   /** DNS servers of the node, if the clones inherit them. Absent in older records. */
   dns?: readonly string[] | null
   /** In PVE's format. Absent in older records. */
@@ -29,7 +29,7 @@ type Facts = CloneFacts & {
 const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
 
 /** One to fifty clones of a guest, each with its own name, VMID and address. */
-export const guestClones = defineRunbook<Wanted, Facts>({
+export const guestClones = defineRunbook<Wanted, Readings>({
   id: 'guest-clones',
   rights: [{ privilege: 'VM.Clone' }],
   input: ClonesInput,
@@ -45,16 +45,16 @@ export const guestClones = defineRunbook<Wanted, Facts>({
   holds: (wanted, { vmids }) => [
     { kind: 'guest', id: String(wanted.vmid), shared: true },
     ...vmids.map((id) => ({ kind: 'guest' as const, id: String(id) })),
-    ...addressHolds(allAddresses(wanted)),
+    ...addressLocks(allAddresses(wanted)),
   ],
   async read(wanted, pve) {
     const { vmid, count, first, nameserver } = wanted
-    const facts = await readGuest(vmid, pve)
-    const { guest } = facts
-    if (!guest) return { ...facts, disk: null, config: {}, vmids: [], storages: {}, addresses: noAddress }
+    const readings = await readGuest(vmid, pve)
+    const { guest } = readings
+    if (!guest) return { ...readings, disk: null, config: {}, vmids: [], storages: {}, addresses: noAddress }
     const { values } = await pve.guest.config(guest)
     return {
-      ...facts,
+      ...readings,
       disk: systemDisk(values),
       config: values,
       vmids: [...(await pve.cluster.freeVmids(count, first))],
@@ -64,31 +64,31 @@ export const guestClones = defineRunbook<Wanted, Facts>({
           { shared, linkable: linksOn(guest.kind, kind), qcow2: guest.kind === 'qemu' && needsQcow2(kind) },
         ]),
       ),
-      addresses: await readAddressFacts(allAddresses(wanted), pve),
+      addresses: await readAddresses(allAddresses(wanted), pve),
       ...(wanted.tags && { tags: await pve.cluster.storedTags(wanted.tags.join(';')) }),
       dns: nameserver === undefined && values['nameserver'] === undefined ? await pve.node.dns(guest.node) : null,
     }
   },
   title: ({ vmid, count }, { guest }) => say('clone.title', { name: guest?.name ?? String(vmid), vmid, count }),
-  checks: (wanted, facts) => [exists(facts), ...(facts.guest ? checksFor(wanted, facts) : [])],
+  checks: (wanted, readings) => [exists(readings), ...(readings.guest ? checksFor(wanted, readings) : [])],
   steps: () => [],
   effects: effectsOf,
-  parts: (wanted, facts) => ({
+  parts: (wanted, readings) => ({
     // PVE locks a running guest, and any container, while it is cloned.
-    atOnce: facts.guest?.kind === 'qemu' && facts.guest.status !== 'running' ? atOnceMost : 1,
-    runs: facts.vmids.map((_, at) => ({
+    atOnce: readings.guest?.kind === 'qemu' && readings.guest.status !== 'running' ? atOnceMost : 1,
+    runs: readings.vmids.map((_, at) => ({
       runbook: 'guest-clone',
-      input: cloneOf(wanted, facts, at),
-      forecast: forecastOf(facts),
+      input: cloneOf(wanted, readings, at),
+      forecast: forecastOf(readings),
       lanes: [`source/${wanted.vmid}`],
     })),
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: (wanted, facts) => (facts.vmids.length > 0 ? cloneNeeds(cloneOf(wanted, facts, 0), facts) : []),
+  needs: (wanted, readings) => (readings.vmids.length > 0 ? cloneNeeds(cloneOf(wanted, readings, 0), readings) : []),
 })
 
 const atOnceMost = 4
-const forecastOf = ({ guest, quorate, self, stuck, disk, config }: Facts): CloneFacts => ({
+const forecastOf = ({ guest, quorate, self, stuck, disk, config }: Readings): CloneReadings => ({
   guest,
   quorate,
   self,
@@ -97,7 +97,7 @@ const forecastOf = ({ guest, quorate, self, stuck, disk, config }: Facts): Clone
   config,
 })
 
-const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Facts): boolean =>
+const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Readings): boolean =>
   copy === 'full' ||
   storage !== undefined ||
   !guest?.template ||
@@ -108,21 +108,21 @@ const isFull = ({ copy, storage }: Wanted, { guest, config, storages }: Facts): 
  * A clone keeps the format of its source, and a raw file does not support snapshots. PVE ignores the format on storages
  * without files.
  */
-function formatFor(storage: string | undefined, { config, storages }: Facts): { format?: 'qcow2' } {
+function formatFor(storage: string | undefined, { config, storages }: Readings): { format?: 'qcow2' } {
   const places = storage === undefined ? disksIn(config).map((disk) => disk.storage) : [storage]
   return places.some((place) => storages[place]?.qcow2) ? { format: 'qcow2' } : {}
 }
 
-function cloneOf(wanted: Wanted, facts: Facts, at: number): Clone {
+function cloneOf(wanted: Wanted, readings: Readings, at: number): Clone {
   const { vmid, storage, target, pool, password, gib, start } = wanted
   return {
     vmid,
-    newid: facts.vmids[at] ?? 0,
+    newid: readings.vmids[at] ?? 0,
     name: cloneName(wanted, at),
-    ...(isFull(wanted, facts) && { full: { storage: storage ?? null, ...formatFor(storage, facts) } }),
+    ...(isFull(wanted, readings) && { full: { storage: storage ?? null, ...formatFor(storage, readings) } }),
     ...(target !== undefined && { target }),
     ...(pool !== undefined && { pool }),
-    lines: linesOf(wanted, facts, at),
+    lines: linesOf(wanted, readings, at),
     ...(password && { password }),
     ...(gib !== undefined && { gib }),
     start,
@@ -131,7 +131,11 @@ function cloneOf(wanted: Wanted, facts: Facts, at: number): Clone {
   }
 }
 
-function linesOf(wanted: Wanted, { config, tags = wanted.tags?.join(';') }: Facts, at: number): Record<string, string> {
+function linesOf(
+  wanted: Wanted,
+  { config, tags = wanted.tags?.join(';') }: Readings,
+  at: number,
+): Record<string, string> {
   const { cores, memory, user, keys, nameserver, domain } = wanted
   const lines = {
     cores: cores?.toString(),
@@ -158,28 +162,28 @@ function networkLine(wanted: Wanted, config: ConfigValues, at: number): Record<s
   return wanted.ip1 === undefined ? cards : { ...cards, ...withSecondAddress({ ...config, ...cards }, own(wanted.ip1)) }
 }
 
-function checksFor(wanted: Wanted, facts: Facts): RunCheck[] {
-  const tiny = tinyDisk(facts.config, wanted.gib)
+function checksFor(wanted: Wanted, readings: Readings): RunCheck[] {
+  const tiny = tinyDisk(readings.config, wanted.gib)
   return [
-    quorum(facts),
-    ...unlocked(facts),
-    ...responsive(facts),
-    ...copyChecks(wanted, facts),
+    quorum(readings),
+    ...unlocked(readings),
+    ...responsive(readings),
+    ...copyChecks(wanted, readings),
     ...(tiny ? [warn('disk-tiny', tiny)] : []),
-    ...accessChecks(wanted, facts),
-    ...networkChecks(wanted, facts),
+    ...accessChecks(wanted, readings),
+    ...networkChecks(wanted, readings),
   ]
 }
 
 /** Clones that are not started now are checked too, because they are made to be started. */
-function effectsOf(wanted: Wanted, facts: Facts): Effect[] {
+function effectsOf(wanted: Wanted, readings: Readings): Effect[] {
   const { storage: to, count, gib, cores, start } = wanted
-  const { node } = present(facts)
-  const disks = disksIn(facts.config, gib === undefined ? {} : { [facts.disk ?? '']: gib * 1024 ** 3 })
-  const values = { ...facts.config, ...(cores !== undefined && { cores: String(cores) }) }
+  const { node } = present(readings)
+  const disks = disksIn(readings.config, gib === undefined ? {} : { [readings.disk ?? '']: gib * 1024 ** 3 })
+  const values = { ...readings.config, ...(cores !== undefined && { cores: String(cores) }) }
   return [
-    ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, facts) }),
-    ...spaceForCloudInit(facts.config, { node, to }),
+    ...spaceForCopies(disks, { node, to, count, isFull: isFull(wanted, readings) }),
+    ...spaceForCloudInit(readings.config, { node, to }),
     {
       kind: 'starts-guest',
       node: wanted.target ?? node,
@@ -190,13 +194,13 @@ function effectsOf(wanted: Wanted, facts: Facts): Effect[] {
   ]
 }
 
-function copyChecks(wanted: Wanted, facts: Facts): RunCheck[] {
-  const { config, storages } = facts
-  const source = present(facts)
+function copyChecks(wanted: Wanted, readings: Readings): RunCheck[] {
+  const { config, storages } = readings
+  const source = present(readings)
   const { storage, target } = wanted
   const away = target !== undefined && target !== source.node
   const local = storagesIn(config).find((id) => !storages[id]?.shared)
-  const full = isFull(wanted, facts)
+  const full = isFull(wanted, readings)
   const snippet = snippetStorages(config).find((id) => !storages[id]?.shared)
   return [
     ...(away && snippet !== undefined
@@ -217,21 +221,21 @@ function copyChecks(wanted: Wanted, facts: Facts): RunCheck[] {
     ...(source.status === 'running' && source.kind === 'qemu'
       ? [warn('runs', say(agentIsOn(config['agent']) ? 'clone.runs-frozen' : 'clone.runs'))]
       : []),
-    ...(facts.vmids[0] === undefined || wanted.first === undefined || facts.vmids[0] === wanted.first
+    ...(readings.vmids[0] === undefined || wanted.first === undefined || readings.vmids[0] === wanted.first
       ? []
-      : [warn('vmids', say('clone.other-vmids', { first: wanted.first, vmids: facts.vmids.join(', ') }))]),
+      : [warn('vmids', say('clone.other-vmids', { first: wanted.first, vmids: readings.vmids.join(', ') }))]),
   ]
 }
 
 /** A guest without any account would be useless. An installed system keeps its accounts. */
-function accessChecks({ keys, password }: Wanted, { config, guest }: Facts): RunCheck[] {
+function accessChecks({ keys, password }: Wanted, { config, guest }: Readings): RunCheck[] {
   if (!cloudInitIn(config) || accessIn(config) || password || (keys && keys.length > 0)) return []
   return isUntouchedImage(guest?.template ?? false, config)
     ? [block('access', say('clone.no-access'))]
     : [warn('access', say('clone.access-kept'))]
 }
 
-function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Facts): RunCheck[] {
+function networkChecks(wanted: Wanted, { guest, addresses, config, dns }: Readings): RunCheck[] {
   const ways = waysOf(wanted)
   const isInside = dns && dns.length > 0 && dns.every((server) => /^(127\.|::1$)/.test(server))
   const server = isInside

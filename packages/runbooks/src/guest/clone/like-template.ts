@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { defineRunbook } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { configBook, readChange, type ConfigFacts } from '../config/config.ts'
+import { configBook, readChange, type ConfigReadings } from '../config/config.ts'
 import { noChange } from '../config/config-change.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
 
@@ -13,7 +13,7 @@ const Input = z.object({ vmid: Vmid })
  * Copies the hardware settings of its template to a clone that does not boot, one at a time, so that each can be
  * undone.
  */
-export const guestLikeTemplate = defineRunbook<z.infer<typeof Input>, ConfigFacts>({
+export const guestLikeTemplate = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
   ...configBook<z.infer<typeof Input>>(),
   id: 'guest-like-template',
   input: Input,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { atVmid, vmidChecks, type VmidFacts } from './vmid.ts'
+import { atVmid, vmidChecks, type VmidReadings } from './vmid.ts'
 
-const free: VmidFacts = { owner: null, range: null, backup: null }
-const said = (facts: VmidFacts) => vmidChecks(500, facts).map(({ level, says }) => `${level} ${says.key}`)
+const free: VmidReadings = { owner: null, range: null, backup: null }
+const said = (readings: VmidReadings) => vmidChecks(500, readings).map(({ level, says }) => `${level} ${says.key}`)
 
 test('a chosen VMID is checked, and problems are named', () => {
   expect(said(free)).toEqual(['ok vmid.free'])

@@ -1,5 +1,5 @@
-import type { RunCheck, RunHold } from '@steward/contracts'
-import { block, ok, warn, type Need, type Step } from '../../define-runbook.ts'
+import type { RunCheck, RunLock } from '@steward/contracts'
+import { block, ok, warn, type Permission, type Step } from '../../define-runbook.ts'
 import { freeVmid } from '../../form/fields.ts'
 import type { BackupNow, PveReader, VmidRange } from '../../pve-reader.ts'
 import { momentOf, say } from '../../say.ts'
@@ -13,23 +13,23 @@ import { made } from './new-guest.ts'
 export const vmidField = () => freeVmid({ help: 'vmid.why' }).optional()
 
 /** Problems with a chosen VMID. Plain JSON: it is saved with the run. */
-export type VmidFacts = {
+export type VmidReadings = {
   owner: { name: string | null } | null
   range: VmidRange | null
   /** The last backup of an earlier guest with this VMID. */
   backup: BackupNow | null
 }
 
-export async function readVmid(vmid: number | undefined, node: string, pve: PveReader): Promise<VmidFacts | null> {
+export async function readVmid(vmid: number | undefined, node: string, pve: PveReader): Promise<VmidReadings | null> {
   if (vmid === undefined) return null
   const [owner, range] = await Promise.all([pve.guest.ownerOf(vmid), pve.cluster.vmidRange()])
   const backup = owner ? null : await pve.guest.lastBackup(vmid, node)
   return { owner, range: range && { ...range }, backup: backup && { ...backup } }
 }
 
-export function vmidChecks(vmid: number | undefined, facts: VmidFacts | null | undefined): RunCheck[] {
-  if (vmid === undefined || !facts) return []
-  const { owner, range, backup } = facts
+export function vmidChecks(vmid: number | undefined, readings: VmidReadings | null | undefined): RunCheck[] {
+  if (vmid === undefined || !readings) return []
+  const { owner, range, backup } = readings
   if (owner)
     return [
       block(
@@ -50,11 +50,11 @@ const saysBackup = (vmid: number, { storage, takenAt }: BackupNow) =>
   say('vmid.backups', { vmid, storage, day: momentOf(takenAt) })
 
 /** Reserves the VMID until the run has ended. */
-export const vmidHolds = (vmid: number | undefined): RunHold[] =>
+export const vmidLocks = (vmid: number | undefined): RunLock[] =>
   vmid === undefined ? [] : [{ kind: 'guest', id: String(vmid) }]
 
 /** PVE checks the permissions on the future guest, so that a user may be limited to one VMID. */
-export const atVmid = (vmid: number | undefined, needs: readonly Need[]): Need[] =>
+export const atVmid = (vmid: number | undefined, needs: readonly Permission[]): Permission[] =>
   needs.map((need) => (vmid !== undefined && need.path === '/vms' ? { ...need, path: `/vms/${vmid}` } : need))
 
 type Allocating = { vmid?: number | undefined; node: string; known: Known }

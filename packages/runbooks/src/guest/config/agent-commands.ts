@@ -1,6 +1,6 @@
-import type { PersonAct } from '../../acts.ts'
+import type { ManualAct } from '../../acts.ts'
 
-type Commands = PersonAct['commands']
+type Commands = ManualAct['commands']
 
 const service = 'systemctl enable --now qemu-guest-agent'
 const linux: Commands = [

@@ -6,13 +6,13 @@ import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { powerStep } from '../power/power.ts'
 import { exists, notATemplate, quorum, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { agentCommands } from './agent-commands.ts'
-import { changeStep, factsOfChange, isSame, needsOfChange, noChange, type ChangeFacts } from './config-change.ts'
+import { changeStep, readingsOfChange, isSame, needsOfChange, noChange, type ChangeReadings } from './config-change.ts'
 
 const Input = z.object({ vmid: Vmid })
-type Facts = GuestFacts &
-  ChangeFacts & {
+type Readings = GuestReadings &
+  ChangeReadings & {
     agent: 'answers' | 'silent' | 'not-asked' | null
     /** The running process has the agent's device, which is only created at a start with the option enabled. */
     device: boolean
@@ -28,40 +28,41 @@ export { agentIsOn }
  * old process), the package, which a person installs inside, and a ping as proof. Steps that are already done are
  * skipped.
  */
-export const guestAgent = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-agent',
   rights: [{ privilege: 'VM.Config.Options' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readAgent(vmid, pve),
   title: ({ vmid }, { guest }) => say('agent.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
-  steps: (_, facts) => (facts.guest?.kind === 'lxc' ? [] : stepsFor(facts, present(facts))),
+  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: (_, readings) => (readings.guest?.kind === 'lxc' ? [] : stepsFor(readings, present(readings))),
   impact: (_, { guest, device }) => ({
     downtime: guest?.status === 'running' && !device ? 'restart' : 'none',
     data: 'none',
     says: null,
   }),
-  needs: ({ vmid }, facts) => [
-    ...(facts.guest ? needsOfChange(facts.guest, facts) : []),
-    ...(facts.device ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }]),
+  needs: ({ vmid }, readings) => [
+    ...(readings.guest ? needsOfChange(readings.guest, readings) : []),
+    ...(readings.device ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }]),
     // Before PVE 9, the ping required VM.Monitor.
     { path: `/vms/${vmid}`, privilege: 'VM.GuestAgent.Audit', or: 'VM.Monitor' },
   ],
 })
 
-async function readAgent(vmid: number, pve: PveReader): Promise<Facts> {
-  const facts = await readGuest(vmid, pve)
-  const { guest } = facts
+async function readAgent(vmid: number, pve: PveReader): Promise<Readings> {
+  const readings = await readGuest(vmid, pve)
+  const { guest } = readings
   const nothing = { digest: '', before: {}, wanted: {}, impossible: [] }
-  if (guest?.kind !== 'qemu') return { ...facts, ...nothing, agent: null, device: false, ostype: '', vendorData: false }
+  if (guest?.kind !== 'qemu')
+    return { ...readings, ...nothing, agent: null, device: false, ostype: '', vendorData: false }
   const config = await pve.guest.config(guest)
   const { values } = config
   // `values` has the old value of a setting that waits for the next start.
   const device = guest.status === 'running' && agentIsOn(values['agent'])
   return {
-    ...facts,
-    ...factsOfChange(guest.kind, config, {
+    ...readings,
+    ...readingsOfChange(guest.kind, config, {
       ...noChange,
       set: { agent: switchedOn(config.pending['agent'] ?? values['agent']) },
     }),
@@ -77,38 +78,38 @@ function switchedOn(line: string | null | undefined): string {
   return printProperty({ first: '1', options: parseAgent(line).options })
 }
 
-function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
+function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   if (guest.kind !== 'qemu') return [block('kind', say('power.not-for-containers'))]
-  const { agent, device } = facts
+  const { agent, device } = readings
   const restarts = guest.status === 'running' && !device
   return [
-    ...notATemplate(facts),
-    quorum(facts),
-    ...unlocked(facts),
+    ...notATemplate(readings),
+    quorum(readings),
+    ...unlocked(readings),
     agent === 'answers' ? ok('agent', say('agent.answers')) : ok('agent', say('agent.plan')),
     ...(restarts ? [warn('restart', say('agent.restart'))] : []),
   ]
 }
 
-function stepsFor(facts: Facts, guest: GuestNow): Step[] {
-  const { device } = facts
+function stepsFor(readings: Readings, guest: GuestNow): Step[] {
+  const { device } = readings
   const unlessItAnswers = (step: Step): Step => ({
     ...step,
     already: async (pve) => (await answers(pve, guest)) || ((await step.already?.(pve)) ?? false),
   })
   return [
-    isSame(facts)
+    isSame(readings)
       ? {
-          ...changeStep(guest, facts),
+          ...changeStep(guest, readings),
           title: say('agent.step-enabled'),
           act: null,
           change: [],
           undo: 'nothing-to-undo',
         }
-      : { ...changeStep(guest, facts), title: say('agent.step-enable') },
+      : { ...changeStep(guest, readings), title: say('agent.step-enable') },
     ...(guest.status === 'running' && !device ? [unlessItAnswers(powerStep('shutdown', guest))] : []),
     ...(device ? [] : [powerStep('start', guest, { config: 'present' })]),
-    insideStep(facts, guest),
+    insideStep(readings, guest),
   ]
 }
 
@@ -117,7 +118,7 @@ async function answers(pve: PveReader, { vmid }: GuestNow): Promise<boolean> {
   return now !== null && (await pve.guest.agent(now)) === 'answers'
 }
 
-const insideStep = ({ ostype, vendorData }: Facts, guest: GuestNow): Step => ({
+const insideStep = ({ ostype, vendorData }: Readings, guest: GuestNow): Step => ({
   id: 'inside',
   title: say('agent.step-inside'),
   act: {

@@ -5,7 +5,7 @@ import { block, defineRunbook, type Step } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configChecks, readChange, type ConfigFacts } from './config.ts'
+import { configBook, configChecks, readChange, type ConfigReadings } from './config.ts'
 import { lineDifferences, linesOf, linesOver, noChange, writeLines } from './config-change.ts'
 import { isDataDisk } from './drive-line.ts'
 
@@ -21,7 +21,7 @@ const Input = z.object({
 type Values = Readonly<Record<string, string>>
 
 /** Puts the system's disk first and removes missing devices; the others keep their order. */
-export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigFacts>({
+export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
   ...configBook<z.infer<typeof Input>>(),
   id: 'guest-boot-order',
   rights: [{ privilege: 'VM.Config.Disk' }],
@@ -36,9 +36,9 @@ export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigFacts>(
       pve,
     ),
   title: ({ vmid }, { guest }) => say('boot.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [
-    ...configChecks(facts),
-    ...(facts.guest && facts.wanted['boot'] === undefined ? [block('disk', say('boot.no-disk'))] : []),
+  checks: (_, readings) => [
+    ...configChecks(readings),
+    ...(readings.guest && readings.wanted['boot'] === undefined ? [block('disk', say('boot.no-disk'))] : []),
   ],
 })
 

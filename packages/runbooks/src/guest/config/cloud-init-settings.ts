@@ -7,18 +7,18 @@ import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import {
   addressChecks,
-  addressHolds,
+  addressLocks,
   isOutside,
   isOwnGateway,
-  readAddressFacts,
-  type AddressFacts,
+  readAddresses,
+  type AddressReadings,
 } from '../clone/addresses.ts'
 import { accessIn, withPassword } from '../clone/clone.ts'
 import { exists, quorum, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
 import { writeStep } from './cloud-init.ts'
 import { restartOf } from './config.ts'
-import { changeStep, factsOfChange, isSame, needsOfChange, noChange, type ChangeFacts } from './config-change.ts'
+import { changeStep, readingsOfChange, isSame, needsOfChange, noChange, type ChangeReadings } from './config-change.ts'
 import { isCloudInitDrive } from './drive-line.ts'
 
 const networkIn = ({ ipconfig0 }: ConfigValues) => parseProperty(ipconfig0 ?? '').options
@@ -80,15 +80,15 @@ const Input = z
     wrong(say('config.none')),
   )
 type Wanted = z.infer<typeof Input>
-type Facts = GuestFacts &
-  ChangeFacts & {
+type Readings = GuestReadings &
+  ChangeReadings & {
     drive: boolean
     custom: string
     access: boolean
     /** Cloud-init had no account before, so the accounts inside may come from elsewhere. Absent in older records. */
     hadNone?: boolean
     /** null: its address does not change. */
-    addresses: AddressFacts | null
+    addresses: AddressReadings | null
     /** The problem with its gateway. */
     gateway: 'own' | 'outside' | null
   }
@@ -108,17 +108,17 @@ const nothing = {
 /**
  * The cloud-init settings of a guest: accounts and network. PVE writes them to a drive that the guest reads at boot.
  */
-export const guestCloudInitSettings = defineRunbook<Wanted, Facts>({
+export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
   id: 'guest-cloudinit-settings',
   rights: [{ privilege: 'VM.Config.Cloudinit', or: 'VM.Config.Network' }],
   input: Input,
   form: { title: 'cloudinit.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ ip }) => addressHolds([ip]),
+  holds: ({ ip }) => addressLocks([ip]),
   async read(wanted, pve) {
-    const facts = await readGuest(wanted.vmid, pve)
-    const { guest } = facts
-    if (!guest) return { ...facts, ...nothing }
+    const readings = await readGuest(wanted.vmid, pve)
+    const { guest } = readings
+    if (!guest) return { ...readings, ...nothing }
     const config = await pve.guest.config(guest)
     const lines = linesOf(wanted, config.values)
     const set = Object.entries(lines).flatMap(([key, line]) => (typeof line === 'string' ? [[key, line] as const] : []))
@@ -126,36 +126,36 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Facts>({
     const after = { ...config.values, ...Object.fromEntries(set) }
     for (const key of remove) delete after[key]
     return {
-      ...facts,
-      ...factsOfChange(guest.kind, config, { ...noChange, set: Object.fromEntries(set), remove }),
+      ...readings,
+      ...readingsOfChange(guest.kind, config, { ...noChange, set: Object.fromEntries(set), remove }),
       drive: Object.values(config.values).some(isCloudInitDrive),
       custom: config.values['cicustom'] ?? '',
       access: wanted.password !== undefined || accessIn(after),
       hadNone: !accessIn(config.values),
-      addresses: wanted.ip ? await readAddressFacts([wanted.ip], pve, guest.vmid) : null,
+      addresses: wanted.ip ? await readAddresses([wanted.ip], pve, guest.vmid) : null,
       gateway: wanted.ip || wanted.gateway ? wrongGateway(ofCard(wanted, after)) : null,
     }
   },
   title: ({ vmid }, { guest }) => say('cloudinit.title-settings', titleParams(vmid, guest)),
-  checks: (_, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...unlocked(facts),
-    ...(facts.guest && !facts.drive ? [block('drive', say('cloudinit.no-drive'))] : []),
-    ...(facts.custom === '' ? [] : [warn('custom', say('cloudinit.custom', { parts: partsOf(facts.custom) }))]),
-    ...(facts.addresses ? addressChecks(facts.addresses) : []),
-    ...(facts.gateway ? [block('gateway', say(`clone.gateway-${facts.gateway}`))] : []),
-    ...(facts.access ? [] : [(facts.hadNone ? warn : block)('access', say('clone.no-access'))]),
+  checks: (_, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...unlocked(readings),
+    ...(readings.guest && !readings.drive ? [block('drive', say('cloudinit.no-drive'))] : []),
+    ...(readings.custom === '' ? [] : [warn('custom', say('cloudinit.custom', { parts: partsOf(readings.custom) }))]),
+    ...(readings.addresses ? addressChecks(readings.addresses) : []),
+    ...(readings.gateway ? [block('gateway', say(`clone.gateway-${readings.gateway}`))] : []),
+    ...(readings.access ? [] : [(readings.hadNone ? warn : block)('access', say('clone.no-access'))]),
     warn('instance', say('cloudinit.new-instance')),
   ],
-  steps({ password }, facts) {
-    const guest = present(facts)
-    return [...(isSame(facts) && !password ? [] : [settingsStep(guest, facts, password)]), writeStep(guest)]
+  steps({ password }, readings) {
+    const guest = present(readings)
+    return [...(isSame(readings) && !password ? [] : [settingsStep(guest, readings, password)]), writeStep(guest)]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
-  needs: ({ vmid }, facts) => [
+  needs: ({ vmid }, readings) => [
     { path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' },
-    ...(facts.guest ? needsOfChange(facts.guest, facts) : []),
+    ...(readings.guest ? needsOfChange(readings.guest, readings) : []),
   ],
   next: ({ vmid }, { guest }) => restartOf(vmid, guest),
 })
@@ -179,7 +179,7 @@ function linesOf(wanted: Wanted, config: ConfigValues): Record<string, string | 
   }
 }
 
-function wrongGateway(config: ConfigValues): Facts['gateway'] {
+function wrongGateway(config: ConfigValues): Readings['gateway'] {
   const way = { address: fixedIn(config), gateway: gatewayIn(config) }
   return isOwnGateway(way) ? 'own' : isOutside(way) ? 'outside' : null
 }
@@ -197,8 +197,8 @@ function networkLine({ ip, gateway }: Pick<Wanted, 'ip' | 'gateway'>, config: Co
   return withOption(withOption(without, `ip${family}`, address), `gw${family}`, way)
 }
 
-function settingsStep(guest: GuestNow, facts: ChangeFacts, password: Wanted['password']): Step {
-  const step = changeStep(guest, facts)
+function settingsStep(guest: GuestNow, readings: ChangeReadings, password: Wanted['password']): Step {
+  const step = changeStep(guest, readings)
   if (!password) return step
   return {
     ...step,

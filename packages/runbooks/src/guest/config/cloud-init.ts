@@ -7,44 +7,44 @@ import { say } from '../../say.ts'
 import { path } from '../../text.ts'
 import { exists, quorum, unlocked } from '../shared/checks.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { restartOf } from './config.ts'
 import { isCloudInitDrive } from './drive-line.ts'
 
 const Input = z.object({ vmid: Vmid })
-type Facts = GuestFacts & { drive: string | null; waiting: readonly string[] }
+type Readings = GuestReadings & { drive: string | null; waiting: readonly string[] }
 
 /** Regenerates the cloud-init drive, which PVE otherwise only does at the next start. The guest reads it at boot. */
-export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-cloudinit',
   rights: [{ privilege: 'VM.Config.Cloudinit' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
-    const facts = await readGuest(vmid, pve)
-    const { guest } = facts
-    if (guest?.kind !== 'qemu') return { ...facts, drive: null, waiting: [] }
+    const readings = await readGuest(vmid, pve)
+    const { guest } = readings
+    if (guest?.kind !== 'qemu') return { ...readings, drive: null, waiting: [] }
     const { values } = await pve.guest.config(guest)
     const drive = Object.entries(values).find(
       ([key, line]) => /^(ide|sata|scsi)\d+$/.test(key) && isCloudInitDrive(line),
     )
-    return { ...facts, drive: drive?.[0] ?? null, waiting: [...(await pve.guest.cloudInitWaiting(guest))] }
+    return { ...readings, drive: drive?.[0] ?? null, waiting: [...(await pve.guest.cloudInitWaiting(guest))] }
   },
   title: ({ vmid }, { guest }) => say('cloudinit.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
-  steps: (_, facts) => [writeStep(present(facts))],
+  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: (_, readings) => [writeStep(present(readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
   needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' }],
   next: ({ vmid }, { guest }) => restartOf(vmid, guest),
 })
 
-function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
+function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   if (guest.kind !== 'qemu') return [block('kind', say('power.not-for-containers'))]
-  const { drive, waiting } = facts
+  const { drive, waiting } = readings
   if (drive === null) return [block('drive', say('cloudinit.no-drive'))]
   return [
-    quorum(facts),
-    ...unlocked(facts),
+    quorum(readings),
+    ...unlocked(readings),
     waiting.length === 0
       ? ok('waiting', say('cloudinit.none-waits', { drive }))
       : ok('waiting', say('cloudinit.waits', { drive, keys: waiting.join(', ') })),

@@ -14,8 +14,8 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, type Json, type Need, type Step, warn, type WrittenOver } from '../../define-runbook.ts'
-import { holdsPrivateKey } from '../../form/private-key.ts'
+import { block, type Json, type Permission, type Step, warn, type OverwrittenSettings } from '../../define-runbook.ts'
+import { containsPrivateKey } from '../../form/private-key.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { path, type Text } from '../../text.ts'
@@ -33,7 +33,7 @@ export const changeShape = {
   /** New values. */
   set: z
     .record(Key, z.string().max(8000))
-    .refine((lines) => !holdsPrivateKey(plainText(lines['sshkeys'] ?? '')), {
+    .refine((lines) => !containsPrivateKey(plainText(lines['sshkeys'] ?? '')), {
       params: { says: say('rule.private-key') },
     })
     .default({}),
@@ -61,7 +61,7 @@ export const noChange: Change = { set: {}, remove: [], drives: [], eject: [] }
 /** Lines to write: key → new value, null for a removal. */
 export type Lines = Record<string, string | null>
 /** Plain JSON: it is saved with the run. */
-export type ChangeFacts = {
+export type ChangeReadings = {
   digest: string
   /** The present lines; a value that waits for the next start takes precedence. */
   before: Lines
@@ -70,7 +70,7 @@ export type ChangeFacts = {
   impossible: readonly string[]
 }
 
-export function factsOfChange(kind: GuestKind, config: ConfigNow, change: Change): ChangeFacts {
+export function readingsOfChange(kind: GuestKind, config: ConfigNow, change: Change): ChangeReadings {
   const keys = keysOf(change)
   const before = linesOf(config, keys)
   const impossible = keys.filter((key) => rightFor(kind, key) === null)
@@ -103,22 +103,22 @@ export const nextLines = (config: ConfigNow): Record<string, string> =>
 export const linesOf = ({ values, pending }: ConfigNow, keys: readonly string[]): Lines =>
   Object.fromEntries(keys.map((key) => [key, key in pending ? (pending[key] ?? null) : (values[key] ?? null)]))
 
-export const impossibleChecks = ({ impossible }: ChangeFacts): RunCheck[] =>
+export const impossibleChecks = ({ impossible }: ChangeReadings): RunCheck[] =>
   impossible.length === 0 ? [] : [block('keys', say('config.not-of-it', { keys: impossible.join(', ') }))]
 
 /** Leaves out lines that would not change. */
-export const onlyNew = <Facts extends ChangeFacts>(facts: Facts): Facts => ({
-  ...facts,
+export const onlyNew = <Readings extends ChangeReadings>(readings: Readings): Readings => ({
+  ...readings,
   wanted: Object.fromEntries(
-    Object.entries(facts.wanted).filter(([key, line]) => !sameValue(key, facts.before[key] ?? null, line)),
+    Object.entries(readings.wanted).filter(([key, line]) => !sameValue(key, readings.before[key] ?? null, line)),
   ),
 })
 
 /** True if nothing would change. */
-export const isSame = (facts: ChangeFacts): boolean => Object.keys(onlyNew(facts).wanted).length === 0
+export const isSame = (readings: ChangeReadings): boolean => Object.keys(onlyNew(readings).wanted).length === 0
 
 /** Possible costs of changing these lines. */
-export const lineWarnings = ({ wanted }: ChangeFacts): RunCheck[] => [
+export const lineWarnings = ({ wanted }: ChangeReadings): RunCheck[] => [
   ...(parseCpuType(wanted['cpu']) === 'host' ? [warn('cpu', say('config.cpu-host'))] : []),
   ...(isOff(wanted['protection'] ?? undefined) || wanted['protection'] === null
     ? [warn('protection', say('config.unprotected'))]
@@ -128,9 +128,9 @@ export const lineWarnings = ({ wanted }: ChangeFacts): RunCheck[] => [
 /** Ejecting concerns a CD drive, which requires another permission. */
 export function needsOfChange(
   { kind, vmid }: Pick<GuestNow, 'kind' | 'vmid'>,
-  { before, wanted }: ChangeFacts,
-): Need[] {
-  const needs = Object.entries(wanted).flatMap(([key, line]): Need[] => {
+  { before, wanted }: ChangeReadings,
+): Permission[] {
+  const needs = Object.entries(wanted).flatMap(([key, line]): Permission[] => {
     // For a removal, PVE looks at the present line.
     const drive = isDiskKey(key) ? (line ?? before[key] ?? '') : ''
     const cloudInit = isCloudInitDrive(drive) ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' }] : []
@@ -164,10 +164,10 @@ export function withRoot(step: Step): Step {
  * Writes the lines with the digest that the plan has shown, so that PVE refuses after a change by others. A setting
  * that a running guest cannot apply waits for its next start and counts as written.
  */
-export function changeStep(guest: GuestNow, facts: ChangeFacts, { isFirst = true } = {}): Step {
-  const { before: planned, wanted } = facts
+export function changeStep(guest: GuestNow, readings: ChangeReadings, { isFirst = true } = {}): Step {
+  const { before: planned, wanted } = readings
   // An earlier step has changed the configuration: then the lines themselves must be as planned.
-  const digest = isFirst ? facts.digest : null
+  const digest = isFirst ? readings.digest : null
   const keys = Object.keys(wanted)
   const check = async (pve: PveReader, lines: Lines) => {
     const other = await lineDifferences(pve, guest, lines)
@@ -211,7 +211,7 @@ export function changeStep(guest: GuestNow, facts: ChangeFacts, { isFirst = true
 const notPlugged = /(\w+): hotplug problem - (.*)/s
 
 /** The configuration lines that an undo writes over. */
-export const linesOver = (guest: GuestNow, wrote: Lines, back: WrittenOver['back']): WrittenOver => ({
+export const linesOver = (guest: GuestNow, wrote: Lines, back: OverwrittenSettings['back']): OverwrittenSettings => ({
   now: async (pve) => linesOf(await pve.guest.config(guest), Object.keys(wrote)),
   wrote,
   back,

@@ -1,7 +1,7 @@
 import type { GuestKind } from '@steward/contracts'
-import type { Need } from '../../define-runbook.ts'
+import type { Permission } from '../../define-runbook.ts'
 
-type Right = Pick<Need, 'privilege' | 'or'>
+type Right = Pick<Permission, 'privilege' | 'or'>
 type Keys = readonly (readonly [right: Right, keys: RegExp])[]
 
 /**

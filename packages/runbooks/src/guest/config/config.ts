@@ -9,14 +9,14 @@ import { say } from '../../say.ts'
 import { changeOf } from '../../settings/lines.ts'
 import { machineProblems } from '../../settings/machine-checks.ts'
 import { machineLines, machineShape } from '../../settings/machine-options.ts'
-import { addressChecks, addressHolds, readAddressFacts, type AddressFacts } from '../clone/addresses.ts'
+import { addressChecks, addressLocks, readAddresses, type AddressReadings } from '../clone/addresses.ts'
 import { hostnameAfter } from '../clone/hostname.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
 import {
   changeShape,
   changeStep,
-  factsOfChange,
+  readingsOfChange,
   impossibleChecks,
   isSame,
   lineWarnings,
@@ -24,13 +24,13 @@ import {
   nextLines,
   noChange,
   type Change,
-  type ChangeFacts,
+  type ChangeReadings,
   type Lines,
 } from './config-change.ts'
 import { takesAtOnce } from './config-keys.ts'
 import { optionShape, withOptions } from './config-options.ts'
 import { balloonChecks, hotplugChecks } from './memory.ts'
-import { partProblemChecks, readCards, type PartProblem } from './network-devices.ts'
+import { deviceProblemChecks, readCards, type DeviceProblem } from './network-devices.ts'
 import { activeCpuChecks } from './processors.ts'
 import { takenIn } from './slots.ts'
 
@@ -48,26 +48,26 @@ const Input = z
   )
 type Wanted = z.infer<typeof Input>
 
-export type ConfigFacts = GuestFacts &
-  ChangeFacts & {
+export type ConfigReadings = GuestReadings &
+  ChangeReadings & {
     memoryFree: number | null
     /** CPUs of its node. Absent in older records. */
     cpus?: number | null
     /** The future host name of a guest that is renamed. */
     hostname: Said | null
     /** For a new static address. Absent in older records. */
-    addresses?: AddressFacts | null
+    addresses?: AddressReadings | null
     /** Network cards that the node could not connect after the change. Absent in older records. */
-    cards?: PartProblem[]
+    cards?: DeviceProblem[]
     /** The memory settings of a VM after the change. Not stored by earlier releases. */
     memoryAfter?: ConfigValues
     cpusAfter?: ConfigValues
     /** Reasons why a VM may no longer start or boot. Not stored by earlier releases. */
-    machine?: PartProblem[]
+    machine?: DeviceProblem[]
   }
 
 /** Changes options of a guest after showing the difference. */
-export const guestConfig = defineRunbook<Wanted, ConfigFacts>({
+export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
   ...configBook<Wanted>(),
   id: 'guest-config',
   rights: [{ privilege: 'VM.Config' }],
@@ -75,7 +75,7 @@ export const guestConfig = defineRunbook<Wanted, ConfigFacts>({
   form: { title: 'config.title' },
   async read(asked, pve) {
     let config: ConfigValues = {}
-    const facts = await readChange(
+    const readings = await readChange(
       asked.vmid,
       (_, { kind }, __, next) => {
         config = next
@@ -83,7 +83,7 @@ export const guestConfig = defineRunbook<Wanted, ConfigFacts>({
       },
       pve,
     )
-    return { ...facts, machine: machineProblems(config, facts.wanted) }
+    return { ...readings, machine: machineProblems(config, readings.wanted) }
   },
   title({ vmid }, { guest, wanted }) {
     const keys = Object.keys(wanted)
@@ -101,14 +101,14 @@ function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']):
 
 /** The shared parts of all runbooks that consist of one change of a configuration. */
 export function configBook<Input extends { vmid: number }>(): Omit<
-  Runbook<Input, ConfigFacts>,
+  Runbook<Input, ConfigReadings>,
   'id' | 'input' | 'read' | 'title'
 > {
   return {
     subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-    holds: (_, facts) => addressHolds(newAddresses(facts)),
-    checks: (_, facts) => configChecks(facts),
-    steps: (_, facts) => [changeStep(present(facts), facts)],
+    holds: (_, readings) => addressLocks(newAddresses(readings)),
+    checks: (_, readings) => configChecks(readings),
+    steps: (_, readings) => [changeStep(present(readings), readings)],
     impact: (_, { guest, wanted }) => ({
       downtime: 'none',
       data: 'none',
@@ -117,7 +117,7 @@ export function configBook<Input extends { vmid: number }>(): Omit<
           ? say('config.may-wait')
           : null,
     }),
-    needs: (_, facts) => (facts.guest ? needsOfChange(facts.guest, facts) : []),
+    needs: (_, readings) => (readings.guest ? needsOfChange(readings.guest, readings) : []),
     next: ({ vmid }, { guest }, told) => (told.has('config.waits') ? restartOf(vmid, guest) : []),
   }
 }
@@ -127,33 +127,34 @@ export async function readChange(
   vmid: number,
   make: (config: ConfigValues, guest: GuestNow, taken: ConfigValues, next: ConfigValues) => Change,
   pve: PveReader,
-): Promise<ConfigFacts> {
-  const facts = await readGuest(vmid, pve)
-  const { guest } = facts
-  if (!guest) return { ...facts, digest: '', before: {}, wanted: {}, impossible: [], memoryFree: null, hostname: null }
+): Promise<ConfigReadings> {
+  const readings = await readGuest(vmid, pve)
+  const { guest } = readings
+  if (!guest)
+    return { ...readings, digest: '', before: {}, wanted: {}, impossible: [], memoryFree: null, hostname: null }
   const config = await pve.guest.config(guest)
   const node = (await pve.cluster.nodes()).find((one) => one.name === guest.node)
   const change = { ...noChange, ...make(config.values, guest, takenIn(config), nextLines(config)) }
   const { tags } = change.set
   const set = { ...change.set, ...(tags !== undefined && { tags: await pve.cluster.storedTags(tags) }) }
-  const lines = factsOfChange(guest.kind, config, { ...change, set })
+  const lines = readingsOfChange(guest.kind, config, { ...change, set })
   const after = guest.kind === 'qemu' ? { ...nextLines(config), ...lines.wanted } : {}
   const fixed = newAddresses(lines)
   const name = lines.wanted[guest.kind === 'qemu' ? 'name' : 'hostname'] ?? guest.name
   return {
-    ...facts,
+    ...readings,
     ...lines,
     memoryFree: node?.memoryFree ?? null,
     cpus: node?.cpus ?? null,
     memoryAfter: settingsOf(memoryKeys, after),
     cpusAfter: settingsOf(cpuKeys, after),
     hostname: name === guest.name ? null : hostnameAfter(name, guest.kind, config.values),
-    addresses: fixed.length > 0 ? await readAddressFacts(fixed, pve, vmid) : null,
+    addresses: fixed.length > 0 ? await readAddresses(fixed, pve, vmid) : null,
     cards: isSame(lines) ? [] : await readCards(lines.wanted, guest, pve),
   }
 }
 
-const newAddresses = ({ wanted, before }: Pick<ChangeFacts, 'wanted' | 'before'>): string[] =>
+const newAddresses = ({ wanted, before }: Pick<ChangeReadings, 'wanted' | 'before'>): string[] =>
   addressesIn(wanted).filter((address) => !addressesIn(before).includes(address))
 
 /** A VM has them in its cloud-init settings, a container in its network cards. */
@@ -164,22 +165,22 @@ export const addressesIn = (lines: Lines): string[] =>
     return [ip, ip6].flatMap((address) => (plainAddress(address) === null ? [] : (address ?? [])))
   })
 
-export const configChecks = (facts: ConfigFacts): RunCheck[] => [
-  exists(facts),
-  quorum(facts),
-  ...unlocked(facts),
-  ...(Object.keys(facts.wanted).some(isHotplugged) ? responsive(facts) : []),
-  ...impossibleChecks(facts),
-  ...(isSame(facts) ? [ok('same', say('config.same'))] : []),
-  ...lineWarnings(facts),
-  ...memoryCheck(facts),
-  ...memorySettingChecks(facts),
-  ...coresCheck(facts),
-  ...cpuSettingChecks(facts),
-  ...partProblemChecks(facts.machine),
-  ...(facts.hostname ? [warn('hostname', facts.hostname)] : []),
-  ...(facts.addresses ? addressChecks(facts.addresses) : []),
-  ...partProblemChecks(facts.cards, facts.guest?.status === 'running'),
+export const configChecks = (readings: ConfigReadings): RunCheck[] => [
+  exists(readings),
+  quorum(readings),
+  ...unlocked(readings),
+  ...(Object.keys(readings.wanted).some(isHotplugged) ? responsive(readings) : []),
+  ...impossibleChecks(readings),
+  ...(isSame(readings) ? [ok('same', say('config.same'))] : []),
+  ...lineWarnings(readings),
+  ...memoryCheck(readings),
+  ...memorySettingChecks(readings),
+  ...coresCheck(readings),
+  ...cpuSettingChecks(readings),
+  ...deviceProblemChecks(readings.machine),
+  ...(readings.hostname ? [warn('hostname', readings.hostname)] : []),
+  ...(readings.addresses ? addressChecks(readings.addresses) : []),
+  ...deviceProblemChecks(readings.cards, readings.guest?.status === 'running'),
 ]
 
 /** PVE passes these on to a running VM's QEMU. */
@@ -191,23 +192,23 @@ const cpuKeys = ['cores', 'sockets', 'vcpus']
 const settingsOf = (keys: readonly string[], lines: Lines): ConfigValues =>
   Object.fromEntries(keys.flatMap((key) => (lines[key] ? [[key, lines[key]]] : [])))
 
-const memorySettingChecks = ({ wanted, memoryAfter = {} }: ConfigFacts): RunCheck[] => [
+const memorySettingChecks = ({ wanted, memoryAfter = {} }: ConfigReadings): RunCheck[] => [
   ...(wanted['memory'] || wanted['balloon'] ? balloonChecks(memoryAfter) : []),
   ...(memoryKeys.some((key) => key in wanted) ? hotplugChecks(memoryAfter).map(({ id, says }) => warn(id, says)) : []),
 ]
 
-const cpuSettingChecks = ({ wanted, cpusAfter = {} }: ConfigFacts): RunCheck[] =>
+const cpuSettingChecks = ({ wanted, cpusAfter = {} }: ConfigReadings): RunCheck[] =>
   cpuKeys.some((key) => key in wanted) ? activeCpuChecks(cpusAfter).map(({ id, says }) => warn(id, says)) : []
 
 /** In MiB in the configurations of both kinds, in bytes in the usage of guests and nodes. */
-function memoryCheck({ guest, wanted, memoryFree }: ConfigFacts): RunCheck[] {
+function memoryCheck({ guest, wanted, memoryFree }: ConfigReadings): RunCheck[] {
   const memory = Number(memoryIn({ memory: wanted['memory'] ?? '0' })) * 1024 * 1024
   if (!guest || !(memory > 0) || guest.status !== 'running' || memoryFree === null) return []
   return memory - guest.memory > memoryFree ? [warn('memory', say('config.memory-tight', { node: guest.node }))] : []
 }
 
 /** PVE accepts the number now, but would refuse the VM's next start. */
-function coresCheck({ guest, before, wanted, cpus }: ConfigFacts): RunCheck[] {
+function coresCheck({ guest, before, wanted, cpus }: ConfigReadings): RunCheck[] {
   if (guest?.kind !== 'qemu' || !cpus) return []
   const now = { ...before, ...wanted }
   if (!('cores' in wanted) && !('sockets' in wanted)) return []

@@ -4,7 +4,7 @@ import { guest } from '../../form/fields.ts'
 import { wrong } from '../../form/form.ts'
 import { say } from '../../say.ts'
 import { titleParams } from '../shared/read-guest.ts'
-import { configBook, readChange, type ConfigFacts } from './config.ts'
+import { configBook, readChange, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 import { cpuLimitField } from './cpu-limit-field.ts'
 
@@ -17,7 +17,7 @@ const Input = z
 type Wanted = z.infer<typeof Input>
 
 /** Limits a guest's share of its node's CPUs without removing cores. */
-export const guestCpuLimit = defineRunbook<Wanted, ConfigFacts>({
+export const guestCpuLimit = defineRunbook<Wanted, ConfigReadings>({
   ...configBook<Wanted>(),
   id: 'guest-cpu-limit',
   rights: [{ privilege: 'VM.Config.CPU' }],

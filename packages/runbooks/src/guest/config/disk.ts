@@ -11,7 +11,7 @@ import { shellWord } from '../../shell-words.ts'
 import { path } from '../../text.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
 
 const Input = z.object({
   vmid: guestField(),
@@ -38,31 +38,31 @@ export type Growing = {
   /** The path of a physical disk or a bind mount. */
   hostPath?: string
 }
-type Facts = GuestFacts & Growing & { digest: string }
+type Readings = GuestReadings & Growing & { digest: string }
 type Growth = { disk: string; gib: number }
 
 /** Enlarges a disk. PVE cannot shrink one. */
-export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-disk-grow',
   rights: [{ privilege: 'VM.Config.Disk' }],
   input: Input,
   form: { title: 'disk.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, disk }, pve) {
-    const facts = await readGuest(vmid, pve)
-    if (!facts.guest) return { ...facts, inside: null, size: null, storage: '', digest: '' }
-    const { values, digest } = await pve.guest.config(facts.guest)
-    return { ...facts, ...(await readGrowing(facts.guest, disk, values, pve)), digest }
+    const readings = await readGuest(vmid, pve)
+    if (!readings.guest) return { ...readings, inside: null, size: null, storage: '', digest: '' }
+    const { values, digest } = await pve.guest.config(readings.guest)
+    return { ...readings, ...(await readGrowing(readings.guest, disk, values, pve)), digest }
   },
   title: ({ vmid, disk, gib }, { guest }) => say('disk.title', { ...titleParams(vmid, guest), disk, gib }),
-  checks: (growth, facts) => [
-    exists(facts),
-    quorum(facts),
-    ...unlocked(facts),
-    ...responsive(facts),
-    ...growthChecks(growth, facts),
+  checks: (growth, readings) => [
+    exists(readings),
+    quorum(readings),
+    ...unlocked(readings),
+    ...responsive(readings),
+    ...growthChecks(growth, readings),
   ],
-  steps: (growth, facts) => growthSteps(present(facts), growth, facts),
+  steps: (growth, readings) => growthSteps(present(readings), growth, readings),
   impact: (_, { guest }) => ({
     downtime: 'none',
     data: 'none',

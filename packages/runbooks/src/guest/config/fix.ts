@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { block, defineRunbook, type NextRun } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configChecks, readChange, restartOf, type ConfigFacts } from './config.ts'
+import { configBook, configChecks, readChange, restartOf, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 import { fixes } from './fixes.ts'
 
@@ -13,16 +13,16 @@ const Input = z.object({
 })
 
 /** Fixes the problem that one rule has found, by a change of the configuration that is shown first. */
-export const guestFix = defineRunbook<z.infer<typeof Input>, ConfigFacts>({
+export const guestFix = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
   ...configBook<z.infer<typeof Input>>(),
   id: 'guest-fix',
   input: Input,
   read: ({ vmid, rule }, pve) =>
     readChange(vmid, (config, { kind }) => ({ ...noChange, ...fixes[rule]?.change({ config, kind }) }), pve),
   title: ({ vmid, rule }, { guest }) => say(fixes[rule]?.title ?? 'config.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [
-    ...configChecks(facts),
-    ...(facts.guest && Object.keys(facts.wanted).length === 0 ? [block('fix', say('fix.nothing'))] : []),
+  checks: (_, readings) => [
+    ...configChecks(readings),
+    ...(readings.guest && Object.keys(readings.wanted).length === 0 ? [block('fix', say('fix.nothing'))] : []),
   ],
   next: ({ vmid }, { guest }, told): NextRun[] => (told.has('config.waits') ? restartOf(vmid, guest) : []),
 })

@@ -6,13 +6,13 @@ import { say } from '../../say.ts'
 
 type Lines = Readonly<Record<string, string | null>>
 /** Why PVE could not start a guest, or attach one of its parts. `isSure`: false if it might still succeed. */
-export type PartProblem = { part: string; isSure: boolean; says: Said; unchecked?: true }
+export type DeviceProblem = { part: string; isSure: boolean; says: Said; unchecked?: true }
 type Place = { kind: GuestKind; node: string }
 
 /**
  * `isNow`: PVE attaches the part as a step of the change. Otherwise PVE accepts the change, and a later start fails.
  */
-export const partProblemChecks = (all: readonly PartProblem[] = [], isNow = true): RunCheck[] =>
+export const deviceProblemChecks = (all: readonly DeviceProblem[] = [], isNow = true): RunCheck[] =>
   all.map(({ part, isSure, says, unchecked }) =>
     isNow && isSure ? block(part, says) : { ...warn(part, says), ...(unchecked && { unchecked }) },
   )
@@ -45,7 +45,7 @@ function whyNot(card: string, line: string, { node, all }: { node: string; all: 
   return port === undefined ? null : say('card.long-name', { ...params, port })
 }
 
-export const cardsIn = (lines: Lines, { kind, node }: Place, all: readonly Interface[]): PartProblem[] =>
+export const cardsIn = (lines: Lines, { kind, node }: Place, all: readonly Interface[]): DeviceProblem[] =>
   Object.entries(lines).flatMap(([part, line]) => {
     // A container's card is only connected when it is enabled (pve-container: src/PVE/LXC.pm, net_tap_plug).
     const isOff = kind === 'lxc' && isOn(parseProperty(line ?? '').options['link_down'])
@@ -59,7 +59,7 @@ export async function readCards(
   lines: Lines,
   { kind, node }: Pick<GuestNow, 'kind' | 'node'>,
   pve: PveReader,
-): Promise<PartProblem[]> {
+): Promise<DeviceProblem[]> {
   const bridges = Object.keys(lines).some(isNetworkKey) ? await pve.node.bridges(node) : null
   if (bridges === null) return []
   const found = cardsIn(lines, { kind, node }, bridges.all)

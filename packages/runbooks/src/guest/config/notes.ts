@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { block, defineRunbook } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, readChange, type ConfigFacts } from './config.ts'
+import { configBook, readChange, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 
 /** PVE's maximum (qemu-server: src/PVE/QemuServer.pm, description). */
@@ -20,7 +20,7 @@ type Wanted = z.infer<typeof Input>
 const book = configBook<Wanted>()
 
 /** Changes the notes of a guest. */
-export const guestNotes = defineRunbook<Wanted, ConfigFacts>({
+export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
   ...book,
   id: 'guest-notes',
   rights: [{ privilege: 'VM.Config.Options' }],
@@ -35,7 +35,10 @@ export const guestNotes = defineRunbook<Wanted, ConfigFacts>({
       pve,
     ),
   title: ({ vmid }, { guest }) => say('notes.title', titleParams(vmid, guest)),
-  checks: (input, facts) => [...unchanged(input, facts.before['description'] ?? ''), ...book.checks(input, facts)],
+  checks: (input, readings) => [
+    ...unchanged(input, readings.before['description'] ?? ''),
+    ...book.checks(input, readings),
+  ],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
 })
 

@@ -1,13 +1,22 @@
 import { expect, test } from 'vitest'
 import type { GuestNow } from '../../pve-reader.ts'
 import { guest } from '../testing/guest.ts'
-import { guestPutBack } from './revert.ts'
+import { guestRevert } from './revert.ts'
 
-const input = guestPutBack.input.parse({ vmid: 101, lines: { memory: '512' } })
-const facts = { quorate: true, self: false, stuck: null, digest: '', before: {}, wanted: {}, impossible: [], left: [] }
+const input = guestRevert.input.parse({ vmid: 101, lines: { memory: '512' } })
+const readings = {
+  quorate: true,
+  self: false,
+  stuck: null,
+  digest: '',
+  before: {},
+  wanted: {},
+  impossible: [],
+  left: [],
+}
 const nextFor = (more: Partial<GuestNow>, ...told: string[]) =>
-  guestPutBack
-    .next?.(input, { ...facts, guest: { ...guest, ...more }, memoryFree: null, hostname: null }, new Set(told))
+  guestRevert
+    .next?.(input, { ...readings, guest: { ...guest, ...more }, memoryFree: null, hostname: null }, new Set(told))
     .map((run) => run.input)
 
 test('after putting settings back, a stopped guest can be started and a running one rebooted', () => {

@@ -4,21 +4,21 @@ import * as z from 'zod'
 import { block, defineRunbook, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { formerLines } from '../../revert/former.ts'
-import { linesBack } from '../../revert/guest-lines.ts'
+import { revertedLines } from '../../revert/guest-lines.ts'
 import { furtherNeeds, opensNode, rootKeys } from '../../revert/guest-rights.ts'
 import { say } from '../../say.ts'
 import { unprotected } from '../shared/checks.ts'
 import { displayName, present, titleParams, Vmid } from '../shared/read-guest.ts'
 import { unlike } from '../shared/vm-privileges.ts'
 import { orderStep } from './boot-order.ts'
-import { configBook, readChange, type ConfigFacts } from './config.ts'
+import { configBook, readChange, type ConfigReadings } from './config.ts'
 import { changeStep, nextLines, noChange, sameValue, withRoot, type Lines } from './config-change.ts'
 import { becomesUnused } from './drive-line.ts'
 
 const Input = z.object({ vmid: Vmid, ...formerLines(/^[a-z][a-z0-9_.-]{0,60}$/) })
 type Wanted = z.infer<typeof Input>
 /** The optional parts are absent in older records. */
-type Facts = ConfigFacts & {
+type Readings = ConfigReadings & {
   /** Keys that cannot be put back. */
   left: string[]
   obstacles?: Record<string, Obstacle>
@@ -31,7 +31,7 @@ type Facts = ConfigFacts & {
 const book = configBook<Wanted>()
 
 /** Gives a guest former settings again, as far as PVE allows it. */
-export const guestPutBack = defineRunbook<Wanted, Facts>({
+export const guestRevert = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-put-back',
   rights: [{ privilege: 'VM.Config' }],
@@ -39,12 +39,12 @@ export const guestPutBack = defineRunbook<Wanted, Facts>({
   async read({ vmid, lines }, pve) {
     const missing = await missingVolumes(vmid, lines, pve)
     let now: ConfigValues = {}
-    let back = linesBack({}, now)
-    const facts = await readChange(
+    let back = revertedLines({}, now)
+    const readings = await readChange(
       vmid,
       (_config, _guest, _taken, next) => {
         now = next
-        back = linesBack(lines, now, missing)
+        back = revertedLines(lines, now, missing)
         const set = Object.entries(back.lines).flatMap(([key, line]) => (line === null ? [] : [[key, line] as const]))
         const remove = Object.keys(back.lines).filter((key) => back.lines[key] === null)
         return { ...noChange, set: Object.fromEntries(set), remove }
@@ -52,50 +52,50 @@ export const guestPutBack = defineRunbook<Wanted, Facts>({
       pve,
     )
     return {
-      ...facts,
+      ...readings,
       // The keys were checked against all that PVE's API sets, which is more than the forms change.
       impossible: [],
       left: Object.keys(back.left),
       obstacles: back.left,
       order: back.order === null ? null : { from: now['boot'] ?? null, to: back.order },
       isProtected: isEnabled(now, 'protection'),
-      isPrivileged: facts.guest?.kind === 'lxc' && !isEnabled(now, 'unprivileged'),
+      isPrivileged: readings.guest?.kind === 'lxc' && !isEnabled(now, 'unprivileged'),
     }
   },
   title: ({ vmid }, { guest }) => say('put-back.title', titleParams(vmid, guest)),
-  checks: (input, facts) => [
-    ...changedSince(input.replaced, facts),
-    ...(facts.guest ? [...leftChecks(facts.guest, facts), ...lineChecks(facts.guest, facts)] : []),
-    ...book.checks(input, facts).filter(({ id }) => id !== 'same' || hasWork(facts)),
+  checks: (input, readings) => [
+    ...changedSince(input.replaced, readings),
+    ...(readings.guest ? [...leftChecks(readings.guest, readings), ...lineChecks(readings.guest, readings)] : []),
+    ...book.checks(input, readings).filter(({ id }) => id !== 'same' || hasWork(readings)),
   ],
-  steps(_, facts) {
-    const guest = present(facts)
-    const { order } = facts
-    const step = changeStep(guest, facts)
+  steps(_, readings) {
+    const guest = present(readings)
+    const { order } = readings
+    const step = changeStep(guest, readings)
     return [
-      rootKeys(guest, facts).length > 0 ? withRoot(step) : step,
+      rootKeys(guest, readings).length > 0 ? withRoot(step) : step,
       ...(order ? [{ ...orderStep(guest, order.to, say('wanted.order')), change: [{ what: 'boot', ...order }] }] : []),
     ]
   },
-  needs: (input, facts) =>
+  needs: (input, readings) =>
     unlike([
-      ...book.needs(input, facts),
-      ...(facts.guest ? furtherNeeds(facts.guest, facts) : []),
-      ...(facts.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
+      ...book.needs(input, readings),
+      ...(readings.guest ? furtherNeeds(readings.guest, readings) : []),
+      ...(readings.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
     ]),
   // Putting settings back is the repair for a failed start, which only the next start proves.
-  next: (input, facts, told) =>
-    facts.guest?.status === 'stopped' && !facts.guest.template
+  next: (input, readings, told) =>
+    readings.guest?.status === 'stopped' && !readings.guest.template
       ? [
           {
             runbook: 'guest-power',
             input: { vmid: input.vmid, action: 'start' },
-            title: say('power.title-start', titleParams(input.vmid, facts.guest)),
+            title: say('power.title-start', titleParams(input.vmid, readings.guest)),
           },
         ]
-      : (book.next?.(input, facts, told) ?? []),
+      : (book.next?.(input, readings, told) ?? []),
   // The lines come from the plan's address, which anybody can write.
-  confirm: ({ vmid }, facts) => (opensNode(facts) ? displayName(vmid, facts.guest) : null),
+  confirm: ({ vmid }, readings) => (opensNode(readings) ? displayName(vmid, readings.guest) : null),
 })
 
 /** The keys whose former ISO image or disk has been deleted from its storage. */
@@ -114,21 +114,21 @@ async function missingVolumes(vmid: number, lines: Lines, pve: PveReader): Promi
   return missing
 }
 
-const hasWork = ({ wanted }: Facts): boolean => Object.keys(wanted).length > 0
+const hasWork = ({ wanted }: Readings): boolean => Object.keys(wanted).length > 0
 
-function changedSince(replaced: Lines, { guest, before }: Facts): RunCheck[] {
+function changedSince(replaced: Lines, { guest, before }: Readings): RunCheck[] {
   const keys = Object.keys(replaced).filter(
     (key) => guest && key in before && !sameValue(key, before[key] ?? null, replaced[key] ?? null),
   )
   return keys.length === 0 ? [] : [warn('since', say('put-back.changed-since', { keys: keys.join(', ') }))]
 }
 
-function leftChecks({ vmid, node }: GuestNow, facts: Facts): RunCheck[] {
-  const { left, obstacles = {} } = facts
-  if (left.length === 0) return hasWork(facts) ? [] : [block('same', say('put-back.same'))]
+function leftChecks({ vmid, node }: GuestNow, readings: Readings): RunCheck[] {
+  const { left, obstacles = {} } = readings
+  if (left.length === 0) return hasWork(readings) ? [] : [block('same', say('put-back.same'))]
   const keys = left.join(', ')
   return [
-    hasWork(facts) ? warn('left', say('put-back.left', { keys })) : block('left', say('put-back.none', { keys })),
+    hasWork(readings) ? warn('left', say('put-back.left', { keys })) : block('left', say('put-back.none', { keys })),
     ...[...Map.groupBy(Object.entries(obstacles), ([, why]) => why)].map(([why, own]) => {
       const params = { keys: own.map(([key]) => key).join(', '), ...(why === 'raw' && { vmid, node }) }
       return warn(`left-${why}`, say(`put-back.why-${why}`, params))
@@ -136,8 +136,8 @@ function leftChecks({ vmid, node }: GuestNow, facts: Facts): RunCheck[] {
   ]
 }
 
-function lineChecks(guest: GuestNow, facts: Facts): RunCheck[] {
-  const { before, wanted, isProtected = false } = facts
+function lineChecks(guest: GuestNow, readings: Readings): RunCheck[] {
+  const { before, wanted, isProtected = false } = readings
   const disks = Object.keys(wanted).filter(isDiskKey)
   const volumeIn = (line: string | null | undefined) => parseDisk('scsi0', line ?? '').volume
   const detached = disks.filter((key) => {
@@ -148,7 +148,7 @@ function lineChecks(guest: GuestNow, facts: Facts): RunCheck[] {
   const replaced = detached.filter((key) => wanted[key] !== null)
   const volumeAt = (key: string) => volumeIn(before[key])
   const dropped = detached.filter((key) => !becomesUnused(guest.vmid, key, volumeAt(key)))
-  const root = rootKeys(guest, facts)
+  const root = rootKeys(guest, readings)
   const about = (id: 'root' | 'detached' | 'older-disk', keys: readonly string[]) =>
     keys.length === 0 ? [] : [warn(id, say(`put-back.${id}`, { keys: keys.join(', ') }))]
   return [

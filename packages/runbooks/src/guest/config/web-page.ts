@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { block, defineRunbook } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, readChange, type ConfigFacts } from './config.ts'
+import { configBook, readChange, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 import { Notes } from './notes.ts'
 
@@ -20,7 +20,7 @@ type Wanted = z.infer<typeof Input>
 const book = configBook<Wanted>()
 
 /** Writes the link to a guest's web page to its notes. The server stores the confirmation when the run has succeeded. */
-export const guestWebPage = defineRunbook<Wanted, ConfigFacts>({
+export const guestWebPage = defineRunbook<Wanted, ConfigReadings>({
   ...book,
   id: 'guest-web-page',
   rights: [{ privilege: 'VM.Config.Options' }],
@@ -36,9 +36,9 @@ export const guestWebPage = defineRunbook<Wanted, ConfigFacts>({
     ),
   title: ({ vmid, url }, { guest }) =>
     say(url === null ? 'web-page.remove' : 'web-page.title', titleParams(vmid, guest)),
-  checks: (input, facts) => [
-    ...(Notes.safeParse(facts.wanted['description'] ?? '').success ? [] : [block('notes', say('web-page.no-room'))]),
-    ...book.checks(input, facts),
+  checks: (input, readings) => [
+    ...(Notes.safeParse(readings.wanted['description'] ?? '').success ? [] : [block('notes', say('web-page.no-room'))]),
+    ...book.checks(input, readings),
   ],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
 })

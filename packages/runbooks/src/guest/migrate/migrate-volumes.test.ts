@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { LocalDisk, StorageNow } from '../../pve-reader.ts'
-import { readerWith, type ReaderParts } from '../../reader/testing.ts'
+import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
 import { guest } from '../testing/guest.ts'
 import { readVolumes, volumeChecks } from './migrate-volumes.ts'
 
@@ -23,7 +23,7 @@ const disk = (volid: string, snapshots: readonly string[] = []): LocalDisk => ({
 })
 
 async function refused(moved: typeof guest, disks: readonly LocalDisk[], more: { chained?: boolean } = {}) {
-  const pve: ReaderParts = {
+  const pve: ReaderOverrides = {
     storage: {
       on: async (node) => [storage(node)],
       settings: async () => [{ storage: 'local', place: '', content: [], nodes: null, chained: more.chained ?? false }],
@@ -38,8 +38,8 @@ async function refused(moved: typeof guest, disks: readonly LocalDisk[], more: {
     },
     guest: { replicatedTo: async () => [] },
   }
-  const facts = await readVolumes(moved, 'beech', { pve: readerWith(pve), disks })
-  return volumeChecks(moved, { target: 'beech', storage: null }, facts).map(({ says }) => says.key)
+  const readings = await readVolumes(moved, 'beech', { pve: readerWith(pve), disks })
+  return volumeChecks(moved, { target: 'beech', storage: null }, readings).map(({ says }) => says.key)
 }
 
 const off = { ...guest, status: 'stopped' } as const
@@ -59,9 +59,9 @@ test('snapshots move inside their disk’s file, but not if each is a separate f
 test('a disk of the node that is passed to a VM blocks its migration, whatever storage is chosen', async () => {
   const path = '/dev/disk/by-id/ata-DISK_1'
   const pve = readerWith({ storage: { on: async (node) => [storage(node)] }, guest: { replicatedTo: async () => [] } })
-  const facts = await readVolumes(guest, 'birch', { pve, disks: [disk(path)] })
+  const readings = await readVolumes(guest, 'birch', { pve, disks: [disk(path)] })
   for (const chosen of [null, 'local'])
-    expect(volumeChecks(guest, { target: 'birch', storage: chosen }, facts)).toMatchObject([
+    expect(volumeChecks(guest, { target: 'birch', storage: chosen }, readings)).toMatchObject([
       { level: 'block', says: { key: 'migrate.mount', params: { mount: path } } },
     ])
 })

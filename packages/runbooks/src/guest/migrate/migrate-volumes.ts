@@ -4,7 +4,7 @@ import { takesSpace, type TakesSpace } from '../../effects/effect.ts'
 import type { GuestNow, LocalDisk, PveReader, StorageNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
-export type VolumeFacts = {
+export type VolumeReadings = {
   volumes: readonly LocalDisk[]
   /** Directories and devices of the node that the guest uses. */
   mounts: readonly string[]
@@ -18,7 +18,7 @@ export type VolumeFacts = {
   bases: readonly string[]
 }
 
-export const noVolumes: VolumeFacts = {
+export const noVolumes: VolumeReadings = {
   volumes: [],
   mounts: [],
   here: [],
@@ -38,7 +38,7 @@ export async function readVolumes(
   guest: GuestNow,
   target: string,
   { pve, disks }: { pve: PveReader; disks: readonly LocalDisk[] | null },
-): Promise<VolumeFacts> {
+): Promise<VolumeReadings> {
   const [here, there] = await Promise.all([pve.storage.on(guest.node), pve.storage.on(target)])
   const places = { here: here.map((one) => ({ ...one })), there: there.map((one) => ({ ...one })) }
   if (disks !== null) {
@@ -125,20 +125,20 @@ const mountPoints = (config: Readonly<Record<string, string>>) =>
 export function volumeChecks(
   guest: GuestNow,
   { target, storage }: { target: string; storage: string | null },
-  facts: VolumeFacts,
+  readings: VolumeReadings,
 ): RunCheck[] {
   const content = guest.kind === 'qemu' ? 'images' : 'rootdir'
   const into = (one: LocalDisk) => storage ?? storageOf(one)
-  const places = new Set(facts.volumes.filter((one) => !one.cdrom).map(into))
-  const replicated = facts.replicatedTo.length > 0
+  const places = new Set(readings.volumes.filter((one) => !one.cdrom).map(into))
+  const replicated = readings.replicatedTo.length > 0
   return [
-    ...facts.mounts.map((mount) => block(`mount-${mount}`, say('migrate.mount', { mount }))),
-    ...[...places].flatMap((name) => placeCheck(name, { target, content }, facts)),
-    ...(replicated && !facts.replicatedTo.includes(target)
-      ? [block('replicated', say('migrate.replicated', { nodes: facts.replicatedTo.join(', ') }))]
+    ...readings.mounts.map((mount) => block(`mount-${mount}`, say('migrate.mount', { mount }))),
+    ...[...places].flatMap((name) => placeCheck(name, { target, content }, readings)),
+    ...(replicated && !readings.replicatedTo.includes(target)
+      ? [block('replicated', say('migrate.replicated', { nodes: readings.replicatedTo.join(', ') }))]
       : []),
-    ...facts.volumes.flatMap((one) =>
-      volumeCheck(guest, one, { facts, replicated: facts.replicatedTo.includes(target) }),
+    ...readings.volumes.flatMap((one) =>
+      volumeCheck(guest, one, { facts: readings, replicated: readings.replicatedTo.includes(target) }),
     ),
   ]
 }
@@ -147,7 +147,7 @@ export function volumeChecks(
 function placeCheck(
   name: string,
   { target, content }: { target: string; content: string },
-  { here, there }: VolumeFacts,
+  { here, there }: VolumeReadings,
 ): RunCheck[] {
   const found = there.find((one) => one.storage === name)
   if (!found) {
@@ -161,21 +161,21 @@ function placeCheck(
 function volumeCheck(
   guest: GuestNow,
   one: LocalDisk,
-  { facts, replicated }: { facts: VolumeFacts; replicated: boolean },
+  { facts: readings, replicated }: { facts: VolumeReadings; replicated: boolean },
 ): RunCheck[] {
   const { volid } = one
   if (one.cloudInit || one.memory) return []
   if (one.cdrom) return [block(`disc-${volid}`, say('migrate.local-iso', { volid }))]
-  const kind = facts.here.find(({ storage }) => storage === storageOf(one))?.kind ?? null
+  const kind = readings.here.find(({ storage }) => storage === storageOf(one))?.kind ?? null
   if (/(?:^|[:/])base(?:vol)?-\d+-[^/]*\/\S/.test(volid))
     return [block(`clone-${volid}`, say('migrate.clone', { volid }))]
-  if (facts.bases.includes(volid)) return [block(`base-${volid}`, say('migrate.base', { volid }))]
+  if (readings.bases.includes(volid)) return [block(`base-${volid}`, say('migrate.base', { volid }))]
   if (one.snapshots.length === 0) return []
   const params = { volid, snapshots: one.snapshots.join(', ') }
   if (guest.kind === 'qemu' && guest.status === 'running')
     return replicated ? [] : [block(`snapshots-${volid}`, say('migrate.snapshots-running', params))]
   if (kind === null) return [warn(`snapshots-${volid}`, say('migrate.storage-unseen', { storage: storageOf(one) }))]
-  return takesSnapshots(guest, kind, volid) && !facts.chained.includes(storageOf(one))
+  return takesSnapshots(guest, kind, volid) && !readings.chained.includes(storageOf(one))
     ? []
     : [block(`snapshots-${volid}`, say('migrate.snapshots', params))]
 }

@@ -7,15 +7,15 @@ import { guest, node, storage } from '../../form/fields.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { path } from '../../text.ts'
-import { partProblemChecks, readCards, type PartProblem } from '../config/network-devices.ts'
+import { deviceProblemChecks, readCards, type DeviceProblem } from '../config/network-devices.ts'
 import { endAct } from '../power/end-task.ts'
 import { readGoneDisks } from '../power/next-start.ts'
 import { stillThere } from '../power/power.ts'
 import { exists, haHealthy, notSelf, quorum, responsive, unlocked } from '../shared/checks.ts'
 import { readHostPaths } from '../shared/host-paths.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, type GuestFacts } from '../shared/read-guest.ts'
-import { noVolumes, readVolumes, spaceFor, volumeChecks, type VolumeFacts } from './migrate-volumes.ts'
+import { present, readGuest, titleParams, type GuestReadings } from '../shared/read-guest.ts'
+import { noVolumes, readVolumes, spaceFor, volumeChecks, type VolumeReadings } from './migrate-volumes.ts'
 
 const Input = z.object({
   vmid: guest(),
@@ -32,32 +32,32 @@ const Input = z.object({
     .default(null),
 })
 type Wanted = z.infer<typeof Input>
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   target: NodeNow | null
   own: NodeNow | null
   /** PVE's own check; null for a container before PVE 9, which has none. */
   allowed: MigrationNow | null
-  disks: VolumeFacts
+  disks: VolumeReadings
   /** Missing disks. Absent in older records. */
-  gone?: PartProblem[]
+  gone?: DeviceProblem[]
   /** Network cards that the target cannot connect. Absent in older records. */
-  cards?: PartProblem[]
+  cards?: DeviceProblem[]
   /** Directories and devices that the target lacks, as seen over SSH. Not stored by earlier releases. */
-  paths?: PartProblem[]
+  paths?: DeviceProblem[]
 }
 
 /** Moves a guest to another node; HA moves the guests that it manages (docs/pve-behaviour.md §4.6). */
-export const guestMigrate = defineRunbook<Wanted, Facts>({
+export const guestMigrate = defineRunbook<Wanted, Readings>({
   id: 'guest-migrate',
   rights: [{ privilege: 'VM.Migrate' }],
   input: Input,
   form: { title: 'migrate.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, target }, pve) {
-    const facts = await readGuest(vmid, pve)
+    const readings = await readGuest(vmid, pve)
     const nodes = await pve.cluster.nodes()
     const named = (name: string | undefined) => nodes.find((node) => node.name === name) ?? null
-    const { guest } = facts
+    const { guest } = readings
     const goes = guest !== null && named(target)?.online === true && guest.node !== target && guest.lock === null
     const allowed = goes ? await pve.guest.migration(guest, target) : null
     const disks = goes
@@ -65,7 +65,7 @@ export const guestMigrate = defineRunbook<Wanted, Facts>({
       : noVolumes
     const lines = (goes ? await pve.guest.atNextStart(guest) : null) ?? {}
     return {
-      ...facts,
+      ...readings,
       target: named(target),
       own: named(guest?.node),
       allowed,
@@ -77,8 +77,11 @@ export const guestMigrate = defineRunbook<Wanted, Facts>({
     }
   },
   title: ({ vmid, target }, { guest }) => say('migrate.title', { ...titleParams(vmid, guest), target }),
-  checks: (input, facts) => [exists(facts), ...(facts.guest ? checksFor(input, facts, facts.guest) : [])],
-  steps: (input, facts) => [migrateStep(input, facts, present(facts))],
+  checks: (input, readings) => [
+    exists(readings),
+    ...(readings.guest ? checksFor(input, readings, readings.guest) : []),
+  ],
+  steps: (input, readings) => [migrateStep(input, readings, present(readings))],
   impact: (_, { guest, disks }) => ({
     downtime: guest?.status !== 'running' ? 'none' : guest.kind === 'lxc' ? 'restart' : 'maybe',
     data: 'none',
@@ -95,26 +98,26 @@ export const guestMigrate = defineRunbook<Wanted, Facts>({
   ],
 })
 
-function checksFor(input: Wanted, facts: Facts, guest: GuestNow): RunCheck[] {
+function checksFor(input: Wanted, readings: Readings, guest: GuestNow): RunCheck[] {
   return [
-    quorum(facts),
-    ...unlocked(facts),
-    ...responsive(facts),
-    ...haHealthy(facts),
-    ...haChecks(input, facts, guest),
-    ...targetChecks(input, facts, guest),
-    ...deviceChecks(facts, guest),
-    ...volumeChecks(guest, input, facts.disks),
-    ...copyCheck(facts, input),
+    quorum(readings),
+    ...unlocked(readings),
+    ...responsive(readings),
+    ...haHealthy(readings),
+    ...haChecks(input, readings, guest),
+    ...targetChecks(input, readings, guest),
+    ...deviceChecks(readings, guest),
+    ...volumeChecks(guest, input, readings.disks),
+    ...copyCheck(readings, input),
     // A running guest is started on the target, and a container that cannot start stays off.
-    ...partProblemChecks(facts.gone),
-    ...partProblemChecks([...(facts.cards ?? []), ...(facts.paths ?? [])], guest.status === 'running'),
+    ...deviceProblemChecks(readings.gone),
+    ...deviceProblemChecks([...(readings.cards ?? []), ...(readings.paths ?? [])], guest.status === 'running'),
     // A container is stopped, which has its own check.
-    ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notSelf(facts)),
+    ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notSelf(readings)),
   ]
 }
 
-function targetChecks(input: Wanted, { target, own, allowed, disks }: Facts, guest: GuestNow): RunCheck[] {
+function targetChecks(input: Wanted, { target, own, allowed, disks }: Readings, guest: GuestNow): RunCheck[] {
   const name = input.target
   if (guest.node === name) return [block('target', say('migrate.same', { target: name }))]
   if (!target) return [block('target', say('migrate.no-target', { target: name }))]
@@ -135,7 +138,11 @@ const older = (target: string | null, own: string | null | undefined): boolean =
   target && own ? !isAtLeast(target, own) : false
 
 /** PVE's reasons against this target; local disks that move to another storage do not need their own one there. */
-function whyNotThere({ target, storage }: Wanted, allowed: MigrationNow | null, { volumes }: VolumeFacts): RunCheck[] {
+function whyNotThere(
+  { target, storage }: Wanted,
+  allowed: MigrationNow | null,
+  { volumes }: VolumeReadings,
+): RunCheck[] {
   const why = allowed && ownValue(allowed.refused, target)
   if (!why) return []
   const local = new Set(volumes.map(({ volid }) => volid.split(':')[0]))
@@ -151,7 +158,7 @@ function whyNotThere({ target, storage }: Wanted, allowed: MigrationNow | null, 
 /**
  * HA only accepts the target node (qemu-server: src/PVE/API2/Qemu.pm, pve-container: src/PVE/API2/LXC.pm, migrate_vm).
  */
-function haChecks({ storage, target }: Wanted, { allowed }: Facts, guest: GuestNow): RunCheck[] {
+function haChecks({ storage, target }: Wanted, { allowed }: Readings, guest: GuestNow): RunCheck[] {
   const along = allowed?.together ?? []
   return [
     ...(guest.ha.managed && storage !== null ? [block('ha-storage', say('migrate.ha-storage'))] : []),
@@ -159,7 +166,7 @@ function haChecks({ storage, target }: Wanted, { allowed }: Facts, guest: GuestN
   ]
 }
 
-function deviceChecks({ allowed }: Facts, guest: GuestNow): RunCheck[] {
+function deviceChecks({ allowed }: Readings, guest: GuestNow): RunCheck[] {
   const tied = allowed?.localDevices ?? []
   const mapped = guest.status === 'running' ? (allowed?.mappedDevices ?? []) : []
   return [
@@ -168,7 +175,7 @@ function deviceChecks({ allowed }: Facts, guest: GuestNow): RunCheck[] {
   ]
 }
 
-function copyCheck({ disks }: Facts, { storage }: Wanted): RunCheck[] {
+function copyCheck({ disks }: Readings, { storage }: Wanted): RunCheck[] {
   const count = disks.volumes.filter((one) => !one.cdrom).length
   if (count === 0) return []
   const key = storage === null ? 'migrate.local-disks' : 'migrate.local-disks-to'
@@ -178,7 +185,7 @@ function copyCheck({ disks }: Facts, { storage }: Wanted): RunCheck[] {
 /** The step of one migration, also used by other runs. */
 export function migrateStep(
   { target, storage }: Pick<Wanted, 'target' | 'storage'>,
-  { allowed, disks }: Pick<Facts, 'allowed'> & Partial<Pick<Facts, 'disks'>>,
+  { allowed, disks }: Pick<Readings, 'allowed'> & Partial<Pick<Readings, 'disks'>>,
   guest: GuestNow,
 ): Step {
   const { node, kind, vmid } = guest

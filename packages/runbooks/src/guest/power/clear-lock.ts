@@ -7,7 +7,7 @@ import { declaredOff, isGone, offCheck } from '../../repair/off.ts'
 import { say, type RunKey } from '../../say.ts'
 import { path } from '../../text.ts'
 import { exists, lockFileChecks, quorum } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { findNewestSnapshot } from '../snapshot/newest-snapshot.ts'
 
 const Input = z.object({ vmid: Vmid })
@@ -23,7 +23,7 @@ const acrossNodes: Readonly<Record<string, readonly string[]>> = {
  */
 export const creationLocks = new Set(['create', 'clone', 'import', 'restore'])
 
-export type LockFacts = GuestFacts & {
+export type LockReadings = GuestReadings & {
   digest: string
   /** Nodes that did not report their running tasks. */
   unasked: readonly string[]
@@ -41,30 +41,30 @@ export type LockFacts = GuestFacts & {
  * with the configuration's digest (docs/pve-behaviour.md §5.1). The API removes a VM's lock with a ticket of root@pam;
  * a container's can only be removed in a shell of its node.
  */
-export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockFacts>({
+export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>({
   id: 'guest-clear-lock',
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readLock(vmid, pve),
   title: ({ vmid }, { guest }) => say('lock.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [
-    exists(facts),
-    ...(facts.guest ? checksFor(facts, facts.guest) : []),
-    ...lockFileChecks(facts),
+  checks: (_, readings) => [
+    exists(readings),
+    ...(readings.guest ? checksFor(readings, readings.guest) : []),
+    ...lockFileChecks(readings),
   ],
-  steps: (_, facts) => [clearStep(facts, present(facts))],
+  steps: (_, readings) => [clearStep(readings, present(readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  confirm: (_, facts) => declarationOf(facts)?.text ?? null,
-  declares: (_, facts) => declarationOf(facts)?.says ?? null,
+  confirm: (_, readings) => declarationOf(readings)?.text ?? null,
+  declares: (_, readings) => declarationOf(readings)?.says ?? null,
   needs: () => [],
-  next: ({ vmid }, facts) => followUps(vmid, facts),
+  next: ({ vmid }, readings) => followUps(vmid, readings),
 })
 
-export async function readLock(vmid: number, pve: PveReader): Promise<LockFacts> {
-  const facts = await readGuest(vmid, pve)
-  const { guest } = facts
+export async function readLock(vmid: number, pve: PveReader): Promise<LockReadings> {
+  const readings = await readGuest(vmid, pve)
+  const { guest } = readings
   if (!guest?.lock)
-    return { ...facts, digest: '', unasked: [], elsewhere: null, openSnapshot: null, newestSnapshot: null }
+    return { ...readings, digest: '', unasked: [], elsewhere: null, openSnapshot: null, newestSnapshot: null }
   const types = acrossNodes[guest.lock] ?? []
   const others = types.length === 0 ? [] : (await pve.cluster.nodes()).filter((node) => node.name !== guest.node)
   const away = others.filter((node) => !node.online || !pve.may(`/nodes/${node.name}`, 'Sys.Audit'))
@@ -78,7 +78,7 @@ export async function readLock(vmid: number, pve: PveReader): Promise<LockFacts>
   const offline = guest.lock === 'migrate' ? others.filter(({ online }) => !online) : []
   const lives = await Promise.all(offline.map(async ({ name }) => ({ node: name, life: await pve.node.life(name) })))
   return {
-    ...facts,
+    ...readings,
     off: lives.filter(({ life }) => isGone(life)),
     digest: (await pve.guest.config(guest)).digest,
     unasked: away.map((node) => node.name),
@@ -94,7 +94,7 @@ export async function readLock(vmid: number, pve: PveReader): Promise<LockFacts>
 async function snapshotsBehind(
   guest: GuestNow,
   pve: PveReader,
-): Promise<Pick<LockFacts, 'openSnapshot' | 'newestSnapshot'>> {
+): Promise<Pick<LockReadings, 'openSnapshot' | 'newestSnapshot'>> {
   if (!/^(snapshot|snapshot-delete|rollback)$/.test(guest.lock ?? ''))
     return { openSnapshot: null, newestSnapshot: null }
   const all = await pve.guest.snapshots(guest)
@@ -106,7 +106,7 @@ async function snapshotsBehind(
  * A node that dies at the end of a migration leaves the lock on the guest that has arrived. If nothing else stands
  * against it, the user's declaration that the node is off replaces the list of its tasks.
  */
-function offNodesOf({ guest, stuck, unasked, off = [] }: LockFacts): NonNullable<LockFacts['off']> {
+function offNodesOf({ guest, stuck, unasked, off = [] }: LockReadings): NonNullable<LockReadings['off']> {
   const isOff = (name: unknown) => off.some(({ node }) => node === name)
   const isOpen =
     stuck?.verdict === 'cannot-tell' || (stuck?.verdict === 'task-unconfirmed' && isOff(stuck.params['node']))
@@ -116,8 +116,8 @@ function offNodesOf({ guest, stuck, unasked, off = [] }: LockFacts): NonNullable
     : []
 }
 
-function declarationOf(facts: LockFacts) {
-  const off = offNodesOf(facts)
+function declarationOf(readings: LockReadings) {
+  const off = offNodesOf(readings)
   return off.length === 0
     ? null
     : declaredOff(
@@ -126,17 +126,17 @@ function declarationOf(facts: LockFacts) {
       )
 }
 
-function checksFor(facts: LockFacts, guest: GuestNow): RunCheck[] {
+function checksFor(readings: LockReadings, guest: GuestNow): RunCheck[] {
   const { lock } = guest
   if (lock === null) return [block('lock', say('lock.none'))]
-  const { verdict, params, missing } = facts.stuck ?? { verdict: 'cannot-tell', params: {}, missing: [] }
+  const { verdict, params, missing } = readings.stuck ?? { verdict: 'cannot-tell', params: {}, missing: [] }
   if (lock === 'suspended') return [block('lock', say('lock.hibernated'))]
-  if (lock === 'mounted') return [ok('lock', say('lock.mounted')), quorum(facts)]
-  const off = offNodesOf(facts)
-  if (off.length > 0 && !facts.elsewhere)
+  if (lock === 'mounted') return [ok('lock', say('lock.mounted')), quorum(readings)]
+  const off = offNodesOf(readings)
+  if (off.length > 0 && !readings.elsewhere)
     return [
       ...off.map(({ node, life }) => ({ ...offCheck(node, life), id: `off-${node}` })),
-      quorum(facts),
+      quorum(readings),
       warn('after', say('lock.after-migrate')),
     ]
   return [
@@ -152,9 +152,11 @@ function checksFor(facts: LockFacts, guest: GuestNow): RunCheck[] {
         : missing.length === 0
           ? [block('owner', say('lock.not-proven', { lock }))]
           : missing.flatMap((part) => (isUnseen(part) ? block(part, say(`lock.unseen-${part}`, { lock })) : []))),
-    ...(facts.elsewhere ? [block('elsewhere', say('lock.elsewhere', { upid: facts.elsewhere }))] : []),
-    ...(facts.unasked.length > 0 ? [block('unasked', say('lock.unasked', { nodes: facts.unasked.join(', ') }))] : []),
-    quorum(facts),
+    ...(readings.elsewhere ? [block('elsewhere', say('lock.elsewhere', { upid: readings.elsewhere }))] : []),
+    ...(readings.unasked.length > 0
+      ? [block('unasked', say('lock.unasked', { nodes: readings.unasked.join(', ') }))]
+      : []),
+    quorum(readings),
     ...(creationLocks.has(lock) ? [block('half-made', say('lock.half-made', { lock }))] : []),
     ...(warnings[lock] ? [warn('after', say(warnings[lock]))] : []),
     ...(lock === 'backup'
@@ -185,21 +187,21 @@ const warnings: Readonly<Record<string, RunKey>> = {
 }
 
 /** Removes the lock; the proof is repeated right before. */
-export function clearStep(facts: LockFacts, guest: GuestNow): Step {
+export function clearStep(readings: LockReadings, guest: GuestNow): Step {
   const { vmid, lock } = guest
   return {
     id: 'clear',
     title: say(lock === 'mounted' ? 'lock.step-unmount' : 'lock.step-clear'),
-    act: clearAct(facts, guest),
+    act: clearAct(readings, guest),
     change: [{ what: 'lock', from: lock, to: null }],
     already: async (pve) => !(await pve.guest.find(vmid))?.lock,
-    guard: lock === 'mounted' ? (pve) => sameLock(pve, guest) : (pve) => proveAgain(pve, facts),
+    guard: lock === 'mounted' ? (pve) => sameLock(pve, guest) : (pve) => proveAgain(pve, readings),
     verify: async (pve) => ((await pve.guest.find(vmid))?.lock ? say('lock.still-there') : null),
     undo: { notPossible: say('lock.undo') },
   }
 }
 
-function clearAct({ digest }: LockFacts, { kind, node, vmid, lock }: GuestNow): Act {
+function clearAct({ digest }: LockReadings, { kind, node, vmid, lock }: GuestNow): Act {
   if (lock === 'mounted') return { kind: 'shell', node, command: { name: 'container-unmount', vmid } }
   if (kind === 'lxc') return { kind: 'shell', node, command: { name: 'guest-unlock', kind, vmid } }
   return pveAct('PUT', path`/nodes/${node}/qemu/${vmid}/config`, {
@@ -211,7 +213,7 @@ function clearAct({ digest }: LockFacts, { kind, node, vmid, lock }: GuestNow): 
 }
 
 /** Repeats all checks before the write. */
-async function proveAgain(pve: PveReader, planned: LockFacts): Promise<Said | null> {
+async function proveAgain(pve: PveReader, planned: LockReadings): Promise<Said | null> {
   const now = await readLock(present(planned).vmid, pve)
   if (now.guest?.lock !== planned.guest?.lock || now.guest?.node !== planned.guest?.node) return say('lock.other-now')
   const against = now.guest
@@ -229,7 +231,7 @@ async function sameLock(pve: PveReader, { vmid, lock, node }: GuestNow): Promise
 }
 
 /** Each kind of lock has its own follow-up; a start comes last. */
-function followUps(vmid: number, { guest, openSnapshot, newestSnapshot }: LockFacts): NextRun[] {
+function followUps(vmid: number, { guest, openSnapshot, newestSnapshot }: LockReadings): NextRun[] {
   if (!guest) return []
   const name = titleParams(vmid, guest)
   const rollback = guest.lock === 'rollback' ? newestSnapshot : null

@@ -6,7 +6,7 @@ import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say, type RunKey } from '../../say.ts'
 import { path } from '../../text.ts'
 import { exists, notSelf } from '../shared/checks.ts'
-import { displayName, present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 
 export const Upid = z
   .string()
@@ -14,7 +14,7 @@ export const Upid = z
 const Input = z.object({ vmid: Vmid, upid: Upid })
 type Wanted = z.infer<typeof Input>
 
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   node: string
   task: LiveTask | null
   /** The user has started the task, and may therefore end it without other permissions. */
@@ -50,7 +50,7 @@ const mayConcern = (task: LiveTask, vmid: number): boolean =>
  * seconds, and it then cleans up nothing, so a backup is stopped through vzdump's own call if that is allowed
  * (docs/pve-behaviour.md §4.9; pve-manager: PVE/API2/VZDump.pm).
  */
-export const guestEndTask = defineRunbook<Wanted, Facts>({
+export const guestEndTask = defineRunbook<Wanted, Readings>({
   id: 'guest-end-task',
   input: Input,
   overtakes: ['guest-power', 'guest-backup', 'guest-migrate'],
@@ -58,8 +58,8 @@ export const guestEndTask = defineRunbook<Wanted, Facts>({
   read: readTask,
   title: ({ vmid, upid }, { guest }) =>
     say('end.title', { ...titleParams(vmid, guest), type: upid.split(':')[5] ?? '?' }),
-  checks: (input, facts) => [exists(facts), ...(facts.guest ? checksFor(input, facts) : [])],
-  steps: ({ upid }, facts) => [endStep(facts, upid), leftOvers(present(facts))],
+  checks: (input, readings) => [exists(readings), ...(readings.guest ? checksFor(input, readings) : [])],
+  steps: ({ upid }, readings) => [endStep(readings, upid), leftOvers(present(readings))],
   impact: (_, { task }) => impactOf(task),
   confirm: ({ vmid }, { guest, task, lastPhase }) =>
     task && (lastPhase || workOf(task) === 'making') ? displayName(vmid, guest) : null,
@@ -67,14 +67,14 @@ export const guestEndTask = defineRunbook<Wanted, Facts>({
   next: ({ vmid }, { guest, task }, told) => (told.has('end.left-lock') ? nextAfter(vmid, guest, task) : []),
 })
 
-async function readTask({ vmid, upid }: Wanted, pve: PveReader): Promise<Facts> {
-  const facts = await readGuest(vmid, pve)
+async function readTask({ vmid, upid }: Wanted, pve: PveReader): Promise<Readings> {
+  const readings = await readGuest(vmid, pve)
   const node = upid.split(':')[1] ?? ''
   const living = await pve.node.activeTasks(node)
   const task = living.find((one) => one.upid === upid) ?? null
   const alone = living.filter((one) => one.type === 'vzdump').length === 1
   return {
-    ...facts,
+    ...readings,
     node,
     task,
     own: task?.user.split('!')[0] === pve.user,
@@ -90,8 +90,8 @@ const isLastPhase = (log: readonly string[]): boolean =>
     /no content|unable to open file|average migration speed|migration status: completed|migration finished/.test(line),
   )
 
-function checksFor({ vmid }: Wanted, facts: Facts): RunCheck[] {
-  const { task, politely, own, lastPhase } = facts
+function checksFor({ vmid }: Wanted, readings: Readings): RunCheck[] {
+  const { task, politely, own, lastPhase } = readings
   if (!task) return [block('task', say('end.gone'))]
   const { type, user } = task
   if (isConsole(type) || !mayConcern(task, vmid)) return [block('task', say('end.not-of-it', { type }))]
@@ -103,7 +103,7 @@ function checksFor({ vmid }: Wanted, facts: Facts): RunCheck[] {
     ...(task.id === '' ? [warn('many', say('end.job-of-many'))] : []),
     ...(work === 'backup' ? [ok('way', say(politely ? 'end.politely' : 'end.by-signal'))] : []),
     ...(own ? [ok('own', say('rescue.own'))] : []),
-    ...notSelf(facts),
+    ...notSelf(readings),
   ]
 }
 
@@ -123,7 +123,7 @@ const impactOf = (task: LiveTask | null): RunImpact => ({
   says: say('end.costs'),
 })
 
-function endStep({ node, task, politely }: Facts, upid: string): Step {
+function endStep({ node, task, politely }: Readings, upid: string): Step {
   const isAlive = async (pve: PveReader) => (await pve.node.activeTasks(node)).some((one) => one.upid === upid)
   return {
     id: 'end',

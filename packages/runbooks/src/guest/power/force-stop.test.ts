@@ -3,7 +3,7 @@ import { knownTo } from '../../engine/record.ts'
 import { guest } from '../testing/guest.ts'
 import { guestForceStop } from './force-stop.ts'
 
-const facts = {
+const readings = {
   guest,
   quorate: true,
   self: false,
@@ -16,9 +16,9 @@ const facts = {
 }
 const input = { vmid: 101, after: 'off' }
 const planned = (more: object) => ({
-  blocked: guestForceStop.checks(input, { ...facts, ...more }).some(({ level }) => level === 'block'),
-  steps: guestForceStop.steps(input, { ...facts, ...more }, knownTo({ steps: [] })).map(({ id }) => id),
-  needs: guestForceStop.needs(input, { ...facts, ...more }).map(({ privilege }) => privilege),
+  blocked: guestForceStop.checks(input, { ...readings, ...more }).some(({ level }) => level === 'block'),
+  steps: guestForceStop.steps(input, { ...readings, ...more }, knownTo({ steps: [] })).map(({ id }) => id),
+  needs: guestForceStop.needs(input, { ...readings, ...more }).map(({ privilege }) => privilege),
 })
 
 test('a QEMU process that no longer responds is ended, even if no shutdown waits for it', () => {

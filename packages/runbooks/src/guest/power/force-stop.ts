@@ -7,7 +7,7 @@ import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { path } from '../../text.ts'
 import { exists, lockFileChecks } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { endAct } from './end-task.ts'
 import { powerStep, stillThere, stopOf } from './power.ts'
 
@@ -21,7 +21,7 @@ const overruled = new Set(['qmshutdown', 'vzshutdown'])
 /** A container's uptime depends on the system clock, which may be set back a little. */
 const clockSlackSec = 5
 
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   waiting: LiveTask | null
   /** Other running tasks of this guest: they hold the lock file too, and a stop would wait for them. */
   others: readonly LiveTask[]
@@ -36,7 +36,7 @@ type Facts = GuestFacts & {
  * Forces a guest off whose shutdown hangs: ends the waiting task and stops the guest, in one call if PVE can (8.2 and
  * later, not with HA, not for restarts), otherwise in two; proves that it is off; starts it again if requested.
  */
-export const guestForceStop = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   // The former name of "Force stop", which saved changes and addresses contain, as do its texts (`rescue.…`).
   id: 'guest-rescue',
   rights: [{ privilege: 'VM.PowerMgmt' }],
@@ -45,20 +45,20 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Facts>({
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readForceStop,
   title: ({ vmid }, { guest }) => say('rescue.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
-  steps: ({ after }, facts) => {
-    const guest = present(facts)
-    const { waiting } = facts
+  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: ({ after }, readings) => {
+    const guest = present(readings)
+    const { waiting } = readings
     if (!waiting && !isFrozen(guest)) return []
     return [
       ...(waiting ? [lookAgain(guest, waiting)] : []),
-      ...(waiting && facts.overrule
+      ...(waiting && readings.overrule
         ? [overrule(guest, waiting)]
         : [...(waiting ? [endTask(guest, waiting)] : []), forceOff(guest)]),
       staysOff(guest, after),
       // It hangs already, and must be stopped even if it cannot start again.
       ...(after === 'start' ? [powerStep('start', guest, { config: 'present', optional: true })] : []),
-      ...(after === 'start' && facts.agentOn ? [agentAnswers(guest)] : []),
+      ...(after === 'start' && readings.agentOn ? [agentAnswers(guest)] : []),
     ]
   },
   impact: ({ after }) => ({
@@ -86,14 +86,14 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Facts>({
   ],
 })
 
-async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): Promise<Facts> {
-  const facts = await readGuest(vmid, pve)
-  const { guest } = facts
-  if (!guest) return { ...facts, waiting: null, others: [], own: false, overrule: false, agentOn: false }
+async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): Promise<Readings> {
+  const readings = await readGuest(vmid, pve)
+  const { guest } = readings
+  if (!guest) return { ...readings, waiting: null, others: [], own: false, overrule: false, agentOn: false }
   const tasks = (await pve.node.activeTasks(guest.node)).filter((task) => task.id === String(vmid))
   const waiting = tasks.find((task) => waitingTypes.has(task.type)) ?? null
   return {
-    ...facts,
+    ...readings,
     waiting,
     others: tasks.filter((task) => !waitingTypes.has(task.type) && !/proxy|shell/.test(task.type)),
     // A task that was started with an API token also belongs to the token's user (docs/pve-behaviour.md §4.4).
@@ -107,14 +107,14 @@ async function readForceStop({ vmid }: z.infer<typeof Input>, pve: PveReader): P
   }
 }
 
-function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
-  const { waiting, others, own, overrule: oneCall } = facts
+function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
+  const { waiting, others, own, overrule: oneCall } = readings
   if (!waiting && !isFrozen(guest)) return [{ ...block('task', say('rescue.no-task')), instead: stopOf(guest.vmid) }]
   return [
     ...(waiting ? [ok('task', say('rescue.waits', { type: waiting.type, user: waiting.user }))] : []),
     ...others.map((task) => block(`task-${task.type}`, say('rescue.other-task', { type: task.type, user: task.user }))),
     ...(guest.lock ? [block('lock', say('check.lock', { lock: guest.lock }))] : []),
-    ...lockFileChecks(facts),
+    ...lockFileChecks(readings),
     guest.qemuAnswers ? ok('answers', say('rescue.qemu-answers')) : warn('answers', say('rescue.qemu-frozen')),
     ...(waiting
       ? [ok('way', say(oneCall ? 'rescue.one-call' : guest.ha.managed ? 'rescue.by-ha' : 'rescue.two-calls'))]

@@ -8,7 +8,7 @@ import { placed } from '../../repair/start-elsewhere.ts'
 import { say } from '../../say.ts'
 import { path } from '../../text.ts'
 import { exists, quorum } from '../shared/checks.ts'
-import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid, wanted: z.enum(['started', 'stopped']) })
 type Wanted = z.infer<typeof Input>
@@ -17,7 +17,7 @@ type Wanted = z.infer<typeof Input>
  * Clears the HA error state of a guest. HA ignores it until it has been disabled; only then can the requested state be
  * set (docs/pve-behaviour.md §14.1).
  */
-export const haClearError = defineRunbook<Wanted, GuestFacts>({
+export const haClearError = defineRunbook<Wanted, GuestReadings>({
   id: 'ha-clear-error',
   rights: [{ privilege: 'Sys.Console' }],
   input: Input,
@@ -28,8 +28,8 @@ export const haClearError = defineRunbook<Wanted, GuestFacts>({
     return guest ? { guest, quorate: await pve.cluster.quorate(), self: false, stuck: null } : readGuest(vmid, pve)
   },
   title: ({ vmid }, { guest }) => say('ha-error.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
-  steps: ({ wanted }, facts) => [disableStep(present(facts)), wantedStep(present(facts), wanted)],
+  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: ({ wanted }, readings) => [disableStep(present(readings)), wantedStep(present(readings), wanted)],
   impact: ({ wanted }, { guest }) => ({
     downtime: guest?.status === 'running' ? (wanted === 'started' ? 'restart' : 'off') : 'none',
     data: 'none',
@@ -38,10 +38,10 @@ export const haClearError = defineRunbook<Wanted, GuestFacts>({
   needs: () => [{ path: '/', privilege: 'Sys.Console' }],
 })
 
-function checksFor(facts: GuestFacts, { ha, status }: GuestNow): RunCheck[] {
+function checksFor(readings: GuestReadings, { ha, status }: GuestNow): RunCheck[] {
   if (!ha.managed || ha.state !== 'error') return [block('ha', say('ha-error.none'))]
   return [
-    quorum(facts),
+    quorum(readings),
     ok('ha', say('ha-error.is')),
     warn('cause', say('ha-error.cause')),
     // Disabling stops a guest that is still running.

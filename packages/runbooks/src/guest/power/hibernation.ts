@@ -7,29 +7,29 @@ import { say } from '../../say.ts'
 import { path } from '../../text.ts'
 import { exists, quorum } from '../shared/checks.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
-import { displayName, present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 
 const Input = z.object({ vmid: Vmid })
-type Facts = GuestFacts & { digest: string; volume: string | null }
+type Readings = GuestReadings & { digest: string; volume: string | null }
 
 /**
  * Discards the saved memory of a hibernated guest: this is the only lock that the API lets users other than root
  * remove.
  */
-export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-discard-hibernation',
   rights: [{ privilege: 'VM.PowerMgmt' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
-    const facts = await readGuest(vmid, pve)
-    if (facts.guest?.lock !== 'suspended') return { ...facts, digest: '', volume: null }
-    const { digest, values } = await pve.guest.config(facts.guest)
-    return { ...facts, digest, volume: values['vmstate'] ?? null }
+    const readings = await readGuest(vmid, pve)
+    if (readings.guest?.lock !== 'suspended') return { ...readings, digest: '', volume: null }
+    const { digest, values } = await pve.guest.config(readings.guest)
+    return { ...readings, digest, volume: values['vmstate'] ?? null }
   },
   title: ({ vmid }, { guest }) => say('hibernation.title', titleParams(vmid, guest)),
-  checks: (_, facts) => [exists(facts), ...(facts.guest ? checksFor(facts, facts.guest) : [])],
-  steps: (_, facts) => [discardStep(facts, present(facts))],
+  checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
+  steps: (_, readings) => [discardStep(readings, present(readings))],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('hibernation.costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
   needs: ({ vmid }) => [
@@ -45,18 +45,18 @@ export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Fact
   ],
 })
 
-function checksFor(facts: Facts, guest: GuestNow): RunCheck[] {
+function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {
   if (guest.lock !== 'suspended' || guest.kind !== 'qemu') return [block('lock', say('hibernation.none'))]
   return [
-    quorum(facts),
-    facts.volume === null
+    quorum(readings),
+    readings.volume === null
       ? block('state', say('hibernation.no-state'))
-      : ok('state', say('hibernation.state', { volume: facts.volume })),
+      : ok('state', say('hibernation.state', { volume: readings.volume })),
     warn('resume', say('hibernation.resume')),
   ]
 }
 
-function discardStep({ digest, volume }: Facts, { node, vmid, kind }: GuestNow): Step {
+function discardStep({ digest, volume }: Readings, { node, vmid, kind }: GuestNow): Step {
   const isHibernated = async (pve: PveReader) => (await pve.guest.find(vmid))?.lock === 'suspended'
   return {
     id: 'discard',

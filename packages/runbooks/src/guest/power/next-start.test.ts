@@ -1,6 +1,6 @@
 import { readInterface, type ConfigValues, type Interface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
-import { readerWith, type ReaderParts } from '../../reader/testing.ts'
+import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
 import { cardsIn } from '../config/network-devices.ts'
 import { guest } from '../testing/guest.ts'
 import { readGoneDisks, readNextStart } from './next-start.ts'
@@ -46,8 +46,8 @@ test('a container’s network card that is disabled is not connected', () => {
   expect(said(`${line},link_down=1`, 'lxc')).toEqual([])
 })
 
-async function missed(lines: ConfigValues, more: ReaderParts = {}, read = readNextStart) {
-  const pve: ReaderParts = {
+async function missed(lines: ConfigValues, more: ReaderOverrides = {}, read = readNextStart) {
+  const pve: ReaderOverrides = {
     guest: {
       atNextStart: async () => lines,
       runningBeside: async () => [{ name: 'games', values: { hostpci0: '0000:01:00,pcie=1' } }],
@@ -129,7 +129,7 @@ test('a PCI device that another running VM uses is not available', async () => {
 
 test('a path of the wrong type blocks a start, and one that does not respond is a warning', async () => {
   const lines = { mp0: '/srv/file,mp=/a', mp1: '/mnt/nas,mp=/b', dev0: '/dev/dri' }
-  const printing = (output: string): ReaderParts => ({
+  const printing = (output: string): ReaderOverrides => ({
     node: { printed: async () => ({ node: 'alder', status: 0, output, digest: '' }) },
   })
   expect(await missed(lines, printing('other\ndirectory\ndirectory\n'))).toEqual([

@@ -2,14 +2,14 @@ import type { Said } from '@steward/contracts'
 import { parseDisks, parseProperty, type ConfigValues, type Disk } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { readCards, type PartProblem } from '../config/network-devices.ts'
+import { readCards, type DeviceProblem } from '../config/network-devices.ts'
 import { readDevices } from '../shared/devices.ts'
 import { readHostPaths } from '../shared/host-paths.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
 /** The missing parts for the next start of an existing guest. */
-export async function readNextStart(guest: Place, pve: PveReader): Promise<PartProblem[]> {
+export async function readNextStart(guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const lines = await pve.guest.atNextStart(guest)
   return lines === null ? [] : readStart(lines, guest, pve)
 }
@@ -18,7 +18,7 @@ export async function readNextStart(guest: Place, pve: PveReader): Promise<PartP
  * Disks, images, scripts, bridges, devices and paths in a configuration that PVE would not find at a start (qemu-server:
  * src/PVE/QemuServer.pm, vm_start_nolock). Parts that cannot be checked are left out.
  */
-export async function readStart(lines: ConfigValues, guest: Place, pve: PveReader): Promise<PartProblem[]> {
+export async function readStart(lines: ConfigValues, guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const found = await Promise.all([
     readDisks(guest, lines, pve),
     readFiles(guest, lines, pve),
@@ -33,7 +33,7 @@ export async function readStart(lines: ConfigValues, guest: Place, pve: PveReade
  * Disks that certainly do not exist: PVE reads the size of each for a backup, a snapshot and a migration, and fails
  * there.
  */
-export async function readGoneDisks(guest: Place, pve: PveReader): Promise<PartProblem[]> {
+export async function readGoneDisks(guest: Place, pve: PveReader): Promise<DeviceProblem[]> {
   const lines = await pve.guest.atNextStart(guest)
   const found = lines === null ? [] : await readDisks(guest, lines, pve)
   return found.filter(({ isSure, says }) => isSure && says.key !== 'power.no-media')
@@ -42,11 +42,11 @@ export async function readGoneDisks(guest: Place, pve: PveReader): Promise<PartP
 /** PVE creates a missing cloud-init drive again. */
 const isOpened = ({ role, storage }: Disk) => storage !== null && role !== 'unused' && role !== 'cloudinit'
 
-async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
+async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const disks = parseDisks(lines).filter(isOpened)
   const storages = disks.length === 0 ? [] : await pve.storage.on(node)
   const away = new Set(storages.flatMap(({ active, storage }) => (active ? [] : [storage])))
-  const found = disks.map(async ({ key, role, volume: volid, storage }): Promise<PartProblem | null> => {
+  const found = disks.map(async ({ key, role, volume: volid, storage }): Promise<DeviceProblem | null> => {
     if (storage === null) return null
     if (away.has(storage)) return { part: key, isSure: false, says: say('power.storage-away', { key, storage, node }) }
     const state = await pve.storage.findVolume({ node, storage, volid })
@@ -71,7 +71,7 @@ async function readDisks({ node }: Place, lines: ConfigValues, pve: PveReader): 
 const isSameSaid = (a: Said, b: Said): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** A script that PVE runs before each start, and the files for the cloud-init drive. */
-async function readFiles({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
+async function readFiles({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const hasDrive = parseDisks(lines).some(({ role }) => role === 'cloudinit')
   const custom = hasDrive ? Object.values(parseProperty(lines['cicustom'] ?? '').options) : []
   const files = [

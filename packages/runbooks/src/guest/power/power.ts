@@ -8,21 +8,21 @@ import { say, type RunKey } from '../../say.ts'
 import { path } from '../../text.ts'
 import { configLockChecks, exists, lockFileChecks, notATemplate, quorum } from '../shared/checks.ts'
 import { heldByCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
-import { readStatePlace, type StatePlace } from '../snapshot/vmstate.ts'
+import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
+import { readStateStorage, type StateStorage } from '../snapshot/vmstate.ts'
 
 export const powerActions = ['start', 'shutdown', 'stop', 'reboot', 'reset', 'pause', 'hibernate', 'resume'] as const
 export type PowerAction = (typeof powerActions)[number]
 
 const Input = z.object({ vmid: Vmid, action: z.enum(powerActions) })
-type Facts = GuestFacts & {
+type Readings = GuestReadings & {
   agent: 'answers' | 'silent' | 'not-asked' | null
   /** A running task that holds the guest's lock file: any other request would fail after ten seconds. */
   atWork: LiveTask | null
   /** How long that task has been running. Absent in older records. */
   atWorkSec?: number
   /** Only for hibernating. */
-  state?: StatePlace
+  state?: StateStorage
 }
 
 type Way = {
@@ -125,33 +125,36 @@ const ways: Readonly<Record<PowerAction, Way>> = {
 }
 
 /** Start, shut down, stop, restart, reset, pause, hibernate and resume: one step, proved by the guest's real state. */
-export const guestPower = defineRunbook<z.infer<typeof Input>, Facts>({
+export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-power',
   rights: [{ privilege: 'VM.PowerMgmt' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, action }, pve) {
-    const facts = await readGuest(vmid, pve)
+    const readings = await readGuest(vmid, pve)
     const asks = action === 'shutdown' || action === 'reboot'
-    const { guest } = facts
-    if (!guest) return { ...facts, agent: null, atWork: null }
+    const { guest } = readings
+    if (!guest) return { ...readings, agent: null, atWork: null }
     const atWork = await taskOn(guest, pve)
     return {
-      ...facts,
+      ...readings,
       agent: asks ? await pve.guest.agent(guest) : null,
       atWork,
       // The node's clock may be ahead.
       ...(atWork && { atWorkSec: Math.max(0, pve.now() - atWork.startedAt) }),
-      ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readStatePlace(guest, pve) }),
+      ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readStateStorage(guest, pve) }),
     }
   },
   title: ({ vmid, action }, { guest }) => say(`power.title-${action}`, titleParams(vmid, guest)),
-  checks: ({ action }, facts) => [exists(facts), ...(facts.guest ? checksFor(action, facts, facts.guest) : [])],
-  steps({ action }, facts) {
-    const guest = present(facts)
+  checks: ({ action }, readings) => [
+    exists(readings),
+    ...(readings.guest ? checksFor(action, readings, readings.guest) : []),
+  ],
+  steps({ action }, readings) {
+    const guest = present(readings)
     const step = powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})
     // Steward cannot see itself paused.
-    return [facts.self && action === 'pause' ? { ...step, byTask: true, verify: async () => null } : step]
+    return [readings.self && action === 'pause' ? { ...step, byTask: true, verify: async () => null } : step]
   },
   effects: (_, { guest, state }) =>
     guest && state ? [takesSpace({ node: guest.node, storage: state.storage }, 'memory', guest.memory)] : [],
@@ -196,18 +199,18 @@ function lockedAllowed(action: PowerAction, { status, kind, lock }: GuestNow): r
   return kind === 'lxc' && action === 'stop' ? ['mounted'] : []
 }
 
-function checksFor(action: PowerAction, facts: Facts, guest: GuestNow): RunCheck[] {
+function checksFor(action: PowerAction, readings: Readings, guest: GuestNow): RunCheck[] {
   const starts = action === 'start' || action === 'resume'
   return [
-    ...(starts || action === 'hibernate' ? [quorum(facts)] : []),
-    ...notATemplate(facts),
-    ...configLockChecks(facts, lockedAllowed(action, guest)),
-    ...(isOffAlready(action, guest) || (starts && runs(guest)) ? [] : lockFileChecks(facts)),
+    ...(starts || action === 'hibernate' ? [quorum(readings)] : []),
+    ...notATemplate(readings),
+    ...configLockChecks(readings, lockedAllowed(action, guest)),
+    ...(isOffAlready(action, guest) || (starts && runs(guest)) ? [] : lockFileChecks(readings)),
     // PVE would shut it down first and then find that it cannot start it.
     ...(action === 'reboot' && guest.kind === 'lxc' && guest.lock !== null
       ? [block('restart', say('power.locked-container'))]
       : []),
-    ...stateFits(action, facts, guest),
+    ...stateFits(action, readings, guest),
   ]
 }
 
@@ -222,7 +225,11 @@ const taskOn = async (guest: GuestNow, pve: PveReader): Promise<LiveTask | null>
   (await pve.guest.tasks(guest)).find((task) => !holdsNothing.test(task.type)) ?? null
 
 /** A shutdown that hangs can be forced; other tasks have to end first. HA queues its own requests. */
-function busyChecks(action: PowerAction, { atWork, atWorkSec = Infinity }: Facts, { ha, vmid }: GuestNow): RunCheck[] {
+function busyChecks(
+  action: PowerAction,
+  { atWork, atWorkSec = Infinity }: Readings,
+  { ha, vmid }: GuestNow,
+): RunCheck[] {
   if (!atWork || (ha.managed && ['start', 'shutdown', 'stop'].includes(action))) return []
   const { type, user } = atWork
   const request = /^(?:qm|vz)(shutdown|reboot)$/.exec(type)?.[1]
@@ -249,7 +256,7 @@ const willStart = (action: PowerAction, { status }: GuestNow): boolean =>
 const isOffAlready = (action: PowerAction, guest: GuestNow | null) =>
   (action === 'stop' || action === 'shutdown') && guest?.status === 'stopped'
 
-function stateFits(action: PowerAction, facts: Facts, guest: GuestNow): RunCheck[] {
+function stateFits(action: PowerAction, readings: Readings, guest: GuestNow): RunCheck[] {
   const { kind, status, ha } = guest
   if (kind === 'lxc' && ['reset', 'pause', 'hibernate', 'resume'].includes(action))
     return [block('kind', say('power.not-for-containers'))]
@@ -257,16 +264,16 @@ function stateFits(action: PowerAction, facts: Facts, guest: GuestNow): RunCheck
   const sleeps = action === 'resume' && guest.lock === 'suspended'
   if (status !== 'running' && !sleeps && ['reboot', 'reset', 'pause', 'hibernate', 'resume'].includes(action))
     return [block('state', say('power.is-off'))]
-  if (facts.state && facts.state.devices.length > 0)
-    return [block('devices', say('power.passthrough', { devices: facts.state.devices.join(', ') }))]
+  if (readings.state && readings.state.devices.length > 0)
+    return [block('devices', say('power.passthrough', { devices: readings.state.devices.join(', ') }))]
   if (isOffAlready(action, guest)) return [ok('state', say('power.off-already'))]
   if ((action === 'start' || action === 'resume') && runs(guest)) return [ok('state', say('power.on-already'))]
-  const busy = busyChecks(action, facts, guest)
+  const busy = busyChecks(action, readings, guest)
   if (busy.length > 0) return busy
   if (status === 'running' && !guest.qemuAnswers) return frozen(action, guest)
-  const odd = status === 'running' && !runs(guest) ? oddState(action, facts, guest) : []
+  const odd = status === 'running' && !runs(guest) ? oddState(action, readings, guest) : []
   if (odd.length > 0) return odd
-  return action === 'shutdown' || action === 'reboot' ? [listens(kind, facts.agent)] : []
+  return action === 'shutdown' || action === 'reboot' ? [listens(kind, readings.agent)] : []
 }
 
 /** The action that other messages call “Use Stop”. */
@@ -281,7 +288,7 @@ const frozen = (action: PowerAction, { vmid }: GuestNow): RunCheck[] =>
       : []
 
 /** PVE reports "running" although it is paused, or was paused by QEMU because of a write error. */
-function oddState(action: PowerAction, { stuck }: Facts, { qmp, ha, vmid }: GuestNow): RunCheck[] {
+function oddState(action: PowerAction, { stuck }: Readings, { qmp, ha, vmid }: GuestNow): RunCheck[] {
   const state = qmp ?? ''
   if (state === 'inmigrate' && (action === 'start' || action === 'resume'))
     return [{ ...block('state', say('power.incoming')), instead: stopOf(vmid) }]
@@ -300,7 +307,7 @@ function oddState(action: PowerAction, { stuck }: Facts, { qmp, ha, vmid }: Gues
 }
 
 /** Whether the guest can react to the request. */
-const listens = (kind: GuestNow['kind'], agent: Facts['agent']): RunCheck =>
+const listens = (kind: GuestNow['kind'], agent: Readings['agent']): RunCheck =>
   kind === 'lxc'
     ? ok('listens', say('power.container-listens'))
     : agent === 'answers' || agent === 'not-asked'

@@ -2,11 +2,11 @@ import type { RunCheck } from '@steward/contracts'
 import { block, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import type { GuestFacts } from './read-guest.ts'
+import type { GuestReadings } from './read-guest.ts'
 
 /** The guest exists, and the user may see it. */
-export function exists(facts: GuestFacts): RunCheck {
-  const { guest } = facts
+export function exists(readings: GuestReadings): RunCheck {
+  const { guest } = readings
   if (!guest) return block('exists', say('check.guest-missing'))
   // Only the process is left, after a backup of a guest that was off, or a failed start.
   const running = guest.qmp === 'prelaunch' ? 'check.guest-process-only' : 'check.guest-running'
@@ -16,19 +16,19 @@ export function exists(facts: GuestFacts): RunCheck {
 }
 
 /** PVE refuses most writes without quorum, and aborts some after they have begun (docs/pve-behaviour.md §6.2). */
-export function quorum({ quorate }: Pick<GuestFacts, 'quorate'>): RunCheck {
+export function quorum({ quorate }: Pick<GuestReadings, 'quorate'>): RunCheck {
   if (quorate === null) return warn('quorum', say('check.quorum-unknown'))
   return quorate ? ok('quorum', say('check.quorum-ok')) : block('quorum', say('check.quorum-lost'))
 }
 
 /** The config lock and the lock file. `allowed`: locks that do not prevent this run (a hibernated guest may be started). */
-export const unlocked = (facts: GuestFacts, allowed: readonly string[] = []): RunCheck[] => [
-  ...configLockChecks(facts, allowed),
-  ...lockFileChecks(facts),
+export const unlocked = (readings: GuestReadings, allowed: readonly string[] = []): RunCheck[] => [
+  ...configLockChecks(readings, allowed),
+  ...lockFileChecks(readings),
 ]
 
 /** Every change to a guest takes its lock file, and fails after waiting ten seconds (docs/pve-behaviour.md §5.2). */
-export function lockFileChecks({ guest, lockFile }: GuestFacts): RunCheck[] {
+export function lockFileChecks({ guest, lockFile }: GuestReadings): RunCheck[] {
   if (!guest || !lockFile) return []
   const { node } = guest
   if (lockFile.state === 'timed-out') return [warn('lock-file', say('check.lock-file-timed-out', { node }))]
@@ -36,7 +36,7 @@ export function lockFileChecks({ guest, lockFile }: GuestFacts): RunCheck[] {
   return [{ ...block('lock-file', say('check.lock-file-held', { command, pid, node })), passes: true }]
 }
 
-export function configLockChecks({ guest, stuck }: GuestFacts, allowed: readonly string[]): RunCheck[] {
+export function configLockChecks({ guest, stuck }: GuestReadings, allowed: readonly string[]): RunCheck[] {
   const lock = guest?.lock
   if (!lock) return []
   if (allowed.includes(lock)) return [ok('lock', say('check.lock-fits', { lock }))]
@@ -44,10 +44,10 @@ export function configLockChecks({ guest, stuck }: GuestFacts, allowed: readonly
 }
 
 /** For changes that QEMU itself carries out. PVE would time out, and leave its lock behind. */
-export const responsive = ({ guest }: GuestFacts): RunCheck[] =>
+export const responsive = ({ guest }: GuestReadings): RunCheck[] =>
   guest?.status === 'running' && !guest.qemuAnswers ? [block('answers', say('power.frozen'))] : []
 
-export const notATemplate = ({ guest }: GuestFacts): RunCheck[] =>
+export const notATemplate = ({ guest }: GuestReadings): RunCheck[] =>
   guest?.template ? [block('template', say('check.template', { name: guest.name }))] : []
 
 /** PVE does not remove disks from a protected guest, or add them to a protected container. */
@@ -64,5 +64,5 @@ export function haHealthy({ guest }: { guest: Pick<GuestNow, 'ha'> | null }): Ru
   return [ok('ha', say('check.ha-way', { state }))]
 }
 
-export const notSelf = ({ self, guest }: GuestFacts): RunCheck[] =>
+export const notSelf = ({ self, guest }: GuestReadings): RunCheck[] =>
   self ? [warn('self', say('check.self', { name: guest?.name ?? '' }))] : []

@@ -1,12 +1,12 @@
 import { parseProperty, type ConfigValues } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import type { PartProblem } from '../config/network-devices.ts'
+import type { DeviceProblem } from '../config/network-devices.ts'
 
 type Place = Pick<GuestNow, 'kind' | 'node' | 'vmid'>
 
 /** Devices of the node that a VM would not get at its start. It starts without a USB device that is not mapped. */
-export async function readDevices(guest: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
+export async function readDevices(guest: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const [missing, unmapped, taken] = await Promise.all([
     readMissing(guest, lines, pve),
     readUnmapped(guest, lines, pve),
@@ -31,7 +31,7 @@ const shortAddress = (address: string): string => address.toLowerCase().replace(
 const isSame = (a: string, b: string) => a === b || a.startsWith(`${b}.`) || b.startsWith(`${a}.`)
 
 /** Addresses change when a card is added or moved (qemu-server: src/PVE/QemuServer/PCI.pm, parse_hostpci). */
-async function readMissing({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
+async function readMissing({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const own = devicesIn(lines)
   const present = own.length === 0 ? null : await pve.node.pciDevices(node)
   if (present === null) return []
@@ -52,7 +52,7 @@ function mappingIn(key: string, line: string): Parameters<PveReader['node']['has
   return /^hostpci\d+$/.test(key) ? { kind: 'pci', mapping } : /^usb\d+$/.test(key) ? { kind: 'usb', mapping } : null
 }
 
-async function readUnmapped({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
+async function readUnmapped({ node }: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const found = Object.entries(lines).map(async ([key, line]) => {
     const wanted = mappingIn(key, line)
     if (!wanted || (await pve.node.hasMapping(node, wanted)) !== false) return []
@@ -65,7 +65,7 @@ async function readUnmapped({ node }: Place, lines: ConfigValues, pve: PveReader
  * Several VMs may have the same device configured, but only one of them can run, unless each gets a mediated part of
  * it (qemu-server: src/PVE/QemuServer/PCI.pm, reserve_pci_usage).
  */
-async function readTaken(guest: Place, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
+async function readTaken(guest: Place, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const exclusiveIn = (values: ConfigValues) => devicesIn(values).filter(({ isShared }) => !isShared)
   const own = exclusiveIn(lines)
   const others = own.length === 0 ? [] : await pve.guest.runningBeside(guest)

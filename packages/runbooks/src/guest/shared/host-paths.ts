@@ -3,7 +3,7 @@ import { pathTypesIn, type PathType } from '../../channel/answers.ts'
 import { isPathList } from '../../channel/commands.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import type { PartProblem } from '../config/network-devices.ts'
+import type { DeviceProblem } from '../config/network-devices.ts'
 
 /** `type`: null if any will do. */
 type HostPath = { key: string; path: string; type: 'directory' | 'device' | null }
@@ -42,11 +42,11 @@ const requiredSources = (entries: string): string[] =>
   })
 
 /** Bind mounts, disks and devices that the node lacks. Only SSH access shows them. */
-export async function readHostPaths(node: string, lines: ConfigValues, pve: PveReader): Promise<PartProblem[]> {
+export async function readHostPaths(node: string, lines: ConfigValues, pve: PveReader): Promise<DeviceProblem[]> {
   const needed = hostPathsIn(lines)
   if (needed.length === 0) return []
   const types = await readTypes(needed, node, pve)
-  const problems = needed.flatMap(({ key, path, type }, at): PartProblem[] => {
+  const problems = needed.flatMap(({ key, path, type }, at): DeviceProblem[] => {
     const found = types?.[at]
     if (found === undefined || (found !== 'missing' && (type === null || type === found))) return []
     const says = say(found === 'missing' || type === null ? 'power.no-path' : `power.not-a-${type}`, {

@@ -3,7 +3,7 @@ import type { GuestNow, LockFileNow, PveReader, StuckNow } from '../../pve-reade
 export { Vmid } from '../../form/fields.ts'
 
 /** The facts that nearly every run about a guest needs. Plain JSON: it is saved with the run. */
-export type GuestFacts = {
+export type GuestReadings = {
   guest: GuestNow | null
   quorate: boolean | null
   /** Steward itself runs in this guest. */
@@ -14,7 +14,7 @@ export type GuestFacts = {
   lockFile?: LockFileNow
 }
 
-export async function readGuest(vmid: number, pve: PveReader): Promise<GuestFacts> {
+export async function readGuest(vmid: number, pve: PveReader): Promise<GuestReadings> {
   const guest = await pve.guest.find(vmid)
   const lockFile = guest && (await pve.guest.lockFile(guest))
   return {
@@ -27,7 +27,7 @@ export async function readGuest(vmid: number, pve: PveReader): Promise<GuestFact
 }
 
 /** The guest, which the checks have found; plans without it have no steps. */
-export function present({ guest }: GuestFacts): GuestNow {
+export function present({ guest }: GuestReadings): GuestNow {
   if (!guest) throw new TypeError('steps of a run for a guest that is not there')
   return guest
 }

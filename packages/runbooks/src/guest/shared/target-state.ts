@@ -1,9 +1,9 @@
-import type { Stake } from '../../define-runbook.ts'
+import type { TargetState } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 
 /** For steps that remove or overwrite a guest. A restored guest may have the same configuration as before. */
-export const guestStake = ({ vmid, name }: Pick<GuestNow, 'vmid' | 'name'>): Stake => ({
+export const guestStake = ({ vmid, name }: Pick<GuestNow, 'vmid' | 'name'>): TargetState => ({
   says: say('engine.other-guest', { name }),
   async now(pve: PveReader) {
     const now = await pve.guest.find(vmid)

@@ -1,5 +1,5 @@
 import { parseProperty, type ConfigValues } from '@steward/pve-format'
-import type { Need } from '../../define-runbook.ts'
+import type { Permission } from '../../define-runbook.ts'
 
 /** Permissions on `/vms` that PVE requires for creating a VM (qemu-server: src/PVE/API2/Qemu.pm). */
 export const createVmPrivileges = [
@@ -16,7 +16,7 @@ export const createVmPrivileges = [
  * PVE requires permission for the present bridge of a card and for its new one, or only for the VLAN if it has one
  * (pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access). The server replaces the zone for a VNet.
  */
-export const bridgeNeeds = (cards: readonly (string | null | undefined)[]): Need[] =>
+export const bridgeNeeds = (cards: readonly (string | null | undefined)[]): Permission[] =>
   cards.flatMap((card) => {
     const { bridge, tag } = parseProperty(card ?? '').options
     if (bridge === undefined) return []
@@ -40,11 +40,11 @@ const devicesIn = (config: ConfigValues) =>
 export const isRootsCopy = (config: ConfigValues): boolean =>
   devicesIn(config).some(({ mapping }) => mapping === undefined)
 
-export const mappingNeeds = (config: ConfigValues): Need[] =>
+export const mappingNeeds = (config: ConfigValues): Permission[] =>
   devicesIn(config).flatMap(({ kind, mapping }) =>
     mapping === undefined ? [] : [{ path: `/mapping/${kind}/${mapping}`, privilege: 'Mapping.Use' }],
   )
 
-export const unlike = (needs: readonly Need[]): Need[] => [
+export const unlike = (needs: readonly Permission[]): Permission[] => [
   ...new Map(needs.map((need) => [`${need.path} ${need.privilege}`, need])).values(),
 ]

@@ -20,27 +20,27 @@ import {
   snapshotsPath,
   tasksOf,
   toolOf,
-  type SnapshotFacts,
+  type SnapshotReadings,
 } from './snapshot.ts'
 
 const Input = z.object({ vmid: Vmid, name: SnapshotName, start: z.boolean().default(false) })
 type Input = z.infer<typeof Input>
 
-export type RollbackFacts = SnapshotFacts & {
+export type RollbackReadings = SnapshotReadings & {
   /** HA decides whether it runs. Absent in older records, whose steps do not go through HA. */
   byHa?: boolean
   /** Absent in older records. */
   replication?: { jobs: readonly Pick<ReplicationNow, 'id' | 'target'>[]; mayStart: boolean }
 }
 
-export async function readToRollBack(vmid: number, pve: PveReader): Promise<RollbackFacts> {
-  const facts = await readSnapshots(vmid, pve)
-  const { guest, quorate } = facts
-  if (!guest) return facts
+export async function readRollback(vmid: number, pve: PveReader): Promise<RollbackReadings> {
+  const readings = await readSnapshots(vmid, pve)
+  const { guest, quorate } = readings
+  if (!guest) return readings
   // Without quorum, PVE waits ten seconds for a lock before it refuses to list the jobs.
   const jobs = quorate === true ? await pve.guest.replication(guest) : []
   return {
-    ...facts,
+    ...readings,
     byHa: guest.ha.managed && guest.ha.state !== 'ignored',
     replication: {
       jobs: jobs.map(({ id, target }) => ({ id, target })),
@@ -49,46 +49,47 @@ export async function readToRollBack(vmid: number, pve: PveReader): Promise<Roll
   }
 }
 
-export const checksToRollBack = ({ name }: { name: string }, facts: RollbackFacts): RunCheck[] => [
-  exists(facts),
-  quorum(facts),
-  ...unlocked(facts),
-  ...noTemplate(facts),
-  snapshotExists(facts, name),
-  ...(facts.snapshots.some((one) => one.name === name && one.state !== null)
+export const rollbackChecks = ({ name }: { name: string }, readings: RollbackReadings): RunCheck[] => [
+  exists(readings),
+  quorum(readings),
+  ...unlocked(readings),
+  ...noTemplate(readings),
+  snapshotExists(readings, name),
+  ...(readings.snapshots.some((one) => one.name === name && one.state !== null)
     ? [block('unfinished', say('savepoint.unfinished'))]
     : []),
-  ...(facts.byHa && holdsMemory(facts.snapshots, name) ? [warn('ha-memory', say('snapshot.ha-memory'))] : []),
-  ...replicationChecks(facts),
+  ...(readings.byHa && holdsMemory(readings.snapshots, name) ? [warn('ha-memory', say('snapshot.ha-memory'))] : []),
+  ...replicationChecks(readings),
 ]
 
-function replicationChecks({ replication }: RollbackFacts): RunCheck[] {
+function replicationChecks({ replication }: RollbackReadings): RunCheck[] {
   if (!replication || replication.mayStart || replication.jobs.length === 0) return []
   const targets = replication.jobs.map(({ target }) => target).join(', ')
   return [warn('replication', say('snapshot.replicates-later', { targets }))]
 }
 
 /** All later changes are lost, so the plan shows the last backup and needs a typed confirmation. */
-export const guestRollback = defineRunbook<Input, RollbackFacts>({
+export const guestRollback = defineRunbook<Input, RollbackReadings>({
   id: 'guest-rollback',
   rights: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
   input: Input,
   subject: guestSubject,
-  read: ({ vmid }, pve) => readToRollBack(vmid, pve),
+  read: ({ vmid }, pve) => readRollback(vmid, pve),
   title: ({ vmid, name }, { guest }) =>
     say('snapshot.title-rollback', { name: nameWithVmid(vmid, guest), vmid, snapshot: name }),
-  checks: checksToRollBack,
+  checks: rollbackChecks,
   steps: rollbackSteps,
-  impact: (input, facts) => ({
-    downtime: facts.guest?.status !== 'running' ? 'none' : runsAfter(input, facts) ? 'restart' : 'off',
+  impact: (input, readings) => ({
+    downtime: readings.guest?.status !== 'running' ? 'none' : runsAfter(input, readings) ? 'restart' : 'off',
     data: 'lost',
     says: say('snapshot.rollback-costs'),
   }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
-  needs: (input, facts) => [
+  needs: (input, readings) => [
     { path: `/vms/${input.vmid}`, privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' },
     // `start` is checked inside the method (qemu-server: src/PVE/API2/Qemu.pm, rollback).
-    ...(input.start || (facts.byHa && (runsAfter(input, facts) || (facts.guest && isWantedByHa(facts.guest))))
+    ...(input.start ||
+    (readings.byHa && (runsAfter(input, readings) || (readings.guest && isWantedByHa(readings.guest))))
       ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.PowerMgmt' }]
       : []),
   ],
@@ -97,7 +98,7 @@ export const guestRollback = defineRunbook<Input, RollbackFacts>({
 /** With its memory, the guest continues from that moment; without, it is off afterwards. */
 const holdsMemory = (snapshots: readonly SnapshotNow[], name: string): boolean =>
   snapshots.some((one) => one.name === name && one.memory)
-const runsAfter = ({ name, start }: Input, { snapshots }: RollbackFacts): boolean =>
+const runsAfter = ({ name, start }: Input, { snapshots }: RollbackReadings): boolean =>
   start || holdsMemory(snapshots, name)
 const isWantedByHa = ({ status, ha }: GuestNow): boolean => status === 'running' || ha.state === 'started'
 
@@ -105,17 +106,17 @@ const isWantedByHa = ({ status, ha }: GuestNow): boolean => status === 'running'
  * PVE stops the guest for a rollback without informing HA, which then tries to start it against the lock until the
  * resource is in its error state (pve-ha-manager: src/PVE/HA/LRM.pm).
  */
-export function rollbackSteps(input: Input, facts: RollbackFacts): Step[] {
-  const guest = present(facts)
+export function rollbackSteps(input: Input, readings: RollbackReadings): Step[] {
+  const guest = present(readings)
   const { name } = input
-  const { byHa = false, replication } = facts
+  const { byHa = false, replication } = readings
   const starts = { config: { snapshot: name }, optional: true } as const
   const startsItself: Effect[] =
-    !byHa && runsAfter(input, facts) ? [{ kind: 'starts-guest', node: guest.node, guest, ...starts }] : []
+    !byHa && runsAfter(input, readings) ? [{ kind: 'starts-guest', node: guest.node, guest, ...starts }] : []
   return [
     ...(byHa && isWantedByHa(guest) ? [stopByHa(guest)] : []),
     rollbackStep(guest, { name, start: input.start && !byHa }, startsItself),
-    ...(byHa && runsAfter(input, facts) ? [withHaState(powerStep('start', guest, starts), guest, 'started')] : []),
+    ...(byHa && runsAfter(input, readings) ? [withHaState(powerStep('start', guest, starts), guest, 'started')] : []),
     ...(replication?.mayStart ? replication.jobs.map((job) => replicateStep(guest, job)) : []),
   ]
 }

@@ -8,11 +8,11 @@ import { wrong } from '../../form/form.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { momentOf, say } from '../../say.ts'
 import { path } from '../../text.ts'
-import { partProblemChecks, type PartProblem } from '../config/network-devices.ts'
+import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
 import { readGoneDisks } from '../power/next-start.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
-import { present, readGuest, titleParams, Vmid, type GuestFacts } from '../shared/read-guest.ts'
+import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
 import { readSnapshotObstacles, sayObstacles, whyNoSnapshot } from './snapshot-storages.ts'
 import { unsavedIn } from './vmstate.ts'
 
@@ -34,12 +34,12 @@ export const SnapshotName = text({
   .refine((name) => !reserved.has(name), wrong(say('snapshot.name-reserved')))
   .refine(isSnapshotName)
 
-export type SnapshotFacts = GuestFacts & {
+export type SnapshotReadings = GuestReadings & {
   snapshots: readonly SnapshotNow[]
   /** Absent in older records, and if no snapshot is taken. */
   able?: boolean
   /** Missing disks. Absent in older records. */
-  gone?: PartProblem[]
+  gone?: DeviceProblem[]
   /** Disks of which PVE cannot take a snapshot. */
   unable?: readonly string[]
   ofNode?: readonly string[]
@@ -48,12 +48,12 @@ export type SnapshotFacts = GuestFacts & {
   /** Only for a snapshot that has to be taken soon after. */
   readAt?: number
 }
-type Facts = SnapshotFacts
+type Readings = SnapshotReadings
 
-export async function readSnapshots(vmid: number, pve: PveReader): Promise<Facts> {
-  const facts = await readGuest(vmid, pve)
-  const snapshots = facts.guest ? await pve.guest.snapshots(facts.guest) : []
-  return { ...facts, snapshots: snapshots.map((one) => ({ ...one })) }
+export async function readSnapshots(vmid: number, pve: PveReader): Promise<Readings> {
+  const readings = await readGuest(vmid, pve)
+  const snapshots = readings.guest ? await pve.guest.snapshots(readings.guest) : []
+  return { ...readings, snapshots: snapshots.map((one) => ({ ...one })) }
 }
 
 export const guestSubject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
@@ -79,16 +79,16 @@ const Take = z.object({
 })
 type Take = z.infer<typeof Take>
 
-export async function readToTake({ vmid, memory, within }: Take, pve: PveReader): Promise<Facts> {
-  const facts = await readSnapshots(vmid, pve)
-  const { guest } = facts
-  if (!guest) return facts
+export async function readToTake({ vmid, memory, within }: Take, pve: PveReader): Promise<Readings> {
+  const readings = await readSnapshots(vmid, pve)
+  const { guest } = readings
+  if (!guest) return readings
   const gone = await readGoneDisks(guest, pve)
   // PVE cannot answer this for a disk on a storage that is gone.
-  if (gone.length > 0) return { ...facts, gone }
+  if (gone.length > 0) return { ...readings, gone }
   const able = await pve.guest.canSnapshot(guest)
   return {
-    ...facts,
+    ...readings,
     able,
     gone,
     ...(!able && (await readSnapshotObstacles(guest, parseDisks((await pve.guest.config(guest)).values), pve))),
@@ -97,22 +97,22 @@ export async function readToTake({ vmid, memory, within }: Take, pve: PveReader)
   }
 }
 
-export const checksToTake = ({ name, memory }: Pick<Take, 'name' | 'memory'>, facts: Facts): RunCheck[] => [
-  exists(facts),
-  quorum(facts),
-  ...unlocked(facts),
-  ...responsive(facts),
-  ...noTemplate(facts),
-  ...(facts.able === false ? [notAble(facts)] : []),
-  ...partProblemChecks(facts.gone),
-  ...(facts.snapshots.some((one) => one.name === name)
+export const checksToTake = ({ name, memory }: Pick<Take, 'name' | 'memory'>, readings: Readings): RunCheck[] => [
+  exists(readings),
+  quorum(readings),
+  ...unlocked(readings),
+  ...responsive(readings),
+  ...noTemplate(readings),
+  ...(readings.able === false ? [notAble(readings)] : []),
+  ...deviceProblemChecks(readings.gone),
+  ...(readings.snapshots.some((one) => one.name === name)
     ? [block('name', say('snapshot.name-taken', { snapshot: name }))]
     : []),
-  ...(facts.guest && isReservedFor(facts.guest, name) ? [block('reserved', say('snapshot.name-reserved'))] : []),
-  ...(memory ? memoryChecks(facts) : []),
+  ...(readings.guest && isReservedFor(readings.guest, name) ? [block('reserved', say('snapshot.name-reserved'))] : []),
+  ...(memory ? memoryChecks(readings) : []),
 ]
 
-export const guestSnapshot = defineRunbook<Take, Facts>({
+export const guestSnapshot = defineRunbook<Take, Readings>({
   id: 'guest-snapshot',
   rights: [{ privilege: 'VM.Snapshot' }],
   input: Take,
@@ -121,7 +121,7 @@ export const guestSnapshot = defineRunbook<Take, Facts>({
   read: readToTake,
   title: ({ vmid, name }, { guest }) => say('snapshot.title-take', { ...titleParams(vmid, guest), snapshot: name }),
   checks: checksToTake,
-  steps: (wanted, facts) => [takeStep(present(facts), wanted, facts)],
+  steps: (wanted, readings) => [takeStep(present(readings), wanted, readings)],
   impact: ({ memory }) => ({
     downtime: memory ? 'maybe' : 'none',
     data: 'none',
@@ -130,16 +130,16 @@ export const guestSnapshot = defineRunbook<Take, Facts>({
   needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
 })
 
-const notAble = ({ guest, unable = [], ofNode = [] }: Facts): RunCheck =>
+const notAble = ({ guest, unable = [], ofNode = [] }: Readings): RunCheck =>
   block('able', sayObstacles(guest?.kind ?? 'qemu', { unable, ofNode }) ?? say('snapshot.not-able'))
 
-function memoryChecks({ guest, unsaved = [] }: Facts): RunCheck[] {
+function memoryChecks({ guest, unsaved = [] }: Readings): RunCheck[] {
   if (guest?.kind === 'lxc') return [block('memory', say('snapshot.no-memory-lxc'))]
   if (guest?.status !== 'running') return [warn('memory', say('snapshot.memory-off'))]
   return unsaved.length > 0 ? [block('memory', say('snapshot.memory-devices', { devices: unsaved.join(', ') }))] : []
 }
 
-function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Take, { readAt }: Facts): Step {
+function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Take, { readAt }: Readings): Step {
   const withMemory = memory && guest.status === 'running' && guest.kind === 'qemu'
   return {
     id: 'take',
@@ -198,16 +198,16 @@ const deleteAct = (guest: GuestNow, name: string, force: boolean) =>
 
 const Delete = z.object({ vmid: Vmid, name: SnapshotName, force: z.boolean().default(false) })
 
-export const checksToDelete = ({ name, force }: { name: string; force: boolean }, facts: Facts): RunCheck[] => [
-  exists(facts),
-  quorum(facts),
-  ...unlocked(facts),
-  ...responsive(facts),
-  snapshotExists(facts, name),
+export const checksToDelete = ({ name, force }: { name: string; force: boolean }, readings: Readings): RunCheck[] => [
+  exists(readings),
+  quorum(readings),
+  ...unlocked(readings),
+  ...responsive(readings),
+  snapshotExists(readings, name),
   ...(force ? [warn('force', say('snapshot.force'))] : []),
 ]
 
-export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Facts>({
+export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Readings>({
   id: 'guest-snapshot-delete',
   rights: [{ privilege: 'VM.Snapshot' }],
   input: Delete,
@@ -215,8 +215,8 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Facts>(
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),
   title: ({ vmid, name }, { guest }) => say('snapshot.title-delete', { ...titleParams(vmid, guest), snapshot: name }),
   checks: checksToDelete,
-  steps: ({ name, force }, facts) => {
-    const guest = present(facts)
+  steps: ({ name, force }, readings) => {
+    const guest = present(readings)
     return [
       {
         id: 'delete',
@@ -244,10 +244,10 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Facts>(
   needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
 })
 
-export const snapshotExists = ({ snapshots }: Facts, name: string): RunCheck =>
+export const snapshotExists = ({ snapshots }: Readings, name: string): RunCheck =>
   snapshots.some((one) => one.name === name)
     ? ok('snapshot', say('snapshot.there', { snapshot: name }))
     : block('snapshot', say('snapshot.missing', { snapshot: name }))
 
-export const noTemplate = ({ guest }: Facts): RunCheck[] =>
+export const noTemplate = ({ guest }: Readings): RunCheck[] =>
   guest?.template ? [block('template', say('snapshot.template'))] : []

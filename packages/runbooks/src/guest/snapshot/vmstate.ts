@@ -2,7 +2,7 @@ import type { ConfigValues } from '@steward/pve-format'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { disksIn } from '../clone/clone.ts'
 
-export type StatePlace = {
+export type StateStorage = {
   /** The storage for the memory. */
   storage: string
   /** Devices whose state cannot be saved. */
@@ -19,7 +19,7 @@ export const unsavedIn = (values: ConfigValues): string[] =>
     .toSorted()
 
 /** The storage that PVE will choose (qemu-server: src/PVE/QemuConfig.pm, find_vmstate_storage). */
-export async function readStatePlace(guest: GuestNow, pve: PveReader): Promise<StatePlace> {
+export async function readStateStorage(guest: GuestNow, pve: PveReader): Promise<StateStorage> {
   const [{ values }, storages] = await Promise.all([pve.guest.config(guest), pve.storage.on(guest.node)])
   const used = new Set(disksIn(values).map(({ storage }) => storage))
   const places = storages

@@ -10,12 +10,12 @@ export type ManyDeps = {
   store: RunStore
   findCluster(id: string): Cluster | null
   /** Starts one part; throws if it is refused. */
-  startPart(record: RunRecord, part: StartedPart): Promise<{ id: number }>
+  startPart(record: RunRecord, part: StartedChild): Promise<{ id: number }>
   stopping(): boolean
 }
 
 /** The input of a part, including the values that it gets from other parts. */
-export type StartedPart = {
+export type StartedChild = {
   runbook: string
   input: unknown
   forecast?: Json

@@ -9,10 +9,10 @@ import {
   TicketGone,
   wasSent,
   worstImpact,
-  type FanOut,
-  type Found,
+  type Batch,
+  type StepOutputs,
   type Json,
-  type Part,
+  type ChildRun,
   type Runbook,
   type RunRecord,
 } from '@steward/runbooks'
@@ -32,7 +32,7 @@ const quickTurnMs = 100
 const requestsOfPart = 3
 
 /** The plan of one part, as shown in the plan of the whole run. */
-export type PartPlan = { part: Part; plan: RunPlan }
+export type ChildPlan = { part: ChildRun; plan: RunPlan }
 /** The data that was read for all parts, and the problems of the whole run. */
 type Whole = { book: Runbook; own: RunPlan; input: Json; facts: Json; atOnce: number }
 
@@ -40,11 +40,11 @@ type Whole = { book: Runbook; own: RunPlan; input: Json; facts: Json; atOnce: nu
  * One plan for many parts. Possible parts are listed. Impossible ones are named and left out, or in a wizard prevent
  * the whole run.
  */
-export function planMany({ book, own, input, facts, atOnce }: Whole, parts: readonly PartPlan[]) {
+export function planMany({ book, own, input, facts, atOnce }: Whole, parts: readonly ChildPlan[]) {
   const isLoose = book.id === manyId
   const able = parts.filter(({ plan }) => !plan.blocked && plan.busyWith === null)
   // A wizard may have several parts for one guest.
-  const countOf = (some: readonly PartPlan[]) =>
+  const countOf = (some: readonly ChildPlan[]) =>
     isLoose ? some.length : new Set(some.map(({ plan }) => plan.subject.id)).size
   const unable = parts.filter((part) => !able.includes(part))
   const counts = { can: countOf(parts) - countOf(unable), count: countOf(parts), perNode: atOnce }
@@ -109,7 +109,7 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
   return { plan, kept }
 }
 
-const asRuns = (parts: readonly PartPlan[], perNode: number) => ({
+const asRuns = (parts: readonly ChildPlan[], perNode: number) => ({
   runs: parts.map(({ part, plan }) => ({ runbook: part.runbook, input: toJson(plan.input) })),
   perNode,
 })
@@ -118,7 +118,7 @@ const asRuns = (parts: readonly PartPlan[], perNode: number) => ({
 const sameAlready: ReadonlySet<string> = new Set(['power.on-already', 'power.off-already'])
 
 /** Selects the sentence that names the state of the guests that need no change. */
-function sameContext(parts: readonly PartPlan[], same: number): { context?: string } {
+function sameContext(parts: readonly ChildPlan[], same: number): { context?: string } {
   const keys = new Set(parts.flatMap(({ plan }) => plan.checks.map(({ says }) => says.key)))
   const [isOff, isOn] = [keys.has('power.off-already'), keys.has('power.on-already')]
   return isOff === isOn ? {} : { context: `${isOff ? 'off' : 'on'}${same === 1 ? 'Single' : ''}` }
@@ -131,7 +131,7 @@ const toJson = (value: unknown): Json => JSON.parse(JSON.stringify(value ?? null
  * All calls of the parts in one list. A part is shown by its first step. Steps that only check are listed in a wizard,
  * whose runs count them, but not for hundreds of guests.
  */
-function stepsOf(parts: readonly PartPlan[], { withLooks }: { withLooks: boolean }): PlannedStep[] {
+function stepsOf(parts: readonly ChildPlan[], { withLooks }: { withLooks: boolean }): PlannedStep[] {
   const steps: PlannedStep[] = []
   const starts: number[] = []
   for (const { plan } of parts) {
@@ -186,14 +186,14 @@ function troubles({ subject, checks, missing, blocked }: RunPlan): RunCheck[] {
 const distinct = (missing: RunPlan['missing']) => [...new Map(missing.map((one) => [one.command, one])).values()]
 
 /** Carries out a run with many parts: in their order, with a limit in each lane, until each part has ended. */
-export async function executeMany(record: RunRecord, fanOut: FanOut, deps: ManyDeps): Promise<void> {
+export async function executeMany(record: RunRecord, fanOut: Batch, deps: ManyDeps): Promise<void> {
   const { runs } = fanOut
   const { clock, store } = deps
   const failedToStart = new Set<number>()
   let heldUpBy: PausedFor | null = null
   while (!deps.stopping()) {
     const parts = await store.childrenOf(record.id)
-    const begun = new Set(parts.map((part) => partOf(part)))
+    const begun = new Set(parts.map((part) => childIndexOf(part)))
     const waiting = runs.flatMap((_, at) => (begun.has(at) || failedToStart.has(at) || record.cancelling ? [] : [at]))
     const working = parts.filter((part) => !isOver(part.record))
     if (waiting.length === 0 && working.every((part) => part.record.state === 'needs-attention'))
@@ -226,7 +226,7 @@ function commonPause(working: readonly StoredRun[]): PausedFor | null {
 
 type Turn = {
   record: RunRecord
-  fanOut: FanOut
+  fanOut: Batch
   parts: readonly StoredRun[]
   waiting: readonly number[]
   working: readonly StoredRun[]
@@ -239,12 +239,12 @@ async function startSome(turn: Turn, deps: ManyDeps): Promise<PausedFor | null> 
   const { record, fanOut, parts, waiting, working, cluster, failedToStart } = turn
   const { runs, atOnce, together } = fanOut
   const poller = cluster.clusterView(record.user)?.poller
-  const lanesOf = (run: Part | undefined) =>
+  const lanesOf = (run: ChildRun | undefined) =>
     run?.lanes ?? [`node/${poller?.picture().guests.get(subjectOf(run?.input))?.node ?? '?'}`]
   const busy = new Map<string, number>()
   // A part that waits for a person may do so for days, and uses no resources meanwhile.
   const busyNow = working.filter((part) => part.record.state !== 'needs-attention')
-  for (const part of busyNow) for (const lane of lanesOf(runs[partOf(part)])) count(busy, lane)
+  for (const part of busyNow) for (const lane of lanesOf(runs[childIndexOf(part)])) count(busy, lane)
   if (together) return startTogether({ ...turn, withinSec: together.withinSec }, deps)
   // Active parts still have to send requests, which come before new parts.
   let room = cluster.room() - sum(working.map(({ record: part }) => requestsOfPart - Number(part.steps.some(wasSent))))
@@ -270,7 +270,7 @@ async function startSome(turn: Turn, deps: ManyDeps): Promise<PausedFor | null> 
   return null
 }
 
-type Starting = { at: number; run: Part; planned?: () => Promise<void> }
+type Starting = { at: number; run: ChildRun; planned?: () => Promise<void> }
 
 async function startOne(
   turn: Turn,
@@ -278,7 +278,7 @@ async function startOne(
   { at, run, planned }: Starting,
 ): Promise<'begun' | 'refused' | 'cancelled' | PausedFor> {
   const { record, fanOut, parts } = turn
-  const found = (of: string) => outputsOf(parts.find((part) => nameOf(fanOut.runs, partOf(part)) === of))
+  const found = (of: string) => outputsOf(parts.find((part) => nameOf(fanOut.runs, childIndexOf(part)) === of))
   const input = fillInput(run.input, found)
   const forecast = run.forecast === undefined ? {} : { forecast: toJson(fillInput(run.forecast, found)) }
   try {
@@ -333,17 +333,18 @@ async function startTogether(turn: Turn & { withinSec: number }, deps: ManyDeps)
   return results.find((result) => result === 'sign-in' || result === 'pve') ?? null
 }
 
-const nameOf = (runs: readonly Part[], at: number): string => runs[at]?.id ?? (subjectOf(runs[at]?.input) || String(at))
-const outputsOf = (part: StoredRun | undefined): Found =>
+const nameOf = (runs: readonly ChildRun[], at: number): string =>
+  runs[at]?.id ?? (subjectOf(runs[at]?.input) || String(at))
+const outputsOf = (part: StoredRun | undefined): StepOutputs =>
   Object.assign({}, ...(part?.record.steps ?? []).map((step) => step.outputs ?? {}))
 
-type Standing = { runs: readonly Part[]; parts: readonly StoredRun[]; failedToStart: ReadonlySet<number> }
+type Standing = { runs: readonly ChildRun[]; parts: readonly StoredRun[]; failedToStart: ReadonlySet<number> }
 
 /** The state of the parts that must come first. One that waits for a person's decision may still succeed. */
-function standingOf({ after = [] }: Part, { runs, parts, failedToStart }: Standing): 'done' | 'open' | 'lost' {
+function standingOf({ after = [] }: ChildRun, { runs, parts, failedToStart }: Standing): 'done' | 'open' | 'lost' {
   const each = after.map((name) => {
     const at = runs.findIndex((_, index) => nameOf(runs, index) === name)
-    const state = parts.find((part) => partOf(part) === at)?.record
+    const state = parts.find((part) => childIndexOf(part) === at)?.record
     if (state?.state === 'succeeded') return 'done'
     // The node may never return, and the run would keep its subject from the repair.
     const isCutOff = state?.state === 'needs-attention' && state.problem?.key === 'engine.node-offline'
@@ -357,6 +358,6 @@ const count = (counts: Map<string, number>, key: string) => void counts.set(key,
 /** Browsers cannot send such a key: the contract does not allow a colon in it. */
 const keyOf = (parent: number, at: number) => `part:${parent}-${at}`
 /** The position of a part in its run. */
-export const partOf = (part: StoredRun): number => Number(part.record.key.split('-').at(-1))
+export const childIndexOf = (part: StoredRun): number => Number(part.record.key.split('-').at(-1))
 const subjectOf = (input: unknown): string =>
   typeof input === 'object' && input !== null && 'vmid' in input ? String(input.vmid) : ''

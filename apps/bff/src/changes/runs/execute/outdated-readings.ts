@@ -1,10 +1,10 @@
 import { mayHaveChanged, type Act, type PveAct, type RunRecord } from '@steward/runbooks'
-import { whole } from '../../../pve/readers/fact-store.ts'
-import { facts, type FactName } from '../../../pve/readers/facts.ts'
+import { readingDefinitions, type ReadingName } from '../../../pve/readers/reading-definitions.ts'
+import { whole } from '../../../pve/readers/reading-store.ts'
 import type { OutOfTurn } from '../../../pve/readers/scheduler/round-schedule.ts'
 
 /** By the path of a call or the name of a shell command: the rarely read facts that it changes. */
-const changes: readonly (readonly [RegExp, readonly FactName[]])[] = [
+const changes: readonly (readonly [RegExp, readonly ReadingName[]])[] = [
   [/^\/nodes\/[^/]+\/network|^interfaces-/, ['nodeNetwork']],
   [/^\/nodes\/[^/]+\/apt|^packages-|^apt-sources-/, ['nodeRepositories', 'nodePackages']],
   [/^\/nodes\/[^/]+\/status$/, ['nodeStatus', 'nodeServices', 'nodePackages', 'nodeNetwork']],
@@ -45,9 +45,9 @@ function outdatedByAct(act: Act): OutOfTurn[] {
     node: [...nameIn(act.node), ...(what.endsWith('/migrate') ? nameIn(parameters['target']) : [])],
     guest: nameIn(/\/(?:qemu|lxc)\/(\d+)/.exec(what)?.[1] ?? parameters['vmid']),
   }
-  const pools: FactName[] = act.kind === 'pve' && freesSpace(act) ? ['nodeThinPools', 'nodeZfs'] : []
+  const pools: ReadingName[] = act.kind === 'pve' && freesSpace(act) ? ['nodeThinPools', 'nodeZfs'] : []
   return [...changes.flatMap(([pattern, names]) => (pattern.test(what) ? names : [])), ...pools].flatMap((round) => {
-    const { per } = facts[round]
+    const { per } = readingDefinitions[round]
     return targets[per === 'cluster' || per === 'node' ? per : 'guest'].map((target) => ({
       round,
       target,

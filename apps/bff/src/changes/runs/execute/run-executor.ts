@@ -19,11 +19,11 @@ import { seconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
 import type { ChannelService } from '../../channel/service.ts'
 import { executeMany } from '../batch/batch.ts'
-import type { StartedPart } from '../batch/batch-deps.ts'
+import type { StartedChild } from '../batch/batch-deps.ts'
 import { createFollowers } from '../batch/followers.ts'
 import { treeOf } from '../batch/tree.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
-import type { PlannedStarts } from '../schedule/scheduled-start.ts'
+import type { ScheduledStarts } from '../schedule/scheduled-start.ts'
 import type { RunSecrets } from '../secrets.ts'
 import { createStoppingNodes } from '../stopping-nodes.ts'
 import { createPorts } from './ports.ts'
@@ -45,11 +45,11 @@ export type ExecutorDeps = {
   findCluster(id: string): Cluster | null
   ticketOf(cluster: string, user: string, run: number): PveAuth | null
   /** Whether a planned run may begin or continue. */
-  mayBegin: PlannedStarts
+  mayBegin: ScheduledStarts
   /** Removes the sign-in that was kept for the run. */
   releaseSignIn(run: number): Promise<void>
   /** Plans and starts one part of a larger run, in the name of the person who started it. */
-  startPart(parent: RunRecord, part: StartedPart, shared: SharedGuests): Promise<{ id: number }>
+  startPart(parent: RunRecord, part: StartedChild, shared: SharedGuests): Promise<{ id: number }>
 }
 
 /** The active runs of this process. Each continues as far as possible, and again when the reason for its wait has ended. */

@@ -1,21 +1,21 @@
 import type { RunPlan } from '@steward/contracts'
-import type { ReadRefused, Need } from '@steward/runbooks'
+import type { ReadRefused, Permission } from '@steward/runbooks'
 import { grantLines, heldAt, readRoles } from '../../../users/access/grants.ts'
 import { asTrouble } from '../execute/errors.ts'
-import { holds, type Person } from '../person.ts'
+import { hasPrivilege, type Person } from '../person.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
 import { inItsZone } from './vnet-needs.ts'
 
-const inZones = ({ clusterView }: Person, needs: readonly Need[]): Need[] =>
+const inZones = ({ clusterView }: Person, needs: readonly Permission[]): Permission[] =>
   needs.flatMap((need) => inItsZone(need, clusterView.poller.gathered().facts) ?? [])
 
 /** The rights that a run's person lacks, each with the commands that add it without removing others. */
 export async function missingOf(
   person: Person,
-  needs: readonly Need[],
+  needs: readonly Permission[],
   shared?: SharedGuests,
 ): Promise<RunPlan['missing']> {
-  const missing = inZones(person, needs).filter((need) => !holds(person, need))
+  const missing = inZones(person, needs).filter((need) => !hasPrivilege(person, need))
   if (missing.length === 0) return []
   const api = person.cluster.api(person.auth)
   try {
@@ -39,7 +39,7 @@ export async function missingOf(
 }
 
 /** Whether PVE grants the person all these rights now. */
-export async function hasNow(person: Person, needs: readonly Need[]): Promise<boolean> {
+export async function hasNow(person: Person, needs: readonly Permission[]): Promise<boolean> {
   const api = person.cluster.api(person.auth)
   const rightsOn = async (path: string) => (await api.call('accessPermissions', { path })).data[path] ?? {}
   const held = await Promise.all(
@@ -53,7 +53,7 @@ export async function hasNow(person: Person, needs: readonly Need[]): Promise<bo
 }
 
 /** The right that is missing according to PVE's refusal; the first one if PVE names alternatives. */
-export function needIn({ message }: ReadRefused): Need | null {
+export function needIn({ message }: ReadRefused): Permission | null {
   const [, path, privilege] = /Permission check failed \((\/[^,\s]*), ([A-Za-z.]+)/.exec(message) ?? []
   return path === undefined || privilege === undefined ? null : { path, privilege }
 }

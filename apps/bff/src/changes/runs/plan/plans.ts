@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { RunHold, RunPlan, VersionKind } from '@steward/contracts'
+import type { RunLock, RunPlan, VersionKind } from '@steward/contracts'
 import {
   byHand,
   findRunbook,
@@ -10,11 +10,11 @@ import {
   planWithout,
   problemsIn,
   type Json,
-  type Need,
+  type Permission,
   type Outside,
-  type Part,
+  type ChildRun,
   type PveReader,
-  type Planned,
+  type BuiltPlan,
   type Runbook,
   type WayOf,
 } from '@steward/runbooks'
@@ -39,13 +39,13 @@ import { missingOf, needIn } from './missing.ts'
 import { forOverride, refuseOverride, withOverrideKeys } from './override.ts'
 
 /** `override`: keys of the blocks that the user overrides. */
-export type Wanted = { runbook: string; input: unknown; override?: readonly string[] | undefined }
+export type RunRequest = { runbook: string; input: unknown; override?: readonly string[] | undefined }
 /** A plan with the data that is stored when it is started. */
 export type Made = {
   plan: RunPlan
   input: Json
   facts: Json
-  holds: readonly RunHold[]
+  holds: readonly RunLock[]
   /** The person's user name in the other clusters that the run uses. */
   elsewhere: Readonly<Record<string, string>>
   /** The moment before the first reading for the plan. */
@@ -53,7 +53,7 @@ export type Made = {
 }
 
 /** Makes plans: reads, checks and lists, but never changes anything. */
-export type Planner = (person: Person, wanted: Wanted, shared?: SharedGuests) => Promise<Made>
+export type Planner = (person: Person, wanted: RunRequest, shared?: SharedGuests) => Promise<Made>
 
 type Deps = {
   clock: Clock
@@ -92,13 +92,13 @@ export function createPlanner({
     return { [ownKey]: await keyOf(cluster.record.id), ...Object(input) }
   }
 
-  async function busyWith(cluster: string, holds: readonly RunHold[], book: Runbook): Promise<number | null> {
+  async function busyWith(cluster: string, holds: readonly RunLock[], book: Runbook): Promise<number | null> {
     const id = await store.busy(cluster, holds)
     const other = id === null ? null : await store.find(cluster, id)
     return other && book.overtakes?.includes(other.record.runbook) ? null : id
   }
 
-  type Making = { made: Planned; input: Json; shared?: SharedGuests | undefined }
+  type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
   /** Adds the obstacles for this person at this moment. */
   async function finish(person: Person, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
     const { facts: _, needs, holds, identity, settled: __, ...shown } = made
@@ -116,7 +116,7 @@ export function createPlanner({
 
   async function planOne(
     person: Person,
-    { runbook, input, override: overrides = [] }: Wanted,
+    { runbook, input, override: overrides = [] }: RunRequest,
     { shared, hasSiblings = false }: { shared?: SharedGuests | undefined; hasSiblings?: boolean },
   ): Promise<Omit<Made, 'since'>> {
     const { cluster, user } = person
@@ -171,8 +171,8 @@ export function createPlanner({
   /** A part whose objects do not exist yet is planned from a forecast. */
   async function planPart(
     person: Person,
-    part: Part,
-    { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<Wanted, 'override'>,
+    part: ChildRun,
+    { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<RunRequest, 'override'>,
   ) {
     const book = bookOf(part.runbook)
     if (book.parts)
@@ -194,7 +194,7 @@ export function createPlanner({
 
   async function planAll(
     person: Person,
-    wanted: Wanted,
+    wanted: RunRequest,
     shared: SharedGuests | undefined,
   ): Promise<Omit<Made, 'since'>> {
     const book = bookOf(wanted.runbook)
@@ -249,7 +249,11 @@ const wayOf = ({ cluster, user, auth, clusterView }: Person): Way => ({
 })
 
 /** Checks each right in the cluster where it is needed, with the person's own ticket there. */
-async function missingIn(person: Person, needs: readonly Need[], shared?: SharedGuests): Promise<RunPlan['missing']> {
+async function missingIn(
+  person: Person,
+  needs: readonly Permission[],
+  shared?: SharedGuests,
+): Promise<RunPlan['missing']> {
   const places = Map.groupBy(needs, ({ cluster }) => cluster ?? null)
   const found = await Promise.all(
     [...places].map(async ([cluster, own]) => {
@@ -269,7 +273,7 @@ async function planUnread(
   book: Runbook,
   input: Json,
   { error, pve }: { error: unknown; pve: PveReader },
-): Promise<Planned> {
+): Promise<BuiltPlan> {
   if (!(error instanceof ReadRefused)) throw error
   const need = needIn(error)
   // PVE begins the text of every 403 like this; its other errors have nothing to do with permissions.

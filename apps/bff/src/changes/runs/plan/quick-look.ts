@@ -1,5 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
-import { assemble, emptyPicture } from '@steward/cluster-state'
+import { assemble, emptyClusterState } from '@steward/cluster-state'
 import { nothingGathered } from '../../../pve/readers/gathered.ts'
 import { seconds, type Clock } from '../../../runtime/clock.ts'
 import type { ReaderView } from '../reader/look.ts'
@@ -26,6 +26,6 @@ export async function lookQuickly(api: Pick<PveApi, 'call'>, clock: Clock): Prom
     guestConfigs: gathered.guestConfigs,
     reportedAddresses: gathered.reportedAddresses,
   }
-  const picture = assemble(readings, emptyPicture)
+  const picture = assemble(readings, emptyClusterState)
   return { picture: () => picture, readings: () => readings, gathered: () => gathered }
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createFactStore, noteRead, whole } from '../../../pve/readers/fact-store.ts'
+import { createReadingStore, noteRead, whole } from '../../../pve/readers/reading-store.ts'
 import { inItsZone } from './vnet-needs.ts'
 
-const facts = createFactStore()
+const facts = createReadingStore()
 const read = <Value>(value: Value) => ({ value, readAt: 0, call: '' })
 noteRead(facts.vnets, whole, read([{ vnet: 'dmz', zone: 'office' }]))
 noteRead(facts.nodeNetwork, 'pve', read({ interfaces: [{ iface: 'lan', type: 'bridge' }], changes: null }))

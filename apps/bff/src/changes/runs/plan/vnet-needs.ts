@@ -1,12 +1,15 @@
-import type { Need } from '@steward/runbooks'
-import { whole, type FactStore } from '../../../pve/readers/fact-store.ts'
+import type { Permission } from '@steward/runbooks'
+import { whole, type ReadingStore } from '../../../pve/readers/reading-store.ts'
 
 /**
  * Runbooks ask for every network of a card as if it were a bridge of the node. The permission for a VNet is in its own
  * zone (pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access). null: the name may be a VNet that Steward cannot
  * see, so only PVE can decide.
  */
-export function inItsZone(need: Need, { vnets, nodeNetwork }: Pick<FactStore, 'vnets' | 'nodeNetwork'>): Need | null {
+export function inItsZone(
+  need: Permission,
+  { vnets, nodeNetwork }: Pick<ReadingStore, 'vnets' | 'nodeNetwork'>,
+): Permission | null {
   const [, name, tag = ''] = /^\/sdn\/zones\/localnetwork\/([^/]+)(\/\d+)?$/.exec(need.path) ?? []
   if (name === undefined) return need
   const zone = vnets.read.get(whole)?.value.find(({ vnet }) => vnet === name)?.zone

@@ -1,6 +1,6 @@
 import { PveError, type CallReply, type PveApi } from '@steward/pve-client'
 import type { CephNow, SafetyReader } from '@steward/runbooks'
-import { whole } from '../../../pve/readers/fact-store.ts'
+import { whole } from '../../../pve/readers/reading-store.ts'
 import { whenUnread, type Look } from './look.ts'
 
 /** Ceph was never installed on the node, or never set up. */

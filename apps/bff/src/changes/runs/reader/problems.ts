@@ -2,8 +2,8 @@ import type { FindingRow } from '@steward/contracts'
 import { rules, type AnyRule, type Judged, type Outcome } from '@steward/diagnostics'
 import type { EffectTarget, ProblemNow, ProblemsNow } from '@steward/runbooks'
 import { createRedactor } from '../../../pve/live/redact.ts'
-import { whole } from '../../../pve/readers/fact-store.ts'
-import { factNames, facts } from '../../../pve/readers/facts.ts'
+import { readingNames, readingDefinitions } from '../../../pve/readers/reading-definitions.ts'
+import { whole } from '../../../pve/readers/reading-store.ts'
 import type { OutOfTurn } from '../../../pve/readers/scheduler/round-schedule.ts'
 import type { ReaderView } from './look.ts'
 
@@ -44,8 +44,8 @@ const mayBlock = ({ effects: { blocks = [], blocksIfCritical = [] } }: Concerned
   blocks.includes(kind) || blocksIfCritical.includes(kind)
 
 const readingsOf = ({ needs }: AnyRule, node: string): OutOfTurn[] =>
-  factNames.flatMap((round) => {
-    const { per } = facts[round]
+  readingNames.flatMap((round) => {
+    const { per } = readingDefinitions[round]
     const isNeeded = needs.some((need) => need === round) && (per === 'cluster' || per === 'node')
     return isNeeded ? [{ round, target: per === 'node' ? node : whole, withinMs: freshMs }] : []
   })

@@ -1,7 +1,7 @@
-import { holdsWatchdog } from '@steward/diagnostics'
+import { hasArmedWatchdog } from '@steward/diagnostics'
 import type { PveApi } from '@steward/pve-client'
 import type { ClusterReader, HaNow, SafetyReader, StorageTraits } from '@steward/runbooks'
-import { whole } from '../../../pve/readers/fact-store.ts'
+import { whole } from '../../../pve/readers/reading-store.ts'
 import { cephReads } from './ceph.ts'
 import { readQdevice } from './cluster-reads.ts'
 import { readConfig } from './guest/guest-config.ts'
@@ -99,6 +99,6 @@ async function readHa(api: PveApi): Promise<HaNow> {
     resources: data.flatMap(({ type, sid, node, state }) =>
       type === 'service' && sid !== undefined && node !== undefined && state !== 'ignored' ? [{ sid, node }] : [],
     ),
-    watched: data.flatMap((row) => (holdsWatchdog(row) ? (row.node ?? []) : [])),
+    watched: data.flatMap((row) => (hasArmedWatchdog(row) ? (row.node ?? []) : [])),
   }
 }

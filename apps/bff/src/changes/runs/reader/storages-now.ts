@@ -1,5 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
-import { filledPart } from '@steward/pve-format'
+import { usageRatio } from '@steward/pve-format'
 import type { StorageNow } from '@steward/runbooks'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
@@ -24,7 +24,7 @@ export async function readStoragesNow({ view, poller }: Sight, node: string, api
     node,
     content: row.content,
     shared: row.shared,
-    ...(usage.get(row.storage) ?? { free: row.free, filled: filledPart(row) }),
+    ...(usage.get(row.storage) ?? { free: row.free, filled: usageRatio(row) }),
     active: row.state === 'available' || (isNew(row) && usage.has(row.storage)),
     kind: row.kind,
   }))
@@ -39,7 +39,7 @@ export async function readUsage(api: PveApi, node: string): Promise<Map<string, 
     .catch(() => null)
   return new Map(
     answer?.data.flatMap(({ storage, active, avail: free, used = null, total: max = null }) =>
-      active && free !== undefined ? [[storage, { free, filled: filledPart({ used, max, free }) }] as const] : [],
+      active && free !== undefined ? [[storage, { free, filled: usageRatio({ used, max, free }) }] as const] : [],
     ),
   )
 }

@@ -1,5 +1,5 @@
 import { readInterface, type Interface } from '@steward/pve-format'
-import { whole } from '../../../pve/readers/fact-store.ts'
+import { whole } from '../../../pve/readers/reading-store.ts'
 import type { Look } from './look.ts'
 
 /**

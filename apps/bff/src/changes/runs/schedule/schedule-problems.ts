@@ -4,7 +4,7 @@ import type { OwnInput } from '@steward/diagnostics'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 
 /** Rule input: planned runs of each cluster that wait for a person or did not succeed. */
-export type PlannedTrouble = {
+export type ScheduleProblems = {
   look(): Promise<void>
   /** The same object while nothing has changed. */
   of(cluster: string): OwnInput['plannedChanges']
@@ -16,7 +16,10 @@ const reportedSec = 86_400
 const forPersons = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
 const failures = new Set<RunRecord['state']>(['failed', 'partly'])
 
-export function createPlannedTrouble(clock: Clock, store: Pick<RunStore, 'planned' | 'childrenOf'>): PlannedTrouble {
+export function createScheduleProblems(
+  clock: Clock,
+  store: Pick<RunStore, 'planned' | 'childrenOf'>,
+): ScheduleProblems {
   const found = new Map<string, OwnInput['plannedChanges']>()
   const none: OwnInput['plannedChanges'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
 

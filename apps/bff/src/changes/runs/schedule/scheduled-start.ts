@@ -5,7 +5,7 @@ import {
   PveAway,
   say,
   TicketGone,
-  type PlannedStart,
+  type ScheduledStart,
   type RunRecord,
 } from '@steward/runbooks'
 import type { RunStore, StoredRun } from '../../../data/store/tables/runs.ts'
@@ -28,7 +28,7 @@ type Deps = {
 }
 
 /** Starts a planned run at its time; returns whether it may continue. */
-export type PlannedStarts = (run: StoredRun) => Promise<boolean>
+export type ScheduledStarts = (run: StoredRun) => Promise<boolean>
 
 type Verdict =
   | { kind: 'wait'; why: PausedFor }
@@ -41,7 +41,7 @@ const lookAgainMs = 60_000
 /** A clean-up waits this long for guests that are locked, for example by their backup. Then it leaves them out. */
 const patienceSec = 6 * 3600
 
-export function createPlannedStarts(deps: Deps): PlannedStarts {
+export function createScheduledStarts(deps: Deps): ScheduledStarts {
   const { clock, store } = deps
   const lookedAtMs = new Map<number, number>()
 
@@ -65,7 +65,7 @@ export function createPlannedStarts(deps: Deps): PlannedStarts {
     return false
   }
 
-  async function begin(run: StoredRun, planned: PlannedStart, made: Made) {
+  async function begin(run: StoredRun, planned: ScheduledStart, made: Made) {
     const { record } = run
     const { plan, record: now } = fromPlan(made)
     const startedAt = seconds(clock)
@@ -79,7 +79,7 @@ export function createPlannedStarts(deps: Deps): PlannedStarts {
     return true
   }
 
-  async function judge(run: StoredRun, planned: PlannedStart): Promise<Verdict> {
+  async function judge(run: StoredRun, planned: ScheduledStart): Promise<Verdict> {
     const { record } = run
     const { from, until } = planned
     const now = seconds(clock)
@@ -126,7 +126,7 @@ export function createPlannedStarts(deps: Deps): PlannedStarts {
 }
 
 /** The difference from the confirmed plan, if there is one. */
-function doubtIn({ plan, record }: StoredRun, planned: PlannedStart, made: Made): Doubt | null {
+function doubtIn({ plan, record }: StoredRun, planned: ScheduledStart, made: Made): Doubt | null {
   const known = new Set(plan.checks.map(keyOf))
   const [against] = made.plan.checks
     .filter(({ level, unchecked }) => level !== 'ok' && !unchecked)
@@ -141,7 +141,7 @@ function doubtIn({ plan, record }: StoredRun, planned: PlannedStart, made: Made)
   return says && { says }
 }
 
-function differenceFrom(record: RunRecord, { hash }: PlannedStart, made: Made): Said | null {
+function differenceFrom(record: RunRecord, { hash }: ScheduledStart, made: Made): Said | null {
   const book = findRunbook(record.runbook)
   if (!book) return say('planned.changed')
   // Child runs are planned when their turn comes; any other run must match the confirmed plan.
@@ -157,7 +157,7 @@ const partsOf = ({ runbook, input }: RunRecord, facts: RunRecord['facts']) =>
   JSON.stringify(findRunbook(runbook)?.parts?.(input, facts).runs ?? [])
 
 /** Runs without a person who watches, so a new critical problem must be checked first. */
-function newProblem(cluster: Cluster, { at, until }: PlannedStart): Doubt | null {
+function newProblem(cluster: Cluster, { at, until }: ScheduledStart): Doubt | null {
   const found = [...(cluster.sharedFindings()?.values() ?? [])].filter(
     (row) =>
       row.severity === 'critical' && row.state === 'open' && row.since > at && row.snooze === null && !row.onPurpose,

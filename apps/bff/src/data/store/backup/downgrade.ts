@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { appliedMigrations } from '../database.ts'
 import { fileProblemOf } from '../file-errors.ts'
-import { databasePath, type Place } from '../files.ts'
+import { databasePath, type DataLocation } from '../files.ts'
 import { findDamage } from '../integrity.ts'
 import { migrations } from '../migrations/migrations.ts'
 import { lastBuild } from './build-copies.ts'
@@ -12,7 +12,7 @@ import { replaceDatabase, withDataLocked } from './replace-data.ts'
 import type { Restored } from './restore.ts'
 import { markRestored } from './rollback-record.ts'
 
-export type WentBack = Restored & {
+export type DowngradeResult = Restored & {
   /** When the copy was made, as a Unix time. */
   from: number
   /** All actions since then, the oldest first; null if the later data is damaged. */
@@ -24,7 +24,10 @@ type Action = { at: number; user: string; action: string; detail: string }
  * Puts back the newest copy from before an update that this release understands, and lists the actions since then. Null:
  * there is none. `build`: the installed one.
  */
-export function goBack(place: Place, build: string | null = null): Promise<WentBack | 'unused' | null> {
+export function downgrade(
+  place: DataLocation,
+  build: string | null = null,
+): Promise<DowngradeResult | 'unused' | null> {
   return withDataLocked(place, async (prepared) => {
     const file = databasePath(place)
     const copies = readdirSync(place.dataDir)
@@ -69,7 +72,7 @@ function isUnderstood(copy: string): boolean {
 }
 
 /** The audit log names every change of a cluster and of the settings. */
-function doneSince(now: string, copy: string): WentBack['lost'] {
+function doneSince(now: string, copy: string): DowngradeResult['lost'] {
   const last = reading(copy, (sqlite) => Number(sqlite.prepare('select max(seq) from audit').pluck().get() ?? 0))
   const query = 'select at, user, action, detail from audit where seq > ? order by seq'
   try {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { OwnBackup } from '@steward/contracts'
 import { connectionOf, type Database } from '../database.ts'
 import { fileProblemOf } from '../file-errors.ts'
-import { removeQuietly, type Place } from '../files.ts'
+import { removeQuietly, type DataLocation } from '../files.ts'
 import { writeBackup } from './write-backup.ts'
 
 /** Backups that wait to be downloaded. */
@@ -14,7 +14,7 @@ export type OwnBackups = {
   find(id: string): string | null
 }
 
-export function createOwnBackups(place: Place, database: Database): OwnBackups {
+export function createOwnBackups(place: DataLocation, database: Database): OwnBackups {
   const made = new Map<string, string>()
   async function makeIn(folder: string, password: string): Promise<OwnBackup> {
     const id = randomBytes(12).toString('hex')

@@ -3,13 +3,13 @@ import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { ConfigError } from '../../../config.ts'
+import { lockPath, tryLockData } from '../data-lock.ts'
 import { errorCode, inFolder } from '../file-errors.ts'
-import { databasePath, giveToOwner, keepAs, moveFile, removeQuietly, unusedName, type Place } from '../files.ts'
-import { lockPath, tryLockData } from '../hold-data.ts'
+import { databasePath, giveToOwner, keepAs, moveFile, removeQuietly, unusedName, type DataLocation } from '../files.ts'
 import { removeLeftovers, withWorkFolder } from './work-folder.ts'
 
 /** Runs `work` while no server can use the data, with a path at which it can prepare the new database. */
-export async function withDataLocked<T>(place: Place, work: (prepared: string) => Promise<T>): Promise<T> {
+export async function withDataLocked<T>(place: DataLocation, work: (prepared: string) => Promise<T>): Promise<T> {
   const { dataDir } = place
   const running = new ConfigError(`Steward is running with the data in ${dataDir}. Stop it first.`)
   const unlock = tryLockData(dataDir)
@@ -46,7 +46,7 @@ function mergeLog(file: string): 'in-use' | 'free' {
  * Replaces the database with one rename, so that there is a complete one at every moment. Returns where the previous one
  * is kept; null if there was none.
  */
-export async function replaceDatabase(place: Place, prepared: string): Promise<string | null> {
+export async function replaceDatabase(place: DataLocation, prepared: string): Promise<string | null> {
   const file = databasePath(place)
   const beside = unusedName(`${file}.before-restore`)
   const hasPrevious = existsSync(file)

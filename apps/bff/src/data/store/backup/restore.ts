@@ -12,7 +12,7 @@ import {
   setAside,
   syncFolder,
   writePrivate,
-  type Place,
+  type DataLocation,
 } from '../files.ts'
 import { findDamage, hasTable } from '../integrity.ts'
 import { migrations } from '../migrations/migrations.ts'
@@ -34,13 +34,13 @@ type Wanted = {
 }
 
 /** The backup's key waits here until the database has been replaced. */
-const stagedKeyPath = (place: Place) => `${keyPath(place)}.restoring`
+const stagedKeyPath = (place: DataLocation) => `${keyPath(place)}.restoring`
 
 /**
  * Replaces the data with a backup. Everything is prepared and checked first; the rename of the database then decides
  * whether the restore has happened.
  */
-export function putBack(place: Place, { file, passwords }: Wanted): Promise<Restored> {
+export function restoreBackup(place: DataLocation, { file, passwords }: Wanted): Promise<Restored> {
   return withDataLocked(place, async (prepared) => {
     const key = await decodeBackup(file, await passwords(), (database) => writePrivate(prepared, database))
     const present = readKey(keyPath(place))
@@ -84,7 +84,7 @@ function prepare(prepared: string, { file, key, keptKey }: { file: string; key: 
   }
 }
 
-async function stageKey(place: Place, key: Buffer) {
+async function stageKey(place: DataLocation, key: Buffer) {
   const staged = stagedKeyPath(place)
   await rm(staged, { force: true })
   await writePrivate(staged, keyText(key))
@@ -94,14 +94,14 @@ async function stageKey(place: Place, key: Buffer) {
   await syncFolder(dirname(staged))
 }
 
-async function useStagedKey(place: Place) {
+async function useStagedKey(place: DataLocation) {
   const file = keyPath(place)
   await setAside(file, '.before-restore')
   await moveFile(stagedKeyPath(place), file)
 }
 
 /** Completes a restore that was killed after it had replaced the database, or removes the key of one that had not. */
-export async function finishRestore(place: Place, sqlite: SQLite.Database): Promise<void> {
+export async function finishRestore(place: DataLocation, sqlite: SQLite.Database): Promise<void> {
   const staged = readKey(stagedKeyPath(place))
   if (staged === 'missing') return
   const opens = (key: Buffer | string) => typeof key !== 'string' && opensSecrets(sqlite, sealWith(key))

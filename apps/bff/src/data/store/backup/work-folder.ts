@@ -1,7 +1,7 @@
 import { mkdtemp, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { tryLock } from '../data-lock.ts'
 import { databasePath, giveToOwner, removeQuietly, withTemporary } from '../files.ts'
-import { tryLock } from '../hold-data.ts'
 
 const prefix = 'tmp-steward-'
 

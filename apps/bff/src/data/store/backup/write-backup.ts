@@ -5,7 +5,15 @@ import { basename, dirname, join, resolve } from 'node:path'
 import SQLite from 'better-sqlite3'
 import { isExclusive } from '../database.ts'
 import { DataError, errorCode, fileProblemOf, inFolder } from '../file-errors.ts'
-import { databasePath, keyPath, removeQuietly, syncFolder, withTemporary, writePrivate, type Place } from '../files.ts'
+import {
+  databasePath,
+  keyPath,
+  removeQuietly,
+  syncFolder,
+  withTemporary,
+  writePrivate,
+  type DataLocation,
+} from '../files.ts'
 import { findDamage, hasTable } from '../integrity.ts'
 import { describeKeyProblem, readKey, sealWith } from '../seal.ts'
 import { opensSecrets } from '../sealed-values.ts'
@@ -30,7 +38,7 @@ export const backupName = (atMs: number): string => `steward-${new Date(atMs).to
  * Writes an encrypted backup, also while the server runs. The file appears only when it is complete and has been
  * decrypted again, and never replaces another one.
  */
-export function writeBackup(place: Place, wanted: Wanted): Promise<WrittenBackup> {
+export function writeBackup(place: DataLocation, wanted: Wanted): Promise<WrittenBackup> {
   return inFolder(place.dataDir, async () => {
     await removeAbandonedFolders(place.dataDir)
     return withCopy(place, wanted.live, (sqlite, content) => {
@@ -43,7 +51,7 @@ export function writeBackup(place: Place, wanted: Wanted): Promise<WrittenBackup
 type UseCopy = (sqlite: SQLite.Database, content: () => Chunks) => Promise<WrittenBackup>
 
 /** Copies the database into a work folder, or into memory if the data folder is full or read-only. */
-async function withCopy(place: Place, live: SQLite.Database | undefined, use: UseCopy): Promise<WrittenBackup> {
+async function withCopy(place: DataLocation, live: SQLite.Database | undefined, use: UseCopy): Promise<WrittenBackup> {
   const file = databasePath(place)
   // After a start on a full disk, no second connection can read.
   if (live && isExclusive(live)) return withImage(live.serialize(), use)
@@ -97,14 +105,14 @@ async function withDatabase<T>(sqlite: SQLite.Database, work: (sqlite: SQLite.Da
   }
 }
 
-const damaged = (place: Place, detail: string) =>
+const damaged = (place: DataLocation, detail: string) =>
   new DataError(
     'damaged',
     `The database ${databasePath(place)} is damaged (${detail}), so no backup was written. Keep your earlier backups, and restore one with "steward restore FILE".`,
   )
 
 /** Returns the key. A backup that cannot be restored would take the place of good ones, so none is written. */
-function checkCopy(place: Place, sqlite: SQLite.Database): Buffer {
+function checkCopy(place: DataLocation, sqlite: SQLite.Database): Buffer {
   sqlite.pragma('cache_size = -2048')
   const damage = findDamage(sqlite) ?? (hasTable(sqlite, 'settings') ? null : 'it is empty')
   if (damage !== null) throw damaged(place, damage)

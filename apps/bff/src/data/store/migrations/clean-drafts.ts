@@ -1,4 +1,4 @@
-import { findRunbook, formOf, holdsPrivateKey, withoutSecrets } from '@steward/runbooks'
+import { findRunbook, formOf, containsPrivateKey, withoutSecrets } from '@steward/runbooks'
 import type SQLite from 'better-sqlite3'
 import { z } from 'zod'
 
@@ -19,7 +19,7 @@ export function cleanDrafts(sqlite: SQLite.Database): void {
     const book = findRunbook(runbook)
     const form = book && formOf(book)
     // If a form no longer exists, its fields for keys are not known.
-    const after = form && before.success ? withoutSecrets(form, before.data) : holdsPrivateKey(typed) ? {} : null
+    const after = form && before.success ? withoutSecrets(form, before.data) : containsPrivateKey(typed) ? {} : null
     const text = JSON.stringify(after)
     if (after === null || text === typed) continue
     write.run(text, cluster, user, id)

@@ -34,7 +34,7 @@ async function separate(db: Kysely<unknown>, { id: guest, settings }: Guest) {
     former = before(former, first)
     if (!isComplete(former) && first !== versions.rows.at(-1)) continue
     const step = { guest, first, last, former, later }
-    if (isComplete(later) && (!isComplete(former) || isStranger(former, later))) return cut(db, step)
+    if (isComplete(later) && (!isComplete(former) || isOtherGuest(former, later))) return cut(db, step)
     if (first !== last) await join(db, step)
     later = former
     last = null
@@ -52,7 +52,7 @@ function before(settings: Settings, { changes }: Version): Settings {
 
 const isComplete = (settings: Settings) => Object.keys(settings).some((key) => /^(rootfs|smbios1|net\d+)$/.test(key))
 const nameIn = ({ name, hostname }: Settings) => name ?? hostname
-const isStranger = (former: Settings, later: Settings) =>
+const isOtherGuest = (former: Settings, later: Settings) =>
   'rootfs' in former !== 'rootfs' in later || (nameIn(former) !== nameIn(later) && isSameGuest(former, later) === false)
 
 /** One version with the difference between the two ends, or none if there is no difference. */

@@ -1,4 +1,4 @@
-import type { FindingSeverity, HistoryKind, PastProblem, PastState } from '@steward/contracts'
+import type { FindingSeverity, HistoryKind, HistoryProblem, HistoryState } from '@steward/contracts'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Watch } from '../../../pve/history/availability.ts'
@@ -44,7 +44,7 @@ export type KeptSubject = {
   goneAt: number | null
 }
 export type KeptSeries = { unit: 'used' | 'celsius'; name: string; step: number; max: number | null; blocks: Block[] }
-export type StateChange = PastState & {
+export type StateChange = HistoryState & {
   subject: number
   /** The previous state, if it is still stored. */ before: string | null
   beforeNode: string | null
@@ -62,12 +62,12 @@ export type HistoryStore = {
   /** Objects that appeared or disappeared since. */
   comeAndGone(cluster: string, since: number): Promise<KeptSubject[]>
   /** Oldest first, including the state at `since`. */
-  states(subject: number, since: number): Promise<PastState[]>
+  states(subject: number, since: number): Promise<HistoryState[]>
   /** Without unknown states: missing readings are not a change of the object. */
   stateChanges(cluster: string, since: number): Promise<StateChange[]>
   series(subject: number, since: number): Promise<KeptSeries[]>
   /** Newest first: all problems that existed at any time since. */
-  problems(cluster: string, since: number, about?: { kind: string; subject: string }): Promise<PastProblem[]>
+  problems(cluster: string, since: number, about?: { kind: string; subject: string }): Promise<HistoryProblem[]>
   removeOlderThan(at: number): Promise<void>
   forget(cluster: string): Promise<void>
 }
@@ -205,7 +205,7 @@ export function historyStore(database: Database): HistoryStore {
           .execute()
       ).map(toSubject),
     async states(subject, since) {
-      const { rows } = await sql<PastState>`
+      const { rows } = await sql<HistoryState>`
         select at, state, node from history_states where subject = ${subject} and at >= coalesce(
           (select max(at) from history_states where subject = ${subject} and at <= ${since}), ${since}) order by at`.execute(
         database,
@@ -334,7 +334,7 @@ async function take(transaction: Database, { cluster, note, now }: Taken): Promi
   await noteState(transaction, { subject: id, at: note.at, state: note.state, node: note.node })
 }
 
-async function noteState(transaction: Database, { subject, at, ...values }: PastState & { subject: number }) {
+async function noteState(transaction: Database, { subject, at, ...values }: HistoryState & { subject: number }) {
   await transaction
     .insertInto('history_states')
     .values({ subject, at, ...values })

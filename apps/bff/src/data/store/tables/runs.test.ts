@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunRecord } from '@steward/runbooks'
-import type { RunHold } from '@steward/contracts'
+import type { RunLock } from '@steward/contracts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { openDatabase, type Database } from '../database.ts'
 import { migrations } from '../migrations/migrations.ts'
@@ -70,9 +70,9 @@ test('two runs cannot work on the same guest, and a repeated request makes one r
 
 test('a run reserves several objects, some of them shared', async () => {
   const store = runStore(database)
-  const clone = (vmid: number, more: readonly RunHold[] = [], parent: number | null = null): NewRun => {
+  const clone = (vmid: number, more: readonly RunLock[] = [], parent: number | null = null): NewRun => {
     const run = newRun(vmid, { parent })
-    const template: RunHold = { kind: 'guest', id: '9000', shared: true }
+    const template: RunLock = { kind: 'guest', id: '9000', shared: true }
     return { ...run, plan: { ...run.plan, holds: [run.plan.subject, template, ...more] } }
   }
   const id = await create(clone(201, [{ kind: 'guest', id: '202' }]))
@@ -89,7 +89,7 @@ test('a run reserves several objects, some of them shared', async () => {
 
 test('a plan does not start if another run has worked on its objects in the meantime', async () => {
   const store = runStore(database)
-  const address: RunHold = { kind: 'address', id: '10.0.0.5' }
+  const address: RunLock = { kind: 'address', id: '10.0.0.5' }
   const clone = (vmid: number): NewRun => {
     const run = newRun(vmid)
     return { ...run, plan: { ...run.plan, holds: [run.plan.subject, address] } }

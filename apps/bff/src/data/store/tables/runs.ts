@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { RunCheck, RunHold, RunImpact, RunLogEntry, RunSubject, Said } from '@steward/contracts'
+import type { RunCheck, RunLock, RunImpact, RunLogEntry, RunSubject, Said } from '@steward/contracts'
 import type { LogLine, RunRecord } from '@steward/runbooks'
 import { isActive, isOver } from '@steward/runbooks'
 import { sql } from 'kysely'
@@ -11,7 +11,7 @@ export type StoredPlan = {
   title: Said
   subject: RunSubject
   /** All objects that the run reserves. Missing in older plans, which reserve only their subject. */
-  holds?: readonly RunHold[]
+  holds?: readonly RunLock[]
   checks: RunCheck[]
   impact: RunImpact
 }
@@ -32,7 +32,7 @@ export type RunStore = {
   create(run: NewRun, more?: { reserved?: number; since?: Moment }): Promise<{ kind: 'created'; id: number } | Taken>
   moment(): Promise<Moment>
   /** A run that has worked on one of these objects since: readings from that time may be outdated. */
-  touchedBy(cluster: string, holds: readonly RunHold[], since: Moment): Promise<number | null>
+  touchedBy(cluster: string, holds: readonly RunLock[], since: Moment): Promise<number | null>
   save(record: RunRecord): Promise<void>
   /** Reserves a planned run's objects, with the plan that was made now. Returns false if another run was faster. */
   begin(run: StoredRun, since?: Moment): Promise<boolean>
@@ -58,7 +58,7 @@ export type RunStore = {
   /** Runs of all clusters that were active when the process ended. */
   unfinished(): Promise<StoredRun[]>
   /** A run that is working on one of these objects. */
-  busy(cluster: string, holds: readonly RunHold[]): Promise<number | null>
+  busy(cluster: string, holds: readonly RunLock[]): Promise<number | null>
   /**
    * Guests that runs reserve, including guests that they have yet to create. A run that waits for a person still needs
    * the numbers in its plan.
@@ -88,16 +88,16 @@ const holds = { nothing: 0, subject: 1, waits: 2 } as const
 const holdOf = (record: Omit<RunRecord, 'id'>) =>
   isOver(record) ? holds.nothing : isActive(record) ? holds.subject : holds.waits
 
-const subjectText = ({ kind, id }: Pick<RunHold, 'kind' | 'id'>) => `${kind}/${id}`
-export const holdsOf = ({ holds, subject }: StoredPlan): readonly RunHold[] => holds ?? [subject]
+const subjectText = ({ kind, id }: Pick<RunLock, 'kind' | 'id'>) => `${kind}/${id}`
+export const locksOf = ({ holds, subject }: StoredPlan): readonly RunLock[] => holds ?? [subject]
 
 /** The rule of `run_conflicts` for runs that are in memory. */
 export function areInTheWay(one: StoredRun, other: StoredRun): boolean {
   const [a, b] = [one.record, other.record]
   if (a.id === b.id || a.parent === b.id || b.parent === a.id) return false
-  const keyIn = (cluster: string, hold: RunHold) => `${hold.cluster ?? cluster} ${subjectText(hold)}`
-  const theirs = new Map(holdsOf(other.plan).map((hold) => [keyIn(b.cluster, hold), hold]))
-  return holdsOf(one.plan).some((hold) => {
+  const keyIn = (cluster: string, hold: RunLock) => `${hold.cluster ?? cluster} ${subjectText(hold)}`
+  const theirs = new Map(locksOf(other.plan).map((hold) => [keyIn(b.cluster, hold), hold]))
+  return locksOf(one.plan).some((hold) => {
     const same = theirs.get(keyIn(a.cluster, hold))
     return same !== undefined && !(same.shared && hold.shared)
   })
@@ -130,7 +130,7 @@ export function runStore(database: Database): RunStore {
         .where('key', '=', key)
         .executeTakeFirst(),
     )
-  async function busy(cluster: string, wanted: readonly RunHold[]): Promise<number | null> {
+  async function busy(cluster: string, wanted: readonly RunLock[]): Promise<number | null> {
     for (const hold of wanted) {
       const other = await idOf(
         database
@@ -148,7 +148,7 @@ export function runStore(database: Database): RunStore {
     return null
   }
 
-  type Touch = { cluster: string; holds: readonly RunHold[]; since: Moment; own?: number }
+  type Touch = { cluster: string; holds: readonly RunLock[]; since: Moment; own?: number }
   async function findTouch(
     from: Pick<Database, 'selectFrom'>,
     { cluster, holds: wanted, since, own = 0 }: Touch,
@@ -185,7 +185,7 @@ export function runStore(database: Database): RunStore {
     transaction: Pick<Database, 'insertInto'>,
     { id, cluster, plan }: { id: number; cluster: string; plan: StoredPlan },
   ) {
-    for (const hold of holdsOf(plan))
+    for (const hold of locksOf(plan))
       await transaction
         .insertInto('run_holds')
         .values({
@@ -251,14 +251,14 @@ export function runStore(database: Database): RunStore {
         return await database.transaction().execute(async (transaction) => {
           const { id } = await transaction.insertInto('runs').values(values).returning('id').executeTakeFirstOrThrow()
           await takeHolds(transaction, { id, cluster, plan })
-          if (since) await refuseTouched(transaction, { cluster, holds: holdsOf(plan), since, own: id })
+          if (since) await refuseTouched(transaction, { cluster, holds: locksOf(plan), since, own: id })
           return { kind: 'created', id }
         })
       } catch (error) {
         if (error instanceof Touched) return { kind: 'touched', id: error.by }
         const same = await byKey(cluster, user, key)
         if (same !== null) return { kind: 'same', id: same }
-        const other = await busy(cluster, holdsOf(plan))
+        const other = await busy(cluster, locksOf(plan))
         if (other !== null) return { kind: 'busy', id: other }
         throw error
       }
@@ -293,12 +293,12 @@ export function runStore(database: Database): RunStore {
           await transaction.deleteFrom('run_holds').where('run', '=', id).execute()
           await takeHolds(transaction, { id, cluster, plan })
           await transaction.updateTable('runs').set({ active: holds.subject }).where('id', '=', id).execute()
-          if (since) await refuseTouched(transaction, { cluster, holds: holdsOf(plan), since, own: id })
+          if (since) await refuseTouched(transaction, { cluster, holds: locksOf(plan), since, own: id })
         })
         return true
       } catch (error) {
         if (error instanceof Touched) return false
-        if ((await busy(cluster, holdsOf(plan))) === null) throw error
+        if ((await busy(cluster, locksOf(plan))) === null) throw error
         return false
       }
     },

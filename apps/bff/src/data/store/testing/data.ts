@@ -7,7 +7,7 @@ import { finishRestore } from '../backup/restore.ts'
 import { removeLeftovers } from '../backup/work-folder.ts'
 import { findKeyProblem } from '../data-key.ts'
 import { connectionOf, openDatabase } from '../database.ts'
-import { databasePath, type Place } from '../files.ts'
+import { databasePath, type DataLocation } from '../files.ts'
 import { openSeal } from '../seal.ts'
 import { connectionStore } from '../tables/connections.ts'
 
@@ -19,7 +19,7 @@ export function testFolder(): string {
 }
 
 /** Creates data with one cluster, whose sealed token identifies the data folder. */
-export async function createData(place: Place, token: string): Promise<Place> {
+export async function createData(place: DataLocation, token: string): Promise<DataLocation> {
   const database = await openDatabase(place.dataDir)
   const record = { id: 'home', name: 'Home', createdAt: 0, reading: 'token' as const, madeReader: false, endpoints: [] }
   await connectionStore(database, openSeal(place.dataDir, place.keyFile)).save({ ...record, token })
@@ -28,7 +28,7 @@ export async function createData(place: Place, token: string): Promise<Place> {
 }
 
 /** Opens the data as the server does at its start, and returns the cluster's token. */
-export async function tokenAfterStart(place: Place): Promise<string | null | undefined> {
+export async function tokenAfterStart(place: DataLocation): Promise<string | null | undefined> {
   await removeLeftovers(place.dataDir)
   const database = await openDatabase(place.dataDir)
   try {
@@ -42,7 +42,7 @@ export async function tokenAfterStart(place: Place): Promise<string | null | und
 }
 
 /** Where the first page of a table is in the database file. */
-export function firstPageOf(place: Place, table: string): { start: number; end: number } {
+export function firstPageOf(place: DataLocation, table: string): { start: number; end: number } {
   const sqlite = new SQLite(databasePath(place))
   const page = Number(sqlite.prepare('select rootpage from sqlite_master where name = ?').pluck().get(table))
   const size = Number(sqlite.pragma('page_size', { simple: true }))

@@ -1,7 +1,7 @@
 import type { PveApi } from '@steward/pve-client'
 import type { Renumbered } from '../../../changes/runs/renumbered.ts'
-import { noteRead } from '../fact-store.ts'
 import type { BackupRun } from '../gathered.ts'
+import { noteRead } from '../reading-store.ts'
 import { noRightRetryMs } from '../scheduler/backoff.ts'
 import type { Round } from '../scheduler/round.ts'
 import { isThere } from '../sources/own-views.ts'

@@ -1,12 +1,12 @@
 import type { StorageRow } from '@steward/contracts'
 import type { BrokenBackup } from '@steward/diagnostics'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import { may } from '../../../users/access/visibility.ts'
-import { NotYet } from '../fact-store.ts'
+import { NotYet } from '../reading-store.ts'
 import type { RoundContext, Target } from '../scheduler/round.ts'
 
 /** Storages of Proxmox Backup Server by name, each with a row of a node that can use it, or null if none can. */
-export function backupServers({ storages }: Pick<Picture, 'storages'>): Map<string, StorageRow | null> {
+export function backupServers({ storages }: Pick<ClusterState, 'storages'>): Map<string, StorageRow | null> {
   const servers = new Map<string, StorageRow | null>()
   for (const row of storages.values())
     if (row.kind === 'pbs' && !servers.get(row.storage))

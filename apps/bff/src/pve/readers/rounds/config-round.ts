@@ -11,10 +11,10 @@ import {
   webPageIn,
   type ConfigValues,
 } from '@steward/pve-format'
-import type { GuestConfigFacts, Picture } from '@steward/cluster-state'
-import { noteMissing, noteRead, TooEarly } from '../fact-store.ts'
-import { facts, intervalsOf } from '../facts.ts'
+import type { GuestConfigSummary, ClusterState } from '@steward/cluster-state'
 import type { Gathered } from '../gathered.ts'
+import { readingDefinitions, intervalsOf } from '../reading-definitions.ts'
+import { noteMissing, noteRead, TooEarly } from '../reading-store.ts'
 import { noRightRetryMs } from '../scheduler/backoff.ts'
 import type { Round, RoundContext, Target } from '../scheduler/round.ts'
 import { isOwnMachine } from '../sources/own-machine.ts'
@@ -25,9 +25,9 @@ export const configRound: Round = {
   id: 'guestConfigs',
   part: 'guestConfigs',
   // A change that PVE has a task for is read at once.
-  everySec: intervalsOf(facts.guestConfigs),
+  everySec: intervalsOf(readingDefinitions.guestConfigs),
   // PVE has no task for a change of a container, so that it is only noticed here.
-  everySecOfFew: { watched: facts.guestConfigs.everySec, idle: facts.guestConfigs.everySec },
+  everySecOfFew: { watched: readingDefinitions.guestConfigs.everySec, idle: readingDefinitions.guestConfigs.everySec },
   refusedRetryMs: noRightRetryMs * 10,
   targets: ({ picture, gathered }) => configTargets(picture, gathered),
   read: readConfig,
@@ -74,7 +74,7 @@ async function readConfig({ id, due = '' }: Target, { api, signal, picture, gath
   else gathered.agentEnabled.delete(id)
 }
 
-function webPageHints(values: ConfigValues): GuestConfigFacts['webPage'] {
+function webPageHints(values: ConfigValues): GuestConfigSummary['webPage'] {
   const [notes, name] = [values['description'] ?? '', nameIn(values) ?? '']
   const hints = { written: webPageIn(notes), likely: likelyWebPage(notes, name), usual: usualWebPage(name) }
   return (hints.written ?? hints.likely ?? hints.usual) === null ? undefined : hints
@@ -99,7 +99,7 @@ export const configIn = (rows: CallReply<'qemuPending'>): GuestConfig => ({
 })
 
 /** Stopped guests first: only their lists show a value from the configuration. */
-function configTargets(picture: Picture, { outdatedAt, changedAt }: Gathered): Target[] {
+function configTargets(picture: ClusterState, { outdatedAt, changedAt }: Gathered): Target[] {
   for (const { type, subject, endedAt, state } of picture.tasks.values())
     // A start often fails because of a change that had no task.
     if (endedAt !== null && (changesConfig.test(type) || (state === 'failed' && /^(qm|vz)start$/.test(type))))
@@ -121,7 +121,7 @@ export const isBeingMade = (lock: string | null | undefined) =>
   lock === 'clone' || lock === 'create' || lock === 'restore'
 
 /** Guests whose last configuration no longer counts: they are being made, or were changed since it was read. */
-export function outdatedConfigs(picture: Picture, gathered: Gathered): Set<string> {
+export function outdatedConfigs(picture: ClusterState, gathered: Gathered): Set<string> {
   const dues = new Map(configTargets(picture, gathered).map(({ id, due = '' }) => [id, due]))
   const isOld = (id: string) => {
     const [now, then] = [dues.get(id), gathered.configReadAs.get(id)]

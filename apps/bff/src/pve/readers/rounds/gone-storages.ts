@@ -1,6 +1,6 @@
 import { disksOf } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
-import { whole } from '../fact-store.ts'
+import { whole } from '../reading-store.ts'
 import type { RoundContext, Target } from '../scheduler/round.ts'
 
 /** Storages that guests refer to but PVE does not list: removed, or hidden from the account that reads. */

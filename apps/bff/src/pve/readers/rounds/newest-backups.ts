@@ -1,12 +1,12 @@
 import type { StorageRow } from '@steward/contracts'
 import { storageId, type NewestBackups } from '@steward/diagnostics'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import { presentVmid } from '../../../changes/runs/renumbered.ts'
 import type { RoundContext, Target } from '../scheduler/round.ts'
 import { listAllBackups } from './broken-backups.ts'
 
 /** Storages for backups, a shared one once, each with a row of a node that can use it, or null if none can. */
-export function backupStorages({ storages }: Pick<Picture, 'storages'>): Map<string, StorageRow | null> {
+export function backupStorages({ storages }: Pick<ClusterState, 'storages'>): Map<string, StorageRow | null> {
   const found = new Map<string, StorageRow | null>()
   for (const row of storages.values())
     if (row.content.includes('backup') && !found.get(storageId(row)))

@@ -1,7 +1,7 @@
 import { PveError } from '@steward/pve-client'
 import { afterFailures, lastTroubles } from '@steward/cluster-state'
-import { noteMissing, noteRead } from '../fact-store.ts'
-import { facts, intervalsOf } from '../facts.ts'
+import { readingDefinitions, intervalsOf } from '../reading-definitions.ts'
+import { noteMissing, noteRead } from '../reading-store.ts'
 import { noRightRetryMs } from '../scheduler/backoff.ts'
 import { targetsOf, type Round, type RoundContext, type Target } from '../scheduler/round.ts'
 import { arcOf, lastArc } from '../sources/arc.ts'
@@ -14,7 +14,7 @@ const nodesThere = (context: RoundContext) =>
 export const detailsRound: Round = {
   id: 'nodeDetails',
   part: 'nodeDetails',
-  everySec: { ...intervalsOf(facts.nodeStatus), watched: 30, watchedCalm: 45 },
+  everySec: { ...intervalsOf(readingDefinitions.nodeStatus), watched: 30, watchedCalm: 45 },
   refusedRetryMs: noRightRetryMs * 5,
   targets: (context) => targetsOf(nodesThere(context)),
   read: readDetails,

@@ -1,8 +1,8 @@
 import { PveError } from '@steward/pve-client'
-import { assemble, emptyPicture } from '@steward/cluster-state'
+import { assemble, emptyClusterState } from '@steward/cluster-state'
 import { expect, test, vi } from 'vitest'
-import { TooEarly } from '../fact-store.ts'
 import { nothingGathered } from '../gathered.ts'
+import { TooEarly } from '../reading-store.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { rounds } from './rounds.ts'
 
@@ -95,7 +95,7 @@ test('a configuration is read at once after a change', () => {
       answers: [],
     }
     const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
-    const picture = assemble({ ...readings, nodeDetails, guestConfigs, reportedAddresses }, emptyPicture)
+    const picture = assemble({ ...readings, nodeDetails, guestConfigs, reportedAddresses }, emptyClusterState)
     return sweep?.targets({ ...context, picture })
   }
   expect(targets([])).toEqual([{ id: '101' }])
@@ -167,7 +167,7 @@ function pictureOf(status: string, ...guests: NonNullable<Parameters<typeof asse
   const { nodeDetails, guestConfigs, reportedAddresses } = nothingGathered()
   const resources = [{ id: 'node/alder', type: 'node' as const, node: 'alder', status }, ...guests]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
-  return assemble({ now: 1000, resources, ...nothing, nodeDetails, guestConfigs, reportedAddresses }, emptyPicture)
+  return assemble({ now: 1000, resources, ...nothing, nodeDetails, guestConfigs, reportedAddresses }, emptyClusterState)
 }
 
 test('a stopped service stays the reason while the node takes seconds to say so again', async () => {

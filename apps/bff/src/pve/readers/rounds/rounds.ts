@@ -3,8 +3,8 @@ import { storageRoom } from '../sources/storage-room.ts'
 import { addressRound } from './address-round.ts'
 import { backupRunsRound } from './backup-runs.ts'
 import { configRound } from './config-round.ts'
-import { factRounds } from './fact-rounds.ts'
 import { detailsRound, failuresRound, historyRound } from './node-rounds.ts'
+import { readingRounds } from './reading-rounds.ts'
 import { versionRounds } from './version-rounds.ts'
 import { connectionRound, lostViewRound, ownViewRound } from './view-rounds.ts'
 
@@ -20,12 +20,12 @@ export const rounds: readonly Round[] = [
   historyRound,
   configRound,
   ...versionRounds,
-  ...factRounds.filter(({ last }) => !last),
+  ...readingRounds.filter(({ last }) => !last),
   // One call per storage or node, which must not wait for the addresses of all guests.
-  ...factRounds.filter(isAboutBackups),
+  ...readingRounds.filter(isAboutBackups),
   backupRunsRound,
   // Users look for these in the list of guests, so they come before the facts that no one waits for.
   addressRound,
-  ...factRounds.filter((round) => round.last && !isAboutBackups(round)),
+  ...readingRounds.filter((round) => round.last && !isAboutBackups(round)),
   storageRoom,
 ]

@@ -1,6 +1,6 @@
 import { PveError } from '@steward/pve-client'
-import { noteRead, whole, type FactPart } from '../fact-store.ts'
 import type { VersionedLists } from '../gathered.ts'
+import { noteRead, whole, type ReadingSet } from '../reading-store.ts'
 import { noRightRetryMs } from '../scheduler/backoff.ts'
 import { targetsOf, type Round } from '../scheduler/round.ts'
 
@@ -13,7 +13,7 @@ const listRound = (name: keyof VersionedLists): Round => ({
   refusedRetryMs: noRightRetryMs * 15,
   targets: () => targetsOf([whole]),
   async read(_, { api, signal, gathered, nowSec }) {
-    const part: FactPart = gathered.versioned[name]
+    const part: ReadingSet = gathered.versioned[name]
     const reply = await api.call(name, {}, { signal }).catch((error: unknown) => {
       // PVE 8 has no HA rules.
       if (error instanceof PveError && error.kind === 'not-in-this-version') return null

@@ -1,4 +1,4 @@
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 
 /**
  * Seconds between two readings: `watched` while a person has a page open, `idle` otherwise. `watchedCalm` and `calm`
@@ -7,10 +7,10 @@ import type { Picture } from '@steward/cluster-state'
 export type Intervals = { watched: number; watchedCalm?: number; idle: number; calm?: number }
 
 /** Thousands of guests ask for it. Weak, because an old picture of so many guests is megabytes. */
-const calm = new WeakMap<Picture, boolean>()
+const calm = new WeakMap<ClusterState, boolean>()
 
 /** How often to read at this moment. */
-export function createPace(watched: () => boolean, picture: () => Picture): (intervals: Intervals) => number {
+export function createPace(watched: () => boolean, picture: () => ClusterState): (intervals: Intervals) => number {
   return (intervals) => {
     const [usual, whenCalm] = watched() ? [intervals.watched, intervals.watchedCalm] : [intervals.idle, intervals.calm]
     return (whenCalm !== undefined && isCalm(picture()) ? whenCalm : usual) * 1000
@@ -18,12 +18,12 @@ export function createPace(watched: () => boolean, picture: () => Picture): (int
 }
 
 /** Every node is online and has quorum. */
-export function isCalm(picture: Picture): boolean {
+export function isCalm(picture: ClusterState): boolean {
   if (!calm.has(picture)) calm.set(picture, isWell(picture))
   return calm.get(picture) === true
 }
 
-const isWell = ({ quorum, nodes }: Picture) =>
+const isWell = ({ quorum, nodes }: ClusterState) =>
   (quorum.state === 'quorate' || quorum.state === 'single-node') &&
   !quorum.statusIsStale &&
   !quorum.expectedLowered &&

@@ -1,4 +1,4 @@
-import type { ClusterFacts } from '@steward/contracts'
+import type { ClusterStatus } from '@steward/contracts'
 import type { Clock } from '../../../runtime/clock.ts'
 
 /** How far many readings are, and how long the rest takes at the same speed. */
@@ -14,7 +14,7 @@ export function createProgress(clock: Pick<Clock, 'monotonic'>) {
       doneBefore = done
     },
     done: () => void (done += 1),
-    now(): Pick<ClusterFacts, 'firstLook'> {
+    now(): Pick<ClusterStatus, 'firstLook'> {
       const count = left.length - (done - doneBefore)
       const [most] = [...Map.groupBy(left, (part) => part)].toSorted(([, a], [, b]) => b.length - a.length)
       if (!most || count <= 0 || done === 0) return {}

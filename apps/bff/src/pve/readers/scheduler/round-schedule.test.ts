@@ -1,4 +1,4 @@
-import { assemble, emptyPicture } from '@steward/cluster-state'
+import { assemble, emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
 import { nothingGathered } from '../gathered.ts'
 import { roundContext } from '../testing/round-context.ts'
@@ -17,7 +17,7 @@ test('a node that has long been silent is still checked every ten seconds, so th
   }
   const context = roundContext(call, {
     nowSec: () => world.now / 1000,
-    picture: assemble({ now: 1, resources, ...nothing, ...gathered, answers: [] }, emptyPicture),
+    picture: assemble({ now: 1, resources, ...nothing, ...gathered, answers: [] }, emptyClusterState),
     readAt: 1,
     gathered,
     endpoints: new Set(['alder']),
@@ -67,7 +67,7 @@ test('the first check reads everything that users wait for at once, without usin
       budget.note(1_000_000_000, true)
       return { data: [] }
     },
-    { picture: assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyPicture) },
+    { picture: assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyClusterState) },
   )
   const schedule = createRoundSchedule({
     clock: {
@@ -108,7 +108,7 @@ test('when thousands of guests cannot be read, that is reported without listing 
     ...guests.map((vmid) => ({ id: `lxc/${vmid}`, type: 'lxc' as const, node: 'alder', vmid, status: 'stopped' })),
   ]
   const nothing = { status: null, tasks: null, ha: null, configNodes: null, qdevice: null, answers: [] }
-  const picture = assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyPicture)
+  const picture = assemble({ now: 1, resources, ...nothing, ...nothingGathered(), answers: [] }, emptyClusterState)
   const counts = { failed: 0, listed: 0, reported: 0 }
   const values = picture.guests.values.bind(picture.guests)
   picture.guests.values = () => {

@@ -1,9 +1,9 @@
-import type { ClusterFacts, PartName } from '@steward/contracts'
+import type { ClusterStatus, SectionName } from '@steward/contracts'
 import { PveError } from '@steward/pve-client'
 import type { Clock } from '../../../runtime/clock.ts'
 import { readAtOnce } from '../at-once.ts'
-import { TooEarly, whole } from '../fact-store.ts'
-import { factNames } from '../facts.ts'
+import { readingNames } from '../reading-definitions.ts'
+import { TooEarly, whole } from '../reading-store.ts'
 import { rounds } from '../rounds/rounds.ts'
 import { backoffMs } from './backoff.ts'
 import type { Budget } from './budget.ts'
@@ -25,7 +25,7 @@ type Deps = {
   picture: () => RoundContext['picture']
   onRead(round: Round): void
   /** More than half of a part's nodes or guests cannot be read. */
-  onMostFailed(part: PartName, error: unknown): void
+  onMostFailed(part: SectionName, error: unknown): void
 }
 
 /** `target` defaults to all targets of the round. A reading newer than `withinMs` is reused. */
@@ -46,7 +46,7 @@ export type RoundSchedule = {
   /** Reads these targets out of turn. A person waits for it, so it resolves within seconds, while the rest goes on. */
   readNow: (wanted: readonly OutOfTurn[]) => Promise<void>
   isHurried: () => boolean
-  firstLook: () => Pick<ClusterFacts, 'firstLook'>
+  firstLook: () => Pick<ClusterStatus, 'firstLook'>
   /** Makes everything due again, except what the guests have already answered. */
   clear: () => void
   /** Makes all readings of a target due. */
@@ -127,7 +127,7 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
         due() {
           const now = context()
           const due = among.flatMap((round) => dueOf(turnsOf(round, now)))
-          progress.note(due.map(({ round: { id } }) => factNames.find((name) => name === id) ?? 'nodes'))
+          progress.note(due.map(({ round: { id } }) => readingNames.find((name) => name === id) ?? 'nodes'))
           return Map.groupBy(due, ({ target }) => nodeOf(target.id, now))
         },
         async read(turn) {
@@ -251,8 +251,8 @@ export function createRoundSchedule(deps: Deps): RoundSchedule {
   }
 
   /** Counting all targets after each failure would block the server for minutes when thousands fail in a row. */
-  const verdicts = new Map<PartName, { isMost: boolean; failuresLeft: number }>()
-  function mostFail(part: PartName): boolean {
+  const verdicts = new Map<SectionName, { isMost: boolean; failuresLeft: number }>()
+  function mostFail(part: SectionName): boolean {
     const last = verdicts.get(part)
     if (last && last.failuresLeft > 0) {
       last.failuresLeft -= 1

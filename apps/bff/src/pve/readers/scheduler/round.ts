@@ -1,6 +1,6 @@
-import type { PartName } from '@steward/contracts'
+import type { SectionName } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import type { Renumbered } from '../../../changes/runs/renumbered.ts'
 import type { Gathered } from '../gathered.ts'
 import type { Reach } from '../sources/own-views.ts'
@@ -21,7 +21,7 @@ export type RoundContext = {
   renumbered?: (() => Promise<readonly Renumbered[]>) | undefined
   signal: AbortSignal
   nowSec: () => number
-  picture: Picture
+  picture: ClusterState
   /** When its figures were read (Unix seconds). */
   readAt: number
   gathered: Gathered
@@ -49,7 +49,7 @@ export type Target = { id: string; due?: string }
 export type Round = {
   id: string
   /** null: its failures are not reported, because each value shows its own age or that it is not known. */
-  part: PartName | null
+  part: SectionName | null
   everySec: Intervals
   /** Instead, in a cluster with up to a hundred guests. */
   everySecOfFew?: Intervals

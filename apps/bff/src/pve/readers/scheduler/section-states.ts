@@ -1,6 +1,6 @@
-import type { PartFacts, PartName } from '@steward/contracts'
+import type { SectionStatus, SectionName } from '@steward/contracts'
 
-export type PartState = PartFacts & {
+export type SectionState = SectionStatus & {
   failures: number
   nextAtMs: number
   /** When the last reading ended well; null after a failure, which has its own wait. */
@@ -10,14 +10,14 @@ export type PartState = PartFacts & {
 }
 
 /** When each part of the picture was read, is read next, and why it could not be. */
-export function createPartStates(names: readonly PartName[]) {
-  const states = new Map<PartName, PartState>(
+export function createSectionStates(names: readonly SectionName[]) {
+  const states = new Map<SectionName, SectionState>(
     names.map((part) => [
       part,
       { part, readAt: null, error: null, failures: 0, nextAtMs: 0, doneAtMs: null, via: null },
     ]),
   )
-  function of(part: PartName): PartState {
+  function of(part: SectionName): SectionState {
     const state = states.get(part)
     if (!state) throw new Error(`no such part: ${part}`)
     return state
@@ -25,10 +25,10 @@ export function createPartStates(names: readonly PartName[]) {
   return {
     of,
     all: () => [...states.values()],
-    readBy(part: PartName, atMs: number) {
+    readBy(part: SectionName, atMs: number) {
       of(part).nextAtMs = Math.min(of(part).nextAtMs, atMs)
     },
   }
 }
 
-export type PartStates = ReturnType<typeof createPartStates>
+export type SectionStates = ReturnType<typeof createSectionStates>

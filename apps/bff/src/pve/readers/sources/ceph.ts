@@ -1,6 +1,6 @@
 import type { CephStatus } from '@steward/diagnostics'
 import { PveError, type CallReply } from '@steward/pve-client'
-import { whole } from '../fact-store.ts'
+import { whole } from '../reading-store.ts'
 import type { RoundContext, Target } from '../scheduler/round.ts'
 import { nodesThere } from './pvestatd.ts'
 

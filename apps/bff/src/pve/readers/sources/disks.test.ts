@@ -1,7 +1,7 @@
 import { nodeRow } from '@steward/contracts/testing'
-import { emptyPicture } from '@steward/cluster-state'
+import { emptyClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { noteRead } from '../fact-store.ts'
+import { noteRead } from '../reading-store.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { celsiusOf, countsUp, nodesForSmart } from './disks.ts'
 
@@ -36,7 +36,7 @@ test('a wearout that PVE took from attribute 230 is not believed', () => {
 function askedAfter(hours: number, off: readonly string[] = []): string[] {
   const nodes = new Map(['hdd', 'ssd'].map((name) => [name, nodeRow(name)]))
   const context = roundContext(async () => ({}), {
-    picture: { ...emptyPicture, nodes },
+    picture: { ...emptyClusterState, nodes },
     nowSec: () => hours * 3600,
     isRuleOff: (rule) => off.includes(rule),
   })

@@ -1,5 +1,5 @@
 import type { LastBackup } from '@steward/contracts'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import type { BackupRun, Gathered } from '../gathered.ts'
 import { backupStorages } from '../rounds/newest-backups.ts'
 
@@ -34,8 +34,8 @@ export function lastBackupOf({ archivedAt, listedAt, runs, stored, since }: Back
 
 type Deps = {
   gathered: Gathered
-  picture: () => Picture
-  restored: Picture | undefined
+  picture: () => ClusterState
+  restored: ClusterState | undefined
   since: (vmid: string) => number
 }
 

@@ -1,7 +1,7 @@
 import { connect, isIP } from 'node:net'
 import type { NodeRow } from '@steward/contracts'
 import { guardedLookup, probeCertificate, type PveTransport } from '@steward/pve-client'
-import type { NodeAnswer, Picture } from '@steward/cluster-state'
+import type { NodeAnswer, ClusterState } from '@steward/cluster-state'
 import { isAllowedAddress } from '../../connections/allowed-addresses.ts'
 
 /**
@@ -11,7 +11,7 @@ import { isAllowedAddress } from '../../connections/allowed-addresses.ts'
 export function ownViews(
   main: NodeAnswer,
   others: {
-    picture: Picture
+    picture: ClusterState
     answers: ReadonlyMap<string, NodeAnswer>
     /** Nodes that can be asked directly. */
     known: ReadonlySet<string>

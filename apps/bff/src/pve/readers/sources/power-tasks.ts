@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import type { PveTask } from '@steward/pve-format'
-import type { Picture } from '@steward/cluster-state'
+import type { ClusterState } from '@steward/cluster-state'
 import PQueue from 'p-queue'
 import type { Clock } from '../../../runtime/clock.ts'
 import { isThere } from './own-views.ts'
@@ -25,7 +25,7 @@ type Deps = {
   api: PveApi
   clock: Clock
   signal: AbortSignal
-  picture: () => Picture
+  picture: () => ClusterState
   onState: (vmid: number, status: string) => void
 }
 

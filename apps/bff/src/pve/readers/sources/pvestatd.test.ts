@@ -1,8 +1,8 @@
 import { PveError } from '@steward/pve-client'
-import { assemble, emptyPicture, type Picture } from '@steward/cluster-state'
+import { assemble, emptyClusterState, type ClusterState } from '@steward/cluster-state'
 import { expect, test } from 'vitest'
-import { whole } from '../fact-store.ts'
 import { nothingGathered } from '../gathered.ts'
+import { whole } from '../reading-store.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 import { roundContext } from '../testing/round-context.ts'
 import { readPvestatd, whenSilent } from './pvestatd.ts'
@@ -33,9 +33,9 @@ function contextAfter(first: Reading, last: Reading, took: Record<string, number
       shared: storage === 'local' ? 0 : 1,
     })),
   ]
-  const read = ({ at, uptimes }: Reading, before: Picture) =>
+  const read = ({ at, uptimes }: Reading, before: ClusterState) =>
     assemble({ now: at, resources: resources(uptimes), ...nothing, ...gathered, answers: [] }, before)
-  const picture = read(last, read(first, emptyPicture))
+  const picture = read(last, read(first, emptyClusterState))
   async function call(name: string, args: { storage?: string }, { answerMs = 8000 }) {
     const ms = took[args.storage ?? ''] ?? 10
     if (ms > answerMs)

@@ -1,6 +1,6 @@
 import { isDown, type Pvestatd } from '@steward/diagnostics'
 import { PveError } from '@steward/pve-client'
-import { whole } from '../fact-store.ts'
+import { whole } from '../reading-store.ts'
 import { CallPaused } from '../scheduler/hang-guard.ts'
 import type { RoundContext, Target } from '../scheduler/round.ts'
 import { isThere } from './own-views.ts'

@@ -1,5 +1,5 @@
 import type { PveApi } from '@steward/pve-client'
-import { emptyPicture } from '@steward/cluster-state'
+import { emptyClusterState } from '@steward/cluster-state'
 import { nothingGathered } from '../gathered.ts'
 import type { RoundContext } from '../scheduler/round.ts'
 
@@ -15,7 +15,7 @@ export const roundContext = <Args>(
   backupViewerOf: () => null,
   signal: new AbortController().signal,
   nowSec: () => 10_000,
-  picture: emptyPicture,
+  picture: emptyClusterState,
   readAt: 10_000,
   gathered: nothingGathered(),
   endpoints: new Set(),

@@ -3,8 +3,8 @@ import { Link } from '@tanstack/react-router'
 import { q, toApiError, useHasOwnGuests, useNow } from '../../../api/index.ts'
 import { ErrorNotice, isAway, useClusterId } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
+import { HistorySection } from '../../../history/index.ts'
 import { loadVersionTexts, useSpeech, useT } from '../../../messages/index.ts'
-import { PastSection } from '../../../past/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { RunResult } from '../../../runs/index.ts'
 import { Entries, LateTexts, Loading, Quote, RunTexts, Section } from '../../../ui/index.ts'
@@ -22,7 +22,7 @@ export function ActivityTab({ guest }: { guest: GuestRow }) {
       <Changes guest={guest} />
       {!hasOwnGuests && <Versions guest={guest} />}
       {!isAway(guest) && <TasksSection guest={guest} />}
-      {!hasOwnGuests && !guest.template && <PastSection kind="guest" id={guest.id} />}
+      {!hasOwnGuests && !guest.template && <HistorySection kind="guest" id={guest.id} />}
     </div>
   )
 }

@@ -3,7 +3,7 @@ import type { AgentInterfaces, GuestInterface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { pve, toApiError, useNow } from '../../../api/index.ts'
-import { PvePart, useClusterId } from '../../../cluster/index.ts'
+import { PveSection, useClusterId } from '../../../cluster/index.ts'
 import { formatAge, formatClock } from '../../../format/index.ts'
 import { type T, useSpeech, useT } from '../../../messages/index.ts'
 import { Button, CopyButton, inSentence, KeyValues, Quote, Unknown } from '../../../ui/index.ts'
@@ -102,13 +102,13 @@ function Answer({ guest }: { guest: GuestRow }) {
   return (
     <>
       {kind === 'qemu' ? (
-        <PvePart query={agent} right={right}>
+        <PveSection query={agent} right={right}>
           {show}
-        </PvePart>
+        </PveSection>
       ) : (
-        <PvePart query={container} right={right}>
+        <PveSection query={container} right={right}>
           {show}
-        </PvePart>
+        </PveSection>
       )}
       {asked.data && (
         <div className="flex flex-wrap items-center gap-2">

@@ -2,7 +2,7 @@ import type { GuestBackup, GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { q, toApiError, useHasOwnGuests, useNow, useSession } from '../../../api/index.ts'
-import { FactsFrame, SignInLink, useClusterId, useStorages } from '../../../cluster/index.ts'
+import { ClusterFrame, SignInLink, useClusterId, useStorages } from '../../../cluster/index.ts'
 import { formatAge, formatClock, formatDay, formatSize } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
@@ -46,7 +46,7 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
     )
   return (
     <Section label={t('guest:backups')} action={action}>
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {rows.length === 0 && !(isHidden && unread.length > 0) && (
           <p className="text-sm text-ink-2">{t('guest:noBackups')}</p>
         )}
@@ -66,7 +66,7 @@ export function BackupsSection({ guest }: { guest: GuestRow }) {
             </State>
           </p>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </Section>
   )
 }

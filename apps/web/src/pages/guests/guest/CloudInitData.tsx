@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { pve } from '../../../api/index.ts'
-import { auditRight, PvePart, useClusterId } from '../../../cluster/index.ts'
+import { auditRight, PveSection, useClusterId } from '../../../cluster/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { CodeBlock, Disclosure } from '../../../ui/index.ts'
 import { addressOf } from './use-guest.ts'
@@ -26,13 +26,13 @@ function Generated({ guest, type }: { guest: GuestRow; type: 'user' | 'network' 
   const cluster = useClusterId()
   const query = useQuery(pve(cluster, 'cloudInitDump', addressOf(guest), { type }))
   return (
-    <PvePart query={query} right={auditRight(guest.id)}>
+    <PveSection query={query} right={auditRight(guest.id)}>
       {(text) => (
         <div className="grid gap-1.5">
           <h3 className="text-sm text-ink-2">{t(`guest:ciDump-${type}`)}</h3>
           <CodeBlock label={t(`guest:ciDump-${type}`)} text={text} />
         </div>
       )}
-    </PvePart>
+    </PveSection>
   )
 }

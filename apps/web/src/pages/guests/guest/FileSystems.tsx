@@ -1,11 +1,11 @@
-import type { GuestRow, Past } from '@steward/contracts'
+import type { GuestRow, ObjectHistory } from '@steward/contracts'
 import { useOwnFindings } from '../../../cluster/index.ts'
 import { formatSize } from '../../../format/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { cleanText, Meter, Quote, Section } from '../../../ui/index.ts'
 
 /** A container's root disk from the live list, and what a VM's agent last reported. */
-export function FileSystems({ guest, past }: { guest: GuestRow; past: Past | null }) {
+export function FileSystems({ guest, past }: { guest: GuestRow; past: ObjectHistory | null }) {
   const t = useT()
   const findings = useOwnFindings()
   const recorded = (past?.series ?? []).flatMap(({ unit, name, values, max, full }) => {

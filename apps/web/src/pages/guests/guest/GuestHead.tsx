@@ -8,8 +8,8 @@ import { formatDuration } from '../../../format/index.ts'
 import { saySystem } from '../../../guest-config/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths, useAddress } from '../../../routes/index.ts'
-import { Badge, buttonClass, Crumbs, type HeadFact, Icon, ObjectHead, Quote, State, Tag } from '../../../ui/index.ts'
-import { LastBackupFact } from './LastBackupFact.tsx'
+import { Badge, buttonClass, Crumbs, type HeadValue, Icon, ObjectHead, Quote, State, Tag } from '../../../ui/index.ts'
+import { LastBackupValue } from './LastBackupValue.tsx'
 import { useGuestConfig, useMayRun } from './use-guest.ts'
 
 export function GuestHead({ guest }: { guest: GuestRow }) {
@@ -18,11 +18,11 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
   const hasOwnGuests = useHasOwnGuests(cluster)
   const config = useGuestConfig(guest)
   const system = config.data ? saySystem(config.data.data, t) : config.isLoading ? '' : '?'
-  const reachable: HeadFact[] = [
+  const reachable: HeadValue[] = [
     { label: t('guestSettings:webPage'), value: <GuestWebPage guest={guest} />, onPhone: true },
     { label: t('guestSettings:address'), value: <GuestAddress guest={guest} />, onPhone: true },
   ]
-  const facts: HeadFact[] = [
+  const facts: HeadValue[] = [
     ...(guest.template ? [] : reachable),
     {
       label: t('guestSettings:headSystem'),
@@ -32,7 +32,7 @@ export function GuestHead({ guest }: { guest: GuestRow }) {
         </span>
       ),
     },
-    { label: t('guestSettings:lastBackup'), value: <LastBackupFact guest={guest} /> },
+    { label: t('guestSettings:lastBackup'), value: <LastBackupValue guest={guest} /> },
     ...(hasOwnGuests ? [] : [{ label: t('guestSettings:tags'), value: <Tags guest={guest} /> }]),
   ]
   return (

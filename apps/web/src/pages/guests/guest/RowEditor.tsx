@@ -17,7 +17,7 @@ import {
   StartBar,
   toSearch,
   usePlan,
-  type Wanted,
+  type RunRequest,
 } from '../../../runs/index.ts'
 import { Button, ButtonLink, cx, Loading, Notice, Quote } from '../../../ui/index.ts'
 import { NodeEffect } from './NodeEffect.tsx'
@@ -131,7 +131,7 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
 }
 
 type PlanProps = {
-  wanted: Wanted
+  wanted: RunRequest
   label: string
   formId: string
   startAt: { from: number; until: number } | undefined

@@ -3,7 +3,7 @@ import type { ConfigValues } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useMemo } from 'react'
 import { pve } from '../../../api/index.ts'
-import { auditRight, PvePart, useClusterId } from '../../../cluster/index.ts'
+import { auditRight, PveSection, useClusterId } from '../../../cluster/index.ts'
 import { describeConfig, findEdit, hasCloudInit, otherKeys } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
 import { useAddress } from '../../../routes/index.ts'
@@ -21,9 +21,9 @@ type Props = { guest: GuestRow; tab: 'hardware' | 'options' }
 export function SettingsTab(props: Props) {
   useEffect(() => void loadEditor(), [])
   return (
-    <PvePart query={useGuestConfig(props.guest)} right={auditRight(props.guest.id)}>
+    <PveSection query={useGuestConfig(props.guest)} right={auditRight(props.guest.id)}>
       {(config) => <Groups {...props} config={config} />}
-    </PvePart>
+    </PveSection>
   )
 }
 

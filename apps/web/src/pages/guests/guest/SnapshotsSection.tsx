@@ -3,7 +3,7 @@ import { suggestSnapshotName } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { pve, useNow } from '../../../api/index.ts'
-import { auditRight, PvePart, useClusterId } from '../../../cluster/index.ts'
+import { auditRight, PveSection, useClusterId } from '../../../cluster/index.ts'
 import { formatAge, formatMoment } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
@@ -30,7 +30,7 @@ export function SnapshotsSection({ guest }: { guest: GuestRow }) {
   )
   return (
     <Section label={t('guest:snapshots')} action={action}>
-      <PvePart query={snapshots} right={auditRight(guest.id)}>
+      <PveSection query={snapshots} right={auditRight(guest.id)}>
         {(data) => {
           const lines = toTree(data)
           if (lines.every(({ isNow }) => isNow)) return <p className="text-sm text-ink-2">{t('guest:noSnapshots')}</p>
@@ -42,7 +42,7 @@ export function SnapshotsSection({ guest }: { guest: GuestRow }) {
             </ul>
           )
         }}
-      </PvePart>
+      </PveSection>
       {!isPossible && <p className="pt-2 text-sm text-ink-2">{t('guest:snapCannot')}</p>}
     </Section>
   )

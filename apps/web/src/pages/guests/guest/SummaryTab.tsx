@@ -19,7 +19,7 @@ export function SummaryTab({ guest, tabs }: { guest: GuestRow; tabs: readonly Pa
   const hasOwnGuests = useHasOwnGuests(cluster)
   const config = useGuestConfig(guest)
   const past = useQuery({
-    ...q('readPast', { params: { cluster, kind: 'guest' }, query: { id: guest.id, days: 30 } }),
+    ...q('readHistory', { params: { cluster, kind: 'guest' }, query: { id: guest.id, days: 30 } }),
     enabled: !hasOwnGuests && !guest.template,
   })
   return (

@@ -6,7 +6,7 @@ import { useMemo } from 'react'
 import { useNow } from '../../../api/index.ts'
 import {
   auditRight,
-  PvePart,
+  PveSection,
   taskState,
   seesOwnTasksOnly,
   useCluster,
@@ -39,7 +39,7 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
   const columns = useMemo(() => toColumns(t, cluster, guest.id), [t, cluster, guest.id])
   return (
     <Section label={t('guest:tasks')}>
-      <PvePart query={tasks} right={auditRight(guest.id)}>
+      <PveSection query={tasks} right={auditRight(guest.id)}>
         {(own) => {
           const data = [...own, ...before].toSorted((a, b) => b.starttime - a.starttime).slice(0, shownAtMost)
           return data.length === 0 ? (
@@ -48,7 +48,7 @@ export function TasksSection({ guest }: { guest: GuestRow }) {
             <DataTable label={t('guest:tasks')} columns={columns} rows={data} keyOf={({ upid }) => upid} />
           )
         }}
-      </PvePart>
+      </PveSection>
     </Section>
   )
 }

@@ -11,7 +11,7 @@ import {
   toSpan,
   toTable,
 } from '../../../charts/index.ts'
-import { auditRight, PvePart, useClusterId } from '../../../cluster/index.ts'
+import { auditRight, PveSection, useClusterId } from '../../../cluster/index.ts'
 import { formatClock, formatDay, formatPercent, formatSize, join, rateFigure } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { useAddress } from '../../../routes/index.ts'
@@ -49,9 +49,9 @@ export function UsageSection({ guest }: { guest: GuestRow }) {
   return (
     <Section label={t('guest:charts')} action={action} bare>
       {history.error && !history.data ? (
-        <PvePart query={history} right={auditRight(guest.id)}>
+        <PveSection query={history} right={auditRight(guest.id)}>
           {() => null}
-        </PvePart>
+        </PveSection>
       ) : history.data?.data.length === 0 ? (
         <p className="text-sm text-ink-2">{t('guest:noHistory')}</p>
       ) : (

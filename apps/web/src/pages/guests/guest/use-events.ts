@@ -5,9 +5,9 @@ import { q, useHasOwnGuests } from '../../../api/index.ts'
 import { isAway, useClusterId } from '../../../cluster/index.ts'
 import { sayChange } from '../../../guest-config/index.ts'
 import { useT } from '../../../messages/index.ts'
-import type { Wanted } from '../../../runs/index.ts'
+import type { RunRequest } from '../../../runs/index.ts'
 import { inSentence } from '../../../ui/index.ts'
-import { putBackInput } from '../../../versions/index.ts'
+import { revertInput } from '../../../versions/index.ts'
 import { typeWord } from '../../activity/index.ts'
 import { tasksQuery, useGuestRuns } from './use-guest.ts'
 import { useRecentBackups } from './use-recent-backups.ts'
@@ -25,7 +25,7 @@ export type GuestEvent = {
   /** A change of settings that has no version. */
   run?: RunRow
   /** For a change of settings: the run that puts the former ones back, or null if there is none. */
-  undo?: Wanted | null
+  undo?: RunRequest | null
 }
 
 /** In a node's own list a running task says RUNNING; elsewhere it has no status. */
@@ -102,7 +102,7 @@ export function useEvents(guest: GuestRow): { events: GuestEvent[]; isLoading: b
       text: sayChange(changes, { t, guest, config: settings }),
       label: change,
       user: by?.user ?? null,
-      undo: putBackInput({ kind: 'guest', subject: guest.id, changes, settings }),
+      undo: revertInput({ kind: 'guest', subject: guest.id, changes, settings }),
     })),
   ]
   return {

@@ -2,7 +2,7 @@ import type { Board } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
 import { q, toApiError } from '../../../api/index.ts'
-import { FactsFrame } from '../../../cluster/index.ts'
+import { ClusterFrame } from '../../../cluster/index.ts'
 import { type T, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { ButtonLink, type Column, DataTable, Icon, PageHead, Quote, Section } from '../../../ui/index.ts'
@@ -53,7 +53,7 @@ export function BoardsPage() {
           )
         }
       />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {boards.length === 0 ? (
           <NewBoard />
         ) : (
@@ -65,7 +65,7 @@ export function BoardsPage() {
             <PairForm boards={boards} code={code} />
           </>
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

@@ -2,7 +2,7 @@ import type { OwnCertificate, RootCertificate } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { q, toApiError, useOwnAddress, useSession } from '../../../api/index.ts'
 import { QrCode } from '../../../board/index.ts'
-import { FactsFrame } from '../../../cluster/index.ts'
+import { ClusterFrame } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { useSpeech, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
@@ -37,7 +37,7 @@ export function CertificatePage() {
           )
         }
       />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {query.data?.root ? (
           <Install certificate={query.data} root={query.data.root} isSignedIn={isSignedIn} />
         ) : (
@@ -48,7 +48,7 @@ export function CertificatePage() {
             <NothingToInstall certificate={query.data} />
           ))
         )}
-      </FactsFrame>
+      </ClusterFrame>
     </PlainPage>
   )
 }

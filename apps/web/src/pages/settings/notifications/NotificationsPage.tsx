@@ -2,7 +2,7 @@ import { isForPrograms, type Notification, type NotificationTarget } from '@stew
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { q, toApiError, useOwnAddress } from '../../../api/index.ts'
-import { FactsFrame } from '../../../cluster/index.ts'
+import { ClusterFrame } from '../../../cluster/index.ts'
 import { formatMoment } from '../../../format/index.ts'
 import { type T, useSpeech } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
@@ -115,7 +115,7 @@ export function NotificationsPage() {
         lead={t('notifications:lead')}
         aside={targets.data && !isFirst && add}
       />
-      <FactsFrame facts={facts}>
+      <ClusterFrame facts={facts}>
         {isFirst && <TargetForm target={null} />}
         <Section label={t('notifications:targets')} heavy={!isFirst}>
           {isFirst ? (
@@ -164,7 +164,7 @@ export function NotificationsPage() {
           nameOf={(id) => clusters.data?.find((cluster) => cluster.id === id)?.name ?? id}
           when={(at) => formatMoment(at, locale)}
         />
-      </FactsFrame>
+      </ClusterFrame>
     </>
   )
 }

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link } from '@tanstack/react-router'
 import { q, toApiError, useAdministers, useSession } from '../../../api/index.ts'
-import { FactsFrame } from '../../../cluster/index.ts'
+import { ClusterFrame } from '../../../cluster/index.ts'
 import { loadChannelTexts, useT } from '../../../messages/index.ts'
 import { paths } from '../../../routes/index.ts'
 import { Empty, Icon, LateTexts, Loading, Notice, PageHead, Quote, Section } from '../../../ui/index.ts'
@@ -56,12 +56,12 @@ function Nodes({ cluster }: { cluster: string }) {
     again: () => void query.refetch(),
   }
   return (
-    <FactsFrame facts={facts}>
+    <ClusterFrame facts={facts}>
       {data?.nodes.length === 0 && <Empty title={t('channel:noNodes')}>{t('channel:noNodesWhy')}</Empty>}
       {data?.nodes.map((node) => (
         <NodeChannel key={node.node} cluster={cluster} node={node} commands={data} />
       ))}
-    </FactsFrame>
+    </ClusterFrame>
   )
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { findingsOf, subjectsOf } from '../../../testing/facts.ts'
 import { odd, template, vm } from '../../../testing/guests.ts'
+import { findingsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { bootOrderDeviceMissing as rule } from './boot-order-device-missing.ts'
 
 const scsi0 = 'local-lvm:vm-100-disk-0'

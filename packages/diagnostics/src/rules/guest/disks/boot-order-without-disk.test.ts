@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { bootOrderWithoutDisk as rule } from './boot-order-without-disk.ts'
 
 const base = { scsi0: 'local-lvm:vm-100-disk-0', net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0' }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { diskCacheUnsafe as rule } from './disk-cache-unsafe.ts'
 
 test('accepts other modes, and the default', () => {

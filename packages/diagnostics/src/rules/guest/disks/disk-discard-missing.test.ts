@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, storage, subjectsOf } from '../../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../../testing/guests.ts'
+import { paramsOf, read, storage, subjectsOf } from '../../../testing/inputs.ts'
 import { diskDiscardMissing as rule } from './disk-discard-missing.ts'
 
 const storages = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { diskExcludedFromBackup as rule } from './disk-excluded-from-backup.ts'
 
 test('accepts disks that are included by default or by setting', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../../testing/facts.ts'
 import { odd, template, vm } from '../../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { diskIothreadIneffective as rule } from './disk-iothread-ineffective.ts'
 
 const scsi0 = 'local-lvm:vm-100-disk-0,iothread=1,size=8G'

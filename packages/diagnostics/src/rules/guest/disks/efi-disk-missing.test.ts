@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { subjectsOf } from '../../../testing/facts.ts'
 import { ct, odd, template, vm } from '../../../testing/guests.ts'
+import { subjectsOf } from '../../../testing/inputs.ts'
 import { efiDiskMissing as rule } from './efi-disk-missing.ts'
 
 test('accepts OVMF with an EFI disk, and SeaBIOS', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, findingsOf, guest, now, read, subjectsOf } from '../../../testing/facts.ts'
+import { byKey, findingsOf, guest, now, read, subjectsOf } from '../../../testing/inputs.ts'
 import { guestFilesystemFull } from './guest-filesystem-full.ts'
 
 const gib = 1024 ** 3

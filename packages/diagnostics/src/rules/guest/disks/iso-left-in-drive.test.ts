@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, storage, subjectsOf } from '../../../testing/facts.ts'
 import { alone, odd, template, together, vm } from '../../../testing/guests.ts'
+import { paramsOf, read, storage, subjectsOf } from '../../../testing/inputs.ts'
 import { isoLeftInDrive as rule } from './iso-left-in-drive.ts'
 
 const storages = { storages: read([storage('alder', 'local'), storage('alder', 'nas', { shared: true })]) }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, read, storage, subjectsOf } from '../../../testing/facts.ts'
 import { alone, ct, odd, template, together, vm } from '../../../testing/guests.ts'
+import { paramsOf, read, storage, subjectsOf } from '../../../testing/inputs.ts'
 import { linkedClonePinned as rule } from './linked-clone-pinned.ts'
 
 const storages = {

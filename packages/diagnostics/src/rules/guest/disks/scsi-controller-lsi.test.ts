@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { paramsOf, subjectsOf } from '../../../testing/facts.ts'
 import { odd, template, vm } from '../../../testing/guests.ts'
+import { paramsOf, subjectsOf } from '../../../testing/inputs.ts'
 import { scsiControllerLsi as rule } from './scsi-controller-lsi.ts'
 
 const base = { ostype: 'l26', scsi0: 'local-lvm:vm-100-disk-0,size=8G' }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Snapshot } from '../../../engine/rule-input.ts'
-import { byKey, guest, now, paramsOf, read, subjectsOf } from '../../../testing/facts.ts'
+import { byKey, guest, now, paramsOf, read, subjectsOf } from '../../../testing/inputs.ts'
 import { snapshotOld as rule } from './snapshot-old.ts'
 
 const day = 86_400

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Snapshot } from '../../../engine/rule-input.ts'
-import { byKey, guest, now, paramsOf, read, subjectsOf, task } from '../../../testing/facts.ts'
+import { byKey, guest, now, paramsOf, read, subjectsOf, task } from '../../../testing/inputs.ts'
 import { snapshotUnfinished } from './snapshot-unfinished.ts'
 
 const facts = (snapshots: Snapshot[], tasks: ReturnType<typeof task>[] = []) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Snapshot } from '../../../engine/rule-input.ts'
-import { byKey, guest, paramsOf, read, subjectsOf } from '../../../testing/facts.ts'
+import { byKey, guest, paramsOf, read, subjectsOf } from '../../../testing/inputs.ts'
 import { snapshotWithMemory as rule } from './snapshot-with-memory.ts'
 
 const of = (...snapshots: Snapshot[]) => ({ guests: read([guest(100)]), snapshots: byKey({ 100: snapshots }) })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byKey, guest, paramsOf, read, subjectsOf } from '../../../testing/facts.ts'
+import { byKey, guest, paramsOf, read, subjectsOf } from '../../../testing/inputs.ts'
 import { snapshotsMany as rule } from './snapshots-many.ts'
 
 const of = (count: number, more = {}) => ({

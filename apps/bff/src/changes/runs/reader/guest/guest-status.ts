@@ -1,10 +1,10 @@
 import { PveError, type PveApi } from '@steward/pve-client'
-import type { GuestNow, GuestPlace } from '@steward/runbooks'
+import type { GuestNow, GuestLocation } from '@steward/runbooks'
 import { currentOf } from '../../../../pve/readers/current.ts'
 import type { Clock } from '../../../../runtime/clock.ts'
 import type { Look } from '../look.ts'
 
-type GuestAt = (place: GuestPlace) => Promise<GuestNow>
+type GuestAt = (place: GuestLocation) => Promise<GuestNow>
 
 export const guestAt =
   ({ api, clock }: Look, onGuest: (guest: GuestNow) => void): GuestAt =>

@@ -1,4 +1,4 @@
-import type { Planned, PveAct, RunRecord } from '@steward/runbooks'
+import type { BuiltPlan, PveAct, RunRecord } from '@steward/runbooks'
 
 /** The real state, independent of everything that the product reads. */
 export type Truth = {
@@ -20,7 +20,7 @@ export type Truth = {
 }
 
 /** Each promise of an accepted plan that was broken, as text. */
-export function brokenPromises(plan: Planned, record: RunRecord, before: Truth, after: Truth): string[] {
+export function brokenPromises(plan: BuiltPlan, record: RunRecord, before: Truth, after: Truth): string[] {
   // The plan announces this: the original and the restored copy beside it.
   const isSecond = plan.checks.some(({ says }) => says.key === 'restore.twice-beside')
   const keepsIdentity = plan.checks.some(({ says }) => says.key === 'restore.old-identity')
@@ -87,7 +87,7 @@ function isSame(wanted: string, stored: string): boolean {
 }
 
 /** Guests that were interrupted although the plan announced no downtime. */
-function disturbed({ impact }: Planned, before: Truth, after: Truth): string[] {
+function disturbed({ impact }: BuiltPlan, before: Truth, after: Truth): string[] {
   if (impact.downtime !== 'none') return []
   return before.guests.flatMap(({ vmid, state, pid, node }) => {
     const now = after.guests.find((one) => one.vmid === vmid)
@@ -117,7 +117,7 @@ const drivesOf = ({ guests }: Truth) =>
   )
 
 /** Backups and files that were lost although the plan announced no data loss. */
-function lost({ impact }: Planned, before: Truth, after: Truth): string[] {
+function lost({ impact }: BuiltPlan, before: Truth, after: Truth): string[] {
   if (impact.data !== 'none') return []
   const left = new Set(after.storages.flatMap(({ id, volumes }) => volumes.map(({ name }) => `${id}:${name}`)))
   return before.storages

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startSimulator, type Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
+import { enter } from './context.ts'
 import { drawFrom } from './draw.ts'
 import type { Truth } from './kept.ts'
 import { nodeWishes, offered, wishFor, worldOf, type Wish, type World } from './offers.ts'
-import { enter } from './place.ts'
 import { planOnly } from './planning.ts'
 
 let simulator: Simulator

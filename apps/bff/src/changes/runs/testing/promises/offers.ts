@@ -11,9 +11,9 @@ import {
   type Typed,
 } from '@steward/runbooks/forms'
 import { isDataDisk, parseDisks, parseNetworks, type ConfigValues } from '@steward/pve-format'
+import type { Rows } from './context.ts'
 import type { Draw } from './draw.ts'
 import type { Truth } from './kept.ts'
-import type { Rows } from './place.ts'
 
 /** A possible change: a runbook with an input that its form accepts or a page's button sends. */
 export type Wish = { runbook: string; input: Json }

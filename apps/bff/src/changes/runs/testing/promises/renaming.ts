@@ -1,13 +1,13 @@
-import type { Planned } from '@steward/runbooks'
+import type { BuiltPlan } from '@steward/runbooks'
 import type { Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
 import { judgeOnce } from '../../../../pve/diagnosis/judge-once.ts'
 import { readThrough } from '../../../../pve/pass-through/pass-through.ts'
 import { seconds } from '../../../../runtime/clock.ts'
+import { visit, type TestContext } from './context.ts'
 import type { Draw } from './draw.ts'
 import type { Truth } from './kept.ts'
 import { oddNames, renamed, type Names } from './names.ts'
 import { nodeWishes, offered, wishFor, worldOf, type Wish } from './offers.ts'
-import { visit, type Place } from './place.ts'
 import { planOnly } from './planning.ts'
 import { plainWorld } from './worlds.ts'
 
@@ -37,7 +37,7 @@ function differences(plain: readonly string[], odd: readonly string[], names: Na
   ]
 }
 
-function questionsFor(place: Place, truth: Truth, draw: Draw): Questions {
+function questionsFor(place: TestContext, truth: Truth, draw: Draw): Questions {
   const world = worldOf(place.rows, truth)
   const { guests, nodes, storages } = place.rows
   const ofGuests = Array.from({ length: 8 }, () => wishFor(draw.one(offered), draw, world) ?? []).flat()
@@ -54,7 +54,7 @@ function questionsFor(place: Place, truth: Truth, draw: Draw): Questions {
 /** The simulated load of a node depends on its name. */
 const byLoad = new Set(['node-cpu-high', 'node-iowait-high'])
 
-async function answersTo({ wishes, paths }: Questions, place: Place): Promise<string[]> {
+async function answersTo({ wishes, paths }: Questions, place: TestContext): Promise<string[]> {
   const { rig, rows, source } = place
   const problems = judgeOnce(source, 'production', seconds(rig.clock)).outcomes.flatMap((outcome) => {
     if (byLoad.has(outcome.rule)) return []
@@ -80,7 +80,7 @@ async function answersTo({ wishes, paths }: Questions, place: Place): Promise<st
 
 const failure = (error: unknown): string => `fails: ${error instanceof Error ? error.message : String(error)}`
 
-const partsOf = (plan: Planned | null): string[] =>
+const partsOf = (plan: BuiltPlan | null): string[] =>
   plan
     ? [
         `downtime ${plan.impact.downtime}, data ${plan.impact.data}`,

@@ -1,15 +1,15 @@
 import type { Said } from '@steward/contracts'
-import { findRunbook, knownTo, makePlan, ReadRefused, type Json, type Planned, type PveAct } from '@steward/runbooks'
+import { findRunbook, knownTo, makePlan, ReadRefused, type Json, type BuiltPlan, type PveAct } from '@steward/runbooks'
 import type { Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
 import { sendCall } from '../../execute/send.ts'
 import { createTaskWatch } from '../../execute/task-watch.ts'
-import { holds } from '../../person.ts'
+import { hasPrivilege } from '../../person.ts'
 import { play } from '../harness.ts'
 import { lasting, openCase } from '../harness-rig.ts'
+import { visit, type TestContext } from './context.ts'
 import type { Draw } from './draw.ts'
 import { brokenPromises, type Truth } from './kept.ts'
 import { offered, wishFor, worldOf, type Wish } from './offers.ts'
-import { visit, type Place } from './place.ts'
 import { randomWorld, type RandomWorld } from './worlds.ts'
 
 /** A plan with another result than promised, with all data to repeat it. */
@@ -60,7 +60,7 @@ export async function tryWorld(
 type Outcome = { kind: BrokenPromise['kind']; broken: string[] }
 
 /** Refuses one write: the run must end as it began, or say what a person has to do. */
-async function breakOff({ rig }: Place, one: Wish, at: number): Promise<string[]> {
+async function breakOff({ rig }: TestContext, one: Wish, at: number): Promise<string[]> {
   const { record, world } = await play(rig, { ...one, scenario: '' }, { fault: { at, how: 'refused' } })
   if (record.state === 'succeeded') return []
   if (record.problem === null && record.pausedFor === null) return [`${record.state} without a word`]
@@ -77,13 +77,17 @@ function differenceOf(before: string, after: string): string {
   return `${before.slice(Math.max(0, at - 40), at + 60)} → ${after.slice(Math.max(0, at - 40), at + 60)}`
 }
 
-async function tryWish(place: Place, wish: Wish, { before, draw }: { before: Truth; draw: Draw }): Promise<Outcome> {
+async function tryWish(
+  place: TestContext,
+  wish: Wish,
+  { before, draw }: { before: Truth; draw: Draw },
+): Promise<Outcome> {
   const { rig } = place
   const single = await singleOf(place, wish)
   if (!single) return { kind: 'red', broken: [] }
   const { one, parentChecks } = single
   const { book, input, pve, secrets } = await openCase(rig, { ...one, scenario: '' })
-  let plan: Planned
+  let plan: BuiltPlan
   try {
     plan = await makePlan(book, input, pve)
   } catch (error) {
@@ -92,7 +96,7 @@ async function tryWish(place: Place, wish: Wish, { before, draw }: { before: Tru
     throw error
   }
   const viewer = { user: place.user, cluster: rig.own.cluster, clusterView: rig.own.clusterView() }
-  const missing = plan.needs.filter((need) => !holds(viewer, need))
+  const missing = plan.needs.filter((need) => !hasPrivilege(viewer, need))
   const against = plan.checks.filter(({ level }) => level === 'block').map(({ says }) => says)
   if (plan.needsRoot && place.user !== 'root@pam') return { kind: 'red', broken: [] }
   if (missing.length === 0 && against.length === 0) {
@@ -167,7 +171,10 @@ const ours = new Set([
 const worded = ({ key, params = {} }: Said): string => `${key} ${JSON.stringify(params)}`
 
 /** A run with many parts is tested by its first part. The user has seen the checks of the whole run. */
-async function singleOf(place: Place, wish: Wish): Promise<{ one: Wish; parentChecks: Planned['checks'] } | null> {
+async function singleOf(
+  place: TestContext,
+  wish: Wish,
+): Promise<{ one: Wish; parentChecks: BuiltPlan['checks'] } | null> {
   const book = findRunbook(wish.runbook)
   if (!book?.parts) return { one: wish, parentChecks: [] }
   const { pve } = await openCase(place.rig, {
@@ -196,7 +203,7 @@ function actsOf(book: NonNullable<ReturnType<typeof findRunbook>>, input: unknow
 }
 
 /** The task of a restart ends while the VM is off; the start follows later. */
-async function isBack({ clock, simulator }: Place['rig'], vmid: number): Promise<boolean> {
+async function isBack({ clock, simulator }: TestContext['rig'], vmid: number): Promise<boolean> {
   await clock.sleep(5000)
   const { guests } = await simulator.ask<Truth>('/world')
   return guests.some((guest) => guest.vmid === vmid && guest.state !== 'stopped')
@@ -204,7 +211,7 @@ async function isBack({ clock, simulator }: Place['rig'], vmid: number): Promise
 
 /** PVE's first refusal; null if everything was carried out. */
 async function sendAnyway(
-  { rig }: Place,
+  { rig }: TestContext,
   acts: readonly PveAct[],
   secrets: Awaited<ReturnType<typeof openCase>>['secrets'],
 ) {

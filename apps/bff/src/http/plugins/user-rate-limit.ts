@@ -1,0 +1,31 @@
+import type { FastifyInstance } from 'fastify'
+import type { Clock } from '../../runtime/clock.ts'
+import { TooManyAttempts } from '../app-error.ts'
+import type { RequestAuth } from '../routes/auth.ts'
+
+/** A person with ten open pages needs a tenth of this. The limit by address does not stop a person with many addresses. */
+const perMinute = 1200
+
+export function installUserRateLimit(
+  app: FastifyInstance,
+  { requestAuth, clock }: { requestAuth: RequestAuth; clock: Clock },
+) {
+  let minute = 0
+  const counts = new Map<string, number>()
+  app.addHook('preHandler', async (request) => {
+    // A browser with an empty cache loads about two hundred of the app's files, which cost little.
+    if (!request.routeOptions.url?.startsWith('/api/')) return
+    const session = requestAuth.session(request)
+    const [holder] = session?.holders.values() ?? []
+    if (!holder) return
+    const now = Math.floor(clock.monotonic() / 60_000)
+    if (now !== minute) {
+      minute = now
+      counts.clear()
+    }
+    const person = `${holder.cluster}/${holder.user}`
+    const count = (counts.get(person) ?? 0) + 1
+    counts.set(person, count)
+    if (count > perMinute) throw new TooManyAttempts()
+  })
+}

@@ -1,0 +1,194 @@
+import { routes, type CollectionName } from '@steward/contracts'
+import type { FastifyInstance } from 'fastify'
+import type { Runs } from '../../changes/runs/area.ts'
+import { readRenumbered } from '../../changes/runs/renumbered.ts'
+import type { ConnectionService } from '../../pve/connections/service.ts'
+import type { Hub } from '../../pve/live/hub.ts'
+import { readBackups } from '../../pve/lookups/backups.ts'
+import { guestsByBridge } from '../../pve/lookups/bridge-guests.ts'
+import { readNodeLoss } from '../../pve/lookups/node-loss.ts'
+import { readThrough } from '../../pve/pass-through/pass-through.ts'
+import { noteAddresses } from '../../pve/readers/rounds/address-round.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { grantFor } from '../../users/access/grants.ts'
+import { may } from '../../users/access/visibility.ts'
+import type { Sessions } from '../../users/sessions/sessions.ts'
+import { AppError } from '../app-error.ts'
+import { mayCompress } from '../plugins/compression.ts'
+import type { RequestAuth } from './auth.ts'
+import type { Handlers } from './implement.ts'
+import type { FastifyRequest } from 'fastify'
+
+type Deps = {
+  clock: Clock
+  requestAuth: RequestAuth
+  hub: Hub
+  sessions: Sessions
+  service: ConnectionService
+  runs: Pick<Runs, 'store'>
+  build: string
+}
+type Names =
+  | 'readCluster'
+  | 'listGuests'
+  | 'listNodes'
+  | 'listStorages'
+  | 'listTasks'
+  | 'readLoad'
+  | 'readGrant'
+  | 'checkPermissions'
+  | 'askNodeAgain'
+  | 'readNodeLoss'
+  | 'readBridgeGuests'
+  | 'listBackups'
+
+export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Handlers, Names> {
+  const list =
+    (name: CollectionName) =>
+    async ({ params }: { params: { cluster: string } }, { request }: { request: FastifyRequest }) =>
+      (await requestAuth.readingView(request, params.cluster)).view.bytes(name)
+  return {
+    readCluster: async ({ params }, { request }) => (await requestAuth.readingView(request, params.cluster)).facts(),
+    listGuests: list('guests'),
+    listNodes: list('nodes'),
+    listStorages: list('storages'),
+    listTasks: list('tasks'),
+    async readLoad({ params }, { request }) {
+      const clusterView = await requestAuth.readingView(request, params.cluster)
+      // The filter returns the same row object if its figures may be seen, and a shorter copy otherwise.
+      return clusterView.poller.history().filter((history) => {
+        const node = clusterView.poller.picture().nodes.get(history.node)
+        return node !== undefined && clusterView.view.access.row.nodes(node) === node
+      })
+    },
+    async readGrant({ params, query }, { request }) {
+      const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
+      return { commands: await grantFor(cluster.api(auth), { identity: user, ...query }) }
+    },
+    askNodeAgain({ params }, { request }) {
+      const { cluster, user } = requestAuth.ticket(request, params.cluster)
+      // Requires the right to restart the node's services. A wrong confirmation blocks one of the node's workers.
+      if (!may(cluster.userAccess.get(user)?.rights ?? {}, `/nodes/${params.node}`, 'Sys.Modify'))
+        throw new AppError('forbidden', `This needs the right Sys.Modify on /nodes/${params.node}.`)
+      cluster.guard.forget(params.node)
+      cluster.transport.reopen(params.node, true)
+      return { ok: true }
+    },
+    async readBridgeGuests({ params }, { request }) {
+      return guestsByBridge(await requestAuth.readingView(request, params.cluster), params.node)
+    },
+    async readNodeLoss({ params }, { request }) {
+      const { cluster, auth } = requestAuth.ticket(request, params.cluster)
+      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      return readNodeLoss({
+        clusterView,
+        api: cluster.api(auth),
+        node: params.node,
+        endpoints: cluster.record.endpoints,
+        renumbered: await readRenumbered(runs.store, cluster.record.id),
+      })
+    },
+    async listBackups({ params }, { request }) {
+      const { cluster, auth, user } = requestAuth.ticket(request, params.cluster)
+      const { clusterView } = requestAuth.clusterView(request, params.cluster)
+      const { nodes, storages } = clusterView.poller.picture()
+      const alive = [...nodes.values()].filter(({ state }) => state === 'online').map(({ name }) => name)
+      const { access } = clusterView.view
+      const rights = cluster.userAccess.get(user)?.rights ?? {}
+      const isHidden = (storage: string) =>
+        !may(rights, `/storage/${storage}`, 'Datastore.Allocate') &&
+        !(
+          may(rights, `/storage/${storage}`, 'Datastore.AllocateSpace') &&
+          may(rights, `/vms/${params.vmid}`, 'VM.Backup')
+        )
+      return readBackups({
+        isHidden,
+        api: cluster.api(auth),
+        storages: storages.values(),
+        access,
+        alive,
+        renumbered: await readRenumbered(runs.store, cluster.record.id),
+        vmid: Number(params.vmid),
+      })
+    },
+    async checkPermissions({ params, query }, { request }) {
+      if (query.of === 'reader') {
+        requestAuth.requireSettings(request, params.cluster)
+        return service.checkReader(params.cluster)
+      }
+      const { cluster, user, auth } = requestAuth.ticket(request, params.cluster)
+      return service.checkIdentity(cluster, user, auth)
+    },
+  }
+}
+
+/** The event stream and the pass-through: both answer in ways of their own. */
+export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
+  app.get<{ Params: { cluster: string } }>(routes.live.path, (request, reply) => {
+    const { session, cluster, clusterView } = deps.requestAuth.clusterView(request, request.params.cluster)
+    if (deps.hub.isFull(session.idHash))
+      throw new AppError('too-many-requests', 'This session has too many live streams open. Close some pages.')
+    const user = session.holders.get(cluster.record.id)?.user
+    const gzip = mayCompress(request)
+    reply.hijack()
+    const headers = Object.fromEntries(Object.entries(reply.getHeaders()).filter(([, value]) => value !== undefined))
+    reply.raw.writeHead(200, {
+      ...headers,
+      'content-type': 'text/event-stream; charset=utf-8',
+      'cache-control': 'no-cache, no-transform',
+      'x-accel-buffering': 'no',
+      vary: 'accept-encoding',
+      ...(gzip && { 'content-encoding': 'gzip' }),
+    })
+    deps.hub.open(reply.raw, {
+      group: clusterView.group,
+      session: session.idHash,
+      person: user === undefined ? null : { cluster: cluster.record.id, user },
+      gzip,
+      hello: {
+        type: 'hello',
+        now: seconds(deps.clock),
+        versions: clusterView.view.versions(),
+        build: deps.build,
+        readAt: clusterView.poller.readAt(),
+      },
+    })
+    clusterView.poller.attend()
+  })
+
+  app.get<{ Params: { cluster: string; '*': string }; Querystring: Record<string, unknown> }>(
+    '/api/clusters/:cluster/pve/*',
+    { config: { rateLimit: { max: 300, timeWindow: '1 minute' } } },
+    async (request) => {
+      const { cluster, user, auth } = deps.requestAuth.ticket(request, request.params.cluster)
+      // Cut by position, because a cluster, node or storage may itself be named "pve". The wildcard is already decoded.
+      const path = (request.url.split('?')[0] ?? '').split('/').slice(5).join('/')
+      try {
+        return await readThrough(cluster.api(auth), {
+          path,
+          query: plainQuery(request.query),
+          clock: deps.clock,
+          onAddress(vmid, devices) {
+            const gathered = cluster.clusterView(user)?.poller.gathered()
+            if (gathered) noteAddresses(gathered, String(vmid), { devices, at: seconds(deps.clock) })
+          },
+        })
+      } catch (error) {
+        // The ticket has ended for PVE: forget it, so that the person is asked to sign in once and nothing is retried.
+        if (error instanceof Error && 'kind' in error && error.kind === 'unauthorized')
+          deps.sessions.dropTicket(cluster.record.id, auth)
+        throw error
+      }
+    },
+  )
+}
+
+function plainQuery(query: Record<string, unknown>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(query).map(([key, value]) => {
+      if (typeof value !== 'string')
+        throw new AppError('bad-input', `The parameter "${key.slice(0, 40)}" may occur once.`)
+      return [key, value]
+    }),
+  )
+}

@@ -1,0 +1,86 @@
+import { emptyClusterState, type GuestConfigSummary, type ClusterState } from '@steward/cluster-state'
+import { type GuestRow, type NodeRow, type StorageRow, type TaskRow, upgradeGuestRow } from '@steward/contracts'
+import { z } from 'zod'
+
+const row = <T extends { id: string }>() =>
+  z.custom<T>((value) => typeof value === 'object' && value !== null && 'id' in value && typeof value.id === 'string')
+const link = z.string().nullable()
+const Packed = z.object({
+  format: z.literal(1),
+  guests: z.array(row<GuestRow>()),
+  nodes: z.array(row<NodeRow>()),
+  storages: z.array(row<StorageRow>()),
+  tasks: z.array(row<TaskRow>()),
+  stoppedByPerson: z.array(z.string()),
+  lostWithNode: z.array(z.string()).default([]),
+  configs: z.array(z.tuple([z.string(), z.boolean(), z.string().nullable(), z.number()])).default([]),
+  webPages: z.array(z.tuple([z.string(), z.object({ written: link, likely: link, usual: link })])).default([]),
+})
+
+/** The last picture as text, so that the last known state can be shown after a restart even if PVE does not answer. */
+export function packClusterState(picture: ClusterState, configs: ReadonlyMap<string, GuestConfigSummary>): string {
+  return JSON.stringify({
+    format: 1,
+    guests: [...picture.guests.values()],
+    nodes: [...picture.nodes.values()],
+    storages: [...picture.storages.values()],
+    tasks: [...picture.tasks.values()],
+    stoppedByPerson: [...picture.memory.stoppedByPerson],
+    lostWithNode: [...picture.memory.lostWithNode],
+    configs: [...configs].map(([id, { startsAtBoot, addresses, readAt }]) => [
+      id,
+      startsAtBoot,
+      addresses[0]?.text ?? null,
+      readAt,
+    ]),
+    webPages: [...configs].flatMap(([id, { webPage }]) => (webPage ? [[id, webPage]] : [])),
+  })
+}
+
+/** null if it has another format; then Steward starts without a picture. No reading is later than `now` (Unix seconds). */
+export function unpackClusterState(stored: { at: number; text: string }, now = Infinity) {
+  const parsed = Packed.safeParse(JSON.parse(stored.text))
+  if (!parsed.success) return null
+  const byId = <T extends { id: string }>(rows: readonly T[]) => new Map(rows.map((item) => [item.id, item]))
+  const { guests, nodes, storages, tasks, stoppedByPerson, lostWithNode, configs } = parsed.data
+  const webPages = new Map(parsed.data.webPages)
+  const picture: ClusterState = {
+    ...emptyClusterState,
+    guests: byId(guests.map(upgradeGuestRow)),
+    nodes: byId(nodes),
+    // Earlier releases did not store it.
+    storages: byId(storages.map((storage) => ({ ...storage, free: storage.free ?? null }))),
+    tasks: byId(tasks),
+    memory: {
+      ...emptyClusterState.memory,
+      stoppedByPerson: new Set(stoppedByPerson),
+      lostWithNode: new Set(lostWithNode),
+    },
+  }
+  return {
+    picture,
+    readAt: Math.min(stored.at, now),
+    gathered: {
+      reportedAddresses: new Map(
+        [...picture.guests.values()].flatMap(({ id, addresses }) => {
+          const reported = addresses.filter(({ toldAt }) => toldAt !== null)
+          return reported.length === 0 ? [] : [[id, reported] as const]
+        }),
+      ),
+      guestConfigs: new Map(
+        configs.map(([id, startsAtBoot, address, readAt]) => [
+          id,
+          {
+            startsAtBoot,
+            addresses:
+              picture.guests.get(id)?.addresses.filter(({ toldAt }) => toldAt === null) ??
+              (address === null ? [] : [{ text: address, toldAt: null }]),
+            webPage: webPages.get(id),
+            runsSteward: picture.guests.get(id)?.runsSteward ?? false,
+            readAt: readAt > now ? 0 : readAt,
+          },
+        ]),
+      ),
+    },
+  }
+}

@@ -1,0 +1,162 @@
+import type { Source } from '../readers/cluster-poller.ts'
+import { readingNames, readingDefinitions as factTable, type ReadingName } from '../readers/reading-definitions.ts'
+import { whole, type ReadingSet } from '../readers/reading-store.ts'
+import type { ByKey, RuleInput, PveHaRow, Missing, Observed, OwnInput, RuleInputs, Read } from '@steward/diagnostics'
+import { withoutFormerGuests } from '../clusters/guest-identities.ts'
+import { createSteady } from '../clusters/steady.ts'
+import { goneFrom, isNothingToRead, notRead, unreadOf } from './unread.ts'
+
+/** Unchanged parts remain the same objects, so that only rules whose parts changed run again. */
+export type InputCache = {
+  keys: Map<string, unknown>
+  parts: Map<string, unknown>
+  facts: Map<ReadingName, { basis: readonly unknown[]; value: unknown }>
+  steadyOf: ReturnType<typeof createSteady>
+}
+export const newInputCache = (): InputCache => ({
+  keys: new Map(),
+  parts: new Map(),
+  facts: new Map(),
+  steadyOf: createSteady(),
+})
+
+export const nothingOwn: OwnInput = {
+  failingTargets: { value: [], readAt: 0, call: 'seen by Steward' },
+  newerVersions: { value: [], readAt: 0, call: 'asked by Steward' },
+  lockedDevices: { value: [], readAt: 0, call: 'seen by Steward' },
+  ownData: { value: { fullFolder: null, backupFailure: null, rolledBackAt: null }, readAt: 0, call: 'seen by Steward' },
+  overload: { value: null, readAt: 0, call: 'seen by Steward' },
+  plannedChanges: { value: [], readAt: 0, call: 'seen by Steward' },
+  removedGuests: { value: [], readAt: 0, call: 'seen by Steward' },
+  stoppingNodes: { value: [], readAt: 0, call: 'sent by Steward' },
+  pveMessages: { value: [], readAt: 0, call: 'sent by PVE' },
+}
+
+/** The input of the rules: the poller's picture, its other readings, and the data that is read for the rules alone. */
+export function ruleInputsOf(
+  poller: Source,
+  observed: Observed,
+  memory: InputCache,
+  own = nothingOwn,
+  reused?: ReadonlyMap<string, number>,
+): RuleInputs {
+  const picture = poller.picture()
+  const readings = poller.readings()
+  const readAt = poller.readAt()
+  const keep = <T>(name: string, key: unknown, make: () => T): T => {
+    const held = memory.parts.get(name)
+    // The same function made the earlier part with this name.
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+    if (held !== undefined && memory.keys.get(name) === key) return held as T
+    const made = make()
+    memory.keys.set(name, key)
+    memory.parts.set(name, made)
+    return made
+  }
+  const list = <Row>(name: string, rows: ReadonlyMap<string, Row>, call: string): Read<readonly Row[]> | Missing =>
+    readAt === null ? notRead : keep(name, rows, () => ({ value: [...rows.values()], readAt, call }))
+  const { guests, nodes } = memory.steadyOf(picture)
+  const ownTasks = () => {
+    if (!reused?.size) return picture.tasks
+    const ofPicture = keep('tasksByReuse', picture.tasks, () => new WeakMap<object, typeof picture.tasks>())
+    const tasks = ofPicture.get(reused) ?? withoutFormerGuests(picture.tasks, reused)
+    ofPicture.set(reused, tasks)
+    return tasks
+  }
+  const gathered = poller.gathered()
+  const { facts } = gathered
+  const once = <Value>(part: ReadingSet<Value>): Read<Value> | Missing =>
+    part.read.get(whole) ?? part.missing.get(whole) ?? notRead
+  const each = <Value>(name: ReadingName, part: ReadingSet<Value>): ByKey<Value> | Missing => {
+    if (readAt === null) return notRead
+    // Which targets may be read, and which no longer count, follows from these alone.
+    const basis = [part.version, facts.guestConfigs.version, guests, nodes, picture.storages, picture.tasks]
+    const held = memory.facts.get(name)
+    // The same part made the earlier value with this name.
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+    if (held?.basis.every((one, index) => one === basis[index])) return held.value as ByKey<Value> | Missing
+    const value = eachOf(name, part)
+    memory.facts.set(name, { basis, value })
+    return value
+  }
+  const eachOf = <Value>(name: ReadingName, part: ReadingSet<Value>): ByKey<Value> | Missing => {
+    const [refusal] = part.missing.values()
+    if (part.read.size === 0 && (refusal || !isNothingToRead(name, gathered, picture))) return refusal ?? notRead
+    const unread = unreadOf(name, gathered, picture)
+    const gone = goneFrom(name, part, picture)
+    const key = `${part.version} ${[...unread].map(([id, { reason }]) => `${id}:${reason}`).join()} ${[...gone].join()}`
+    const there = <Entry>(entries: ReadonlyMap<string, Entry>) =>
+      [...entries].filter(([id]) => !gone.has(id) && !unread.has(id))
+    return keep(name, key, () => ({
+      read: new Map(there(part.read)),
+      missing: new Map([...unread, ...there(part.missing)]),
+    }))
+  }
+  // Each part has the type that the store gives its name.
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  const gatheredParts = Object.fromEntries(
+    readingNames.map((name) => {
+      const part: ReadingSet = facts[name]
+      return [name, factTable[name].per === 'cluster' ? once(part) : each(name, part)]
+    }),
+  ) as Pick<RuleInputs, ReadingName>
+  return {
+    guests: list('guests', guests, 'GET /cluster/resources'),
+    nodes: list('nodes', nodes, 'GET /cluster/resources, /cluster/status'),
+    guestUsage: list('guestUsage', picture.guests, 'GET /cluster/resources'),
+    nodeUsage: list('nodeUsage', picture.nodes, 'GET /cluster/resources, /cluster/status'),
+    storages: list('storages', picture.storages, 'GET /cluster/resources'),
+    tasks: list('tasks', ownTasks(), 'GET /cluster/tasks'),
+    quorum: quorumPart(poller, keep),
+    ha:
+      readings.ha === null
+        ? missingPart(poller, 'ha')
+        : keep('ha', withoutTimes(readings.ha), (): Read<readonly PveHaRow[]> => ({
+            value: readings.ha ?? [],
+            readAt: readAt ?? 0,
+            call: 'GET /cluster/ha/status/current',
+          })),
+    clusterNodes:
+      readings.configNodes === null
+        ? missingPart(poller, 'configNodes')
+        : keep('clusterNodes', readings.configNodes, () => ({
+            value: readings.configNodes ?? [],
+            readAt: readAt ?? 0,
+            call: 'GET /cluster/config/nodes',
+          })),
+    observed: keep('observed', observed, () => ({ value: observed, readAt: readAt ?? 0, call: 'seen by Steward' })),
+    ...own,
+    ...gatheredParts,
+  }
+}
+
+/** HA's services note the time every few seconds, in the rows and in their texts, which is no change. */
+const withoutTimes = (rows: readonly PveHaRow[]) =>
+  JSON.stringify(rows, (key: string, value: unknown) =>
+    key === 'timestamp' ? undefined : typeof value === 'string' ? value.replace(clockText, '') : value,
+  )
+const clockText = /\w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}/
+
+function quorumPart(
+  poller: Source,
+  keep: <T>(name: string, key: unknown, make: () => T) => T,
+): RuleInput['quorum'] | Missing {
+  const { quorum } = poller.picture()
+  if (quorum.state === 'unknown')
+    return {
+      reason:
+        quorum.unknown === 'no-right' ? 'no-right' : quorum.unknown === 'not-read-yet' ? 'not-read-yet' : 'read-failed',
+      message: 'the quorum could not be judged',
+    }
+  const readAt = poller.facts().parts.find((part) => part.part === 'status')?.readAt ?? 0
+  return keep(
+    'quorum',
+    JSON.stringify({ ...quorum, views: quorum.views.map((view) => ({ ...view, readAt: null })) }),
+    () => ({ value: quorum, readAt, call: 'GET /cluster/status, /cluster/ha/status/current' }),
+  )
+}
+
+function missingPart(poller: Source, name: 'ha' | 'configNodes'): Missing {
+  const error = poller.facts().parts.find((part) => part.part === name)?.error
+  return error ? { reason: error.code === 'pve-refused' ? 'no-right' : 'read-failed', message: error.message } : notRead
+}

@@ -1,0 +1,156 @@
+import type { Changes, HistoryEvent, HistoryProblem } from '@steward/contracts'
+import type { KeptSubject, StateChange } from '../../data/store/tables/history.ts'
+import { seconds } from '../../runtime/clock.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
+import { runOf } from './blocks.ts'
+import { keyOf, storageId } from './follow.ts'
+import type { HistoryDeps } from './read-history.ts'
+
+const most = 200
+const mostStorages = 5
+/** Objects of a new cluster that appear within this time existed before. */
+const arrivingSec = 600
+const daySec = 86_400
+
+/** Changes of guests, nodes and storages in the last days, as far as this person may see them. */
+export async function listEvents({ clock, store, cluster, clusterView }: HistoryDeps, days: number): Promise<Changes> {
+  const now = seconds(clock)
+  const first = (await store.watched(cluster, 0))[0]?.at ?? now
+  const since = Math.max(first, now - days * daySec)
+  const sees = sightOf(clusterView)
+  const moved = Map.groupBy(await store.stateChanges(cluster, since), ({ subject }) => subject)
+  const comeAndGone = await store.comeAndGone(cluster, since)
+  const subjects = new Map(
+    [...(await store.subjects(cluster, [...moved.keys()])), ...comeAndGone].map((subject) => [subject.id, subject]),
+  )
+  const arrived = first + arrivingSec
+  const changes = [...subjects.values()]
+    .filter(sees)
+    .flatMap((subject) => changeOf(subject, moved.get(subject.id) ?? [], { since, arrived }))
+    .toSorted((a, b) => b.at - a.at)
+  const isNews = ({ at, endedAt }: HistoryProblem) => at < since || at >= arrived || endedAt !== null
+  return {
+    since,
+    changes: changes.slice(0, most),
+    more: Math.max(0, changes.length - most),
+    problems: clusterView.view.access.key === 'all' ? (await store.problems(cluster, since)).filter(isNews) : null,
+    storages: await growthOf({ store, cluster, sees, since, now }),
+  }
+}
+
+type Sees = (subject: Pick<KeptSubject, 'kind' | 'subject' | 'since' | 'goneAt'>) => boolean
+
+function sightOf(clusterView: HistoryDeps['clusterView']): Sees {
+  const { view, poller } = clusterView
+  if (view.access.key === 'all') return () => true
+  const { nodes } = poller.picture()
+  const seen = new Set([
+    ...view.rows('guests').map(({ id }) => keyOf('guest', id)),
+    ...view.rows('storages').map((row) => keyOf('storage', storageId(row))),
+    ...[...nodes.values()].filter((row) => view.access.row.nodes(row) === row).map(({ name }) => keyOf('node', name)),
+  ])
+  return (one) => one.goneAt === null && seen.has(keyOf(one.kind, one.subject)) && isOfPresent(clusterView, one)
+}
+
+type Times = { since: number; arrived: number }
+
+export function changeOf(
+  subject: Pick<KeptSubject, 'kind' | 'subject' | 'name' | 'since' | 'goneAt'>,
+  states: readonly StateChange[],
+  { since, arrived }: Times,
+): HistoryEvent[] {
+  const { kind, subject: id, name, goneAt } = subject
+  const about = { kind, id, name, times: 1 }
+  if (goneAt !== null && goneAt >= since) return [{ ...about, what: 'gone', at: goneAt, from: null, to: null }]
+  if (subject.since >= Math.max(since, arrived))
+    return [{ ...about, what: 'new', at: subject.since, from: null, to: states.at(-1)?.state ?? null }]
+  const begun = withoutGaps(states.filter(({ before }) => before !== null))
+  const [first] = begun
+  const last = begun.at(-1)
+  if (!first || !last) return []
+  const found: HistoryEvent[] = []
+  const move = begun.findLast((one) => one.beforeNode !== one.node)
+  if (move && first.beforeNode !== last.node)
+    found.push({ ...about, what: 'moved', at: move.at, from: first.beforeNode, to: last.node })
+  if (sameState(first.before, last.state)) {
+    const restarts = begun.filter(({ state }) => state === 'restarted' || (state === 'stopped' && isUp(last.state)))
+    const restart = begun.findLast(({ state, before }) => state === 'restarted' || before === 'stopped') ?? last
+    if (restarts.length > 0)
+      found.push({ ...about, what: 'restarted', at: restart.at, from: null, to: last.state, times: restarts.length })
+    else
+      for (const [from, times] of Map.groupBy(outagesOf(begun, last.state), ({ state }) => state))
+        found.push({
+          ...about,
+          what: 'away',
+          at: times.at(-1)?.at ?? last.at,
+          from,
+          to: last.state,
+          times: times.length,
+        })
+  } else found.push({ ...about, what: 'state', at: last.at, from: first.before, to: last.state })
+  return found
+}
+
+/** Removes times without readings after which the state was the same. */
+function withoutGaps(states: readonly StateChange[]): StateChange[] {
+  const kept: StateChange[] = []
+  for (const one of states) {
+    const gap = kept.at(-1)
+    if (!gap || !unseen.has(gap.state)) kept.push(one)
+    else if (unseen.has(one.state)) kept.splice(-1, 1, { ...one, before: gap.before, beforeNode: gap.beforeNode })
+    else if (one.node === gap.beforeNode && one.state !== 'restarted' && sameState(one.state, gap.before)) kept.pop()
+    else kept.push(one)
+  }
+  return kept
+}
+
+/** Each time with another state than the present one: that state and its end. */
+function outagesOf(states: readonly StateChange[], now: string): { state: string; at: number }[] {
+  const outages: { state: string; at: number }[] = []
+  let during: string[] = []
+  for (const [index, { state, at }] of states.entries()) {
+    if (sameState(state, now)) {
+      // A node that only the cluster had lost looks off at first.
+      const word = during.find((one) => wasOn.has(one)) ?? during.at(-1)
+      if (word !== undefined) outages.push({ state: word, at })
+      during = []
+    } else if (!passing.has(state) && (states[index + 1]?.at ?? Infinity) - at >= briefSec) during.push(state)
+  }
+  return outages
+}
+const wasOn = new Set(['cut-off', 'silent'])
+
+/** The nodes of a cluster need some seconds to agree on who is online. */
+const briefSec = 10
+
+/** No readings were possible. */
+const unseen = new Set(['unknown', 'node-offline'])
+/** States that do not show a stop: unknown or in transition. */
+const passing = new Set([...unseen, 'migrating', 'prelaunch'])
+const sameState = (one: string | null, other: string | null) => plain(one) === plain(other)
+const isUp = (state: string | null) => plain(state) === 'running'
+const plain = (state: string | null) => (state === 'restarted' || state === 'online' ? 'running' : state)
+
+type Growing = Pick<HistoryDeps, 'store' | 'cluster'> & { sees: Sees; since: number; now: number }
+
+/** The storages whose use has changed by at least a hundredth, the largest change first. */
+async function growthOf({ store, cluster, sees, since, now }: Growing): Promise<Changes['storages']> {
+  const storages = (await store.ofKind(cluster, 'storage')).filter(sees)
+  const grown = await Promise.all(
+    storages.map(async ({ id, subject, name }) => {
+      const [used] = await store.series(id, since)
+      if (!used) return []
+      const values = runOf(used.blocks, used.step, { from: since, to: now, most: Number.POSITIVE_INFINITY }).values
+      const read = values.filter((value) => value !== null)
+      const [before] = read
+      const last = read.at(-1)
+      return before === undefined || last === undefined ? [] : [{ id: subject, name, before, now: last, max: used.max }]
+    }),
+  )
+  const by = (one: Changes['storages'][number]) => Math.abs(one.now - one.before)
+  return grown
+    .flat()
+    .filter((one) => by(one) >= (one.max ?? one.now) / 100)
+    .toSorted((a, b) => by(b) - by(a))
+    .slice(0, mostStorages)
+}

@@ -1,0 +1,94 @@
+import type { HistoryKind, ObjectHistory, HistorySeries } from '@steward/contracts'
+import { fullIn } from '@steward/diagnostics'
+import type { HistoryStore, KeptSeries } from '../../data/store/tables/history.ts'
+import { AppError } from '../../http/app-error.ts'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import { isOfPresent } from '../clusters/guest-identities.ts'
+import type { ClusterView } from '../clusters/views.ts'
+import { availabilityOf, gapSec, type Watch } from './availability.ts'
+import { runOf } from './blocks.ts'
+import { storageId } from './follow.ts'
+
+/** The part of a cluster that a person may see. */
+export type VisibleHistory = {
+  view: Pick<ClusterView['view'], 'access' | 'rows'>
+  poller: Pick<ClusterView['poller'], 'picture'>
+  originOf: ClusterView['originOf']
+}
+export type HistoryDeps = { clock: Clock; store: HistoryStore; cluster: string; clusterView: VisibleHistory }
+type Question = { kind: HistoryKind; id: string; days: number }
+
+const daySec = 86_400
+/** More points than a chart is wide are of no use. */
+const mostPoints = 400
+const mostStates = 100
+/** Older values say little about the future. */
+const trendSec = 30 * daySec
+
+export async function readHistory({ clock, store, cluster, clusterView }: HistoryDeps, { kind, id, days }: Question) {
+  const own = visibleId(clusterView, kind, id)
+  const subject = own === null ? null : await store.subject(cluster, kind, own)
+  // A removed object is known only by its id, and other people may have been allowed to see it.
+  if (own === null || (subject?.goneAt && clusterView.view.access.key !== 'all'))
+    throw new AppError('not-found', 'There is nothing of that name that you may see.')
+  if (!subject || (subject.goneAt === null && !isOfPresent(clusterView, subject))) return null
+  const now = seconds(clock)
+  const to = subject.goneAt ?? now
+  const from = Math.max(subject.since, now - days * daySec)
+  const [states, watched, series] = await Promise.all([
+    store.states(subject.id, from),
+    store.watched(cluster, from),
+    store.series(subject.id, Math.min(from, to - trendSec)),
+  ])
+  const problems =
+    clusterView.view.access.key === 'all' ? await store.problems(cluster, from, { kind, subject: own }) : null
+  return {
+    name: subject.name,
+    since: subject.since,
+    goneAt: subject.goneAt,
+    availability: availabilityOf({ states, watched: upTo(watched, to), from, to }),
+    states: states
+      .filter(({ at }) => at >= from)
+      .toReversed()
+      .slice(0, mostStates),
+    series: series.flatMap((one) => seriesOf(one, { from, to, isGone: subject.goneAt !== null })),
+    problems,
+  } satisfies ObjectHistory
+}
+
+/** The last reading is saved only once a minute. */
+const upTo = (watched: readonly Watch[], to: number): Watch[] =>
+  watched.map((watch, index) =>
+    index === watched.length - 1 && to - watch.until < gapSec ? { ...watch, until: to } : watch,
+  )
+
+/** The id under which its history is stored; null if it may not be seen. */
+function visibleId({ view, poller }: VisibleHistory, kind: HistoryKind, id: string): string | null {
+  const all = view.access.key === 'all'
+  if (kind === 'guest') return all || view.rows('guests').some((row) => row.id === id) ? id : null
+  if (kind === 'node') {
+    // The filter returns the same row object if its figures may be seen.
+    const node = poller.picture().nodes.get(id)
+    return all || (node && view.access.row.nodes(node) === node) ? id : null
+  }
+  const row = view.rows('storages').find((one) => one.id === id)
+  return row ? storageId(row) : all ? id : null
+}
+
+function seriesOf(
+  { unit, name, step, max, blocks }: KeptSeries,
+  { from, to, isGone }: { from: number; to: number; isGone: boolean },
+): HistorySeries[] {
+  const run = runOf(blocks, step, { from, to, most: mostPoints })
+  if (run.values.every((value) => value === null)) return []
+  const canFill = unit === 'used' && max !== null && !isGone
+  return [{ unit, name, max, ...run, full: canFill ? trendOf({ step, blocks }, max, to) : null }]
+}
+
+function trendOf({ step, blocks }: Pick<KeptSeries, 'step' | 'blocks'>, max: number, to: number) {
+  const { from, values } = runOf(blocks, step, { from: to - trendSec, to, most: Number.POSITIVE_INFINITY })
+  return fullIn(
+    values.flatMap((used, index) => (used === null ? [] : [{ at: from + index * step, used }])),
+    max,
+  )
+}

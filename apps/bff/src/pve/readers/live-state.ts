@@ -1,0 +1,132 @@
+import type { PveTransport } from '@steward/pve-client'
+import type { PveResource } from '@steward/pve-format'
+import { assemble, emptyClusterState, type NodeAnswer, type ClusterState, type Readings } from '@steward/cluster-state'
+import { seconds, type Clock } from '../../runtime/clock.ts'
+import type { Gathered } from './gathered.ts'
+import { localNode } from './main-answer.ts'
+import { isBeingMade } from './rounds/config-round.ts'
+import { isLost } from './rounds/view-rounds.ts'
+import type { SectionStates } from './scheduler/section-states.ts'
+import { ownViews } from './sources/own-views.ts'
+
+/** The two sides of a split answer these parts differently. */
+const sidedParts = ['resources', 'status', 'ha'] as const
+/** A node that is asked for its own view answers within this time, or counts as silent. */
+const undecidedMs = 6000
+
+type Deps = {
+  clock: Clock
+  transport: PveTransport
+  parts: SectionStates
+  gathered: Gathered
+  main: () => NodeAnswer
+  before: { picture: ClusterState; readAt: number } | null
+  onPicture: () => void
+}
+
+/** Makes the picture from the readings, and decides when it is shown and which side of a split it comes from. */
+export function createLiveState({ clock, transport, parts, gathered, main, before, onPicture }: Deps) {
+  let picture: ClusterState = before?.picture ?? emptyClusterState
+  /** Until the meaning of a change is clear, the earlier picture is shown. */
+  let shown = picture
+  let resourcesReadAt: number | null = before?.readAt ?? null
+  /** The endpoint that is asked first until all nodes are connected again; null: the one that worked last. */
+  let preferred: string | null = null
+  /** Since when it is unclear which side is right (milliseconds). */
+  let undecidedSince: number | null = null
+
+  const endpoints = () => new Set(transport.endpoints().map(({ name }) => name))
+
+  /**
+   * `resources`: the rows of the list, corrected by what Steward has seen since. `rests`: whether a guest
+   * stays as it is, because only its figures have moved.
+   */
+  function rebuild(readings: Readings, resources: Readings['resources'], rests?: (row: PveResource) => boolean) {
+    const guestsBefore = picture.guests
+    const answers = ownViews(main(), { picture, answers: gathered.answers, known: endpoints() })
+    picture = assemble({ ...readings, resources, answers }, picture, { rests })
+    if (picture.guests !== guestsBefore) followGuests(guestsBefore)
+    resourcesReadAt = parts.of('resources').readAt
+    const isTurning = chooseSide(readings)
+    undecidedSince = isTurning || asksOthers() || asksLost() ? (undecidedSince ?? clock.monotonic()) : null
+    show()
+  }
+
+  function followGuests(before: ClusterState['guests']) {
+    for (const key of gathered.guestConfigs.keys())
+      if (before.size > 0 && !before.has(key)) gathered.guestConfigs.delete(key)
+    for (const key of gathered.reportedAddresses.keys())
+      if (before.size > 0 && !before.has(key)) gathered.reportedAddresses.delete(key)
+    for (const { id, lock, startedAt } of picture.guests.values()) {
+      const last = before.get(id)
+      const isNew = before.size > 0 && !last
+      const isRestarted = last !== undefined && last.startedAt !== startedAt
+      const hasApplied = isRestarted && (gathered.facts.guestConfigs.read.get(id)?.value.pending.length ?? 0) > 0
+      if (isBeingMade(lock) || isNew || hasApplied) gathered.outdatedAt.set(id, seconds(clock))
+    }
+  }
+
+  /** Switches to the other side of a split if that one may decide; returns whether it did. */
+  function chooseSide(readings: Readings): boolean {
+    const own = main()
+    const side = decidingSide(readings)
+    // The answers of the side that is left are kept as its node's own view.
+    if (side === null) gathered.answers.delete(own.node)
+    else gathered.answers.set(own.node, { ...own, resources: readings.resources })
+    const isTurning = side !== null && side !== preferred
+    const isWhole = ![...picture.nodes.values()].some((node) => !node.ghost && isLost(node))
+    // Without quorum each side calls the other one lost, so the picture stays with one of them.
+    const kept = picture.quorum.state === 'lost' && endpoints().has(own.node) ? own.node : null
+    preferred = side ?? (isWhole ? null : (preferred ?? kept))
+    // All sided parts are read again from there: half a picture from each side would be wrong for both.
+    if (isTurning) for (const part of sidedParts) parts.of(part).nextAtMs = clock.monotonic()
+    return isTurning
+  }
+
+  /** A node of the quorate side, if the node that was asked is cut off from it. */
+  function decidingSide(readings: Readings): string | null {
+    if (picture.quorum.state !== 'split') return null
+    const own = localNode(readings)
+    const isCutOff = picture.quorum.views.some((view) => view.node === own && view.quorate === false)
+    const known = endpoints()
+    return isCutOff
+      ? (picture.quorum.views.find((view) => view.quorate === true && known.has(view.node))?.node ?? null)
+      : null
+  }
+
+  /** A node without quorum is not trusted about the others until they were asked themselves. */
+  const asksOthers = () =>
+    picture.quorum.state === 'lost' && picture.quorum.views.some(({ notAsked }) => notAsked === 'not-yet')
+
+  /** A node that the cluster has just lost may be off, cut off or without a service, so it is asked first. */
+  const asksLost = () =>
+    picture.quorum.views.some(
+      ({ node, notAsked, online }) =>
+        // A node that has reported on the others, but not yet on itself, is online.
+        (notAsked === 'not-yet' || online !== null) &&
+        picture.nodes.get(node)?.state === 'offline' &&
+        (shown.nodes.get(node)?.state ?? 'offline') !== 'offline',
+    )
+
+  const isUndecided = () => undecidedSince !== null && clock.monotonic() - undecidedSince <= undecidedMs
+
+  function show() {
+    if (isUndecided()) return
+    shown = picture
+    onPicture()
+  }
+
+  return {
+    latest: () => picture,
+    shown: () => shown,
+    /** When the shown resources were read. */
+    resourcesReadAt: () => resourcesReadAt,
+    isUndecided,
+    rebuild,
+    show,
+    preferred: () => preferred,
+    forgetPreferred() {
+      preferred = null
+    },
+  }
+}

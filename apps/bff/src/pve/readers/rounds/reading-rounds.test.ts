@@ -1,0 +1,145 @@
+import { PveError } from '@steward/pve-client'
+import { assemble, emptyClusterState } from '@steward/cluster-state'
+import { expect, test } from 'vitest'
+import { nothingGathered } from '../gathered.ts'
+import { roundContext } from '../testing/round-context.ts'
+import { readingRounds } from './reading-rounds.ts'
+
+const picture = assemble(
+  {
+    now: 10_000,
+    resources: [
+      { id: 'node/alder', type: 'node', node: 'alder', status: 'online', uptime: 9000 },
+      ...[100, 101, 102].map((vmid) => ({
+        id: `qemu/${vmid}`,
+        type: 'qemu',
+        vmid,
+        node: 'alder',
+        status: vmid === 102 ? 'stopped' : 'running',
+        uptime: 9000,
+      })),
+    ],
+    status: null,
+    tasks: null,
+    ha: null,
+    configNodes: null,
+    qdevice: null,
+    answers: [],
+    nodeDetails: new Map(),
+    guestConfigs: new Map(),
+    reportedAddresses: new Map(),
+  },
+  emptyClusterState,
+)
+const executor = { ide2: 'local-lvm:vm-1-cloudinit,media=cdrom' }
+
+/** Three guests with these configurations. Calls get the answer of their name, or fail with it. */
+function setUp(configs: Record<string, Record<string, string>>, answers: Record<string, unknown>) {
+  const asked: string[] = []
+  const gathered = nothingGathered()
+  for (const [id, values] of Object.entries(configs))
+    gathered.facts.guestConfigs.read.set(id, { value: { values, pending: [] }, readAt: 1, call: 'x' })
+  const call = async (name: string) => {
+    asked.push(name)
+    const answer = answers[name]
+    if (answer instanceof Error) throw answer
+    return { data: answer }
+  }
+  const context = roundContext(call, { picture, gathered })
+  const round = (id: string) => readingRounds.find((one) => one.id === id)
+  const valueOf = (id: 'agents' | 'cloudInit') => gathered.facts[id].read.get('100')?.value
+  return { asked, context, round, valueOf }
+}
+
+test('cloud-init is read only for running guests with a cloud-init drive', async () => {
+  const { context, round, valueOf } = setUp(
+    { 100: executor, 101: {}, 102: executor },
+    { qemuCloudinit: [{ key: 'ciuser', value: 'a', pending: 'b' }] },
+  )
+  expect(round('cloudInit')?.targets(context)).toEqual([{ id: '100' }])
+  await round('cloudInit')?.read({ id: '100' }, context)
+  expect(valueOf('cloudInit')).toEqual([{ key: 'ciuser', value: 'a', pending: 'b' }])
+})
+
+test('the kernel is read only for guests with a passed-through device', async () => {
+  const answers = {
+    agentPing: {},
+    agentFsinfo: { result: [] },
+    agentOsinfo: { result: { 'kernel-release': '6.8.0-1012-kvm' } },
+  }
+  const plain = setUp({ 100: {} }, answers)
+  await plain.round('agents')?.read({ id: '100' }, plain.context)
+  expect(plain.asked).toEqual(['agentPing', 'agentFsinfo'])
+  expect(plain.valueOf('agents')).toMatchObject({ answers: true, kernel: null })
+  const handed = setUp({ 100: { hostpci0: '0000:01:00.0' } }, answers)
+  await handed.round('agents')?.read({ id: '100' }, handed.context)
+  expect(handed.valueOf('agents')).toMatchObject({ answers: true, kernel: '6.8.0-1012-kvm' })
+})
+
+test('an agent that answers without reporting its kernel is not called silent', async () => {
+  const refused = new PveError({
+    kind: 'failed',
+    reason: 'command disabled',
+    call: 'agentOsinfo',
+    path: '/x',
+    retryable: false,
+  })
+  for (const agentOsinfo of [refused, { result: { error: { class: 'CommandNotFound' } } }, { result: {} }]) {
+    const answers = { agentPing: {}, agentFsinfo: { result: [] }, agentOsinfo }
+    const { context, round, valueOf } = setUp({ 100: { usb0: 'host=1a86:55d4' } }, answers)
+    await round('agents')?.read({ id: '100' }, context)
+    expect(valueOf('agents')).toMatchObject({ answers: true, kernel: null })
+  }
+})
+
+test('a removed node is asked as soon as it is on, and not before', async () => {
+  const status = [{ type: 'node', name: 'alder', online: 1 }]
+  for (const isOn of [false, true]) {
+    const { asked, context, round } = setUp({}, { clusterStatus: status })
+    let now = 10_000
+    const lives = { ...context, removed: ['birch'], nowSec: () => now, reaches: async () => isOn }
+    const [first = { id: '' }] = round('strangers')?.targets(lives) ?? []
+    await round('strangers')?.read(first, lives)
+    expect(context.gathered.facts.strangers.read.get('*')?.value).toEqual(isOn ? ['birch'] : [])
+    expect(asked).toEqual(isOn ? ['clusterStatus'] : [])
+    // Another target is due at once.
+    now += 5
+    expect(round('strangers')?.targets(lives)).not.toEqual([first])
+  }
+})
+
+test('only services that PVE needs are read again and again while they are down', () => {
+  const { context, round } = setUp({}, {})
+  const duesWith = (service: string) => {
+    const value = [{ service, name: service, state: 'dead', 'active-state': 'inactive', 'unit-state': 'enabled' }]
+    context.gathered.facts.nodeServices.read.set('alder', { value, readAt: 1, call: 'x' })
+    return round('nodeServices')?.targets(context)
+  }
+  expect(duesWith('pvescheduler')).toEqual([{ id: 'alder', due: 'down 500' }])
+  // A node without a cluster has it installed, and never runs it.
+  expect(duesWith('corosync')).toEqual([{ id: 'alder' }])
+  expect(duesWith('ksmtuned')).toEqual([{ id: 'alder' }])
+})
+
+test('replication is not read without quorum, because PVE would leave the call waiting', () => {
+  const { context, round } = setUp({}, {})
+  const targets = (state: 'quorate' | 'lost') =>
+    round('nodeReplication')?.targets({ ...context, picture: { ...picture, quorum: { ...picture.quorum, state } } })
+  expect(targets('quorate')).toEqual([{ id: 'alder' }])
+  expect(targets('lost')).toEqual([])
+})
+
+test('the guests without a backup job are read again as soon as the jobs have changed', async () => {
+  const gathered = nothingGathered()
+  const [jobs, notBackedUp] = ['backupJobs', 'notBackedUp'].map((name) => readingRounds.find(({ id }) => id === name))
+  async function dueAfter(data: readonly object[]) {
+    const context = roundContext(async () => ({ data }), { picture, gathered })
+    await jobs?.read({ id: '*' }, context)
+    return notBackedUp?.targets(context)[0]?.due
+  }
+  expect([await dueAfter([]), await dueAfter([])]).toEqual([undefined, undefined])
+  const due = await dueAfter([{ id: 'nightly', all: 1 }])
+  expect(due).toBeDefined()
+  expect(await dueAfter([{ all: 1, id: 'nightly' }])).toBe(due)
+  expect(await dueAfter([])).not.toBe(due)
+})

@@ -1,0 +1,293 @@
+import { isDeepStrictEqual } from 'node:util'
+import { disksOf, missedSeverity, type GuestConfig } from '@steward/diagnostics'
+import { calls, PveError, type CallName } from '@steward/pve-client'
+import type { ClusterState } from '@steward/cluster-state'
+import { currentOf } from '../current.ts'
+import {
+  readingNames,
+  readingDefinitions,
+  intervalsOf,
+  type Base,
+  type ReadingName,
+  type ReadingScope,
+  type ReadingValues,
+} from '../reading-definitions.ts'
+import { noteMissing, noteRead, whole } from '../reading-store.ts'
+import { noRightRetryMs } from '../scheduler/backoff.ts'
+import { targetsOf, type Round, type RoundContext, type Target } from '../scheduler/round.ts'
+import { readAgent } from '../sources/agent.ts'
+import { readCeph, whereCephMayBe } from '../sources/ceph.ts'
+import { nodesForSmart, readDisks } from '../sources/disks.ts'
+import { readNodeTime } from '../sources/node-time.ts'
+import { isThere } from '../sources/own-views.ts'
+import { nodesThere, readPvestatd, silentFor, whenSilent, wroteAt } from '../sources/pvestatd.ts'
+import { readZfs } from '../sources/zfs.ts'
+import { readBrokenBackups, serversToRead } from './broken-backups.ts'
+import { readGoneStorages, whenUnlisted } from './gone-storages.ts'
+import { readNewestBackups, storagesToRead } from './newest-backups.ts'
+
+type Reading<Name extends ReadingName> = {
+  /** By default every node, guest or storage that the fact is read for. */
+  targets?: (context: RoundContext) => readonly Target[]
+  read?: (id: string, context: RoundContext) => Promise<ReadingValues[Name]>
+  /** The calls as they are shown to people; by default the call in the table. */
+  source?: (id: string) => string
+}
+type FromCall = {
+  [Name in ReadingName]: (typeof readingDefinitions)[Name] extends { call: CallName } ? Name : never
+}[ReadingName]
+/** Facts without a call in the table must say how they are read. */
+type Readings = { [Name in FromCall]?: Reading<Name> } & {
+  [Name in Exclude<ReadingName, FromCall | 'guestConfigs'>]: Required<Pick<Reading<Name>, 'read' | 'source'>> &
+    Reading<Name>
+}
+
+const readings: Readings = {
+  goneStorages: {
+    targets: whenUnlisted,
+    source: () => 'GET /nodes/…/storage/…/content',
+    read: readGoneStorages,
+  },
+  ceph: { targets: whereCephMayBe, source: () => 'GET /cluster/ceph/status', read: readCeph },
+  strangers: {
+    targets: whileRemoved,
+    source: () => 'GET /cluster/status (removed nodes)',
+    read: readRemovedNodes,
+  },
+  vnets: { source: () => 'GET /cluster/sdn/vnets', read: readVnets },
+  nodeTime: { source: ofNode('time'), read: readNodeTime },
+  nodeServices: { targets: nodesForServices },
+  nodeReplication: { targets: nodesWithQuorum },
+  pvestatd: {
+    targets: whenSilent,
+    source: () => 'GET /nodes/…/services/pvestatd/state, …/storage/…/status',
+    read: readPvestatd,
+  },
+  nodeZfs: { source: ofNode('disks/zfs'), read: readZfs },
+  nodeNetwork: {
+    targets: nodesForNetwork,
+    source: ofNode('network'),
+    read: async (node, { api, signal }) => {
+      const reply = await api.call('nodeNetwork', { node }, { signal })
+      return { interfaces: reply.data, changes: reply.changes ?? null }
+    },
+  },
+  nodeDisks: { targets: nodesForSmart, source: ofNode('disks/list'), read: readDisks },
+  snapshots: { source: (id) => `GET /nodes/…/${id}/snapshot`, read: readSnapshots },
+  qemuAnswers: {
+    targets: ({ picture }) => targetsOf(silentMachines(picture)),
+    source: (id) => `GET /nodes/…/qemu/${id}/status/current`,
+    read: readQemuAnswers,
+  },
+  cloudInit: {
+    targets: (context) =>
+      targetsOf(machinesWith(context, (config) => disksOf(config).some(({ role }) => role === 'cloudinit'))),
+    source: (id) => `GET /nodes/…/qemu/${id}/cloudinit`,
+    async read(id, { api, signal, picture }) {
+      const guest = picture.guests.get(id)
+      if (!guest) return []
+      return (await api.call('qemuCloudinit', { node: guest.node, vmid: guest.vmid }, { signal })).data
+    },
+  },
+  brokenBackups: {
+    targets: serversToRead,
+    source: (storage) => `GET /nodes/…/storage/${storage}/content`,
+    read: readBrokenBackups,
+  },
+  newestBackups: {
+    targets: storagesToRead,
+    source: (id) => `GET /nodes/…/storage/${id.split('/').at(-1)}/content`,
+    read: readNewestBackups,
+  },
+  agents: { targets: agentsToAsk, source: (id) => `POST /nodes/…/qemu/${id}/agent/ping`, read: readAgent },
+}
+
+const followed = new Set<ReadingName | undefined>(Object.values<Base>(readingDefinitions).map(({ follows }) => follows))
+
+function factRound<Name extends ReadingName>(name: Name, reading: Reading<Name>): Round {
+  const fact: Base & { call?: CallName } = readingDefinitions[name]
+  const { targets = targetsPer(fact.per), read = readCall<Name>(fact), source = sourceOf(fact) } = reading
+  return {
+    id: name,
+    part: 'diagnosis',
+    everySec: intervalsOf(fact),
+    refusedRetryMs: noRightRetryMs * 15,
+    ...(fact.slow && { slow: fact.slow }),
+    ...(fact.urgent && { urgent: fact.urgent }),
+    ...(fact.last && { last: fact.last }),
+    targets: (context) =>
+      targets(context).map((target) => {
+        const changes = fact.follows && context.gathered.factChanges.get(`${fact.follows}/${target.id}`)
+        return changes ? { ...target, due: `${target.due ?? ''} after change ${changes}` } : target
+      }),
+    async read({ id }, context) {
+      const part = context.gathered.facts[name]
+      try {
+        const value = await read(id, context)
+        const before = followed.has(name) ? part.read.get(id) : undefined
+        const { factChanges } = context.gathered
+        if (before && !isDeepStrictEqual(before.value, value))
+          factChanges.set(`${name}/${id}`, (factChanges.get(`${name}/${id}`) ?? 0) + 1)
+        noteRead(part, id, { value, readAt: context.nowSec(), call: source(id) })
+      } catch (error) {
+        noteMissing(part, id, error)
+        throw error
+      }
+    },
+  }
+}
+
+const targetsPer =
+  (per: ReadingScope) =>
+  (context: RoundContext): Target[] =>
+    targetsOf(
+      per === 'cluster' ? [whole] : per === 'node' ? nodesThere(context) : guestsOn(context).map(({ id }) => id),
+    )
+
+type Called = { call?: CallName }
+
+const readCall =
+  <Name extends ReadingName>({ call }: Called) =>
+  async (id: string, { api, signal }: RoundContext): Promise<ReadingValues[Name]> => {
+    if (call === undefined) throw new Error('this fact has no call of its own')
+    const { data } = await api.call(call, id === whole ? {} : { node: id }, { signal })
+    // The table's type holds the reply against the fact's.
+    // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+    return data as ReadingValues[Name]
+  }
+
+const sourceOf =
+  ({ call }: Called) =>
+  (id: string) =>
+    call === undefined ? '' : `GET ${calls[call].path.replace('{node}', id)}`
+
+function ofNode(path: string) {
+  return (node: string) => `GET /nodes/${node}/${path}`
+}
+
+/** pvestatd writes every 10 s: after two missing figures it may have stopped. */
+const doubtAfterSec = 20
+
+/**
+ * A dead service is checked every 20 s until it runs. A node that has fallen silent or lost the others is checked once
+ * more at once.
+ */
+function nodesForServices(context: RoundContext): Target[] {
+  const members = [...context.picture.nodes.values()].filter(({ ghost }) => !ghost).length
+  return nodesThere(context).map((node) => {
+    const services = context.gathered.facts.nodeServices.read.get(node)?.value
+    if (services?.some((service) => missedSeverity(service, members) !== null))
+      return { id: node, due: `down ${Math.floor(context.nowSec() / 20)}` }
+    if (context.picture.nodes.get(node)?.state === 'cut-off') return { id: node, due: 'cut off' }
+    const isSilent = wroteAt(node, context) > 0 && silentFor(node, context) >= doubtAfterSec
+    return isSilent ? { id: node, due: 'silent' } : { id: node }
+  })
+}
+
+/** Without quorum, PVE waits ten seconds for a lock before it refuses to list them, which looks like a node that hangs. */
+function nodesWithQuorum(context: RoundContext): Target[] {
+  const { state, views } = context.picture.quorum
+  const isCutOff = (node: string) => views.some((view) => view.node === node && view.quorate === false)
+  return state === 'lost' ? [] : targetsOf(nodesThere(context).filter((node) => !isCutOff(node)))
+}
+
+/** Read at once after the network was reloaded: then its changes are no longer pending. */
+function nodesForNetwork(context: RoundContext): Target[] {
+  const reloads = [...context.picture.tasks.values()].filter(
+    ({ type, subject }) => type === 'srvreload' && subject === 'networking',
+  )
+  return nodesThere(context).map((node) => {
+    const last = Math.max(0, ...reloads.flatMap((task) => (task.node === node ? (task.endedAt ?? 0) : [])))
+    return last === 0 ? { id: node } : { id: node, due: `reloaded ${last}` }
+  })
+}
+
+/** A removed node that is switched on may start guests that run elsewhere, so every 5 s Steward checks whether it is on. */
+function whileRemoved({ removed, nowSec }: RoundContext): Target[] {
+  return removed.length === 0 ? [{ id: whole }] : [{ id: whole, due: String(Math.floor(nowSec() / 5)) }]
+}
+
+function agentsToAsk(context: RoundContext): Target[] {
+  const { gathered, nowSec } = context
+  return guestsOn(context)
+    .filter(({ id, kind, state, startedAt }) => {
+      const uptime = nowSec() - (startedAt ?? nowSec())
+      return kind === 'qemu' && state === 'running' && gathered.agentEnabled.has(id) && uptime > 300
+    })
+    .map(({ id }) => (isFilling(context, id) ? { id, due: `filling ${Math.floor(nowSec() / 3600)}` } : { id }))
+}
+
+/** File systems with little free space are read again every hour, because they may fill up or be cleaned up. */
+const isFilling = ({ gathered }: RoundContext, id: string) =>
+  gathered.facts.agents.read.get(id)?.value.fileSystems?.some(({ used, max }) => used / max >= 0.85) ?? false
+
+const guestsOn = ({ picture }: Pick<RoundContext, 'picture'>) =>
+  [...picture.guests.values()].filter((guest) => isThere(picture.nodes.get(guest.node)))
+
+async function readSnapshots(id: string, { api, signal, picture }: RoundContext) {
+  const guest = picture.guests.get(id)
+  if (!guest) return []
+  const call = guest.kind === 'qemu' ? 'qemuSnapshots' : 'lxcSnapshots'
+  const { data } = await api.call(call, { node: guest.node, vmid: guest.vmid }, { signal })
+  return data.filter((snapshot) => snapshot.name !== 'current')
+}
+
+async function readQemuAnswers(id: string, { api, signal, picture }: RoundContext) {
+  const guest = picture.guests.get(id)
+  if (!guest) return true
+  const { data, ms } = await api.call('qemuStatus', { node: guest.node, vmid: guest.vmid }, { signal })
+  return currentOf(data, ms).qemuAnswers
+}
+
+/**
+ * A QEMU that does not answer reports no disk figures, and pvestatd then reports that it has never read or written
+ * (qemu-server: src/PVE/QemuServer.pm vmstatus). A frozen QEMU is asked until it answers.
+ */
+export const silentMachines = (picture: ClusterState) =>
+  guestsOn({ picture })
+    .filter(({ id, kind, state, unknown }) => {
+      if (kind !== 'qemu' || state !== 'running' || unknown !== null) return false
+      const motion = picture.memory.guests.get(id)
+      return motion !== undefined && motion.uptime > 60 && motion.counters.diskRead + motion.counters.diskWrite === 0
+    })
+    .map(({ id }) => id)
+
+/** Running VMs whose configuration was read and fits. */
+const machinesWith = (context: RoundContext, fits: (config: GuestConfig) => boolean) =>
+  guestsOn(context)
+    .filter((guest) => guest.kind === 'qemu' && guest.state === 'running')
+    .map((guest) => guest.id)
+    .filter((id) => {
+      const config = configOf(context, id)
+      return config !== null && fits(config)
+    })
+
+const configOf = ({ gathered }: RoundContext, id: string): GuestConfig | null =>
+  gathered.facts.guestConfigs.read.get(id)?.value ?? null
+/** Removed nodes that are on and still count members of this cluster as theirs. */
+async function readRemovedNodes(_: string, context: RoundContext): Promise<string[]> {
+  const { api, signal, picture, removed, reaches } = context
+  const told = removed.map(async (node) => {
+    if (!(await reaches(node, 'connects'))) return []
+    const reply = await api.call('clusterStatus', {}, { signal, via: node, evenIfPaused: true }).catch(() => null)
+    const claims = reply?.data.some((row) => row.type === 'node' && picture.nodes.get(row.name)?.ghost === false)
+    return claims ? [node] : []
+  })
+  return (await Promise.all(told)).flat()
+}
+
+/** PVE 8.0 and older have this call only with an additional package. */
+async function readVnets(_: string, { api, signal }: RoundContext) {
+  try {
+    return (await api.call('sdnVnets', {}, { signal })).data
+  } catch (error) {
+    if (error instanceof PveError && error.kind === 'not-in-this-version') return []
+    throw error
+  }
+}
+
+/** Each fact as a round of the poller; together they are reported as one part, "diagnosis". */
+export const readingRounds: readonly Round[] = readingNames.flatMap((name) =>
+  // These also serve the lists of guests and nodes, and have their own rounds.
+  name === 'guestConfigs' || name === 'nodeStatus' ? [] : factRound(name, readings[name] ?? {}),
+)

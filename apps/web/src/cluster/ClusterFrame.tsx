@@ -1,0 +1,64 @@
+import type { ReactNode } from 'react'
+import { type ApiError, useNow, useSession } from '../api/index.ts'
+import { formatAge, formatClock } from '../format/index.ts'
+import { useSpeech, useT } from '../messages/index.ts'
+import { Failed, Forbidden, Icon, Loading } from '../ui/index.ts'
+import { errorWords } from './error-words.ts'
+import { Resting } from './Resting.tsx'
+import { SignInLink } from './SignInLink.tsx'
+
+/** An error of the API in the reader's words, with PVE's own message and the call. */
+export function ErrorNotice({ error, onAgain }: { error: ApiError; onAgain?: () => void }) {
+  const t = useT()
+  const mode = useSession()?.session?.mode
+  const said = errorWords(error, t)
+  // The banner gives the reason. A section that has nothing but this line is hidden.
+  if (error.code === 'signed-out' && (mode === 'known' || mode === 'terminal'))
+    return (
+      <p className="text-sm" data-signed-out>
+        <SignInLink>{t('shell:signInToSee')}</SignInLink>
+      </p>
+    )
+  const resting = error.body?.node
+  if (resting !== undefined && onAgain) return <Resting node={resting} onAgain={onAgain} />
+  if (error.code === 'forbidden' || error.code === 'pve-refused') return <Forbidden>{said}</Forbidden>
+  const call = error.body?.pve ? `${error.body.pve.status ?? ''} · ${error.body.pve.path}` : error.call
+  return (
+    <Failed call={call} said={error.body?.pve?.message ?? null} {...(onAgain ? { onAgain } : {})}>
+      {said}
+    </Failed>
+  )
+}
+
+/** The last values, dimmed, with their age. */
+export function StaleNote({ readAt }: { readAt: number }) {
+  const { t, locale } = useSpeech()
+  const now = useNow()
+  return (
+    <p className="inline-flex items-center gap-1.75 align-middle text-sm whitespace-normal text-ink-2">
+      <Icon name="clock" size={14} />
+      <span>{t('staleSince', { time: formatClock(readAt), age: formatAge(now - readAt, locale) })}</span>
+    </p>
+  )
+}
+
+type Shown = {
+  isLoading: boolean
+  isStale?: boolean
+  readAt?: number | null
+  error: ApiError | null
+  again: () => void
+}
+
+/** Loading, failed or stale, said once for every list; the children are drawn when there is something to draw. */
+export function ClusterFrame({ facts, children }: { facts: Shown; children: ReactNode }) {
+  if (facts.error) return <ErrorNotice error={facts.error} onAgain={facts.again} />
+  if (facts.isLoading) return <Loading />
+  if (!facts.isStale || !facts.readAt) return children
+  return (
+    <>
+      <StaleNote readAt={facts.readAt} />
+      <div className="text-ink-3">{children}</div>
+    </>
+  )
+}

@@ -1,0 +1,30 @@
+import type { UseQueryResult } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
+import type { PassThroughReply } from '@steward/contracts'
+import { toApiError } from '../api/index.ts'
+import { useT } from '../messages/index.ts'
+import { Loading } from '../ui/index.ts'
+import { ErrorNotice } from './ClusterFrame.tsx'
+import { MissingRight, type Right } from './MissingRight.tsx'
+
+type Props<Data> = {
+  query: UseQueryResult<PassThroughReply<Data>>
+  right: Right
+  children: (data: Data) => ReactNode
+}
+
+/** One of PVE's own answers: it loads, fails and is forbidden by itself. */
+export function PveSection<Data>({ query, right, children }: Props<Data>) {
+  const t = useT()
+  if (query.data) return children(query.data.data)
+  if (!query.error) return <Loading />
+  const error = toApiError(query.error)
+  if (error.code !== 'forbidden' && error.code !== 'pve-refused')
+    return <ErrorNotice error={error} onAgain={() => void query.refetch()} />
+  return <MissingRight right={right}>{t('guest:right', right)}</MissingRight>
+}
+
+export const auditRight = (id: string) => ({ privilege: 'VM.Audit', path: `/vms/${id}` })
+
+/** The permission that PVE requires for calls about the whole cluster. */
+export const rootRight = { privilege: 'Sys.Audit', path: '/' } as const

@@ -1,0 +1,82 @@
+import type {
+  ClusterStatus,
+  CollectionReply,
+  FindingRow,
+  GuestRow,
+  NodeRow,
+  StorageRow,
+  TaskRow,
+} from '@steward/contracts'
+import { useQuery, type UseQueryResult } from '@tanstack/react-query'
+import { type ApiError, lastReadOf, q, toApiError, useAsTimeGoes } from '../api/index.ts'
+import { useClusterId } from './cluster-context.ts'
+
+/** Readers come every 5 to 10 s; three missed ones are worth a word. */
+export const staleAfterSeconds = 30
+
+export type ClusterRows<Row> = {
+  rows: readonly Row[]
+  /** Unix seconds; null before the first reading. */
+  readAt: number | null
+  /** The rows have not arrived yet: neither a number nor “none” may be shown. */
+  isLoading: boolean
+  /** The last values are older than three readings: show them in third ink with `<StaleNote>`. */
+  isStale: boolean
+  /** Only when there is nothing to show; a failed refresh leaves the last rows and their age. */
+  error: ApiError | null
+  again: () => void
+}
+
+const none: readonly never[] = []
+
+const params = (cluster: string) => ({ params: { cluster } })
+/** Steward itself has asked PVE and has no answer yet: its empty lists say nothing. */
+const isConnecting = ({ connection }: ClusterStatus): boolean => connection.state === 'connecting'
+const whenRead = ({ parts }: ClusterStatus): number => parts.find(({ part }) => part === 'resources')?.readAt ?? 0
+
+function useRows<Row>(query: UseQueryResult<CollectionReply<Row>>): ClusterRows<Row> {
+  const cluster = useClusterId()
+  const { data: lastReading = 0 } = useQuery({ ...q('readCluster', params(cluster)), select: whenRead })
+  const { data: connecting = false } = useQuery({ ...q('readCluster', params(cluster)), select: isConnecting })
+  const own = query.data?.readAt ?? null
+  // An unchanged list brings no patch, so the age of the last reading counts, not that of the last change.
+  const readAt = () => (own === null ? null : Math.max(own, lastReading, lastReadOf(cluster)))
+  const isStale = useAsTimeGoes((now) => now - (readAt() ?? now) > staleAfterSeconds)
+  return {
+    rows: query.data?.rows ?? none,
+    readAt: readAt(),
+    isLoading: query.isPending || (connecting && own === null),
+    isStale,
+    error: query.data === undefined && query.error ? toApiError(query.error) : null,
+    again: () => void query.refetch(),
+  }
+}
+
+export const useGuests = (): ClusterRows<GuestRow> => useRows(useQuery(q('listGuests', params(useClusterId()))))
+export const useNodes = (): ClusterRows<NodeRow> => useRows(useQuery(q('listNodes', params(useClusterId()))))
+export const useStorages = (): ClusterRows<StorageRow> => useRows(useQuery(q('listStorages', params(useClusterId()))))
+export const useTasks = (): ClusterRows<TaskRow> => useRows(useQuery(q('listTasks', params(useClusterId()))))
+
+export const useFindings = (): ClusterRows<FindingRow> => useRows(useQuery(q('listFindings', params(useClusterId()))))
+
+/** When anything of this cluster was read last (Unix seconds). */
+export function useLastRead(): number | null {
+  const { facts } = useCluster()
+  return Math.max(facts ? whenRead(facts) : 0, lastReadOf(useClusterId())) || null
+}
+
+/** The stream does not send mere times of reading. Pages that show them read again every `againMs`. */
+export function useCluster({ againMs = false }: { againMs?: number | false } = {}): {
+  facts: ClusterStatus | null
+  error: ApiError | null
+  isLoading: boolean
+  again: () => void
+} {
+  const query = useQuery({ ...q('readCluster', params(useClusterId())), refetchInterval: againMs })
+  return {
+    facts: query.data ?? null,
+    error: query.data === undefined && query.error ? toApiError(query.error) : null,
+    isLoading: query.isPending,
+    again: () => void query.refetch(),
+  }
+}

@@ -1,0 +1,23 @@
+import type { HistoryEvent } from '@steward/contracts'
+import type { T } from '../messages/index.ts'
+import { inSentence } from '../ui/index.ts'
+import { stateWord } from './state-word.ts'
+
+/** The change in words, without the name of its object. */
+export function sayChange({ what, from, to, times }: HistoryEvent, t: T): string {
+  const words = (state: string | null) => stateWord(state ?? 'unknown', t)
+  switch (what) {
+    case 'new':
+      return t('history:what-new')
+    case 'gone':
+      return t('history:what-gone')
+    case 'moved':
+      return t('history:what-moved', { from: inSentence(from ?? '?'), to: inSentence(to ?? '?') })
+    case 'state':
+      return t('history:what-state', { from: words(from), to: words(to) })
+    case 'restarted':
+      return t('history:what-restarted', { count: times })
+    case 'away':
+      return t('history:what-away', { from: words(from), to: words(to), count: times })
+  }
+}

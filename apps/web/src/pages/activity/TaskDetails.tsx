@@ -1,0 +1,61 @@
+import type { TaskRow } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
+import { type GuestNames, useClusterId } from '../../cluster/index.ts'
+import { formatClock, formatDay } from '../../format/index.ts'
+import { useSpeech } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { CopyButton, KeyValues, Quote } from '../../ui/index.ts'
+import { Subject, Who } from './TaskWord.tsx'
+import { Took } from './Times.tsx'
+
+export function TaskDetails({ task, names }: { task: TaskRow; names: GuestNames }) {
+  const { t } = useSpeech()
+  const cluster = useClusterId()
+  return (
+    <KeyValues
+      rows={[
+        { label: t('activity:subject'), value: <Subject task={task} names={names} />, raw: task.type },
+        {
+          label: t('activity:node'),
+          value: (
+            <Link {...paths.node(cluster, task.node)} className="link">
+              <Quote text={task.node} max={63} />
+            </Link>
+          ),
+        },
+        { label: t('activity:who'), value: <Who task={task} /> },
+        { label: t('activity:started'), value: <Exact at={task.startedAt} /> },
+        {
+          label: t('activity:ended'),
+          value: task.endedAt === null ? <NoEnd task={task} /> : <Exact at={task.endedAt} />,
+        },
+        { label: t('activity:duration'), value: <Took task={task} /> },
+        {
+          label: t('activity:upid'),
+          value: (
+            <span className="flex flex-wrap items-center gap-x-3 gap-y-1">
+              <Quote text={task.id} max={400} mono />
+              <CopyButton text={task.id} />
+            </span>
+          ),
+        },
+      ]}
+    />
+  )
+}
+
+function Exact({ at }: { at: number }) {
+  const { locale } = useSpeech()
+  return (
+    <time dateTime={new Date(at * 1000).toISOString()}>
+      {formatDay(at, locale)} {formatClock(at, true)}
+    </time>
+  )
+}
+
+/** The node's own answer about one task has no time of its end; the lists of the cluster have. */
+function NoEnd({ task }: { task: TaskRow }) {
+  const { t } = useSpeech()
+  const runs = task.state === 'running' && !task.unconfirmed
+  return <span className="text-ink-3">{runs ? '–' : t('activity:endOpen')}</span>
+}

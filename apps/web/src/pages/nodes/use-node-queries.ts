@@ -1,0 +1,65 @@
+import type { NodeRow } from '@steward/contracts'
+import { maySleep } from '@steward/pve-format'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { pve } from '../../api/index.ts'
+import { useClusterId } from '../../cluster/index.ts'
+import type { NodeTab } from '../../routes/index.ts'
+
+const minute = 60_000
+
+/**
+ * Data from the node itself, as far as the open tab shows it. Slow calls are made one after another, because a node has
+ * only three workers for all its users. A node that is offline is not called.
+ */
+export function useNodeQueries(row: NodeRow, tab: NodeTab) {
+  const cluster = useClusterId()
+  const node = { node: row.name }
+  const mayAsk = row.state !== 'offline' && !row.ghost
+  const status = useQuery({
+    ...pve(cluster, 'nodeStatus', node),
+    enabled: mayAsk && (tab === 'summary' || tab === 'system'),
+    refetchInterval: ({ state }) => (state.error === null ? minute / 2 : false),
+  })
+  const network = useQuery({
+    ...pve(cluster, 'nodeNetwork', node),
+    enabled: mayAsk && tab === 'network',
+    staleTime: minute,
+    // A network card that is plugged in should appear on the open page.
+    refetchInterval: ({ state }) => (state.error === null ? minute / 2 : false),
+  })
+  const certificates = useQuery({
+    ...pve(cluster, 'nodeCertificates', node),
+    enabled: mayAsk && tab === 'system',
+    staleTime: minute,
+  })
+  const slow = (enabled: boolean) => ({ enabled: mayAsk && enabled, staleTime: 5 * minute })
+  const services = useQuery({ ...pve(cluster, 'nodeServices', node), ...slow(tab === 'system') })
+  const listed = useQuery({ ...pve(cluster, 'nodeDisks', node, { skipsmart: '1' }), ...slow(tab === 'disks') })
+  // SMART values wake sleeping disks, so a node that may have some is only asked on request.
+  const [smartOf, setSmartOf] = useState<string | null>(null)
+  const isAwake = listed.data?.data.some(maySleep) === false
+  const smart = useQuery({
+    ...pve(cluster, 'nodeDisks', node),
+    ...slow(tab === 'disks' && (isAwake || smartOf === row.name)),
+    staleTime: isAwake ? 5 * minute : Infinity,
+  })
+  const disks = smart.isFetched ? smart : listed
+  const readSmart = smart.isFetched || isAwake ? null : () => setSmartOf(row.name)
+  const packages = useQuery({ ...pve(cluster, 'nodePackages', node), ...slow(tab === 'system' && services.isFetched) })
+  return {
+    mayAsk,
+    status,
+    network,
+    certificates,
+    services,
+    disks,
+    readSmart,
+    isReadingSmart: smart.isLoading,
+    packages,
+  }
+}
+export type NodeQueries = ReturnType<typeof useNodeQueries>
+
+/** Most of a node's own answers want the same right. */
+export const nodeRight = (node: string) => ({ privilege: 'Sys.Audit', path: `/nodes/${node}` })

@@ -1,0 +1,61 @@
+import type { ExportForm, ExportReply } from '@steward/contracts'
+import { useState } from 'react'
+import { api, useSubmit } from '../../api/index.ts'
+import { FormError, useClusterId } from '../../cluster/index.ts'
+import { useT } from '../../messages/index.ts'
+import { sayRun, type RunRequest } from '../../runs/index.ts'
+import { Button, CodeBlock } from '../../ui/index.ts'
+
+const forms: readonly ExportForm[] = ['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python']
+
+/** The plan in another language, to be read, kept or run elsewhere. */
+export function ExportSection({ wanted }: { wanted: RunRequest }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const [asked, setAsked] = useState<ExportForm | null>(null)
+  const [reply, setReply] = useState<ExportReply | null>(null)
+  const submit = useSubmit(async (form: ExportForm) => {
+    setReply(null)
+    setReply(await api.exportRun({ params: { cluster }, body: { ...wanted, form } }))
+  })
+  return (
+    <div className="grid content-start gap-4">
+      <div className="flex flex-wrap items-center gap-2 max-sm:gap-4">
+        {forms.map((form) => (
+          <Button
+            key={form}
+            size="small"
+            busy={submit.busy && asked === form}
+            aria-pressed={reply?.form === form}
+            onClick={() => {
+              setAsked(form)
+              submit.run(form)
+            }}
+          >
+            {t(`run:form-${form}`)}
+          </Button>
+        ))}
+      </div>
+      <FormError error={submit.error} />
+      {reply && <Exported reply={reply} />}
+    </div>
+  )
+}
+
+function Exported({ reply }: { reply: ExportReply }) {
+  const t = useT()
+  return (
+    <div className="grid content-start gap-2">
+      {reply.text === null ? (
+        <p className="text-sm text-ink-2">{t('run:exportNone')}</p>
+      ) : (
+        <CodeBlock label={t(`run:form-${reply.form}`)} text={reply.text} />
+      )}
+      {reply.notes.map((note) => (
+        <p key={JSON.stringify(note)} className="text-sm text-ink-2">
+          {sayRun(t, note)}
+        </p>
+      ))}
+    </div>
+  )
+}

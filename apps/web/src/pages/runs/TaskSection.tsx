@@ -1,0 +1,53 @@
+import { parseUpid, type Upid } from '@steward/pve-format'
+import { Link } from '@tanstack/react-router'
+import { useClusterId } from '../../cluster/index.ts'
+import { formatSize } from '../../format/index.ts'
+import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
+import { MeterPair, Quote, Section, Unknown } from '../../ui/index.ts'
+import { downloadSize, LogView, parseProgress, useTask, useTaskLog } from '../activity/index.ts'
+
+/** The live log of PVE's own task. */
+export function TaskSection({ upid }: { upid: string }) {
+  const parts = parseUpid(upid)
+  return parts && <Task upid={upid} parts={parts} />
+}
+
+function Task({ upid, parts }: { upid: string; parts: Upid }) {
+  const t = useT()
+  const cluster = useClusterId()
+  const { task, isAway, running, endSeenAt } = useTask(upid, parts)
+  return (
+    <Section label={t('run:task')} small={t(running ? 'run:taskSmall' : 'run:taskEnded', { node: parts.node })} heavy>
+      <div className="grid content-start gap-2">
+        {isAway ? (
+          <Unknown why={t('run:taskAway')} />
+        ) : (
+          <Log of={{ node: parts.node, upid, running, endSeenAt }} fileName={`${task.type}-${parts.starttime}`} />
+        )}
+        <Link {...paths.task(cluster, upid)} className="link text-xs">
+          <Quote text={upid} max={200} mono />
+        </Link>
+      </div>
+    </Section>
+  )
+}
+
+function Log({ of, fileName }: { of: Parameters<typeof useTaskLog>[0]; fileName: string }) {
+  const t = useT()
+  const log = useTaskLog(of)
+  const lines = of.running ? log.lines.map((line) => line.t) : []
+  const fraction = parseProgress(lines)?.fraction ?? null
+  const bytes = downloadSize(lines)
+  return (
+    <>
+      {fraction !== null && <MeterPair fraction={fraction} label={t('run:percent')} />}
+      {fraction !== null && bytes !== null && (
+        <p className="text-sm text-ink-2">
+          {t('run:uploadOf', { sent: formatSize(bytes * fraction), bytes: formatSize(bytes) })}
+        </p>
+      )}
+      <LogView log={log} running={of.running} fileName={fileName} />
+    </>
+  )
+}

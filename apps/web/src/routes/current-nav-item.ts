@@ -1,0 +1,58 @@
+import type { PlaceKey } from './nav-items.ts'
+
+const bySegment = new Map<string, PlaceKey>([
+  ['', 'overview'],
+  ['findings', 'findings'],
+  ['rules', 'findings'],
+  ['guests', 'guests'],
+  ['nodes', 'nodes'],
+  ['storage', 'storage'],
+  ['cluster', 'cluster'],
+  ['quorum', 'cluster'],
+  ['health', 'cluster'],
+  ['backups', 'backups'],
+  ['updates', 'updates'],
+  ['history', 'history'],
+  ['runs', 'history'],
+  ['activity', 'history'],
+  ['versions', 'history'],
+  ['permissions', 'settings'],
+])
+
+/** The first match wins. All other runbooks are about guests. */
+const byRunbook: readonly (readonly [RegExp, PlaceKey])[] = [
+  [/^(template-|guest-clones$)/, 'templates'],
+  [/^(node-update|cluster-update|packages-)/, 'updates'],
+  [/^backup-/, 'backups'],
+  [/^(node-|network-)/, 'nodes'],
+  [/^storage-/, 'storage'],
+  [/^(cluster-|corosync-|qdevice-|ha-|access-|settings-)/, 'cluster'],
+  [/^pve-notifications$/, 'notifications'],
+]
+
+type Address = {
+  pathname: string
+  runbook?: string | undefined
+  /** The page, form or plan is about a template. */
+  isTemplate?: boolean
+  hasOwnGuests?: boolean
+}
+
+/** The place that the navigation marks for an address. Forms and plans belong to the place of their subject. */
+export function currentNavItem({
+  pathname,
+  runbook = '',
+  isTemplate = false,
+  hasOwnGuests = false,
+}: Address): PlaceKey | null {
+  const [, top = '', second = '', place = '', detail = ''] = pathname.split('/')
+  if (top === 'settings')
+    return !hasOwnGuests && (second === 'boards' || second === 'notifications') ? second : 'settings'
+  if (top === 'about') return 'settings'
+  if (top !== 'c') return null
+  const isForm = place === 'runs' && (detail === 'ask' || detail === 'new')
+  if (hasOwnGuests) return !isForm && (place === 'activity' || place === 'runs') ? place : 'mine'
+  if (isTemplate || (place === 'guests' && detail === 'templates')) return 'templates'
+  if (isForm) return byRunbook.find(([pattern]) => pattern.test(runbook))?.[1] ?? 'guests'
+  return bySegment.get(place) ?? null
+}

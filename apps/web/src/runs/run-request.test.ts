@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest'
+import { manySearch, newKey, toSearch, toRunRequest } from './run-request.ts'
+
+test('a requested change survives the round trip through the URL', () => {
+  const wanted = { runbook: 'guest-rescue', input: { vmid: 101, after: 'start' } }
+  expect(toRunRequest(toSearch(wanted))).toEqual(wanted)
+})
+
+test('many guests make a short address and the whole input', () => {
+  const search = { ...manySearch('shutdown', [101, 104]), perNode: '2' }
+  expect(search.guests).toBe('101.104')
+  expect(toRunRequest(search)).toEqual({
+    runbook: 'many',
+    input: {
+      runs: [
+        { runbook: 'guest-power', input: { vmid: 101, action: 'shutdown' } },
+        { runbook: 'guest-power', input: { vmid: 104, action: 'shutdown' } },
+      ],
+      perNode: 2,
+    },
+  })
+  const thousand = manySearch(
+    'start',
+    Array.from({ length: 1000 }, (_, at) => 100_000 + at),
+  )
+  expect(new URLSearchParams(thousand as Record<string, string>).toString().length).toBeLessThan(8000)
+})
+
+test('a storage, a node or a name is the same for all', () => {
+  expect(toRunRequest(manySearch('migrate', [101, 104], 'beech'))).toEqual({
+    runbook: 'many',
+    input: {
+      runs: [101, 104].map((vmid) => ({ runbook: 'guest-migrate', input: { vmid, target: 'beech' } })),
+    },
+  })
+})
+
+test('an empty URL requests no change', () => {
+  expect(toRunRequest({})).toBeNull()
+  expect(toRunRequest({ runbook: 'guest-power' })).toBeNull()
+  expect(toRunRequest({ runbook: 'guest-power', input: '{"vmid":' })).toBeNull()
+  expect(toRunRequest({ runbook: 'many', action: 'start', guests: '101.x' })).toBeNull()
+})
+
+test('each request gets its own idempotency key, in the form that the server accepts', () => {
+  expect(newKey()).toMatch(/^[A-Za-z0-9-]{8,64}$/)
+  expect(newKey()).not.toBe(newKey())
+})

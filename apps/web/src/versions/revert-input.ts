@@ -1,0 +1,78 @@
+import { cameOrWent, type ObjectVersion, type SettingChange } from '@steward/contracts'
+import { canRevert, hiddenLine, checkGuestRevert } from '@steward/pve-format'
+import { toSearch, type RunRequest } from '../runs/index.ts'
+
+/** An address holds no more. Chinese notes are nine times as long there. */
+const longestInput = 12_000
+
+type Version = Pick<ObjectVersion, 'kind' | 'subject' | 'changes' | 'settings'>
+
+/** The settings of a change that differ from the present ones, and that a run can put back. */
+export function possibleChanges({ kind, changes, settings }: Version): SettingChange[] {
+  if (kind === 'guest') {
+    const { possible } = checkGuestRevert(Object.fromEntries(changes.map(({ key, from }) => [key, from])), settings)
+    return changes.filter(({ key }) => key in possible)
+  }
+  const isPossible = ({ key, from }: SettingChange) =>
+    kind === 'storage' || kind === 'ha' || kind === 'job'
+      ? canRevert(kind, { key, line: from }, settings)
+      : ![from, settings[key]].includes(hiddenLine)
+  return changes.filter((change) => (settings[change.key] ?? null) !== change.from && isPossible(change))
+}
+
+/** The settings of a network or of corosync only work together, and an object is added or removed as a whole. */
+export const isChoosable = ({ kind, changes }: Version): boolean =>
+  kind === 'guest' || kind === 'acl' || (kind !== 'network' && kind !== 'corosync' && !cameOrWent(kind, changes))
+
+/**
+ * The run that gives an object the settings from before a change, except those that are `omitted`. null: they are in
+ * use, no run can put them back, or they are too long for a plan's address.
+ */
+export function revertInput(whole: Version, omitted: readonly string[] = []): RunRequest | null {
+  const version = { ...whole, changes: whole.changes.filter(({ key }) => !omitted.includes(key)) }
+  if (possibleChanges(version).length === 0) return null
+  const wanted = runFor(version)
+  return wanted && encodeURIComponent(toSearch(wanted).input ?? '').length <= longestInput ? wanted : null
+}
+
+function runFor({ kind, subject, changes, settings }: Version): RunRequest | null {
+  const lines = Object.fromEntries(changes.map(({ key, from }) => [key, from]))
+  const former = { lines, replaced: Object.fromEntries(changes.map(({ key, to }) => [key, to])) }
+  const ofList = { runbook: 'settings-put-back', input: { kind, id: subject, ...former } }
+  const isGone = Object.keys(settings).length === 0
+  switch (kind) {
+    case 'guest':
+      return { runbook: 'guest-put-back', input: { vmid: Number(subject), ...former } }
+    case 'network':
+      return { runbook: 'network-put-back', input: { node: subject, ...former } }
+    case 'acl':
+      return { runbook: 'access-put-back', input: { path: subject, ...former } }
+    case 'ha':
+    case 'job':
+      return isGone && cameOrWent(kind, changes) !== 'removed' ? null : ofList
+    // A storage may need a password, which is not kept.
+    case 'storage':
+      return isGone || cameOrWent(kind, changes) ? null : ofList
+    // Members come and go by their own wizards.
+    case 'corosync':
+      return changes.some(({ key }) => key.endsWith('.nodeid'))
+        ? null
+        : { runbook: 'corosync-edit', input: { members: membersIn({ ...settings, ...lines }) } }
+    default:
+      return null
+  }
+}
+
+function membersIn(lines: Readonly<Record<string, string | null>>) {
+  const names = Object.keys(lines).flatMap((key) => /^(.+)\.nodeid$/.exec(key)?.[1] ?? [])
+  return names.map((name) => ({
+    name,
+    votes: Number(lines[`${name}.quorum_votes`] ?? 1),
+    links: Object.fromEntries(
+      [0, 1, 2, 3, 4, 5, 6, 7].flatMap((link) => {
+        const address = lines[`${name}.ring${link}_addr`]
+        return address ? [[link, address]] : []
+      }),
+    ),
+  }))
+}

@@ -1,0 +1,191 @@
+import { PveAway, ReadRefused } from '../engine/ports.ts'
+import type { AddressNow, MemberNow, OwnSettings, OwnSettingsKind, PveReader, StorageSettings } from '../pve-reader.ts'
+import { type GuestsToMove, isSame, readGuestsToMove, usableOn } from './guests-to-move.ts'
+import { readOther, unconnectedOf, type JoinInput } from './join-input.ts'
+import { isAddress, isBeside } from './links.ts'
+import { qdeviceHost } from './qdevice.ts'
+
+export type Joining = {
+  name: string
+  version: string | null
+  /** How many seconds its clock is ahead of the member's. */
+  ahead: number
+  /** Name of the cluster that it already belongs to. */
+  member: string | null
+  /** It was removed from this cluster but still has the old configuration. Absent in older records. */
+  former?: boolean
+  corosync: 'running' | 'stopped' | 'unknown'
+  addresses: AddressNow[]
+  guests: { vmid: number; name: string }[]
+  /** Guests of former members whose files remain on it: PVE counts them as guests. Absent in older records. */
+  filed?: number[]
+  /** Only read if its guests are to move too. */
+  luggage: GuestsToMove | null
+  /** Storages that only it has: the cluster's list replaces its own. */
+  storages: string[]
+  /** Those that the cluster has for other nodes only. Absent in older records. */
+  restricted?: string[]
+  /** Other settings that the cluster does not have. Absent in older records. */
+  settings?: Partial<Record<OwnSettingsKind, string[]>>
+  /** Whether each side can connect to the other. */
+  reaches: boolean | null
+  reached: boolean | null
+}
+
+export type JoinReadings = {
+  cluster: string | null
+  quorate: boolean
+  members: (Omit<MemberNow, 'links'> & { links: Record<string, string> })[]
+  /** The member through which it joins. */
+  peer: string | null
+  versions: Record<string, string | null>
+  qdevice: string | null
+  /** Whether that member accepts root's password; otherwise PVE's words. null: it could not be tried. */
+  password: 'fits' | { words: string } | null
+  /** Nodes that join after it, in this order. */
+  others: Arrival[]
+} & Arrival
+
+type Arrival = {
+  joining: Joining | null
+  /** Why the joining node could not be read. */
+  away: string | null
+  /** Guests whose configuration remains from a removed node of the same name. */
+  left: string[]
+}
+
+export async function readJoin(input: JoinInput, pve: PveReader): Promise<JoinReadings> {
+  const cluster = await pve.cluster.membership()
+  const members = (cluster?.members ?? []).map((member) => ({ ...member, links: { ...member.links } }))
+  // The password can be tried on the member that Steward is connected to.
+  const reachable = members.filter(({ online, address, fingerprint }) => online && address && fingerprint)
+  const peer = reachable.find(({ fingerprint }) => fingerprint === pve.entry?.fingerprint) ?? reachable[0] ?? null
+  const nodes = await pve.cluster.nodes()
+  const arrivals: Arrival[] = []
+  for (const other of [input, ...input.others.map((line) => ({ ...input, ...readOther(line) }))]) {
+    const taken = arrivals.flatMap(({ joining }) => joining?.luggage?.passengers.map(({ vmid }) => vmid) ?? [])
+    const there = await withWords(async () => readJoining(other, { pve, peer, members, taken }))
+    const name = typeof there === 'string' ? null : there.name
+    arrivals.push({
+      joining: typeof there === 'string' ? null : there,
+      away: typeof there === 'string' ? there : null,
+      left:
+        name === null || members.some((member) => member.name === name) ? [] : [...(await pve.node.leftGuests(name))],
+    })
+  }
+  const [first = { joining: null, away: null, left: [] }, ...others] = arrivals
+  return {
+    cluster: cluster?.name ?? null,
+    quorate: cluster?.quorate ?? false,
+    members,
+    peer: peer?.name ?? null,
+    versions: Object.fromEntries(nodes.map((node) => [node.name, node.version])),
+    qdevice: await qdeviceHost(pve, members),
+    password: await tryPassword(input, pve, peer),
+    ...first,
+    others,
+  }
+}
+
+/** The result, or PVE's reason for refusing. */
+async function withWords<Answer>(read: () => Promise<Answer>): Promise<Answer | string> {
+  try {
+    return await read()
+  } catch (error) {
+    if (error instanceof ReadRefused || error instanceof PveAway) return error.message
+    throw error
+  }
+}
+
+/** `taken`: VMIDs that are assigned to guests of other joining nodes. */
+type From = { pve: PveReader; peer: MemberNow | null; members: readonly MemberNow[]; taken: readonly number[] }
+
+async function readJoining(input: JoinInput, { pve, peer, members, taken }: From): Promise<Joining> {
+  const there = await pve.at({ stranger: unconnectedOf(input) })
+  const member = await there.cluster.membership()
+  const name = (await there.cluster.ownName()) ?? ''
+  const addresses = (await there.node.addresses(name)).map((one) => ({ ...one }))
+  const own = peer && chooseAddress(addresses, Object.values(peer.links))
+  const storages = lostStorages(name, await there.storage.settings(), await pve.storage.settings())
+  return {
+    name,
+    version: await there.node.version(name),
+    ahead: peer ? (await there.node.clock(name)) - (await pve.node.clock(peer.name)) : 0,
+    member: member?.name ?? null,
+    former: member !== null && !members.some((one) => one.name === name) && remembers(member.members, members),
+    corosync: await there.node.service(name, 'corosync'),
+    addresses,
+    guests: (await there.node.guests(name)).map(({ vmid, name: guest }) => ({ vmid, name: guest })),
+    filed: (await there.node.filedElsewhere(name)).map(({ vmid }) => vmid),
+    luggage: input.bring ? await readGuestsToMove({ joining: there, cluster: pve, node: name, taken }) : null,
+    ...storages,
+    settings: lostSettings(await there.cluster.ownSettings(), await pve.cluster.ownSettings()),
+    reaches: peer?.address ? await there.node.reaches(name, peer.address, 'pve') : null,
+    reached: peer && own ? await pve.node.reaches(peer.name, own.address, 'pve') : null,
+  }
+}
+
+/** Another cluster may have the same name and the same node names, but not at the same addresses. */
+const remembers = (known: readonly MemberNow[], members: readonly MemberNow[]): boolean =>
+  known.some(({ name, links }) =>
+    members.some((one) => one.name === name && links['0'] !== undefined && one.links['0'] === links['0']),
+  )
+
+/** The cluster may already have that storage: this compares the place, not whether a member uses it. */
+export function lostStorages(
+  node: string,
+  own: readonly StorageSettings[],
+  cluster: readonly StorageSettings[],
+): Pick<Joining, 'storages' | 'restricted'> {
+  const usable = usableOn(cluster, node)
+  const lost = usableOn(own, node).filter((one) => !usable.some((other) => isSame(one, other)))
+  const isThere = (one: StorageSettings) => cluster.some((other) => isSame(one, other))
+  const names = (some: readonly StorageSettings[]) => some.map(({ storage }) => storage)
+  return { storages: names(lost.filter((one) => !isThere(one))), restricted: names(lost.filter(isThere)) }
+}
+
+export const settingsKinds = ['users', 'groups', 'roles', 'permissions', 'pools', 'jobs'] as const
+
+/** The cluster's files replace all of the node's in `/etc/pve` (pve-cluster: src/PVE/Cluster/Setup.pm, finish_join). */
+export const lostSettings = (own: OwnSettings, cluster: OwnSettings): NonNullable<Joining['settings']> =>
+  Object.fromEntries(
+    settingsKinds.flatMap((kind) => {
+      const lost = own[kind].filter((name) => !cluster[kind].includes(name)).toSorted()
+      return lost.length > 0 ? [[kind, lost]] : []
+    }),
+  )
+
+/** Tried before anything changes: PVE itself checks the password only after it has begun to change the joining node. */
+async function tryPassword(
+  { clusterPassword }: JoinInput,
+  pve: PveReader,
+  peer: MemberNow | null,
+): Promise<JoinReadings['password']> {
+  const { entry } = pve
+  if (!entry || entry.fingerprint !== peer?.fingerprint) return null
+  const words = await withWords(async () => {
+    await pve.at({ stranger: { ...entry, user: 'root@pam', password: clusterPassword } })
+    return null
+  })
+  return words === null ? 'fits' : { words }
+}
+
+const chooseAddress = (addresses: readonly AddressNow[], wanted: readonly string[]): AddressNow | null =>
+  addresses.find((own) => wanted.some((address) => isBeside(own, address))) ?? null
+
+type Link = { number: string; own: AddressNow | null; member: string }
+
+/** PVE requires exactly one address for each link of the cluster (pve-cluster: src/PVE/API2/ClusterConfig.pm). */
+export function linksFor({ addresses }: Pick<Joining, 'addresses'>, { members, peer }: JoinReadings): Link[] {
+  const { links = {}, address: known } = members.find(({ name }) => name === peer) ?? {}
+  const taken = new Set<string>()
+  return Object.entries(links).map(([number, member]) => {
+    const own = chooseAddress(
+      addresses.filter(({ address }) => !taken.has(address)),
+      // Older clusters have names instead of addresses.
+      [isAddress(member) ? member : (known ?? member)],
+    )
+    if (own) taken.add(own.address)
+    return { number, own, member }
+  })
+}

@@ -1,0 +1,129 @@
+import type { Said } from '@steward/contracts'
+import type { ShellAct } from '../acts.ts'
+import { heldNetworkIn, type HeldNetwork } from '../channel/answers.ts'
+import type { ShellCommand } from '../channel/commands.ts'
+import type { Step } from '../define-runbook.ts'
+import type { PveReader } from '../pve-reader.ts'
+import { say } from '../say.ts'
+
+/** Reloading the network takes up to half a minute; a person then has a minute to confirm it. */
+export const rollbackAfterSec = 90
+/** The rest of that time with which a change may still be applied. */
+const enoughSec = 60
+/** Until then the node has returned to its former settings, if it can. */
+export const returnedSec = 240
+
+/**
+ * Whether the node can take the change back by itself, with the digest of its present file. `old`: its SSH script is of
+ * an earlier release; null: Steward has no SSH access. Absent in runs of earlier releases.
+ */
+export type Timer = { digest: string; waits: boolean } | 'old' | null
+
+export async function readTimer(node: string, pve: PveReader): Promise<Timer> {
+  const held = await heldOn(node, pve)
+  if (held) return { digest: held.file, waits: held.state === 'waiting' || held.state === 'returning' }
+  return (await pve.node.printed({ name: 'interfaces-read' }, node)) === null ? null : 'old'
+}
+
+export async function heldOn(node: string, pve: PveReader): Promise<HeldNetwork | null> {
+  const printed = await pve.node.printed({ name: 'interfaces-held' }, node)
+  return printed === null ? null : heldNetworkIn(printed.output)
+}
+
+type Held = {
+  node: string
+  /** The digest of the former file. */
+  digest: string
+  /** The settings of the plan are in use, as PVE shows them. */
+  isApplied: (pve: PveReader) => Promise<boolean>
+}
+
+const shell = (node: string, command: ShellCommand): ShellAct => ({ kind: 'shell', node, command })
+
+/** Starts the timer on the node. If nothing was applied, it is ended again. */
+export function armRollbackStep({ node, digest }: Held): Step {
+  const waits = async (pve: PveReader) => {
+    const held = await heldOn(node, pve)
+    return held?.state === 'waiting' && held.digest === digest
+  }
+  return {
+    id: 'hold',
+    title: say('network.hold-step', { node, seconds: rollbackAfterSec }),
+    act: shell(node, { name: 'interfaces-hold', digest, seconds: rollbackAfterSec }),
+    guard: async (pve) => ((await heldOn(node, pve))?.file === digest ? null : say('network.file-changed', { node })),
+    verify: async (pve) => ((await waits(pve)) ? null : say('network.not-held', { node })),
+    undo: {
+      says: say('network.return-undo', { node }),
+      act: () => shell(node, { name: 'interfaces-keep', digest }),
+      verify: async (pve) => ((await waits(pve)) ? say('network.still-held', { node }) : null),
+      harmless: true,
+      untilDone: true,
+    },
+  }
+}
+
+/** The functions with which the step that applies the change relies on the timer. */
+export function protectedBy(held: Held): Pick<Step, 'abortReason' | 'undo'> & { guard: NonNullable<Step['guard']> } {
+  const { node, digest } = held
+  return {
+    guard: async (pve) => {
+      const now = await heldOn(node, pve)
+      const isEnough = now?.state === 'waiting' && now.digest === digest && now.leftSec >= enoughSec
+      return isEnough ? null : say('network.hold-over', { node })
+    },
+    abortReason: async (pve) => hasReturned(node, await heldOn(node, pve)),
+    undo: {
+      says: say('network.return-undo', { node }),
+      act: () => shell(node, { name: 'interfaces-return', digest }),
+      verify: async (pve) => ((await isBack(held, pve)) ? null : say('network.not-returned', { node })),
+      harmless: true,
+      untilDone: true,
+    },
+  }
+}
+
+/** Read twice: PVE answers on the node again, and the file there is the former one. */
+async function isBack({ node, digest, isApplied }: Held, pve: PveReader): Promise<boolean> {
+  const applied = await isApplied(pve)
+  const now = await heldOn(node, pve)
+  return now === null ? !applied : now.file === digest && now.state !== 'returning'
+}
+
+const hasReturned = (node: string, held: HeldNetwork | null): Said | null =>
+  held?.state !== 'returned' ? null : say(held.reloaded ? 'network.returned' : 'network.returned-errors', { node })
+
+/** Ends the timer after a person has confirmed that the network works. */
+export function keepStep({ node, digest, isApplied }: Held): Step {
+  const isKept = async (pve: PveReader) => {
+    const held = await heldOn(node, pve)
+    // The node's own record is enough: another user may have saved a further change in PVE meanwhile.
+    if (held?.state === 'kept' && held.digest === digest) return true
+    return (held?.state === 'kept' || held?.state === 'none') && (await isApplied(pve))
+  }
+  return {
+    id: 'keep',
+    title: say('network.keep-step', { node }),
+    act: shell(node, { name: 'interfaces-keep', digest }),
+    asks: {
+      says: say('network.keep-ask', { node }),
+      withinSec: rollbackAfterSec,
+      since: 'hold',
+      unreachable: say('network.keep-unreachable', { node }),
+      async over(pve, late) {
+        const applied = await isApplied(pve)
+        const held = await heldOn(node, pve)
+        const says = hasReturned(node, held)
+        if (says) return { says, doubtful: false }
+        // Without SSH access, PVE still shows which settings are in use.
+        if (held !== null || !late) return null
+        return applied
+          ? { says: say('network.return-unknown', { node }), doubtful: true }
+          : { says: say('network.returned', { node }), doubtful: false }
+      },
+    },
+    already: isKept,
+    verify: async (pve) => ((await isKept(pve)) ? null : say('network.not-kept', { node })),
+    failure: () => say('network.not-kept', { node }),
+    undo: 'nothing-to-undo',
+  }
+}

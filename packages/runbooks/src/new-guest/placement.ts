@@ -1,0 +1,59 @@
+import type { RunCheck } from '@steward/contracts'
+import { block } from '../define-runbook.ts'
+import { takesSpace, type TakesSpace } from '../effects/effect.ts'
+import { readVmid, vmidChecks, type VmidReadings } from '../guest/clone/vmid.ts'
+import { quorum } from '../guest/shared/checks.ts'
+import type { PveReader, StorageNow } from '../pve-reader.ts'
+import { say } from '../say.ts'
+
+/** The present state of the node and storage for a new guest. */
+export type PlacementReadings = {
+  online: boolean
+  /** CPU threads of the node. Absent in older records. */
+  threads?: number | null
+  quorate: boolean | null
+  to: StorageNow | null
+  /** Absent in older records. */
+  hvm?: boolean | null
+  number?: VmidReadings | null
+  /** YYYY-MM-DD */
+  today: string
+}
+type Place = { node: string; storage: string; gib: number; newid?: number | undefined }
+type Machine = { node: string; cores: number }
+
+export async function readPlacement({ node, storage, newid }: Place, pve: PveReader): Promise<PlacementReadings> {
+  const at = (await pve.cluster.nodes()).find((one) => one.name === node)
+  const online = at?.online ?? false
+  const [storages, quorate] = await Promise.all([online ? pve.storage.on(node) : [], pve.cluster.quorate(node)])
+  const to = storages.find((one) => one.storage === storage)
+  return {
+    online,
+    threads: at?.cpus ?? null,
+    quorate,
+    to: to ? { ...to, content: [...to.content] } : null,
+    hvm: at?.hvm ?? null,
+    number: online ? await readVmid(newid, node, pve) : null,
+    today: new Date(pve.now() * 1000).toISOString().slice(0, 10),
+  }
+}
+
+/** PVE does not start a VM with more CPUs than its node has (qemu-server: src/PVE/QemuServer.pm, config_to_command). */
+export const coresCheck = ({ node, cores }: Machine, { threads }: Pick<PlacementReadings, 'threads'>): RunCheck[] =>
+  threads && cores > threads ? [block('cores', say('new.too-many-cores', { node, cores, cpus: threads }))] : []
+
+const gibibyte = 1024 ** 3
+
+export const placeChecks = (place: Place, readings: PlacementReadings): RunCheck[] =>
+  readings.online
+    ? [...storageChecks(place, readings), ...vmidChecks(place.newid, readings.number)]
+    : [block('node', say('template.node-offline', { node: place.node }))]
+
+function storageChecks({ storage }: Place, readings: PlacementReadings): RunCheck[] {
+  const { to } = readings
+  if (!to) return [quorum(readings), block('storage', say('template.no-storage', { storage }))]
+  if (!to.active) return [quorum(readings), block('storage', say('template.storage-away', { storage }))]
+  return [quorum(readings)]
+}
+
+export const spaceForGuest = (place: Place): TakesSpace => takesSpace(place, 'disk', place.gib * gibibyte)

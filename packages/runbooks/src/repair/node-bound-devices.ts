@@ -1,0 +1,33 @@
+import type { RunCheck } from '@steward/contracts'
+import { isHostPath, isOn, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
+import { warn, type Step } from '../define-runbook.ts'
+import { say } from '../say.ts'
+
+/**
+ * The directories and devices of a node that a configuration uses. No backup contains them, and PVE's API cannot show
+ * whether another node has them. Mapped devices are left out: they have the same name on every node.
+ */
+export function nodeBoundDevicesIn(config: ConfigValues): string[] {
+  const paths = parseDisks(config).flatMap(({ volume, options }) =>
+    isHostPath({ volume }) && !isOn(options['shared']) ? [volume] : [],
+  )
+  const devices = Object.entries(config).flatMap(([key, line]) => {
+    if (!/^(?:dev|hostpci|usb)\d+$/.test(key)) return []
+    const { first, options } = parseProperty(line)
+    const device = options['path'] ?? options['host'] ?? first
+    return device && device !== 'spice' ? [device] : []
+  })
+  return [...paths, ...devices]
+}
+
+export const nodeBoundDeviceChecks = (parts: readonly string[], target: string): RunCheck[] =>
+  parts.length === 0 ? [] : [warn('node-parts', say('restore.node-parts', { parts: parts.join(', '), target }))]
+
+/** PVE gives no reason when a container cannot mount a directory. */
+export const withNodeBoundDevices = (start: Step, parts: readonly string[], target: string): Step => ({
+  ...start,
+  failure: (end) =>
+    parts.length > 0 && /startup for container|QEMU exited/.test(end.words)
+      ? say('restore.node-parts-failed', { parts: parts.join(', '), target })
+      : (start.failure?.(end) ?? null),
+})

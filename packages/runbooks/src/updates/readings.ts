@@ -1,0 +1,47 @@
+import * as z from 'zod'
+import { choice, node as nodeField } from '../form/fields.ts'
+import { Targets } from '../node/moves.ts'
+import type { GuestNow, LiveTask, MigrationNow, UpdateNow } from '../pve-reader.ts'
+import type { CephBefore } from './ceph.ts'
+
+/** A guest that runs there. `target`: null if it is shut down for the reboot. */
+export type MovingGuest = { guest: GuestNow; target: string | null; allowed: MigrationNow | null }
+
+export type UpdateReadings = {
+  online: boolean
+  quorate: boolean | null
+  updates: readonly UpdateNow[]
+  /** A newer kernel is already installed. */
+  reboot: boolean | null
+  /** Steward has SSH access to the node. */
+  ssh: boolean
+  passengers: readonly MovingGuest[]
+  /** Guests that HA moves away and back. */
+  managed: readonly GuestNow[]
+  /** VMIDs of HA guests that cannot move, and are off during maintenance mode. Absent in older records. */
+  pinned?: readonly number[]
+  /** The guest that Steward runs in stays until the node itself reboots, and starts with it. */
+  own: GuestNow | null
+  storages: readonly string[]
+  tasks: readonly LiveTask[]
+  uptime: number | null
+  /** Absent in older records. */
+  ceph?: CephBefore | null
+}
+
+/** The choice for guests that run on a node during its update. */
+export const guestsAway = () =>
+  choice(
+    [
+      { value: 'migrate', label: 'update.migrate', help: 'update.migrate-why' },
+      { value: 'shutdown', label: 'update.shutdown', help: 'update.shutdown-why' },
+    ],
+    { label: 'update.guests' },
+  ).default('migrate')
+
+export const UpdateForm = z.object({
+  node: nodeField({ fits: ({ ghost, state }) => !ghost && state === 'online' }),
+  guests: guestsAway(),
+  targets: Targets.optional(),
+})
+export type UpdateInput = z.infer<typeof UpdateForm>
