@@ -43,7 +43,7 @@ test('a runbook with a form is five files: itself, the list, its texts in both l
   newRunbook(changes, ['guest-tried-here'])
   expect(changes.save()).toHaveLength(5)
   expect(textOf('packages/runbooks/src/registry.ts')).toContain(
-    "import { guestTriedHere } from './guest/tried-here.ts'",
+    "import { guestTriedHere } from './guest/config/tried-here.ts'",
   )
   expect(() => newRunbook(edit(copy), ['guest-lock'])).toThrow('already has texts that begin with "lock."')
 })

@@ -1,7 +1,10 @@
 import { kebab, NotPossible, type Edit } from './edit.ts'
 
 /** An endpoint that works: it answers with the name of a cluster, to everybody who is signed in to it. */
-export function newEndpoint({ after, fileWith, find }: Edit, [name = '', area = 'picture']: readonly string[]): void {
+export function newEndpoint(
+  { after, fileWith, find }: Edit,
+  [name = '', area = 'cluster-state']: readonly string[],
+): void {
   if (!/^(read|list)[A-Z][A-Za-z]+$/.test(name))
     throw new NotPossible(
       'Begin with one that reads, such as readGuestNotes: npx -y pnpm@12 new:endpoint NAME [FILE OF apps/bff/src/http/routes]',
