@@ -199,6 +199,9 @@ importers:
       '@peculiar/x509':
         specifier: ^3.1.0
         version: 3.1.0(@peculiar/asn1-schema@3.1.1(asn1js@4.1.0))(asn1js@4.1.0)
+      '@steward/cluster-state':
+        specifier: workspace:*
+        version: link:../../packages/cluster-state
       '@steward/contracts':
         specifier: workspace:*
         version: link:../../packages/contracts
@@ -220,9 +223,6 @@ importers:
       '@steward/runbooks':
         specifier: workspace:*
         version: link:../../packages/runbooks
-      '@steward/cluster-state':
-        specifier: workspace:*
-        version: link:../../packages/cluster-state
       better-sqlite3:
         specifier: 'catalog:'
         version: 13.2.0
@@ -260,6 +260,9 @@ importers:
         specifier: 'catalog:'
         version: 4.6.7
     devDependencies:
+      '@steward/testing':
+        specifier: workspace:*
+        version: link:../../packages/testing
       '@types/better-sqlite3':
         specifier: 'catalog:'
         version: 7.6.13
@@ -421,6 +424,9 @@ importers:
 
   bench:
     dependencies:
+      '@steward/cluster-state':
+        specifier: workspace:*
+        version: link:../packages/cluster-state
       '@steward/contracts':
         specifier: workspace:*
         version: link:../packages/contracts
@@ -433,9 +439,6 @@ importers:
       '@steward/pve-format':
         specifier: workspace:*
         version: link:../packages/pve-format
-      '@steward/cluster-state':
-        specifier: workspace:*
-        version: link:../packages/cluster-state
       autocannon:
         specifier: 'catalog:'
         version: 9.0.0
@@ -446,6 +449,9 @@ importers:
       '@playwright/test':
         specifier: 'catalog:'
         version: 1.65.1
+      '@steward/testing':
+        specifier: workspace:*
+        version: link:../packages/testing
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
@@ -455,6 +461,9 @@ importers:
       '@playwright/test':
         specifier: 'catalog:'
         version: 1.65.1
+      '@steward/testing':
+        specifier: workspace:*
+        version: link:../packages/testing
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
@@ -464,6 +473,19 @@ importers:
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
+
+  packages/cluster-state:
+    dependencies:
+      '@steward/contracts':
+        specifier: workspace:*
+        version: link:../contracts
+      '@steward/pve-format':
+        specifier: workspace:*
+        version: link:../pve-format
+    devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
 
   packages/contracts:
     dependencies:
@@ -581,21 +603,17 @@ importers:
         specifier: ^1.0.3
         version: 1.0.3
 
-  packages/cluster-state:
-    dependencies:
-      '@steward/contracts':
-        specifier: workspace:*
-        version: link:../contracts
-      '@steward/pve-format':
-        specifier: workspace:*
-        version: link:../pve-format
+  packages/testing:
     devDependencies:
-      fast-check:
+      '@types/node':
         specifier: 'catalog:'
-        version: 4.10.2
+        version: 24.19.2
 
   tools:
     dependencies:
+      '@steward/cluster-state':
+        specifier: workspace:*
+        version: link:../packages/cluster-state
       '@steward/contracts':
         specifier: workspace:*
         version: link:../packages/contracts
@@ -620,10 +638,10 @@ importers:
       '@steward/runbooks':
         specifier: workspace:*
         version: link:../packages/runbooks
-      '@steward/cluster-state':
-        specifier: workspace:*
-        version: link:../packages/cluster-state
     devDependencies:
+      '@steward/testing':
+        specifier: workspace:*
+        version: link:../packages/testing
       '@types/better-sqlite3':
         specifier: 'catalog:'
         version: 7.6.13

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { basename } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { compileCache } from './tools/testing/compile-cache.ts'
+import { compileCache } from './packages/testing/src/compile-cache.ts'
 
 const packages = [
   'contracts',

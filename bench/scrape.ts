@@ -1,4 +1,4 @@
-import type { Simulator } from '../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import type { RunningSteward } from './steward-process.ts'
 
 type Target = { steward: RunningSteward; simulator: Simulator; cluster?: string; encoding?: 'gzip' | 'identity' }

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { endWithUs } from '../tools/testing/end-with-parent.ts'
-import type { Simulator } from '../tools/testing/start-simulator.ts'
+import { endWithUs } from '@steward/testing/end-with-parent'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { storeConnections } from './store-connections.ts'
 
 export const root = join(import.meta.dirname, '..')

@@ -1,7 +1,7 @@
 import { openDatabase } from '../apps/bff/src/data/store/database.ts'
 import { openSeal } from '../apps/bff/src/data/store/seal.ts'
 import { connectionStore } from '../apps/bff/src/data/store/tables/connections.ts'
-import type { Simulator } from '../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 
 /**
  * Stores connections to the simulator with the addresses of all its nodes. Steward learns no addresses over loopback,

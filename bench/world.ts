@@ -1,5 +1,5 @@
 import { createApi, createTransport, signIn } from '@steward/pve-client'
-import { startSimulator, type Simulator } from '../tools/testing/start-simulator.ts'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
 /** Runs a benchmark against a simulated world and ends the simulator whatever happens. */
 export async function withWorld<T>(

@@ -1,5 +1,5 @@
 import { request } from '@playwright/test'
-import type { Simulator } from '../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 
 type Change = { method: 'POST' | 'PUT'; path: string; args: Record<string, string> }
 

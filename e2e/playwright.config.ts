@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { defineConfig } from '@playwright/test'
-import { compileCache } from '../tools/testing/compile-cache.ts'
+import { compileCache } from '@steward/testing/compile-cache'
 import { findBrowser } from './find-browser.ts'
 
 process.env['NODE_COMPILE_CACHE'] = compileCache

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chromium, expect, type Browser, type BrowserContextOptions, type Page } from '@playwright/test'
-import { endWithUs } from '../tools/testing/end-with-parent.ts'
+import { endWithUs } from '@steward/testing/end-with-parent'
 import { findBrowser } from './find-browser.ts'
 
 /** Takes the pictures of the documents from the demo. Names given as arguments take only these. */

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test as base, type Page } from '@playwright/test'
-import { endWithUs } from '../tools/testing/end-with-parent.ts'
-import { openSimulator } from '../tools/testing/open-simulator.ts'
-import type { Simulator } from '../tools/testing/start-simulator.ts'
+import { endWithUs } from '@steward/testing/end-with-parent'
+import { openSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 
 export { expect } from '@playwright/test'
 

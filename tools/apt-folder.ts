@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { copyFileSync, globSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { aptGet } from './packaging/apt-get.ts'
+import { aptGet } from '@steward/testing/apt-get'
 
 /**
  * Makes dist/apt of the Debian packages in dist/: a folder that any web server can offer to apt, signed with a key of

@@ -2,7 +2,7 @@ import { catalog, findImage, systems } from '@steward/images'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createOutside } from '../apps/bff/src/outbound/internet/outside.ts'
 import { checkImage, checkSystem } from './check-catalog.ts'
-import { startSimulator, type Simulator } from './testing/start-simulator.ts'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
 let simulator: Simulator
 beforeAll(async () => {

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { endWithUs } from './testing/end-with-parent.ts'
+import { endWithUs } from '@steward/testing/end-with-parent'
 
 const script = join(import.meta.dirname, 'demo.ts')
 

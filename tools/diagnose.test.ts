@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { safeText } from '../apps/bff/src/pve/diagnosis/safe-text.ts'
 import { asJson, asText } from '../apps/cli/src/diagnose/print.ts'
-import { startSimulator, type Simulator } from './testing/start-simulator.ts'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
 type Run = { code: number | null; out: string; err: string }
 type Report = { findings: { rule: string; severity: string; title: string; folded: { rule: string }[] }[] }

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { aptGet } from './packaging/apt-get.ts'
+import { aptGet } from '@steward/testing/apt-get'
 
 /** Installs ansible-core and proxmoxer, with which exported plans are run. Without them, these tests are skipped. */
 const works = (command: string, ...args: string[]) => spawnSync(command, args).status === 0

@@ -1,4 +1,4 @@
-import { findProgram, getProgram } from './testing/find-program.ts'
+import { findProgram, getProgram } from '@steward/testing/find-program'
 
 /**
  * Finds a reverse proxy for a test that starts it on loopback as in docs/running.md. As a program, it also installs

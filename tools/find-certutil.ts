@@ -1,4 +1,4 @@
-import { findProgram, getProgram } from './testing/find-program.ts'
+import { findProgram, getProgram } from '@steward/testing/find-program'
 
 /** Finds certutil, with which a test adds a root certificate to Chromium. As a program, it also installs it. */
 export const findCertutil = (): string | null => findProgram('certutil')

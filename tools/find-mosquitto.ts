@@ -1,4 +1,4 @@
-import { findProgram, getProgram } from './testing/find-program.ts'
+import { findProgram, getProgram } from '@steward/testing/find-program'
 
 /** Finds an MQTT broker, which the tests of sensors start on loopback. As a program, it also installs one. */
 export const findMosquitto = (): string | null => findProgram('mosquitto')

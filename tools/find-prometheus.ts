@@ -1,4 +1,4 @@
-import { findProgram, getProgram } from './testing/find-program.ts'
+import { findProgram, getProgram } from '@steward/testing/find-program'
 
 /** Finds Prometheus and promtool, which the tests of metrics start. As a program, it also installs them. */
 export const findPrometheus = (): string | null => findProgram('prometheus')

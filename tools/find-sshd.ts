@@ -1,4 +1,4 @@
-import { findProgram, getProgram } from './testing/find-program.ts'
+import { findProgram, getProgram } from '@steward/testing/find-program'
 
 /**
  * Finds OpenSSH's server, which the tests of the node channel start on loopback. As a program, it also installs one.

@@ -9,7 +9,7 @@ import {
   type PveApi,
   type PveTransport,
 } from '@steward/pve-client'
-import { startSimulator, type Simulator } from './testing/start-simulator.ts'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
 /**
  * The client's reading calls against a real node if PVE_TARGET, PVE_FINGERPRINT and PVE_TOKEN are set

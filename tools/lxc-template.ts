@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import { parseArgs } from 'node:util'
-import { aptGet } from './packaging/apt-get.ts'
+import { aptGet } from '@steward/testing/apt-get'
 import { writeChecksums } from './packaging/checksums.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { ConsoleReply, GuestRow } from '@steward/contracts'
 import { createApi, createTransport, signIn } from '@steward/pve-client'
-import type { Simulator } from '../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { atMost, median, type Benchmark } from '../figure.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { withWorld } from '../world.ts'

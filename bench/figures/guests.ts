@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { createRequire } from 'node:module'
 import { promisify } from 'node:util'
-import { startSimulator } from '../../tools/testing/start-simulator.ts'
+import { startSimulator } from '@steward/testing/start-simulator'
 import { atLeast, atMost, median, type Benchmark } from '../figure.ts'
 import { startBare } from '../start-bare.ts'
 import { startSteward } from '../steward-process.ts'

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from '@playwright/test'
 import type { PveApi } from '@steward/pve-client'
-import type { Simulator } from '../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { atMost, type Benchmark } from '../figure.ts'
 import { scrape } from '../scrape.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'

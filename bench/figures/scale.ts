@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { container } from '../../packages/pve-simulator/src/scenarios/builders/common.ts'
-import type { Simulator } from '../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { atMost, median, type Benchmark } from '../figure.ts'
 import { peakMib } from '../process-load.ts'
 import { scrape } from '../scrape.ts'

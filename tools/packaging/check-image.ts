@@ -2,7 +2,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { aptGet } from './apt-get.ts'
+import { aptGet } from '@steward/testing/apt-get'
 import { makeCleanSystem, report } from './clean-system.ts'
 import { readRelease } from './release.ts'
 

@@ -1,7 +1,7 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { appendFileSync, copyFileSync, existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { aptGet } from './apt-get.ts'
+import { aptGet } from '@steward/testing/apt-get'
 import { makeCleanSystem, makeNewerPackage, report } from './clean-system.ts'
 
 /**

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { aptGet } from './apt-get.ts'
+import { aptGet } from '@steward/testing/apt-get'
 
 /** A Debian in a folder with nothing of this computer in it. It shares the network, and no systemd runs in it. */
 export type CleanSystem = {

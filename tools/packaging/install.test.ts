@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, expect, test } from 'vitest'
-import { endWithUs } from '../testing/end-with-parent.ts'
+import { endWithUs } from '@steward/testing/end-with-parent'
 
 const run = promisify(execFile)
 const root = join(import.meta.dirname, '../..')

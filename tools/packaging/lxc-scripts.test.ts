@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { findProgram } from '../testing/find-program.ts'
+import { findProgram } from '@steward/testing/find-program'
 import { sha256 } from './checksums.ts'
 
 const root = join(import.meta.dirname, '../..')

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import type { Send } from '../../apps/bff/src/testing/compatibility/play.ts'
-import { endWithUs } from './end-with-parent.ts'
-import type { Ready } from './start-simulator.ts'
+import { endWithUs } from '@steward/testing/end-with-parent'
+import type { Ready } from '@steward/testing/start-simulator'
 
 /** Starts a program and gives a way to wait for what it prints. */
 export function startProgram(script: string, args: readonly string[], env: Record<string, string> = {}) {

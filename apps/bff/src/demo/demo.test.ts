@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '../../../../tools/testing/start-simulator.ts'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { eventually, guestsOf, startSteward, type TestSteward } from '../testing/steward.ts'
 
 let simulator: Simulator

@@ -6,7 +6,7 @@ import type { ClusterStatus, CollectionReply, ErrorBody, GuestRow, RouteName } f
 import { routes } from '@steward/contracts'
 import type { CallArgs, Reply } from '@steward/contracts/schemas'
 import { createApi, createTransport, signIn, type RawCall } from '@steward/pve-client'
-import type { Simulator } from '../../../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { buildApp, type Steward } from '../app.ts'
 import { readConfig, type Config } from '../config.ts'
 import { openDatabase } from '../data/store/database.ts'

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn, setTimeout as delay } from 'node:timers/promises'
-import { simulatorsInUse, type Simulator } from '../../../../tools/testing/start-simulator.ts'
+import { simulatorsInUse, type Simulator } from '@steward/testing/start-simulator'
 import type { TestClock } from './clock.ts'
 import { ioCount, newestIoAt, nextIoEnd } from './io.ts'
 

@@ -1,6 +1,6 @@
 import { subjectKey, type Judged, type Subject } from '@steward/diagnostics'
 import { createApi, createTransport } from '@steward/pve-client'
-import type { Ready, Simulator } from '../../../../../tools/testing/start-simulator.ts'
+import type { Ready, Simulator } from '@steward/testing/start-simulator'
 import { seconds, systemClock } from '../../runtime/clock.ts'
 import { judgeOnce } from '../diagnosis/judge-once.ts'
 import type { Source } from '../readers/cluster-poller.ts'

@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { openSimulator } from '../../../../../tools/testing/open-simulator.ts'
-import type { Simulator } from '../../../../../tools/testing/start-simulator.ts'
+import { openSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import {
   environmentOf,
   eventually,

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createApi, createTransport, signIn, type PveApi } from '@steward/pve-client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { openSimulator } from '../../../../../tools/testing/open-simulator.ts'
-import type { Simulator } from '../../../../../tools/testing/start-simulator.ts'
+import { openSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import {
   environmentOf,
   eventually,

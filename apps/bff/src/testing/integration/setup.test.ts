@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { openSimulator } from '../../../../../tools/testing/open-simulator.ts'
-import type { Simulator } from '../../../../../tools/testing/start-simulator.ts'
+import { openSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { eventually, guestsOf, startSteward, type Browser, type TestSteward } from '../steward.ts'
 
 let simulator: Simulator

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { openSimulator } from '../../../../../tools/testing/open-simulator.ts'
-import type { Simulator } from '../../../../../tools/testing/start-simulator.ts'
+import { openSimulator } from '@steward/testing/open-simulator'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { eventually, startSteward, type TestSteward } from '../../testing/steward.ts'
 import { board, shownOn, tile } from './testing.ts'
 

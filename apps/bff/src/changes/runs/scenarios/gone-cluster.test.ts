@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { startSimulator } from '../../../../../../tools/testing/start-simulator.ts'
+import { startSimulator } from '@steward/testing/start-simulator'
 import { eventually, guestsOf, startSteward, type Browser } from '../../../testing/steward.ts'
 import { openWorld, params, pressKey } from '../testing/world.ts'
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { createApi, createTransport, signIn, type PveApi, type PveAuth, type PveTransport } from '@steward/pve-client'
 import { commandInput, commandWords, runbooks, type Json, type Runbook, type ShellCommand } from '@steward/runbooks'
-import type { SimulatedNode, Simulator } from '../../../../../../tools/testing/start-simulator.ts'
+import type { SimulatedNode, Simulator } from '@steward/testing/start-simulator'
 import type { SecretStore } from '../../../data/store/tables/secrets.ts'
 import { createOutside } from '../../../outbound/internet/outside.ts'
 import { createUserAccess } from '../../../pve/clusters/user-access.ts'

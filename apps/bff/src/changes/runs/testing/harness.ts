@@ -17,7 +17,7 @@ import {
   type Target,
 } from '@steward/runbooks'
 import type { PveApi } from '@steward/pve-client'
-import type { Simulator } from '../../../../../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { seconds } from '../../../runtime/clock.ts'
 import { judge } from '../../channel/judge.ts'
 import { sendCall } from '../execute/send.ts'

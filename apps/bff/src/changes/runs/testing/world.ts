@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { RunPlan, RunReply } from '@steward/contracts'
-import { openSimulator } from '../../../../../../tools/testing/open-simulator.ts'
-import type { Ready, Simulator } from '../../../../../../tools/testing/start-simulator.ts'
+import { openSimulator } from '@steward/testing/open-simulator'
+import type { Ready, Simulator } from '@steward/testing/start-simulator'
 import {
   environmentOf,
   eventually,

@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { openSimulator } from '../../../../../../tools/testing/open-simulator.ts'
+import { openSimulator } from '@steward/testing/open-simulator'
 import { environmentOf, eventually, startSteward } from '../../../testing/steward.ts'
 
 const backup = (vmid: number, days: number, state: 'ok' | 'failed') => ({

@@ -1,5 +1,5 @@
 import type { RunPlan, RunReply } from '@steward/contracts'
-import type { Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { step } from '../../../../testing/time.ts'
 import type { Truth } from '../promises/kept.ts'
 import { cluster, params, pressKey, type RunWorld } from '../world.ts'

@@ -1,6 +1,6 @@
 import { createApi, createTransport, signIn, type PveApi, type PveTransport } from '@steward/pve-client'
 import type { GuestRow, NodeRow, StorageRow } from '@steward/contracts'
-import type { Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import type { Source } from '../../../../pve/readers/cluster-poller.ts'
 import { readOnce } from '../../../../pve/readers/read-once.ts'
 import type { Clock } from '../../../../runtime/clock.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { enter } from './context.ts'
 import { drawFrom } from './draw.ts'
 import type { Truth } from './kept.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { startSimulator, type Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
+import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 import { drawFrom } from './draw.ts'
 import { tryRenaming } from './renaming.ts'
 import { tryWorld, type BrokenPromise } from './trial.ts'

@@ -1,5 +1,5 @@
 import type { BuiltPlan } from '@steward/runbooks'
-import type { Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { judgeOnce } from '../../../../pve/diagnosis/judge-once.ts'
 import { readThrough } from '../../../../pve/pass-through/pass-through.ts'
 import { seconds } from '../../../../runtime/clock.ts'

@@ -1,6 +1,6 @@
 import type { Said } from '@steward/contracts'
 import { findRunbook, knownTo, makePlan, ReadRefused, type Json, type BuiltPlan, type PveAct } from '@steward/runbooks'
-import type { Simulator } from '../../../../../../../tools/testing/start-simulator.ts'
+import type { Simulator } from '@steward/testing/start-simulator'
 import { sendCall } from '../../execute/send.ts'
 import { createTaskWatch } from '../../execute/task-watch.ts'
 import { hasPrivilege } from '../../person.ts'

@@ -25,7 +25,7 @@ export const simulatorsInUse = new Map<string, Simulator>()
 
 /** Starts the simulator as a process, for tests, benchmarks and the demo. */
 export async function startSimulator(args: readonly string[] = []): Promise<Simulator> {
-  const script = join(import.meta.dirname, '../../packages/pve-simulator/src/main.ts')
+  const script = join(import.meta.dirname, '../../pve-simulator/src/main.ts')
   const child = spawn(process.execPath, [script, ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
   endWithUs(child)
   let complaint = ''

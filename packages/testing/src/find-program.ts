@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { aptGet } from '../packaging/apt-get.ts'
+import { aptGet } from './apt-get.ts'
 
 const folders = ['/usr/sbin', '/usr/local/sbin', '/usr/bin', '/usr/local/bin']
 
