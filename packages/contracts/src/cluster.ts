@@ -1,6 +1,6 @@
 import type { ErrorCode } from './errors.ts'
 import type { FindingRow, DiagnosisStatus } from './findings.ts'
-import type { Freeze } from './runs.ts'
+import type { Freeze } from './replies/runs.ts'
 
 /**
  * The rows that are sent to the browser. Their format keeps patches small when little changes: values are absolute if

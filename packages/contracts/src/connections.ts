@@ -1,5 +1,5 @@
 import type { ConnectionState, SectionStatus } from './cluster.ts'
-import type { Said } from './runs.ts'
+import type { Said } from './replies/runs.ts'
 import type { ReadingMode, Realm } from './session.ts'
 
 /** The data that a person needs to decide whether to trust a node's certificate. Dates are Unix seconds. */

@@ -1,4 +1,4 @@
-import type { Said } from './runs.ts'
+import type { Said } from './replies/runs.ts'
 
 /**
  * All errors of Steward's API. The HTTP status, the web texts (`errors:<code>`) and the documentation are derived from

@@ -1,5 +1,5 @@
 import type { GuestKind } from './cluster.ts'
-import type { Said } from './runs.ts'
+import type { Said } from './replies/runs.ts'
 
 /** The origin of a template, if its notes or its name show it. */
 export type TemplateOrigin = {

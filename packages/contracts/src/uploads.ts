@@ -1,4 +1,4 @@
-import type { Said } from './runs.ts'
+import type { Said } from './replies/runs.ts'
 
 /**
  * `ready`: waiting for its content. `storing`: PVE has received all of it, and its task moves the file into place.
