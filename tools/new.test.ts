@@ -54,7 +54,7 @@ test('an endpoint is three files: its address, its types, and what answers it', 
   expect(changes.save()).toHaveLength(3)
   const sections = textOf('packages/contracts/src/routes.ts').split('\n\n')
   expect(sections.find((section) => section.includes("path: '/api/clusters/:cluster/tried-here'"))).toContain(
-    '// live data of the clusters',
+    '// live cluster state',
   )
 })
 

@@ -21,7 +21,12 @@ export function newEndpoint(
   after(
     fileWith('packages/contracts/src/schemas', schema),
     schema,
-    `  ${name}: { params: cluster, response: reply<{ name: string }>() },\n`,
+    `  ${name}: {
+    summary: 'Read the name of the cluster',
+    access: 'session',
+    params: cluster,
+    response: () => z.object({ name: z.string() }),
+  },\n`,
   )
   after(file, /type Names =\s*\|?\s*/, `'${name}' | `)
   after(

@@ -1,12 +1,10 @@
-import type { Said } from './replies/runs.ts'
-
 /**
- * All errors of Steward's API. The HTTP status, the web texts (`errors:<code>`) and the documentation are derived from
- * this list. `retry` says whether the same request may succeed later.
+ * The error codes of Steward's API. HTTP statuses, the web app's strings (`errors:<code>`) and the documentation are
+ * derived from this list. `retry` says whether the same request may succeed later.
  */
 export const errorCodes = {
   internal: { status: 500, retry: false },
-  /** The disk with Steward's own data. */
+  /** The disk that holds Steward's data directory is full. */
   'disk-full': { status: 507, retry: true },
   'data-unwritable': { status: 500, retry: false },
   'data-damaged': { status: 500, retry: false },
@@ -71,53 +69,4 @@ export const errorCodes = {
   'pve-resting': { status: 503, retry: true },
 } as const satisfies Record<string, { status: number; retry: boolean }>
 
-export type ErrorCode = keyof typeof errorCodes
-
-/** The body of every reply with status >= 400. */
-/** Causes that the code of an error does not name. The web app has a text for each. */
-export type RefusalKey =
-  | 'cluster-name-taken'
-  | 'draft-too-large'
-  | 'end-in-past'
-  | 'field-choice'
-  | 'field-missing'
-  | 'field-port'
-  | 'field-url'
-  | 'key-unwritable'
-  | 'limit-clusters'
-  | 'limit-guests'
-  | 'limit-heap'
-  | 'nested-run'
-  | 'no-address'
-  | 'openid-answer'
-  | 'out-of-range'
-  | 'password-expired'
-  | 'schedule-impossible'
-  | 'schedule-manual'
-  | 'schedule-override'
-  | 'schedule-too-far'
-  | 'schedule-window'
-  | 'too-deep'
-  | 'too-large'
-  | 'too-many-boards'
-  | 'too-many-embeds'
-  | 'too-many-targets'
-  | 'unknown-name'
-  | 'upload-repeated'
-  | 'upload-size'
-
-export type ErrorBody = {
-  code: ErrorCode
-  /** In English, for logs and scripts. The web app shows `code` in the user's language. */
-  message: string
-  requestId: string
-  /** The cause, to be shown in the user's language instead of `code`. */
-  reason?: { key: RefusalKey; params?: Record<string, string | number> }
-  fields?: Record<string, string>
-  /** The same for form fields, to be shown in the user's language. */
-  says?: Record<string, Said>
-  /** PVE's own message: monospaced, untranslated, untrusted input. */
-  pve?: { status: number | null; path: string; message: string }
-  /** With `pve-resting`: the node for `askNodeAgain`. */
-  node?: string
-}
+export const isErrorCode = (text: string): text is keyof typeof errorCodes => Object.hasOwn(errorCodes, text)

@@ -1,3 +1,5 @@
+import type { PassThroughEnvelope } from './replies/index.ts'
+
 /**
  * The PVE calls that the browser may make through Steward with the user's own ticket: an allow-list of path templates.
  * `GET /api/clusters/:cluster/pve/<path>` returns `PassThroughReply`. The type of each reply is in `PassThroughReplies`
@@ -54,13 +56,4 @@ export const passThrough = {
 
 export type PassThroughName = keyof typeof passThrough
 
-/** PVE's own `data`, checked for the types that Steward uses, with PVE's additional keys. */
-export type PassThroughReply<T = unknown> = {
-  data: T
-  /** Unix seconds. */
-  readAt: number
-  /** The node whose API answered. */
-  via: string
-  total?: number
-  changes?: string
-}
+export type PassThroughReply<T = unknown> = Omit<PassThroughEnvelope, 'data'> & { data: T }

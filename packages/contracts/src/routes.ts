@@ -1,6 +1,6 @@
 /**
  * Every route of Steward's API: method and path. This file does not import zod, because the first screen loads it
- * without the schemas. Parameters, bodies and replies are in `schemas/`, under the same names.
+ * without the schemas. Parameters, bodies and responses are in `schemas/`, under the same names.
  */
 export const routes = {
   // session
@@ -8,7 +8,7 @@ export const routes = {
   listRealms: { method: 'GET', path: '/api/clusters/:cluster/realms' },
   signIn: { method: 'POST', path: '/api/session/sign-in' },
   answerSecondFactor: { method: 'POST', path: '/api/session/second-factor' },
-  /** For an OpenID realm: the address of its provider, and the answer from there. */
+  /** Signing in to an OpenID realm: these two return the provider's URL and accept its response. */
   startOpenId: { method: 'POST', path: '/api/session/openid' },
   finishOpenId: { method: 'POST', path: '/api/session/openid/answer' },
   useTerminalCode: { method: 'POST', path: '/api/session/terminal-code' },
@@ -17,7 +17,7 @@ export const routes = {
   endSession: { method: 'POST', path: '/api/session/end' },
   signOutEverywhere: { method: 'POST', path: '/api/session/sign-out-everywhere' },
 
-  // first start, and adding a cluster later
+  // initial setup, and adding a cluster later
   unlockSetup: { method: 'POST', path: '/api/setup/unlock' },
   probeAddress: { method: 'POST', path: '/api/connections/probe' },
   createConnection: { method: 'POST', path: '/api/connections' },
@@ -31,7 +31,7 @@ export const routes = {
   planRemoval: { method: 'GET', path: '/api/connections/:cluster/removal-plan' },
   removeConnection: { method: 'DELETE', path: '/api/connections/:cluster' },
 
-  // live data of the clusters
+  // live cluster state
   readCluster: { method: 'GET', path: '/api/clusters/:cluster' },
   listGuests: { method: 'GET', path: '/api/clusters/:cluster/guests' },
   listNodes: { method: 'GET', path: '/api/clusters/:cluster/nodes' },
@@ -43,7 +43,7 @@ export const routes = {
   readSummary: { method: 'GET', path: '/api/clusters/:cluster/summary' },
   listClusterLines: { method: 'GET', path: '/api/clusters' },
   readLoad: { method: 'GET', path: '/api/clusters/:cluster/history' },
-  /** Steward's own history, also of removed objects. */
+  /** Steward's own history, which includes removed objects. */
   readHistory: { method: 'GET', path: '/api/clusters/:cluster/past/:kind' },
   listEvents: { method: 'GET', path: '/api/clusters/:cluster/changes' },
   listVersions: { method: 'GET', path: '/api/clusters/:cluster/versions' },
@@ -83,26 +83,26 @@ export const routes = {
   listTemplates: { method: 'GET', path: '/api/clusters/:cluster/templates' },
   readImageNews: { method: 'GET', path: '/api/clusters/:cluster/templates/images/:image' },
 
-  // incomplete forms
+  // drafts of forms
   listDrafts: { method: 'GET', path: '/api/clusters/:cluster/drafts' },
   readDraft: { method: 'GET', path: '/api/clusters/:cluster/drafts/:draft' },
   saveDraft: { method: 'PUT', path: '/api/clusters/:cluster/drafts/:draft' },
   removeDraft: { method: 'DELETE', path: '/api/clusters/:cluster/drafts/:draft' },
 
-  // uploads to a storage; the content of a file goes to `sendFile` unchanged
+  // uploads to a storage; `sendFile` takes the raw file as its body
   announceUpload: { method: 'POST', path: '/api/clusters/:cluster/uploads' },
   sendFile: { method: 'PUT', path: '/api/clusters/:cluster/uploads/:upload' },
   readUpload: { method: 'GET', path: '/api/clusters/:cluster/uploads/:upload' },
   cancelUpload: { method: 'DELETE', path: '/api/clusters/:cluster/uploads/:upload' },
 
-  // the node channel: listed commands in a node's shell
+  // SSH access to nodes
   readChannel: { method: 'GET', path: '/api/clusters/:cluster/channel' },
   setUpChannel: { method: 'POST', path: '/api/clusters/:cluster/channel/:node' },
   confirmHostKey: { method: 'POST', path: '/api/clusters/:cluster/channel/:node/host-key' },
   proveChannel: { method: 'POST', path: '/api/clusters/:cluster/channel/:node/prove' },
   removeChannel: { method: 'DELETE', path: '/api/clusters/:cluster/channel/:node' },
 
-  /** Its screen is sent over a websocket at `/api/clusters/:cluster/consoles/:console`. */
+  /** The console itself is a WebSocket at `/api/clusters/:cluster/consoles/:console`. */
   openConsole: { method: 'POST', path: '/api/clusters/:cluster/consoles' },
   readNodeLog: { method: 'GET', path: '/api/clusters/:cluster/nodes/:node/log' },
   // boards: requests of shared tablets, and their administration
@@ -157,14 +157,14 @@ export const routes = {
 
 export type RouteName = keyof typeof routes
 
-/** Has the key of an embedded board, instead of a cookie. */
+/** The header that carries the key of an embedded board, which has no cookie. */
 export const boardKeyHeader = 'x-board-key'
 
-/** The address to which an OpenID provider redirects users; it has to be allowed there. */
+/** The path to which an OpenID provider redirects users. It must be registered with the provider. */
 export const openIdReturnPath = '/api/session/openid'
 
 /**
- * In the header `x-steward`: the page sent this request automatically, without any action of the user since the last
- * one.
+ * The value of the `x-steward` header on background requests, sent with no user action since the previous request.
+ * These do not keep the session alive.
  */
 export const byItself = 'by-itself'

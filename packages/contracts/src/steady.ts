@@ -1,9 +1,9 @@
-import type { GuestRow, NodeRow } from './cluster.ts'
+import type { GuestRow, NodeRow } from './replies/index.ts'
 
-/** Fields that change with nearly every reading. */
+/** The metrics in a row, which change with nearly every poll. */
 export const guestFigures = ['cpu', 'memory', 'diskUsed', 'netIn', 'netOut', 'diskRead', 'diskWrite'] as const
 export const nodeFigures = ['cpu', 'memory', 'rootUsed', 'load', 'ioWait', 'swapUsed'] as const
 
-/** The rest of a row stays the same for hours, so that work which needs only that is rarely done again. */
+/** A row without its metrics. It stays the same for hours, so work that depends only on it is rarely repeated. */
 export type SteadyGuest = Omit<GuestRow, (typeof guestFigures)[number]>
 export type SteadyNode = Omit<NodeRow, (typeof nodeFigures)[number]>

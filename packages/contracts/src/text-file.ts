@@ -1,9 +1,9 @@
-/** Browsers and Node both have it, but this package uses the types of neither. */
+/** TextDecoder exists in browsers and in Node, but this package loads the type definitions of neither. */
 declare const TextDecoder: new (encoding: string, options: { fatal: boolean }) => { decode(bytes: Uint8Array): string }
 
 /**
- * The text of a file that a user has saved: UTF-8, or UTF-16 with a byte order mark as Windows writes it. Null for
- * anything else, because guessing a code page would change letters unnoticed.
+ * Decodes a text file as UTF-8, or as UTF-16 with a byte order mark, as Windows writes it. Returns null for anything
+ * else, because guessing a code page could silently change characters.
  */
 export function decodeTextFile(bytes: Uint8Array): string | null {
   const [first, second] = bytes

@@ -1,4 +1,4 @@
-import type { GuestRow } from './cluster.ts'
+import type { GuestRow } from './replies/index.ts'
 
 /** Adds the fields that are missing in a row stored by an earlier release, on the server or in a browser. */
 export const upgradeGuestRow = (guest: GuestRow): GuestRow => ({

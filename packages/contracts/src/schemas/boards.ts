@@ -1,25 +1,13 @@
 import { z } from 'zod'
-import type {
-  Board,
-  BoardAccess,
-  BoardDevice,
-  BoardEmbed,
-  BoardReply,
-  BoardView,
-  EmbedReply,
-  MadeAccess,
-  PressReply,
-  UrlReply,
-} from '../index.ts'
 import { tileActions, tilePictures } from '../boards.ts'
-import { cluster, clusterId, madeId, nothing, reply, type Routes } from './fields.ts'
+import { cluster, clusterId, madeId, nothing, type Routes } from './fields.ts'
 
 const webAddress = z.url({ protocol: /^https?$/ }).max(500)
 
-/** About 12 KiB: more than a tile can show, while 60 of them still make a small board. */
+/** About 12 KiB: more detail than a tile can show, yet small enough for a board with 60 tiles. */
 const photoChars = 16_000
 
-/** A site's origin in a browser's format: nothing after the port, and no wildcards. */
+/** An origin as browsers write it: nothing after the port, and no wildcards. */
 const origin = z
   .string()
   .max(200)
@@ -78,13 +66,27 @@ const typedBoard = z.object({
 
 /** Boards, the devices that show them, and pages that embed them. */
 export const boards = {
-  openBoard: { response: reply<BoardReply>() },
-  // The version whose pictures the device already has.
-  readBoard: { query: z.object({ photos: z.coerce.number().int().optional() }), response: reply<BoardReply>() },
-  listBoards: { response: reply<Board[]>() },
+  openBoard: {
+    summary: 'Register a board device, or renew its key',
+    access: 'public',
+    response: (r) => r.BoardReply,
+  },
+  readBoard: {
+    summary: 'Read what this device should show',
+    access: 'board',
+    query: z.object({ photos: z.coerce.number().int().optional() }),
+    response: (r) => r.BoardReply,
+  },
+  listBoards: {
+    summary: 'List boards',
+    access: 'admin',
+    response: (r) => z.array(r.Board),
+  },
   saveBoard: {
+    summary: 'Create or change a board',
+    access: 'admin',
     params: boardParams,
-    // Without a PIN, the present one is kept.
+    // If `pin` is omitted, the current PIN is kept.
     body: typedBoard.extend({
       version: z.int().min(0),
       pin: z
@@ -92,38 +94,92 @@ export const boards = {
         .regex(/^\d{4,12}$/)
         .optional(),
     }),
-    response: reply<Board>(),
+    response: (r) => r.Board,
   },
   pressTile: {
+    summary: 'Start a tile’s action',
+    access: 'board',
     body: z.object({ tile: madeId, action: z.enum(tileActions), pin: z.string().max(12), key: madeId }),
-    response: reply<PressReply>(),
+    response: (r) => r.PressReply,
   },
-  tryUrl: { body: z.object({ url: webAddress, isOpened: z.boolean() }), response: reply<UrlReply>() },
-  listBoardAccess: { params: boardParams, response: reply<BoardAccess[]>() },
-  makeBoardAccess: { params: boardParams.extend(cluster.shape), response: reply<MadeAccess>() },
+  tryUrl: {
+    summary: 'Test a URL for a tile',
+    access: 'admin',
+    body: z.object({ url: webAddress, isOpened: z.boolean() }),
+    response: (r) => r.UrlReply,
+  },
+  listBoardAccess: {
+    summary: 'List a board’s API tokens by cluster',
+    access: 'admin',
+    params: boardParams,
+    response: (r) => z.array(r.BoardAccess),
+  },
+  makeBoardAccess: {
+    summary: 'Create a board’s API token in PVE',
+    access: 'admin',
+    params: boardParams.extend(cluster.shape),
+    response: (r) => r.MadeAccess,
+  },
   pasteBoardToken: {
+    summary: 'Give a board an existing API token',
+    access: 'admin',
     params: boardParams.extend(cluster.shape),
     body: z.object({ token: z.string().min(1).max(500) }),
     response: nothing,
   },
-  removeBoard: { params: boardParams, response: nothing },
-  previewBoard: { body: typedBoard, response: reply<BoardView>() },
+  removeBoard: {
+    summary: 'Remove a board',
+    access: 'admin',
+    params: boardParams,
+    response: nothing,
+  },
+  previewBoard: {
+    summary: 'Preview a board without saving it',
+    access: 'admin',
+    body: typedBoard,
+    response: (r) => r.BoardView,
+  },
   readEmbed: {
+    summary: 'Read an embedded board',
+    access: 'embed',
     params: embedParams,
     query: z.object({ photos: z.coerce.number().int().optional() }),
-    response: reply<EmbedReply>(),
+    response: (r) => r.EmbedReply,
   },
-  listEmbeds: { params: boardParams, response: reply<BoardEmbed[]>() },
+  listEmbeds: {
+    summary: 'List the embeds of a board',
+    access: 'admin',
+    params: boardParams,
+    response: (r) => z.array(r.BoardEmbed),
+  },
   createEmbed: {
+    summary: 'Create an embed and get its key, which is shown only once',
+    access: 'admin',
     params: boardParams,
     body: z.object({ name: z.string().trim().min(1).max(60), origins: z.array(origin).min(1).max(10) }),
-    response: reply<BoardEmbed & { key: string }>(),
+    response: (r) => r.BoardEmbed.extend({ key: z.string() }),
   },
-  removeEmbed: { params: boardParams.extend(embedParams.shape), response: nothing },
-  listBoardDevices: { response: reply<BoardDevice[]>() },
+  removeEmbed: {
+    summary: 'Remove an embed',
+    access: 'admin',
+    params: boardParams.extend(embedParams.shape),
+    response: nothing,
+  },
+  listBoardDevices: {
+    summary: 'List paired board devices',
+    access: 'admin',
+    response: (r) => z.array(r.BoardDevice),
+  },
   approveBoardDevice: {
+    summary: 'Pair a device by the code that it shows',
+    access: 'admin',
     body: z.object({ code: z.string().max(20), name: z.string().trim().min(1).max(60), board: madeId }),
-    response: reply<BoardDevice>(),
+    response: (r) => r.BoardDevice,
   },
-  removeBoardDevice: { params: z.object({ device: z.string().max(64) }), response: nothing },
+  removeBoardDevice: {
+    summary: 'Unpair a device',
+    access: 'admin',
+    params: z.object({ device: z.string().max(64) }),
+    response: nothing,
+  },
 } as const satisfies Routes

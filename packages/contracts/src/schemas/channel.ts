@@ -1,49 +1,83 @@
 import { z } from 'zod'
 import { serialPorts } from '../consoles.ts'
-import type { ChannelReply, ConsoleReply, NodeLogReply } from '../index.ts'
-import { cluster, nodeParams, reply, type Routes } from './fields.ts'
+import { cluster, nodeParams, type Routes } from './fields.ts'
 
-/** Commands in a node's shell, consoles, and a node's log. */
+/** SSH access to nodes, consoles, and node logs. */
 export const channel = {
   openConsole: {
+    summary: 'Open a guest’s console or a node’s shell',
+    access: 'session',
     params: cluster,
     /** A guest, or the shell of a node. */
     body: z.object({
       vmid: z.number().int().optional(),
       node: nodeParams.shape.node.optional(),
-      /** `text`: the protocol of PVE's termproxy instead of VNC. */
-      mode: z.enum(['screen', 'text']).optional(),
-      /** For the text console of a VM. Default: its display, or else its first serial port. */
-      serial: z.enum(serialPorts).optional(),
+      mode: z
+        .enum(['screen', 'text'])
+        .optional()
+        .describe('`text` uses the protocol of PVE’s termproxy instead of VNC.'),
+      serial: z
+        .enum(serialPorts)
+        .optional()
+        .describe('The port for a VM’s text console. Default: its display, or else its first serial port.'),
     }),
-    response: reply<ConsoleReply>(),
+    response: (r) => r.ConsoleReply,
   },
   readNodeLog: {
+    summary: 'Read a page of a node’s journal',
+    access: 'session',
     params: nodeParams,
     query: z.object({
-      /** A systemd unit, or `kernel`. */
       unit: z
         .string()
         .regex(/^\w[\w.@:-]{0,127}$/, 'not the name of a systemd unit')
-        .optional(),
-      /** The lines around this time (Unix seconds) instead of the newest. */
-      at: z.coerce.number().int().min(1).max(99_999_999_999).optional(),
-      /** `earlier` or `later` of a previous reply for the same unit. */
-      page: z.string().max(1000).optional(),
+        .optional()
+        .describe('A systemd unit, or `kernel`.'),
+      at: z.coerce
+        .number()
+        .int()
+        .min(1)
+        .max(99_999_999_999)
+        .optional()
+        .describe('Returns the lines around this time (Unix seconds) instead of the newest.'),
+      page: z
+        .string()
+        .max(1000)
+        .optional()
+        .describe('`earlier` or `later` from a previous response for the same unit.'),
     }),
-    response: reply<NodeLogReply>(),
+    response: (r) => r.NodeLogReply,
   },
-  readChannel: { params: cluster, response: reply<ChannelReply>() },
+  readChannel: {
+    summary: 'Read the state of SSH access and the commands that set it up',
+    access: 'admin',
+    params: cluster,
+    response: (r) => r.ChannelReply,
+  },
   setUpChannel: {
+    summary: 'Set the address of a node’s SSH server and fetch its host key',
+    access: 'admin',
     params: nodeParams,
     body: z.object({ host: z.string().min(1).max(253), port: z.number().int().min(1).max(65535) }),
-    response: reply<ChannelReply>(),
+    response: (r) => r.ChannelReply,
   },
   confirmHostKey: {
+    summary: 'Confirm a node’s SSH host key',
+    access: 'admin',
     params: nodeParams,
     body: z.object({ fingerprint: z.string().regex(/^SHA256:[A-Za-z0-9+/]{43}$/) }),
-    response: reply<ChannelReply>(),
+    response: (r) => r.ChannelReply,
   },
-  proveChannel: { params: nodeParams, response: reply<ChannelReply>() },
-  removeChannel: { params: nodeParams, response: reply<ChannelReply>() },
+  proveChannel: {
+    summary: 'Test SSH access to a node',
+    access: 'admin',
+    params: nodeParams,
+    response: (r) => r.ChannelReply,
+  },
+  removeChannel: {
+    summary: 'Turn off SSH access to a node',
+    access: 'admin',
+    params: nodeParams,
+    response: (r) => r.ChannelReply,
+  },
 } as const satisfies Routes

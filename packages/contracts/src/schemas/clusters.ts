@@ -1,104 +1,158 @@
 import { z } from 'zod'
 import { historyKinds } from '../history.ts'
-import type {
-  BackupsReply,
-  BridgeGuests,
-  Changes,
-  ClusterStatus,
-  ClusterLine,
-  ClusterSummary,
-  CollectionReply,
-  GuestRow,
-  NodeLoadSeries,
-  NodeLoss,
-  NodeRow,
-  ObjectHistory,
-  PermissionCheck,
-  SettingsVersions,
-  StorageRow,
-  TaskRow,
-  WorldFile,
-} from '../index.ts'
-import { versionGroupNames, versionKinds, type VersionList } from '../versions.ts'
-import { cluster, guestParams, nodeParams, nothing, reply, type Routes } from './fields.ts'
+import { versionGroupNames, versionKinds } from '../versions.ts'
+import { cluster, guestParams, nodeParams, nothing, type Routes } from './fields.ts'
 
-/** `1`: PVE is asked for the present settings first. */
-const fresh = z.literal('1').optional()
+const fresh = z.literal('1').optional().describe('`1` reads the current settings from PVE first.')
 
 /** Live data and history of a cluster. */
 export const clusters = {
-  readCluster: { params: cluster, response: reply<ClusterStatus>() },
-  listGuests: { params: cluster, response: reply<CollectionReply<GuestRow>>() },
-  listNodes: { params: cluster, response: reply<CollectionReply<NodeRow>>() },
-  listStorages: { params: cluster, response: reply<CollectionReply<StorageRow>>() },
-  listTasks: { params: cluster, response: reply<CollectionReply<TaskRow>>() },
+  readCluster: {
+    summary: 'Read quorum, connection state and the age of the data',
+    access: 'token',
+    params: cluster,
+    response: (r) => r.ClusterStatus,
+  },
+  listGuests: {
+    summary: 'List VMs and containers',
+    access: 'token',
+    params: cluster,
+    response: (r) => r.GuestList,
+  },
+  listNodes: {
+    summary: 'List nodes',
+    access: 'token',
+    params: cluster,
+    response: (r) => r.NodeList,
+  },
+  listStorages: {
+    summary: 'List storages, once per node',
+    access: 'token',
+    params: cluster,
+    response: (r) => r.StorageList,
+  },
+  listTasks: {
+    summary: 'List running and recent tasks',
+    access: 'token',
+    params: cluster,
+    response: (r) => r.TaskList,
+  },
   listBackups: {
+    summary: 'List the backups of a guest',
+    access: 'session',
     params: guestParams,
-    response: reply<BackupsReply>(),
+    response: (r) => r.BackupsReply,
   },
-  /** Waiting updates, backup jobs, and the storage that fills first. */
   readSummary: {
-    params: cluster,
-    /** `updatedAt`: when a change last installed packages (Unix seconds). Older lists of updates are read again. */
-    query: z.object({ updatedAt: z.coerce.number().int().min(0).optional() }),
-    response: reply<ClusterSummary>(),
-  },
-  /** The state of every cluster in which the user is signed in, and the names of the others. */
-  listClusterLines: { response: reply<ClusterLine[]>() },
-  readLoad: { params: cluster, response: reply<NodeLoadSeries[]>() },
-  /** A copy for the demo; only for users who may see the whole cluster. */
-  readWorld: { params: cluster, response: reply<WorldFile>() },
-  readHistory: {
-    params: cluster.extend({ kind: z.enum(historyKinds) }),
-    query: z.object({ id: z.string().min(1).max(200), days: z.coerce.number().int().min(1).max(366) }),
-    /** null: Steward has never observed it. */
-    response: reply<ObjectHistory | null>(),
-  },
-  listEvents: {
-    params: cluster,
-    query: z.object({ days: z.coerce.number().int().min(1).max(31) }),
-    response: reply<Changes>(),
-  },
-  /** The changes of all settings that the user may see, fifty at a time. */
-  listVersions: {
+    summary: 'Read pending updates, backup jobs and the storage that will fill up first',
+    access: 'session',
     params: cluster,
     query: z.object({
-      /** Only those that can cause a problem of `guest/101`, `node/pve1`, `storage/nas` or the `cluster`. */
+      updatedAt: z.coerce
+        .number()
+        .int()
+        .min(0)
+        .optional()
+        .describe('When a change last installed packages (Unix seconds). Older lists of updates are read again.'),
+    }),
+    response: (r) => r.ClusterSummary,
+  },
+  listClusterLines: {
+    summary: 'List all clusters, with the state of those that the user is signed in to',
+    access: 'session',
+    response: (r) => z.array(r.ClusterLine),
+  },
+  readLoad: {
+    summary: 'Read the load of each node over the last 24 hours',
+    access: 'token',
+    params: cluster,
+    response: (r) => z.array(r.NodeLoadSeries),
+  },
+  readWorld: {
+    summary: 'Export an anonymized copy of the cluster for the demo (needs PVEAuditor on /)',
+    access: 'session',
+    params: cluster,
+    response: (r) => r.WorldFile,
+  },
+  readHistory: {
+    summary: 'Read the history of a guest, node or storage; null if Steward has never seen it',
+    access: 'token',
+    params: cluster.extend({ kind: z.enum(historyKinds) }),
+    query: z.object({ id: z.string().min(1).max(200), days: z.coerce.number().int().min(1).max(366) }),
+    response: (r) => r.ObjectHistory.nullable(),
+  },
+  listEvents: {
+    summary: 'List what has changed in recent days',
+    access: 'token',
+    params: cluster,
+    query: z.object({ days: z.coerce.number().int().min(1).max(31) }),
+    response: (r) => r.Changes,
+  },
+  listVersions: {
+    summary: 'List changes to settings, 50 at a time',
+    access: 'token',
+    params: cluster,
+    query: z.object({
       about: z
         .string()
         .regex(/^(cluster|(guest|node|storage)\/[^/]{1,200})$/)
-        .optional(),
+        .optional()
+        .describe('Only changes that can cause a problem of `guest/101`, `node/pve1`, `storage/nas` or the `cluster`.'),
       group: z.enum(versionGroupNames).optional(),
-      /** The `id` of the last version of the page before. */
-      before: z.coerce.number().int().min(1).optional(),
+      before: z.coerce.number().int().min(1).optional().describe('The `id` of the last version on the previous page.'),
       fresh,
     }),
-    response: reply<VersionList>(),
+    response: (r) => r.VersionList,
   },
-  /** The settings of an object, and how they have changed. `id`: its name in PVE, such as a VMID, or a path for `acl`. */
   readVersions: {
+    summary: 'Read the settings of one object and their changes; null if none have been read yet',
+    access: 'token',
     params: cluster.extend({ kind: z.enum(versionKinds) }),
-    query: z.object({ id: z.string().min(1).max(200), fresh }),
-    /** null: Steward has not read any yet. */
-    response: reply<SettingsVersions | null>(),
+    query: z.object({
+      id: z.string().min(1).max(200).describe('The object’s name in PVE, such as a VMID, or a path for `acl`.'),
+      fresh,
+    }),
+    response: (r) => r.SettingsVersions.nullable(),
   },
-  /** The commands that grant the user a missing permission, without removing any. */
   readGrant: {
+    summary: 'Get the commands that grant the user a missing permission without removing any',
+    access: 'session',
     params: cluster,
     query: z.object({
       path: z.string().regex(/^\/[A-Za-z0-9/._-]{0,200}$/),
       privilege: z.string().regex(/^[A-Za-z.]{3,60}$/),
     }),
-    response: reply<{ commands: string[] }>(),
+    response: () => z.object({ commands: z.array(z.string()) }),
   },
-  /** A person has confirmed that the call which hung there has ended. */
-  askNodeAgain: { params: nodeParams, response: nothing },
-  readBridgeGuests: { params: nodeParams, response: reply<BridgeGuests>() },
-  readNodeLoss: { params: nodeParams, response: reply<NodeLoss>() },
+  askNodeAgain: {
+    summary: 'Resume requests to a node after confirming that its blocked call has ended',
+    access: 'session',
+    params: nodeParams,
+    response: nothing,
+  },
+  readBridgeGuests: {
+    summary: 'List the guests of a node by bridge',
+    access: 'token',
+    params: nodeParams,
+    response: (r) => r.BridgeGuests,
+  },
+  readNodeLoss: {
+    summary: 'Read the recovery options for the guests of a failed node',
+    access: 'session',
+    params: nodeParams,
+    response: (r) => r.NodeLoss,
+  },
   checkPermissions: {
+    summary: 'Check which features the user’s or Steward’s own permissions allow',
+    access: 'session',
     params: cluster,
     query: z.object({ of: z.enum(['reader', 'me']).optional() }),
-    response: reply<PermissionCheck>(),
+    response: (r) => r.PermissionCheck,
   },
-  live: { params: cluster, response: reply<never>() },
+  live: {
+    summary: 'Follow changes as server-sent events',
+    access: 'session',
+    params: cluster,
+    response: (r) => r.LiveMessage,
+  },
 } as const satisfies Routes

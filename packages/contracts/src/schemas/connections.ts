@@ -1,6 +1,5 @@
 import { z } from 'zod'
-import type { Connection, MakeReaderReply, PermissionCheck, PlannedCall, ProbeReply } from '../index.ts'
-import { cluster, nothing, password, realmName, reply, userName, type Routes } from './fields.ts'
+import { cluster, nothing, password, realmName, userName, type Routes } from './fields.ts'
 
 const fingerprint = z.string().regex(/^([0-9A-F]{2}:){31}[0-9A-F]{2}$/)
 const credentials = z.object({ username: userName, realm: realmName, password, otp: z.string().max(64).optional() })
@@ -10,25 +9,42 @@ const proof = z.union([
   z.strictObject({ code: z.string().min(1).max(64) }),
 ])
 
-/** First start, and the connections to clusters. */
+/** Initial setup, and the connections to clusters. */
 export const connections = {
-  unlockSetup: { body: z.object({ code: z.string().min(1).max(64) }), response: nothing },
+  unlockSetup: {
+    summary: 'Unlock the initial setup with the code from Steward’s log',
+    access: 'public',
+    body: z.object({ code: z.string().min(1).max(64) }),
+    response: nothing,
+  },
   probeAddress: {
-    /** `joins`: the node will join the cluster, so it may already be connected. */
-    body: z.object({ address: z.string().min(1).max(255), joins: z.boolean().optional() }),
-    response: reply<ProbeReply>(),
+    summary: 'Fetch the certificate of a PVE node before connecting to it',
+    access: 'admin',
+    body: z.object({
+      address: z.string().min(1).max(255),
+      joins: z.boolean().optional().describe('The node is about to join a cluster, so it may already be connected.'),
+    }),
+    response: (r) => r.ProbeReply,
   },
   createConnection: {
+    summary: 'Add a cluster',
+    access: 'admin',
     body: z.object({
       host: z.string().min(1).max(253),
       port: z.number().int().min(1).max(65535),
       trust: z.union([z.literal('system'), fingerprint]),
       name: z.string().max(64).optional(),
     }),
-    response: reply<Connection>(),
+    response: (r) => r.Connection,
   },
-  listConnections: { response: reply<Connection[]>() },
+  listConnections: {
+    summary: 'List the connections to clusters',
+    access: 'admin',
+    response: (r) => z.array(r.Connection),
+  },
   updateConnection: {
+    summary: 'Rename a cluster or change its addresses',
+    access: 'admin',
     params: cluster,
     body: z.object({
       name: z.string().min(1).max(64).optional(),
@@ -44,9 +60,11 @@ export const connections = {
         .optional(),
       proof: proof.optional(),
     }),
-    response: reply<Connection>(),
+    response: (r) => r.Connection,
   },
   repinEndpoint: {
+    summary: 'Trust the new certificate of a node',
+    access: 'admin',
     params: cluster,
     body: z.object({
       host: z.string().min(1).max(253),
@@ -54,25 +72,50 @@ export const connections = {
       fingerprint,
       proof: proof.optional(),
     }),
-    response: reply<Connection>(),
+    response: (r) => r.Connection,
   },
-  readWithSignIn: { params: cluster, response: reply<Connection>() },
-  planReader: { params: cluster, response: reply<PlannedCall[]>() },
-  makeReader: {
+  readWithSignIn: {
+    summary: 'Read a cluster with each user’s own ticket instead of an API token',
+    access: 'admin',
     params: cluster,
-    /** `signIn`: also signs this browser in with the account, so that its password is asked only once. */
-    body: credentials.extend({ signIn: z.boolean().optional() }),
-    response: reply<MakeReaderReply>(),
+    response: (r) => r.Connection,
+  },
+  planReader: {
+    summary: 'List the PVE calls that would create Steward’s API token',
+    access: 'admin',
+    params: cluster,
+    response: (r) => z.array(r.PlannedCall),
+  },
+  makeReader: {
+    summary: 'Create Steward’s API token in PVE',
+    access: 'admin',
+    params: cluster,
+    body: credentials.extend({
+      signIn: z
+        .boolean()
+        .optional()
+        .describe('Also signs this browser in with the account, so that the password is needed only once.'),
+    }),
+    response: (r) => r.MakeReaderReply,
   },
   pasteToken: {
+    summary: 'Give Steward an existing API token to read with',
+    access: 'admin',
     params: cluster,
     body: z.object({ token: z.string().min(1).max(512) }),
-    response: reply<PermissionCheck>(),
+    response: (r) => r.PermissionCheck,
   },
-  planRemoval: { params: cluster, response: reply<PlannedCall[]>() },
+  planRemoval: {
+    summary: 'List the PVE calls that would remove Steward’s API token',
+    access: 'admin',
+    params: cluster,
+    response: (r) => z.array(r.PlannedCall),
+  },
   removeConnection: {
+    summary: 'Disconnect a cluster',
+    access: 'admin',
     params: cluster,
     body: z.object({ removeReader: z.boolean() }),
-    response: reply<{ ok: boolean; results: MakeReaderReply['results'] }>(),
+    response: (r) => z.object({ ok: z.boolean(), results: z.array(r.CallResult) }),
   },
 } as const satisfies Routes

@@ -13,7 +13,22 @@ import { runs } from './runs.ts'
 import { server } from './server.ts'
 import { session } from './session.ts'
 
-/** The request and the reply of each route. The keys are those of `routes`; a missing one does not compile. */
+/** The routes by area, in the order of the API reference. */
+export const routeAreas = {
+  clusters,
+  diagnosis,
+  runs,
+  images,
+  forms,
+  channel,
+  notifications,
+  boards,
+  session,
+  connections,
+  server,
+}
+
+/** The request and response of each route. The keys are those of `routes`; a missing one does not compile. */
 export const contract = {
   ...session,
   ...connections,
@@ -37,8 +52,10 @@ type PartsOf<E, Side extends 'in' | 'out'> = {
       : z.input<S>
     : never
 }
-/** The arguments of the handler of route N, after parsing. */
+/** The parsed arguments that the handler of route N receives. */
 export type HandlerArgs<N extends RouteName> = PartsOf<Contract[N], 'in'>
-/** The arguments for calling route N. */
+/** The arguments that a client passes to route N. */
 export type CallArgs<N extends RouteName> = PartsOf<Contract[N], 'out'>
-export type Reply<N extends RouteName> = Contract[N]['response'] extends infer R extends z.ZodType ? z.output<R> : never
+/** The response of route N. */
+export type Reply<N extends RouteName> =
+  ReturnType<Contract[N]['response']> extends infer R extends z.ZodType ? z.output<R> : never

@@ -1,16 +1,29 @@
 import { z } from 'zod'
-import type { CollectionReply, FindingRow, RulesReply, StuckReply } from '../index.ts'
-import { cluster, guestParams, nothing, reply, type Routes } from './fields.ts'
+import { cluster, guestParams, nothing, type Routes } from './fields.ts'
 
 /** Problems, and the rules that find them. */
 export const diagnosis = {
-  listFindings: { params: cluster, response: reply<CollectionReply<FindingRow>>() },
-  readStuck: {
-    params: guestParams,
-    response: reply<StuckReply>(),
+  listFindings: {
+    summary: 'List problems',
+    access: 'token',
+    params: cluster,
+    response: (r) => r.FindingList,
   },
-  listRules: { params: cluster, response: reply<RulesReply>() },
+  readStuck: {
+    summary: 'Explain why a guest is stuck and whether a shutdown would work',
+    access: 'session',
+    params: guestParams,
+    response: (r) => r.StuckReply,
+  },
+  listRules: {
+    summary: 'List all rules with their results and settings',
+    access: 'token',
+    params: cluster,
+    response: (r) => r.RulesReply,
+  },
   changeRules: {
+    summary: 'Change the profile, switches, thresholds or exclusions of rules',
+    access: 'admin',
     params: cluster,
     body: z.object({
       profile: z.enum(['home', 'production']).optional(),
@@ -18,17 +31,27 @@ export const diagnosis = {
       thresholds: z.record(z.string().max(120), z.number().nullable()).optional(),
       ignores: z.array(z.string().min(1).max(200)).max(200).optional(),
     }),
-    response: reply<RulesReply>(),
+    response: (r) => r.RulesReply,
   },
   snoozeFinding: {
+    summary: 'Snooze a problem',
+    access: 'admin',
     params: cluster,
     body: z.object({ id: z.string().max(300), until: z.number().int(), reason: z.string().min(1).max(500) }),
     response: nothing,
   },
   markFinding: {
+    summary: 'Ignore a problem',
+    access: 'admin',
     params: cluster,
     body: z.object({ id: z.string().max(300), reason: z.string().min(1).max(500) }),
     response: nothing,
   },
-  reopenFinding: { params: cluster, body: z.object({ id: z.string().max(300) }), response: nothing },
+  reopenFinding: {
+    summary: 'Stop snoozing or ignoring a problem',
+    access: 'admin',
+    params: cluster,
+    body: z.object({ id: z.string().max(300) }),
+    response: nothing,
+  },
 } as const satisfies Routes

@@ -1,19 +1,45 @@
 import { z } from 'zod'
 import type { RouteName } from '../index.ts'
+import type * as replies from '../replies/index.ts'
 
-type RouteSchema = { params?: z.ZodObject; query?: z.ZodObject; body?: z.ZodObject; response: z.ZodType }
+/**
+ * Who may call a route. Handlers enforce it; this only describes them, and a test compares the two.
+ *
+ * - `public`: anyone.
+ * - `session`: a signed-in user.
+ * - `token`: a signed-in user, or a script with a PVE API token.
+ * - `admin`: a signed-in user with Sys.Modify on `/`.
+ * - `board`: a board device, by its cookie.
+ * - `embed`: an embedded board, by its key.
+ */
+export type RouteAccess = 'public' | 'session' | 'token' | 'admin' | 'board' | 'embed'
+
+export type RouteSchema = {
+  /** One line for the API reference. */
+  summary: string
+  access: RouteAccess
+  params?: z.ZodObject
+  query?: z.ZodObject
+  body?: z.ZodObject
+  /**
+   * Builds the schema of the response from the shared ones. This is a function because only the OpenAPI document needs
+   * the result: the server sends its responses unchecked, and would otherwise keep all their schemas in memory.
+   */
+  response: (r: typeof replies) => z.ZodType
+}
 /** The routes of one area. */
 export type Routes = { readonly [Name in RouteName]?: RouteSchema }
 
 export const clusterId = z.string().regex(/^[a-z0-9][a-z0-9-]{0,47}$/)
-export const cluster = z.object({ cluster: clusterId })
+export const cluster = z.object({
+  cluster: clusterId.describe('The ID of the cluster, as in the address of its pages.'),
+})
 export const userName = z.string().min(1).max(64)
 export const realmName = z.string().regex(/^[A-Za-z][A-Za-z0-9._-]{0,31}$/)
 export const password = z.string().min(1).max(1024)
-/** A reply whose format is its TypeScript type: our own code creates it, so it is sent without a check. */
-export const reply = <T>() => z.custom<T>()
-export const nothing = z.object({ ok: z.literal(true) })
+/** The `response` of a route that has nothing to report. */
+export const nothing = (r: typeof replies) => r.Done
 export const nodeParams = cluster.extend({ node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/) })
 export const guestParams = cluster.extend({ vmid: z.string().regex(/^[1-9][0-9]{2,8}$/) })
-/** Created by the browser, so that saving twice creates only one object. */
+/** An ID that the client generates, so that saving twice creates only one object. */
 export const madeId = z.string().regex(/^[A-Za-z0-9]{16,64}$/)

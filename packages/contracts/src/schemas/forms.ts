@@ -1,16 +1,27 @@
 import { z } from 'zod'
-import type { Draft, DraftRow, Upload } from '../index.ts'
-import { cluster, nothing, reply, type Routes } from './fields.ts'
+import { cluster, nothing, type Routes } from './fields.ts'
 
-/** Created by the browser, so that saving twice creates only one draft. */
+/** The client generates the ID, so that saving twice creates only one draft. */
 const draftParams = cluster.extend({ draft: z.string().regex(/^[A-Za-z0-9]{16,64}$/) })
 const uploadParams = cluster.extend({ upload: z.string().regex(/^[0-9a-f]{24}$/) })
 
-/** Incomplete forms, and uploads to a storage. */
+/** Drafts of forms, and uploads to a storage. */
 export const forms = {
-  listDrafts: { params: cluster, response: reply<DraftRow[]>() },
-  readDraft: { params: draftParams, response: reply<Draft>() },
+  listDrafts: {
+    summary: 'List the user’s drafts',
+    access: 'session',
+    params: cluster,
+    response: (r) => z.array(r.DraftRow),
+  },
+  readDraft: {
+    summary: 'Read a draft',
+    access: 'session',
+    params: draftParams,
+    response: (r) => r.Draft,
+  },
   saveDraft: {
+    summary: 'Save a draft',
+    access: 'session',
     params: draftParams,
     body: z.object({
       runbook: z.string().max(60),
@@ -20,10 +31,17 @@ export const forms = {
         z.union([z.string().max(32_000), z.boolean(), z.array(z.string().max(200)).max(1000)]),
       ),
     }),
-    response: reply<{ version: number }>(),
+    response: () => z.object({ version: z.int() }),
   },
-  removeDraft: { params: draftParams, response: nothing },
+  removeDraft: {
+    summary: 'Remove a draft',
+    access: 'session',
+    params: draftParams,
+    response: nothing,
+  },
   announceUpload: {
+    summary: 'Announce an upload to a storage',
+    access: 'session',
     params: cluster,
     body: z.object({
       node: z.string().max(63),
@@ -36,9 +54,24 @@ export const forms = {
         .regex(/^[0-9a-f]{64}$/)
         .optional(),
     }),
-    response: reply<Upload>(),
+    response: (r) => r.Upload,
   },
-  sendFile: { params: uploadParams, response: reply<Upload>() },
-  readUpload: { params: uploadParams, response: reply<Upload>() },
-  cancelUpload: { params: uploadParams, response: reply<Upload>() },
+  sendFile: {
+    summary: 'Send the content of an announced upload',
+    access: 'session',
+    params: uploadParams,
+    response: (r) => r.Upload,
+  },
+  readUpload: {
+    summary: 'Read the progress of an upload',
+    access: 'session',
+    params: uploadParams,
+    response: (r) => r.Upload,
+  },
+  cancelUpload: {
+    summary: 'Cancel an upload',
+    access: 'session',
+    params: uploadParams,
+    response: (r) => r.Upload,
+  },
 } as const satisfies Routes

@@ -1,18 +1,26 @@
 import { z } from 'zod'
-import type { ImageNews, MirrorSpeed, TemplatesReply } from '../index.ts'
-import { cluster, reply, type Routes } from './fields.ts'
+import { cluster, type Routes } from './fields.ts'
 
 /** Templates, newer images from their vendors, and package mirrors. */
 export const images = {
   measureMirror: {
+    summary: 'Measure the speed of a package mirror',
+    access: 'session',
     params: cluster.extend({ node: z.string().max(63), mirror: z.string().regex(/^[a-z]{1,20}$/) }),
-    response: reply<MirrorSpeed>(),
+    response: (r) => r.MirrorSpeed,
   },
-  listTemplates: { params: cluster, response: reply<TemplatesReply>() },
+  listTemplates: {
+    summary: 'List templates with their origins and clones',
+    access: 'session',
+    params: cluster,
+    response: (r) => r.TemplatesReply,
+  },
   readImageNews: {
+    summary: 'Check whether the vendor has a newer cloud image',
+    access: 'session',
     params: cluster.extend({ image: z.string().regex(/^[a-z0-9.-]{1,60}$/) }),
     /** The image of a template, from its notes. */
     query: z.object({ build: z.string().max(500).optional(), sum: z.string().max(200).optional() }),
-    response: reply<ImageNews>(),
+    response: (r) => r.ImageNews,
   },
 } as const satisfies Routes

@@ -1,1 +1,2 @@
 export * from './contract.ts'
+export type { RouteAccess, RouteSchema } from './fields.ts'

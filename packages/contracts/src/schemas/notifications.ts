@@ -1,16 +1,7 @@
 import { z } from 'zod'
-import type {
-  FoundAddress,
-  Notification,
-  NotificationTarget,
-  ProblemGroup,
-  PushKey,
-  PveSource,
-  TestReply,
-} from '../index.ts'
 import { findingAreas } from '../findings.ts'
-import { targetFields, type TargetKind } from '../notifications.ts'
-import { cluster, clusterId, madeId, nothing, reply, type Routes } from './fields.ts'
+import { isTargetKind, targetFields } from '../notifications.ts'
+import { cluster, clusterId, madeId, nothing, type Routes } from './fields.ts'
 
 const targetParams = z.object({ target: madeId })
 const timeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/)
@@ -30,9 +21,9 @@ const words = z.record(z.string().max(20), z.string().max(2000))
 
 const typedTarget = z.object({
   name: z.string().trim().min(1).max(60),
-  kind: z.custom<TargetKind>((value) => typeof value === 'string' && Object.hasOwn(targetFields, value)),
+  kind: z.enum(Object.keys(targetFields).filter(isTargetKind)),
   settings: words,
-  /** Only those that were typed; the others are kept. */
+  /** Only the secrets that were entered; the others are kept. */
   secrets: words,
   isPrivate: z.boolean(),
   locale: z.enum(['en', 'zh-CN']),
@@ -50,14 +41,60 @@ const typedTarget = z.object({
 
 /** Notifications and their targets. */
 export const notifications = {
-  listTargets: { response: reply<NotificationTarget[]>() },
-  saveTarget: { params: targetParams, body: typedTarget, response: reply<NotificationTarget>() },
-  removeTarget: { params: targetParams, response: nothing },
-  testTarget: { params: targetParams, body: typedTarget, response: reply<TestReply>() },
-  listProblemFates: { response: reply<ProblemGroup[]>() },
-  tellNow: { params: cluster, response: nothing },
-  readOwnAddress: { response: reply<FoundAddress>() },
-  readPushKey: { response: reply<PushKey>() },
-  listPveSources: { response: reply<PveSource[]>() },
-  listNotifications: { response: reply<Notification[]>() },
+  listTargets: {
+    summary: 'List notification targets',
+    access: 'admin',
+    response: (r) => z.array(r.NotificationTarget),
+  },
+  saveTarget: {
+    summary: 'Create or change a notification target',
+    access: 'admin',
+    params: targetParams,
+    body: typedTarget,
+    response: (r) => r.NotificationTarget,
+  },
+  removeTarget: {
+    summary: 'Remove a notification target',
+    access: 'admin',
+    params: targetParams,
+    response: nothing,
+  },
+  testTarget: {
+    summary: 'Send a test notification',
+    access: 'admin',
+    params: targetParams,
+    body: typedTarget,
+    response: (r) => r.TestReply,
+  },
+  listProblemFates: {
+    summary: 'List which problems were sent to each target, and why others were not',
+    access: 'admin',
+    response: (r) => z.array(r.ProblemGroup),
+  },
+  tellNow: {
+    summary: 'Send the problems that a new cluster already had, without further delay',
+    access: 'admin',
+    params: cluster,
+    response: nothing,
+  },
+  readOwnAddress: {
+    summary: 'Read the address at which other devices reach Steward',
+    access: 'session',
+    response: (r) => r.FoundAddress,
+  },
+  readPushKey: {
+    summary: 'Read the public key for push messages',
+    access: 'admin',
+    response: (r) => r.PushKey,
+  },
+  listPveSources: {
+    summary: 'List the notifications received from PVE',
+    access: 'admin',
+    response: (r) => z.array(r.PveSource),
+  },
+  listNotifications: {
+    summary: 'List recently sent notifications',
+    access: 'admin',
+    response: (r) => z.array(r.Notification),
+  },
 } as const satisfies Routes

@@ -1,82 +1,122 @@
 import { z } from 'zod'
-import type { ExportReply, RunOffer, RunPlan, RunReply, RunRow, SavePointRow } from '../index.ts'
-import { cluster, nothing, password, reply, type Routes } from './fields.ts'
+import { cluster, nothing, password, type Routes } from './fields.ts'
 
 const runParams = cluster.extend({ run: z.string().regex(/^[1-9][0-9]{0,8}$/) })
 const rootSignIn = z.object({ password, otp: z.string().max(64).optional() })
 const wanted = z.object({ runbook: z.string().max(60), input: z.unknown() })
-/** The plan's `mayOverride`. */
-const override = z.array(z.string().max(400)).max(1000).optional()
+const override = z
+  .array(z.string().max(400))
+  .max(1000)
+  .optional()
+  .describe('The blocks to override: the plan’s `mayOverride`.')
 
-/** All changes. */
+/** Planning, starting and following changes. */
 export const runs = {
-  /** The ids of all runbooks: pages offer no others. */
-  listRunbooks: { params: cluster, response: reply<string[]>() },
+  listRunbooks: {
+    summary: 'List the IDs of the runbooks that the user’s permissions allow',
+    access: 'session',
+    params: cluster,
+    response: () => z.array(z.string()),
+  },
   listOffers: {
+    summary: 'List the runs that can fix a problem',
+    access: 'session',
     params: cluster,
     query: z.object({
       guide: z.string().max(80),
-      /** The subject of the guide: a guest, or a service of a node. */
       vmid: z
         .string()
         .regex(/^[1-9][0-9]{2,8}$/)
-        .optional(),
+        .optional()
+        .describe('The guest that the guide is about. For a service, send `node` and `service` instead.'),
       node: z.string().max(63).optional(),
       service: z.string().max(40).optional(),
       rule: z.string().max(80).optional(),
-      /** The name of an unfinished snapshot, if the problem names a single one. */
-      snapshot: z.string().max(60).optional(),
+      snapshot: z
+        .string()
+        .max(60)
+        .optional()
+        .describe('The name of an unfinished snapshot, if the problem names exactly one.'),
     }),
-    response: reply<RunOffer[]>(),
+    response: (r) => z.array(r.RunOffer),
   },
-  listRuns: { params: cluster, response: reply<RunRow[]>() },
-  planRun: { params: cluster, body: wanted.extend({ override }), response: reply<RunPlan>() },
+  listRuns: {
+    summary: 'List active and recent runs',
+    access: 'session',
+    params: cluster,
+    response: (r) => z.array(r.RunRow),
+  },
+  planRun: {
+    summary: 'Plan a change without sending anything',
+    access: 'session',
+    params: cluster,
+    body: wanted.extend({ override }),
+    response: (r) => r.RunPlan,
+  },
   exportRun: {
+    summary: 'Export a plan as a script or playbook',
+    access: 'session',
     params: cluster,
     body: wanted.extend({ form: z.enum(['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python']) }),
-    response: reply<ExportReply>(),
+    response: (r) => r.ExportReply,
   },
   startRun: {
+    summary: 'Start or schedule a planned change',
+    access: 'session',
     params: cluster,
     body: wanted.extend({
-      hash: z.string().max(64),
-      // Created by the browser for each press of the button: a second request with it returns the same run.
-      key: z.string().regex(/^[A-Za-z0-9-]{8,64}$/),
-      confirm: z.string().max(200).optional(),
+      hash: z.string().max(64).describe('The plan’s `hash`. The run is refused if the plan has changed since.'),
+      key: z
+        .string()
+        .regex(/^[A-Za-z0-9-]{8,64}$/)
+        .describe('An idempotency key, such as a UUID. A second request with the same key returns the same run.'),
+      confirm: z.string().max(200).optional().describe('The plan’s `confirm`, if it has one.'),
       override,
-      // For steps that require root@pam: one sign-in for the whole run.
-      root: rootSignIn.optional(),
-      // The run begins then, and not after `until`; the user's sign-in is kept for it.
-      planned: z.object({ from: z.number().int(), until: z.number().int() }).optional(),
+      root: rootSignIn
+        .optional()
+        .describe('Credentials for steps that require root@pam: one sign-in for the whole run.'),
+      planned: z
+        .object({ from: z.number().int(), until: z.number().int() })
+        .optional()
+        .describe(
+          'Schedules the run to start at `from`, and no later than `until`. The user’s sign-in is kept for it.',
+        ),
     }),
-    response: reply<{ id: number }>(),
+    response: () => z.object({ id: z.int() }),
   },
-  readRun: { params: runParams, response: reply<RunReply>() },
+  readRun: {
+    summary: 'Read the state, steps and log of a run',
+    access: 'session',
+    params: runParams,
+    response: (r) => r.RunReply,
+  },
   decideRun: {
+    summary: 'Confirm, cancel, retry, undo or abort a run',
+    access: 'session',
     params: runParams,
     body: z.object({
-      // `undo` asks before it overwrites later changes; `undo-anyway` confirms that.
-      what: z.enum([
-        'confirm',
-        'cancel',
-        'retry',
-        'undo',
-        'undo-anyway',
-        'give-up',
-        'take-over',
-        'start-now',
-        'keep-time',
-      ]),
+      what: z
+        .enum(['confirm', 'cancel', 'retry', 'undo', 'undo-anyway', 'give-up', 'take-over', 'start-now', 'keep-time'])
+        .describe('`undo` stops before it would overwrite later changes; `undo-anyway` overwrites them.'),
     }),
     response: nothing,
   },
   signInForRun: {
+    summary: 'Sign in as root@pam for a run that is waiting for it',
+    access: 'session',
     params: runParams,
     body: rootSignIn,
     response: nothing,
   },
-  listSavePoints: { params: cluster, response: reply<SavePointRow[]>() },
+  listSavePoints: {
+    summary: 'List save points',
+    access: 'session',
+    params: cluster,
+    response: (r) => z.array(r.SavePointRow),
+  },
   changeFreeze: {
+    summary: 'Pause or resume all changes to a cluster',
+    access: 'admin',
     params: cluster,
     body: z.object({
       frozen: z.boolean(),

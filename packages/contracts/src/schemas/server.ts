@@ -1,37 +1,88 @@
 import { z } from 'zod'
 import { shortestBackupPassword } from '../about.ts'
-import type { AboutInfo, AuditCheck, AuditLine, OwnBackup, OwnCertificate, OwnData, ReleaseNews } from '../index.ts'
 import { demoTroubles } from '../session.ts'
-import { nothing, reply, type Routes } from './fields.ts'
+import { nothing, type Routes } from './fields.ts'
 
 const backupPassword = z.string().min(shortestBackupPassword).max(1024)
 
 /** This server itself: certificate, releases, backups, audit log and demo. */
 export const server = {
-  readCertificate: { response: reply<OwnCertificate>() },
-  replaceRoot: { response: nothing },
-  readAbout: { response: reply<AboutInfo>() },
+  readCertificate: {
+    summary: 'Read Steward’s own TLS certificate',
+    access: 'public',
+    response: (r) => r.OwnCertificate,
+  },
+  replaceRoot: {
+    summary: 'Replace Steward’s root certificate',
+    access: 'admin',
+    response: nothing,
+  },
+  readAbout: {
+    summary: 'Read Steward’s version, resource usage and update instructions',
+    access: 'admin',
+    response: (r) => r.AboutInfo,
+  },
   saveReleaseFeed: {
+    summary: 'Configure the check for new versions',
+    access: 'admin',
     body: z.object({ isOn: z.boolean(), url: z.string().trim().max(500), isPrivate: z.boolean() }),
-    response: reply<ReleaseNews>(),
+    response: (r) => r.ReleaseNews,
   },
   makeBackup: {
+    summary: 'Create an encrypted backup of Steward’s data',
+    access: 'admin',
     body: z.object({ password: backupPassword }),
-    response: reply<OwnBackup>(),
+    response: (r) => r.OwnBackup,
   },
-  readOwnData: { response: reply<OwnData>() },
-  saveNightlyBackup: { body: z.object({ password: backupPassword.nullable() }), response: reply<OwnData>() },
-  runNightlyBackup: { response: reply<OwnData>() },
-  dismissDataNotice: { params: z.object({ notice: z.enum(['rollback', 'lost-secrets']) }), response: nothing },
-  replaceKey: { body: z.object({ code: z.string().min(1).max(64) }), response: nothing },
+  readOwnData: {
+    summary: 'Read the state of nightly backups and the steps to restore one',
+    access: 'admin',
+    response: (r) => r.OwnData,
+  },
+  saveNightlyBackup: {
+    summary: 'Set the password of nightly backups, or turn them off with null',
+    access: 'admin',
+    body: z.object({ password: backupPassword.nullable() }),
+    response: (r) => r.OwnData,
+  },
+  runNightlyBackup: {
+    summary: 'Run the nightly backup now',
+    access: 'admin',
+    response: (r) => r.OwnData,
+  },
+  dismissDataNotice: {
+    summary: 'Dismiss a notice about Steward’s data',
+    access: 'admin',
+    params: z.object({ notice: z.enum(['rollback', 'lost-secrets']) }),
+    response: nothing,
+  },
+  replaceKey: {
+    summary: 'Replace a lost encryption key, with the code from Steward’s log',
+    access: 'public',
+    body: z.object({ code: z.string().min(1).max(64) }),
+    response: nothing,
+  },
   listAudit: {
+    summary: 'Read the audit log',
+    access: 'admin',
     query: z.object({ before: z.coerce.number().int().optional(), text: z.string().max(200).optional() }),
-    response: reply<AuditLine[]>(),
+    response: (r) => z.array(r.AuditLine),
   },
-  checkAudit: { response: reply<AuditCheck>() },
-  causeTrouble: { body: z.object({ trouble: z.enum(demoTroubles) }), response: reply<{ ok: true }>() },
+  checkAudit: {
+    summary: 'Verify the hash chain of the audit log',
+    access: 'admin',
+    response: (r) => r.AuditCheck,
+  },
+  causeTrouble: {
+    summary: 'Inject a fault into the demo cluster',
+    access: 'session',
+    body: z.object({ trouble: z.enum(demoTroubles) }),
+    response: nothing,
+  },
   chooseScenario: {
+    summary: 'Switch the demo to another scenario',
+    access: 'session',
     body: z.object({ scenario: z.string().regex(/^[a-z0-9-]{1,40}$/) }),
-    response: reply<{ cluster: string }>(),
+    response: () => z.object({ cluster: z.string() }),
   },
 } as const satisfies Routes

@@ -1,6 +1,6 @@
-import type { GuestRow, NodeRow } from '../cluster.ts'
+import type { GuestRow, NodeRow } from '../replies/index.ts'
 
-/** Rows for tests: each is a running guest or node without problems; pass only the values that should differ. */
+/** Test rows: a healthy running guest or node, overridden by `values`. */
 const now = 1_800_000_000
 
 export const guestRow = (vmid: number, values: Partial<GuestRow> = {}): GuestRow => ({

@@ -1,0 +1,400 @@
+import { z } from 'zod'
+import { ErrorCode } from './errors.ts'
+import { DiagnosisStatus } from './findings.ts'
+import { Freeze } from './runs.ts'
+
+export const UnknownReason = z
+  .enum([
+    'node-offline',
+    'node-silent',
+    'starting',
+    'statistics-stalled',
+    'no-right',
+    'not-read-yet',
+    'read-failed',
+    'too-old',
+  ])
+  .describe(
+    'Why a value or a state is unknown. `node-offline`: the cluster has lost the node. `node-silent`: the ' +
+      'cluster has lost the node, which is on: it accepts connections but does not respond. `starting`: the ' +
+      'node has just come back and has not reported anything yet. `statistics-stalled`: the node responds, but ' +
+      'its statistics daemon has stopped broadcasting. `no-right`: the account that Steward reads with may not ' +
+      'see it. `too-old`: the last sample is too old.',
+  )
+export type UnknownReason = z.infer<typeof UnknownReason>
+
+export const GuestState = z
+  .enum([
+    'running',
+    'stopped',
+    'paused',
+    'suspended',
+    'prelaunch',
+    'io-error',
+    'internal-error',
+    'guest-panicked',
+    'shutdown',
+    'migrating',
+    'other',
+    'unknown',
+  ])
+  .describe(
+    "A guest's state, in PVE's own terms (the QMP run state that `/cluster/resources` reports). A state that " +
+      "this version of Steward does not know is reported as `other`, with PVE's value in `rawState`.",
+  )
+export type GuestState = z.infer<typeof GuestState>
+
+export const GuestKind = z.enum(['qemu', 'lxc'])
+export type GuestKind = z.infer<typeof GuestKind>
+
+export const OffOnPurpose = z
+  .enum(['template', 'not-started-at-boot', 'stopped-by-person', 'marked'])
+  .describe('Why a guest is expected to be stopped.')
+export type OffOnPurpose = z.infer<typeof OffOnPurpose>
+
+export const GuestAddress = z
+  .object({ text: z.string(), toldAt: z.number().nullable() })
+  .describe(
+    "An IP address of a guest. `toldAt`: when the container or the VM's agent last reported it; null if it " +
+      'comes from the configuration.',
+  )
+export type GuestAddress = z.infer<typeof GuestAddress>
+
+export const LastBackup = z
+  .object({ at: z.number().nullable(), failed: z.boolean() })
+  .describe(
+    "A guest's latest backup. `at`: the newest successful one. If that is null and `failed` is false, all " +
+      'backup storages were read and the guest has no backup. `failed`: the latest attempt failed.',
+  )
+export type LastBackup = z.infer<typeof LastBackup>
+
+export const GuestRow = z
+  .object({
+    id: z.string().describe('The VMID as a string; unique within a cluster.'),
+    vmid: z.int(),
+    kind: GuestKind,
+    node: z.string(),
+    name: z.string().nullable(),
+    state: GuestState,
+    rawState: z.string().describe('The state as PVE reports it, or the last known one while `state` is unknown.'),
+    unknown: UnknownReason.nullable().describe('Set if `state` is unknown, or is only the last known state.'),
+    template: z.boolean(),
+    offOnPurpose: OffOnPurpose.nullable().describe(
+      'null if the guest is not expected to be stopped, and until its configuration has been read.',
+    ),
+    runsSteward: z.literal(true).exactOptional().describe('Steward itself runs in this guest.'),
+    lostWithNode: z.boolean().describe('The guest was running when its node failed, and has not run since.'),
+    address: GuestAddress.nullable().describe('The first of `addresses`.'),
+    addresses: z.array(GuestAddress).readonly().describe('The last known IP addresses, the most useful one first.'),
+    webPage: z
+      .string()
+      .nullable()
+      .describe(
+        "The URL of the guest's web page (http or https), if a user has confirmed it and it is still in the " +
+          "guest's notes.",
+      ),
+    proposedWebPage: z
+      .string()
+      .nullable()
+      .describe("A URL derived from the guest's notes or name. It is untrusted, and shown only for confirmation."),
+    lastBackup: LastBackup.nullable().describe('null means unknown, not that the guest has no backup.'),
+    lock: z.string().nullable().describe('PVE\'s config lock ("backup", "migrate", "suspended" …).'),
+    tags: z.array(z.string()),
+    pool: z.string().nullable(),
+    ha: z
+      .string()
+      .nullable()
+      .describe('The HA state, which differs from the run state. null: not managed by HA, or not known.'),
+    startedAt: z.number().nullable(),
+    cpu: z.number().nullable(),
+    cpuMax: z.number().nullable(),
+    memory: z.number().nullable(),
+    memoryMax: z.number().nullable(),
+    diskUsed: z.number().nullable(),
+    diskMax: z.number().nullable(),
+    netIn: z.number().nullable(),
+    netOut: z.number().nullable(),
+    diskRead: z.number().nullable(),
+    diskWrite: z.number().nullable(),
+  })
+  .describe(
+    'A VM or container. Times are Unix seconds, sizes bytes, loads fractions from 0 to 1, and rates bytes per ' +
+      'second.',
+  )
+export type GuestRow = z.infer<typeof GuestRow>
+
+export const NodeState = z
+  .enum(['online', 'cut-off', 'offline', 'unknown'])
+  .describe(
+    "A node's state. `cut-off`: the cluster has lost the node, but it still responds to Steward, so it is " +
+      'running without quorum.',
+  )
+export type NodeState = z.infer<typeof NodeState>
+
+export const NodeRow = z.object({
+  id: z.string().describe("The node's name."),
+  name: z.string(),
+  state: NodeState,
+  unknown: UnknownReason.nullable(),
+  ghost: z.boolean().describe("True if the cluster's member list lacks this node, but guests still refer to it."),
+  nodeId: z.int().nullable(),
+  address: z.string().nullable(),
+  votes: z.int().nullable(),
+  startedAt: z.number().nullable(),
+  cpu: z.number().nullable(),
+  cpuMax: z.number().nullable(),
+  memory: z.number().nullable().describe('Used bytes, without `arc`.'),
+  arc: z
+    .number()
+    .exactOptional()
+    .describe(
+      'The size of the ZFS cache in bytes, which PVE counts as used although ZFS frees it on demand. Absent if ' +
+        'there is none or it is unknown.',
+    ),
+  memoryMax: z.number().nullable(),
+  rootUsed: z.number().nullable(),
+  rootMax: z.number().nullable(),
+  load: z.number().nullable(),
+  ioWait: z.number().nullable(),
+  swapUsed: z.number().nullable(),
+  swapMax: z.number().nullable(),
+  version: z.string().nullable().describe('PVE\'s release on that node, e.g. "9.2.1".'),
+  kernel: z.string().nullable(),
+  cpuModel: z.string().nullable(),
+  hvm: z
+    .boolean()
+    .nullable()
+    .describe('Whether the CPU supports hardware virtualization, which KVM requires; null if unknown.'),
+  stalledSince: z
+    .number()
+    .nullable()
+    .describe('When the metrics of an online node stopped changing, which means that its statistics daemon hangs.'),
+  maintenance: z.boolean(),
+})
+export type NodeRow = z.infer<typeof NodeRow>
+
+export const StorageRow = z.object({
+  id: z
+    .string()
+    .describe("`node/storage`: PVE lists a shared storage once for each node, with that node's view of it."),
+  node: z.string(),
+  storage: z.string(),
+  state: z.enum(['available', 'unknown']),
+  unknown: UnknownReason.nullable(),
+  kind: z.string().nullable(),
+  content: z.array(z.string()),
+  shared: z.boolean(),
+  used: z.number().nullable(),
+  max: z.number().nullable(),
+  free: z
+    .number()
+    .nullable()
+    .describe(
+      'The space that PVE can still use: less than `max` minus `used` if the file system reserves blocks for ' +
+        'root or has a quota. null until the node has been queried.',
+    ),
+})
+export type StorageRow = z.infer<typeof StorageRow>
+
+export const TaskState = z.enum(['running', 'ok', 'warnings', 'failed', 'unknown'])
+export type TaskState = z.infer<typeof TaskState>
+
+export const TaskRow = z.object({
+  id: z.string().describe('The UPID.'),
+  node: z.string(),
+  type: z.string(),
+  subject: z
+    .string()
+    .describe('The id field of the UPID: a VMID for guest tasks, otherwise a service, storage or file name, or empty.'),
+  user: z.string(),
+  token: z.string().nullable(),
+  startedAt: z.number(),
+  endedAt: z.number().nullable(),
+  state: TaskState,
+  exit: z
+    .string()
+    .nullable()
+    .describe(
+      'PVE\'s own final message ("OK", "WARNINGS: 2", an error); untrusted input. null while the task is running.',
+    ),
+  unconfirmed: z
+    .boolean()
+    .describe('The task is only listed as running because its node is offline and cannot report its end.'),
+})
+export type TaskRow = z.infer<typeof TaskRow>
+
+export const QuorumView = z
+  .object({
+    node: z.string(),
+    quorate: z.boolean().nullable().describe('null if the node was not queried; `notAsked` gives the reason.'),
+    online: z.array(z.string()).nullable(),
+    readAt: z.number().nullable(),
+    notAsked: z
+      .enum(['not-yet', 'no-address', 'offline', 'failed', 'no-right', 'no-file-system', 'no-daemon', 'silent'])
+      .nullable()
+      .describe(
+        '`no-file-system`: its API reports that pmxcfs is not running there. `no-daemon`: its proxy responds, but ' +
+          'its pvedaemon does not. `silent`: its API has stopped responding to Steward, although the cluster still ' +
+          'sees the node.',
+      ),
+    refused: z.literal(true).exactOptional().describe('The host responds, but the API port is closed.'),
+    unreachable: z
+      .literal(true)
+      .exactOptional()
+      .describe("No port at the node's address accepts connections: the network between it and Steward may be down."),
+  })
+  .describe("One node's own view of the cluster.")
+export type QuorumView = z.infer<typeof QuorumView>
+
+export const QuorumVote = z.object({ node: z.string(), votes: z.int(), present: z.boolean().nullable() })
+export type QuorumVote = z.infer<typeof QuorumVote>
+
+export const QuorumStep = z
+  .object({
+    node: z.string().nullable().describe("A node's name; null for the QDevice."),
+    votes: z.int().describe('Votes present afterwards.'),
+    quorate: z
+      .boolean()
+      .nullable()
+      .describe('Whether the cluster then has quorum; null if the required number is not known (lowered by hand).'),
+  })
+  .describe('The votes after one voter has left or returned, with no other change.')
+export type QuorumStep = z.infer<typeof QuorumStep>
+
+export const QdeviceAdvice = z
+  .enum(['add', 'keep', 'repair', 'remove', 'not-needed'])
+  .describe(
+    'A recommendation for the QDevice. `add`: an even number of nodes without one. `keep`, `repair`: there is ' +
+      'one, and it is connected or not. `remove`: there is one although the number of nodes is odd. ' +
+      '`not-needed`: odd and without one.',
+  )
+export type QdeviceAdvice = z.infer<typeof QdeviceAdvice>
+
+export const QuorumStatus = z
+  .object({
+    state: z.enum(['quorate', 'lost', 'single-node', 'split', 'unknown']),
+    unknown: UnknownReason.nullable(),
+    votes: z.array(QuorumVote),
+    expected: z.int().nullable(),
+    needed: z.int().nullable(),
+    present: z.int().nullable(),
+    mayFail: z.int().nullable().describe('How many more votes may be lost before changes stop; null if not known.'),
+    qdevice: z.object({ state: z.string(), host: z.string().nullable(), votes: z.int() }).nullable(),
+    views: z.array(QuorumView),
+    statusIsStale: z
+      .boolean()
+      .describe("True if `/cluster/status` and the HA manager disagreed, and the HA manager's answer was used."),
+    expectedLowered: z
+      .boolean()
+      .describe('Fewer votes than configured are enough: the expected votes were lowered by hand (`pvecm expected`).'),
+    ifFails: z
+      .array(QuorumStep)
+      .describe('For each present voter while the cluster has quorum: the situation after its failure.'),
+    ifReturns: z.array(QuorumStep).describe('For each missing voter: the situation after only that one has returned.'),
+    unheard: z
+      .array(z.object({ node: z.string(), by: z.array(z.string()) }))
+      .describe(
+        'Nodes that respond to Steward but are not seen by other responding nodes. The fault is in corosync or in ' +
+          'the network between them.',
+      ),
+    qdeviceAdvice: QdeviceAdvice.nullable().describe(
+      'null if the QDevice or the number of nodes is not known, and for a single node.',
+    ),
+  })
+  .describe(
+    "The state of quorum, derived from every reachable node's `/cluster/status` and from " +
+      '`/cluster/ha/status/current`, because `/cluster/status` alone is unreliable in both directions ' +
+      '(docs/pve-behaviour.md §6.4).',
+  )
+export type QuorumStatus = z.infer<typeof QuorumStatus>
+
+export const SectionName = z.enum([
+  'resources',
+  'status',
+  'tasks',
+  'ha',
+  'configNodes',
+  'qdevice',
+  'views',
+  'nodeDetails',
+  'guestConfigs',
+  'history',
+  'diagnosis',
+])
+export type SectionName = z.infer<typeof SectionName>
+
+export const SectionStatus = z
+  .object({
+    part: SectionName,
+    readAt: z.number().nullable(),
+    error: z.object({ code: ErrorCode, message: z.string(), since: z.number() }).nullable(),
+  })
+  .describe('When a section of the cluster state was last read, and its current error, if any.')
+export type SectionStatus = z.infer<typeof SectionStatus>
+
+export const CertificateChange = z
+  .object({ endpoint: z.string(), seen: z.string(), pinned: z.string() })
+  .describe('A known address that presents a different certificate from the confirmed one.')
+export type CertificateChange = z.infer<typeof CertificateChange>
+
+export const ConnectionState = z.discriminatedUnion('state', [
+  z
+    .object({ state: z.literal('connected'), since: z.number(), changed: CertificateChange.exactOptional() })
+    .describe('`changed`: one of several addresses is not used until its new certificate has been confirmed.'),
+  z
+    .object({ state: z.literal('joined'), cluster: z.string(), name: z.string() })
+    .describe('The node behind this connection has become a member of another connected cluster.'),
+  z.object({ state: z.literal('connecting') }),
+  z.object({ state: z.literal('away'), since: z.number(), nextTryAt: z.number(), message: z.string() }),
+  z.object({ state: z.literal('certificate-changed'), since: z.number(), ...CertificateChange.shape }),
+  z.object({ state: z.literal('token-refused'), since: z.number(), message: z.string() }),
+  z.object({ state: z.literal('waiting-for-sign-in') }),
+])
+export type ConnectionState = z.infer<typeof ConnectionState>
+
+export const InitialLoadStatus = z
+  .object({ part: z.string(), seconds: z.number() })
+  .describe(
+    'The progress of the initial load: the subject of most remaining requests, and roughly how long they will ' +
+      'take.',
+  )
+export type InitialLoadStatus = z.infer<typeof InitialLoadStatus>
+
+export const ClusterStatus = z.object({
+  id: z.string(),
+  at: z
+    .number()
+    .describe(
+      'When this status was assembled (Unix milliseconds). An older status that arrives late must not replace a ' +
+        'newer one.',
+    ),
+  name: z.string().nullable().describe("PVE's cluster name; null for a single node, or while it is not known."),
+  singleNode: z.boolean().nullable(),
+  quorum: QuorumStatus,
+  version: z.string().nullable().describe('The PVE version of the node that responded, e.g. "9.2.11".'),
+  parts: z.array(SectionStatus),
+  connection: ConnectionState.describe('Whether the connection as a whole works.'),
+  isStalled: z
+    .literal(true)
+    .exactOptional()
+    .describe('Steward has stopped polling PVE because of an internal fault, so all data is stale.'),
+  requestsPerMinute: z.number(),
+  requestBudget: z.number(),
+  judgement: DiagnosisStatus,
+  firstLook: InitialLoadStatus.exactOptional().describe(
+    'Present during the initial load, and while everything is reloaded after an outage.',
+  ),
+  freeze: Freeze.nullable().describe("Set while all of Steward's writes to this cluster are stopped."),
+})
+export type ClusterStatus = z.infer<typeof ClusterStatus>
+
+export const NodeLoadSeries = z
+  .object({
+    node: z.string(),
+    from: z.number(),
+    step: z.number(),
+    cpu: z.array(z.number().nullable()),
+    memory: z.array(z.number().nullable()),
+  })
+  .describe("A node's load over the last 24 hours, in five-minute steps; null where there is no sample.")
+export type NodeLoadSeries = z.infer<typeof NodeLoadSeries>

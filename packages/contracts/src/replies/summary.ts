@@ -1,0 +1,79 @@
+import { z } from 'zod'
+import { ClusterStatus } from './cluster.ts'
+import { FindingRow } from './findings.ts'
+
+export const UpdatesSummary = z
+  .object({
+    packages: z.int(),
+    security: z.array(z.string()).describe('Packages whose changelog mentions a vulnerability.'),
+    unchecked: z.int().describe('Packages whose changelog has not been read, so they may be security fixes too.'),
+    unknown: z
+      .array(
+        z.object({
+          node: z.string(),
+          why: z.enum(['no-right', 'offline', 'read-failed', 'not-read-yet', 'not-refreshed']),
+        }),
+      )
+      .describe(
+        'Nodes without a usable list of updates. `not-refreshed`: the list is empty, but no refresh is known to ' +
+          'have succeeded.',
+      ),
+    isReading: z.boolean().describe('More data is being read; poll again in a few seconds.'),
+  })
+  .describe('Pending package updates. A package counts once, however many nodes need it.')
+export type UpdatesSummary = z.infer<typeof UpdatesSummary>
+
+export const JobSummary = z
+  .object({
+    id: z.string(),
+    comment: z.string().nullable(),
+    nextRun: z.number().nullable(),
+    guests: z.array(z.string()),
+  })
+  .describe('An enabled backup job. `guests`: the VMIDs that it covers.')
+export type JobSummary = z.infer<typeof JobSummary>
+
+export const ClusterSummary = z
+  .object({
+    updates: UpdatesSummary,
+    jobs: z.array(JobSummary).nullable().describe('null: not known.'),
+    fillsFirst: z
+      .object({ id: z.string(), days: z.number() })
+      .nullable()
+      .describe('The storage that will be full first if it keeps growing (`id` of its row); null without a forecast.'),
+  })
+  .describe('What the overview needs in addition to the live lists.')
+export type ClusterSummary = z.infer<typeof ClusterSummary>
+
+export const BackupTally = z
+  .object({
+    succeeded: z.int(),
+    failed: z.int(),
+    older: z.int().describe('Guests in a job that have no backup from last night. The job may be a weekly one.'),
+    unknown: z.int().describe('Guests that are or may be in a job, and whose backups are unknown.'),
+    hasJobs: z.boolean().nullable(),
+    newestAt: z.number().nullable(),
+  })
+  .describe("The number of guests by the outcome of last night's backup.")
+export type BackupTally = z.infer<typeof BackupTally>
+
+export const ClusterLine = z
+  .object({
+    id: z.string(),
+    name: z.string(),
+    state: z
+      .object({
+        facts: ClusterStatus,
+        readAt: z.number().nullable(),
+        findings: z
+          .array(FindingRow)
+          .describe('The unresolved warnings and critical problems, without their evidence.'),
+        nodes: z.object({ online: z.int(), all: z.int() }),
+        guests: z.object({ running: z.int(), unknown: z.int() }),
+        backups: BackupTally,
+        updates: UpdatesSummary,
+      })
+      .nullable(),
+  })
+  .describe('A cluster in the list of all clusters. `state` is null if the user is not signed in to it.')
+export type ClusterLine = z.infer<typeof ClusterLine>

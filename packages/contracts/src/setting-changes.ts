@@ -1,0 +1,32 @@
+import type { SettingChange, SettingsVersions, VersionSettings } from './replies/index.ts'
+import type { VersionKind } from './versions.ts'
+
+/** Reconstructs an object's settings as they were just before the version with this ID. */
+export function settingsBefore({ settings, versions }: SettingsVersions, id: number): VersionSettings {
+  const then = new Map(Object.entries(settings))
+  for (const version of versions) {
+    for (const { key, from } of version.changes)
+      if (from === null) then.delete(key)
+      else then.set(key, from)
+    if (version.id === id) break
+  }
+  return Object.fromEntries(then)
+}
+
+/**
+ * For each kind of object, a setting that is always present, so that it appears and disappears only with the object.
+ */
+export const existsBy = {
+  storage: 'type',
+  ha: 'type',
+  'ha-rule': 'type',
+  job: 'schedule',
+  user: 'enable',
+} as const
+
+/** Whether a change of settings created or removed its object. */
+export function cameOrWent(kind: VersionKind, changes: readonly SettingChange[]): 'added' | 'removed' | null {
+  const keys: Partial<Record<VersionKind, string>> = existsBy
+  const change = changes.find(({ key }) => key === keys[kind])
+  return change?.from === null ? 'added' : change?.to === null ? 'removed' : null
+}
