@@ -2,12 +2,13 @@ import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'no
 import { basename, dirname, join, sep } from 'node:path'
 import { errorCodes, passThrough, routes } from '@steward/contracts'
 import { calls, innerChecks, versionDifferences } from '@steward/pve-client'
+import { joinDispatcher } from './generate/dispatcher.ts'
 import { code, page, table } from './generate/markdown.ts'
 import { rulesPage } from './generate/rules-page.ts'
 
 /**
- * Writes the lists in docs/generated, the list of rules, and the version in the files for deployment. With `--check` it
- * fails if one of them was out of date, and names it.
+ * Writes docs/generated, the list of rules, the dispatcher, and the version in the deployment files. With `--check`, it
+ * fails and names the files that were out of date.
  */
 const root = join(import.meta.dirname, '..')
 
@@ -83,6 +84,9 @@ function ruleIndex(): string {
   ].join('\n')
 }
 put(join(root, 'packages/diagnostics/src/rules/index.ts'), ruleIndex())
+
+const channel = join(root, 'apps/bff/src/changes/channel')
+put(join(channel, 'steward-dispatch.sh'), joinDispatcher(join(channel, 'dispatcher')))
 
 const folder = join(root, 'docs/generated')
 mkdirSync(folder, { recursive: true })

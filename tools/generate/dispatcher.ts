@@ -1,0 +1,14 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+/**
+ * Joins the dispatcher's source files in the order of their names.
+ *
+ * Nodes are compared with the result by checksum, so any change to it, even to a comment, marks every installed
+ * dispatcher as outdated. Lines that start with `#:` are therefore omitted, and no "generated" banner is added.
+ */
+export const joinDispatcher = (directory: string): string =>
+  globSync('*.sh', { cwd: directory })
+    .toSorted()
+    .map((name) => readFileSync(join(directory, name), 'utf8').replaceAll(/^#:.*\n/gm, ''))
+    .join('')
