@@ -65,7 +65,7 @@ export default defineConfig(({ mode }) => ({
         extends: true as const,
         test: {
           name,
-          ...(name === 'web' && { setupFiles: ['apps/web/src/test-setup.ts'] }),
+          ...(name === 'web' && { setupFiles: ['apps/web/src/testing/setup.ts'] }),
           include: folders.map((folder) => `${folder}/${mode === 'attack' ? attacks : '**/*.test.{ts,tsx}'}`),
           exclude: [...configDefaults.exclude, isolated, ...(mode === 'attack' ? [] : [attacks])],
         },

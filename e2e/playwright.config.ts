@@ -4,7 +4,7 @@ import { compileCache } from '@steward/testing/compile-cache'
 import { findBrowser } from './find-browser.ts'
 
 process.env['NODE_COMPILE_CACHE'] = compileCache
-process.env['OPENSSL_CONF'] = join(import.meta.dirname, '../tools/test-tls.cnf')
+process.env['OPENSSL_CONF'] = join(import.meta.dirname, '../tools/testing/tls.cnf')
 
 const executablePath = findBrowser()
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }

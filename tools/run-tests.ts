@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { parseCLI, startVitest } from 'vitest/node'
 
 // OpenSSL reads its settings when a process starts, so they are set here for the workers and not in Vitest's own file.
-process.env['OPENSSL_CONF'] = join(import.meta.dirname, 'test-tls.cnf')
+process.env['OPENSSL_CONF'] = join(import.meta.dirname, 'testing/tls.cnf')
 // Whatever tests leave behind goes with this folder. Programs that drop root's rights need to write there too.
 const folder = mkdtempSync(join(tmpdir(), 'steward-tests-'))
 chmodSync(folder, 0o1777)

@@ -1,7 +1,7 @@
 import type { CallName } from '@steward/pve-client'
 import { assemble, emptyClusterState, type NodeAnswer, type ClusterState, type Readings } from '@steward/cluster-state'
 import { describe, expect, test } from 'vitest'
-import { dataOf, exists, recordingOf, refusalOf, secondsOf } from './replay/recordings.ts'
+import { dataOf, exists, recordingOf, refusalOf, secondsOf } from './replay/testing/recordings.ts'
 
 /**
  * Answers of a real cluster, through the client's schemas and the snapshot, up to the picture. The tests in replay/

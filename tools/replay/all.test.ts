@@ -1,9 +1,9 @@
 import { calls, type CallName } from '@steward/pve-client'
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '@steward/pve-recordings'
-import { allReads, dataOf, placeOf } from './recordings.ts'
-import { line, confirmed } from './findings.ts'
-import { createWorld } from './world.ts'
+import { line, confirmed } from './testing/findings.ts'
+import { allReads, dataOf, placeOf } from './testing/recordings.ts'
+import { createWorld } from './testing/world.ts'
 
 /** Checks over all recordings of a real PVE 9.2: no unknown states, no lost fields, no false alarms. */
 

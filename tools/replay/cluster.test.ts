@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { confirmed, line } from './findings.ts'
-import { askWhyStuck } from './stuck.ts'
-import { createWorld, type Moment } from './world.ts'
+import { confirmed, line } from './testing/findings.ts'
+import { askWhyStuck } from './testing/stuck.ts'
+import { createWorld, type Moment } from './testing/world.ts'
 
 /** Quorum, nodes and QDevice of a real cluster, from its answers to the findings (docs/pve-behaviour.md §6). */
 

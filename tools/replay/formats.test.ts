@@ -1,6 +1,6 @@
 import { isDiskKey, isNetworkKey, parseProperty, parseUpid, printProperty, printUpid } from '@steward/pve-format'
 import { describe, expect, test } from 'vitest'
-import { allReads, placeOf } from './recordings.ts'
+import { allReads, placeOf } from './testing/recordings.ts'
 
 /** Options whose values have parts; all others are texts and numbers. */
 const hasParts = (key: string) =>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { line, confirmed } from './findings.ts'
-import { askWhyStuck, type Asking } from './stuck.ts'
-import { createWorld, type Look, type Moment } from './world.ts'
+import { line, confirmed } from './testing/findings.ts'
+import { askWhyStuck, type Asking } from './testing/stuck.ts'
+import { createWorld, type Look, type Moment } from './testing/world.ts'
 
 /** The states of HA-managed guests (docs/pve-behaviour.md §4.6). */
 

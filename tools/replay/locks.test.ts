@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { recordingOf, secondsOf } from './recordings.ts'
-import { line } from './findings.ts'
-import { askWhyStuck, type Asking } from './stuck.ts'
-import { createWorld, rowOf, type Look, type Moment } from './world.ts'
+import { line } from './testing/findings.ts'
+import { recordingOf, secondsOf } from './testing/recordings.ts'
+import { askWhyStuck, type Asking } from './testing/stuck.ts'
+import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
 
 /** Locks, waiting shutdowns and their owners, of virtual machines and containers (docs/pve-behaviour.md §5). */
 

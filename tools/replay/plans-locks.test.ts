@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { configured, ended, planFrom, type More } from './plan.ts'
-import { dataOf, recordingOf, secondsOf } from './recordings.ts'
-import { createWorld, rowOf, type Look, type Moment } from './world.ts'
+import { configured, ended, planFrom, type More } from './testing/plan.ts'
+import { dataOf, recordingOf, secondsOf } from './testing/recordings.ts'
+import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
 
 /** Plans for locked guests at recorded moments, compared with what PVE then really did. */
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { actOf, administrator, configured, ended, planFrom, version, type More } from './plan.ts'
-import { recordingOf, secondsOf } from './recordings.ts'
-import type { Asking } from './stuck.ts'
-import { createWorld, rowOf, type Look, type Moment } from './world.ts'
+import { actOf, administrator, configured, ended, planFrom, version, type More } from './testing/plan.ts'
+import { recordingOf, secondsOf } from './testing/recordings.ts'
+import type { Asking } from './testing/stuck.ts'
+import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
 
 /** Plans at recorded moments, compared with what PVE then really did. */
 

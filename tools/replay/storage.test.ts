@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { line, confirmed } from './findings.ts'
-import { askWhyStuck } from './stuck.ts'
-import { createWorld, type Moment } from './world.ts'
+import { line, confirmed } from './testing/findings.ts'
+import { askWhyStuck } from './testing/stuck.ts'
+import { createWorld, type Moment } from './testing/world.ts'
 
 /** Storages that hang and that are full (docs/pve-behaviour.md §8). */
 

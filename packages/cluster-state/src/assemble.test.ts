@@ -5,7 +5,7 @@ import { diffRows } from './patch.ts'
 import { afterFailures, lastTroubles } from './tasks.ts'
 import type { PveTask } from '@steward/pve-format'
 import type { ClusterState } from './cluster-state.ts'
-import { cluster, guest, member, node, read } from './testing.ts'
+import { cluster, guest, member, node, read } from './testing/builders.ts'
 
 test('a new storage is not reported as dead before the statistics could include it', () => {
   const storage = (name: string, status: string) => ({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { PveResource } from '@steward/pve-format'
 import type { ClusterState } from './cluster-state.ts'
-import { cluster, guest, member, node, read } from './testing.ts'
+import { cluster, guest, member, node, read } from './testing/builders.ts'
 
 describe('nodes', () => {
   test('whose usage data does not change are stalled, with everything on them', () => {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { isOverdue } from '../cluster/index.ts'
 import { type ActionContext, inHead } from './action.ts'
 import { bulkActions, guestActions } from './guest-actions.ts'
-import { testContext } from './test-context.ts'
+import { testContext } from './testing/context.ts'
 
 const context = await testContext('en')
 const list = (guest: Partial<GuestRow>, more: Partial<ActionContext> = {}) =>

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { testBench, type TestBench } from '../testing.ts'
+import { testBench, type TestBench } from '../testing/bench.ts'
 import { ottoCodes, ottoSecret } from '../world/accounts.ts'
 import { totpAt } from './totp.ts'
 

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { worldEvents } from '../control/world-events.ts'
-import { testBench, type TestBench } from '../testing.ts'
+import { testBench, type TestBench } from '../testing/bench.ts'
 
 let bench: TestBench
 afterEach(() => bench.simulator.stop())

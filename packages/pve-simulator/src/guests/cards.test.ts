@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest'
-import { testBench, type TestBench } from '../testing.ts'
+import { testBench, type TestBench } from '../testing/bench.ts'
 
 let bench: TestBench
 afterEach(() => bench.simulator.stop())

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { powerOff, powerOn } from '../cluster/boot.ts'
-import { testBench, type TestBench } from '../testing.ts'
+import { testBench, type TestBench } from '../testing/bench.ts'
 
 let bench: TestBench
 beforeEach(async () => {

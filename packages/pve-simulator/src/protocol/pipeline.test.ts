@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { applyEvent } from '../control/events.ts'
-import { testBench, type TestBench } from '../testing.ts'
+import { testBench, type TestBench } from '../testing/bench.ts'
 
 let bench: TestBench
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { testBench } from '../testing.ts'
 import { nodeFigures } from '../stats/publish.ts'
+import { testBench } from '../testing/bench.ts'
 import { ownVersions, scenarios } from './index.ts'
 
 describe('every scenario', () => {

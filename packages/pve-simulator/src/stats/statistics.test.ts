@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { Simulator } from '../simulator.ts'
-import { testBench, type TestBench } from '../testing.ts'
+import { testBench, type TestBench } from '../testing/bench.ts'
 
 let bench: TestBench
 afterEach(() => bench.simulator.stop())

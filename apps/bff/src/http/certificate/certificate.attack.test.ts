@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { startSteward } from '../../testing/steward.ts'
 import { issue, makeRoot } from './authority.ts'
 import { permittedFor } from './names.ts'
-import { openOwn, serve, visit } from './testing.ts'
+import { openOwn, serve, visit } from './testing/helpers.ts'
 
 test('a stolen root key cannot sign for names outside the home network', async () => {
   const stolen = await makeRoot('nas', permittedFor(['nas', 'steward.example.org']), Date.now())

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { makeRoot } from './authority.ts'
-import { openOwn, serve, visit } from './testing.ts'
+import { openOwn, serve, visit } from './testing/helpers.ts'
 
 const dayMs = 86_400_000
 

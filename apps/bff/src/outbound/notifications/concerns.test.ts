@@ -1,7 +1,7 @@
 import type { FindingRow, GuestRow, Route } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import { concerns } from './concerns.ts'
-import { problem } from './testing.ts'
+import { problem } from './testing/helpers.ts'
 
 // Only a guest's tags are needed.
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion

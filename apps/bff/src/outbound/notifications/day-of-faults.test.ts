@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { listen } from '../../testing/listen.ts'
 import { callAsRoot, eventually, idle } from '../../testing/steward.ts'
-import { forwardIn, passIn, saveTarget } from './testing.ts'
+import { forwardIn, passIn, saveTarget } from './testing/helpers.ts'
 
 /** A day on which everything fails once, with the messages that an administrator would want. */
 

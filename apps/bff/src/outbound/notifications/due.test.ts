@@ -2,7 +2,7 @@ import type { FindingRow } from '@steward/contracts'
 import { expect, test } from 'vitest'
 import type { Concerns } from './concerns.ts'
 import { dueFor, type KnownProblem } from './due.ts'
-import { problem } from './testing.ts'
+import { problem } from './testing/helpers.ts'
 
 const day = 24 * 3600
 const noon = Date.UTC(2026, 0, 10, 12) / 1000

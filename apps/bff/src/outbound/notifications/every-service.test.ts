@@ -13,7 +13,7 @@ import { findMosquitto } from '../../../../../tools/find-mosquitto.ts'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { listen } from '../../testing/listen.ts'
 import { eventually } from '../../testing/steward.ts'
-import { forwardIn, passIn, saveTarget, startMosquitto } from './testing.ts'
+import { forwardIn, passIn, saveTarget, startMosquitto } from './testing/helpers.ts'
 
 /** Several services report a day of faults. Each answers like the real one and sometimes fails. */
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { cluster, openWorld, params, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { listen } from '../../testing/listen.ts'
 import { eventually } from '../../testing/steward.ts'
-import { saveTarget } from './testing.ts'
+import { saveTarget } from './testing/helpers.ts'
 
 /** A cluster with many problems is connected, and notifications are tried for the first time. */
 

@@ -6,7 +6,7 @@ import { openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { listen } from '../../testing/listen.ts'
 import { passTime } from '../../testing/steward.ts'
 import type { TypedTarget } from './targets.ts'
-import { choices, saveTarget } from './testing.ts'
+import { choices, saveTarget } from './testing/helpers.ts'
 
 let world: RunWorld
 let server: Server

@@ -10,7 +10,7 @@ import { createLog } from '../../runtime/log.ts'
 import { testClock } from '../../testing/steward.ts'
 import { NotDelivered } from './deliver.ts'
 import { createNotifier, type Notifier } from './notifier.ts'
-import { choices, problem } from './testing.ts'
+import { choices, problem } from './testing/helpers.ts'
 
 let folder: string
 let database: Database

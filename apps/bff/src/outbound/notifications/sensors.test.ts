@@ -9,7 +9,7 @@ import { findMosquitto } from '../../../../../tools/find-mosquitto.ts'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
 import { publicationsOf } from './sensors.ts'
-import { saveTarget, startMosquitto } from './testing.ts'
+import { saveTarget, startMosquitto } from './testing/helpers.ts'
 
 const mosquitto = findMosquitto()
 if (mosquitto === null && (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('mosquitto'))

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { endWithUs } from '@steward/testing/end-with-parent'
 import { startSimulator, type Ready, type Simulator } from '@steward/testing/start-simulator'
 import { seconds, systemClock } from '../../runtime/clock.ts'
-import { play, problemsOf, readWorld, renamed } from './testing.ts'
+import { play, problemsOf, readWorld, renamed } from './testing/helpers.ts'
 import { writeWorld } from './write-world.ts'
 
 const simulatorScript = join(import.meta.dirname, '../../../../../packages/pve-simulator/src/main.ts')

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
-import { openBoardWorld, shownOn, tile, type BoardWorld } from './testing.ts'
+import { openBoardWorld, shownOn, tile, type BoardWorld } from './testing/helpers.ts'
 
 let world: BoardWorld
 const job = 'backup-of-two'

@@ -1,7 +1,7 @@
 import type { BoardReply } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { eventually } from '../../testing/steward.ts'
-import { board, openBoardWorld, leaksIn, tile, type BoardWorld } from './testing.ts'
+import { board, openBoardWorld, leaksIn, tile, type BoardWorld } from './testing/helpers.ts'
 
 let world: BoardWorld
 beforeAll(async () => {

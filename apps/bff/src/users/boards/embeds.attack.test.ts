@@ -1,6 +1,6 @@
 import { routes } from '@steward/contracts'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { board, leaksIn, openBoardWorld, pin, tile, type BoardWorld } from './testing.ts'
+import { board, leaksIn, openBoardWorld, pin, tile, type BoardWorld } from './testing/helpers.ts'
 
 let world: BoardWorld
 const origins = ['https://home.example:8123']

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openDatabase } from '../../data/store/database.ts'
 import { runStore } from '../../data/store/tables/runs.ts'
 import { eventually, type Browser } from '../../testing/steward.ts'
-import { board, openBoardWorld, leaksIn, pin, shownOn, tile, type BoardWorld } from './testing.ts'
+import { board, openBoardWorld, leaksIn, pin, shownOn, tile, type BoardWorld } from './testing/helpers.ts'
 
 let world: BoardWorld
 let films: { id: string; vmid: number }

@@ -1,7 +1,7 @@
 import type { GuestRow, TileAction } from '@steward/contracts'
 import { expect, test, vi } from 'vitest'
 import { createPresses } from './presses.ts'
-import { board, tile } from './testing.ts'
+import { board, tile } from './testing/helpers.ts'
 
 /** The actions that a tile with these permissions offers while its guest is in this state. */
 function offered(state: GuestRow['state'], actions: TileAction[]) {

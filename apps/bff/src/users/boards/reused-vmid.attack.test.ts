@@ -2,7 +2,7 @@ import type { BoardTile } from '@steward/contracts'
 import type { RawCall } from '@steward/pve-client'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
-import { board, openBoardWorld, pin, shownOn, tile, type BoardWorld } from './testing.ts'
+import { board, openBoardWorld, pin, shownOn, tile, type BoardWorld } from './testing/helpers.ts'
 
 const vmid = 900
 const params = { board, cluster: 'cluster' }

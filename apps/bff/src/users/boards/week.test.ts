@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { eventually, startSteward, type TestSteward } from '../../testing/steward.ts'
-import { board, shownOn, tile } from './testing.ts'
+import { board, shownOn, tile } from './testing/helpers.ts'
 
 /** The true state, which only the simulator knows. */
 type World = {

@@ -1,8 +1,8 @@
 import { request } from 'node:https'
-import { fieldsOf, textOf, type Fields } from './control/input.ts'
-import { Simulator } from './simulator.ts'
-import type { PveVersion, WorldDescription } from './world/description.ts'
-import type { World } from './world/world.ts'
+import { fieldsOf, textOf, type Fields } from '../control/input.ts'
+import { Simulator } from '../simulator.ts'
+import type { PveVersion, WorldDescription } from '../world/description.ts'
+import type { World } from '../world/world.ts'
 
 export interface Reply {
   readonly status: number

@@ -3,8 +3,8 @@
  * user, so the request can be sent to the simulator again.
  */
 import type { Recording } from '@steward/pve-recordings'
-import { fieldsOf, numberOf, textOf, type Fields } from '../control/input.ts'
-import type { TaskDescription } from '../world/description.ts'
+import { fieldsOf, numberOf, textOf, type Fields } from '../../control/input.ts'
+import type { TaskDescription } from '../../world/description.ts'
 import { askedAbout, dataOf, startedBy, upidsIn } from './recordings.ts'
 
 export interface SeenTask {

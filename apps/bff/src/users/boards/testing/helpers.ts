@@ -1,7 +1,7 @@
 import type { BoardReply, BoardTile, BoardView, GuestRow } from '@steward/contracts'
 import type { CallArgs } from '@steward/contracts/schemas'
-import { openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
-import type { Browser } from '../../testing/steward.ts'
+import { openWorld, type RunWorld } from '../../../changes/runs/testing/world.ts'
+import type { Browser } from '../../../testing/steward.ts'
 
 export const board = 'board00000000000'
 export const pin = '2468'

@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import type { FindingRow, NotificationTarget, TargetChoices } from '@steward/contracts'
-import { cluster, type RunWorld } from '../../changes/runs/testing/world.ts'
-import { freePort } from '../../testing/listen.ts'
-import { eventually, clusterStatusOf, pollInRealTime } from '../../testing/steward.ts'
-import type { TypedTarget } from './targets.ts'
+import { cluster, type RunWorld } from '../../../changes/runs/testing/world.ts'
+import { freePort } from '../../../testing/listen.ts'
+import { eventually, clusterStatusOf, pollInRealTime } from '../../../testing/steward.ts'
+import type { TypedTarget } from '../targets.ts'
 
 /** Starts an MQTT broker on this machine, and waits until it accepts connections. */
 export async function startMosquitto(program: string | null, folder: string) {

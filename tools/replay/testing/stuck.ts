@@ -1,6 +1,6 @@
 import type { StuckReply } from '@steward/contracts'
-import { readStuck, type StuckView } from '../../apps/bff/src/pve/diagnosis/stuck.ts'
-import { fullAccess } from '../../apps/bff/src/users/access/visibility.ts'
+import { readStuck, type StuckView } from '../../../apps/bff/src/pve/diagnosis/stuck.ts'
+import { fullAccess } from '../../../apps/bff/src/users/access/visibility.ts'
 import type { CallName, PveApi } from '@steward/pve-client'
 import { calls, PveError } from '@steward/pve-client'
 import type { Look } from './world.ts'

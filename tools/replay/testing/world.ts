@@ -12,16 +12,16 @@ import {
 import type { CallName } from '@steward/pve-client'
 import type { PveResource } from '@steward/pve-format'
 import { assemble, emptyClusterState, type NodeAnswer, type ClusterState, type Readings } from '@steward/cluster-state'
-import { nothingObserved, observe } from '../../apps/bff/src/pve/diagnosis/observe.ts'
-import { newInputCache, ruleInputsOf } from '../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
-import { nothingGathered } from '../../apps/bff/src/pve/readers/gathered.ts'
+import { nothingObserved, observe } from '../../../apps/bff/src/pve/diagnosis/observe.ts'
+import { newInputCache, ruleInputsOf } from '../../../apps/bff/src/pve/diagnosis/rule-inputs.ts'
+import { nothingGathered } from '../../../apps/bff/src/pve/readers/gathered.ts'
 import {
   readingNames,
   readingDefinitions,
   type ReadingName,
-} from '../../apps/bff/src/pve/readers/reading-definitions.ts'
-import { whole, type ReadingSet, type ReadingStore } from '../../apps/bff/src/pve/readers/reading-store.ts'
-import { ownViews } from '../../apps/bff/src/pve/readers/sources/own-views.ts'
+} from '../../../apps/bff/src/pve/readers/reading-definitions.ts'
+import { whole, type ReadingSet, type ReadingStore } from '../../../apps/bff/src/pve/readers/reading-store.ts'
+import { ownViews } from '../../../apps/bff/src/pve/readers/sources/own-views.ts'
 import type { Recording } from '@steward/pve-recordings'
 import { allReads, dataOf, newest, placeOf, recordingOf, refusalOf, secondsOf } from './recordings.ts'
 

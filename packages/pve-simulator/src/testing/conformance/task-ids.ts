@@ -1,5 +1,5 @@
-import type { Simulator } from '../simulator.ts'
-import type { Task } from '../tasks/task.ts'
+import type { Simulator } from '../../simulator.ts'
+import type { Task } from '../../tasks/task.ts'
 
 /** The simulator's task for each recorded task id. */
 export class TaskIds {

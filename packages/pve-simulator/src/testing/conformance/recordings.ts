@@ -1,5 +1,5 @@
 import type { Recording } from '@steward/pve-recordings'
-import { findRoute } from '../protocol/route.ts'
+import { findRoute } from '../../protocol/route.ts'
 
 export const dataOf = (recording: Recording): unknown => recording.body?.data
 

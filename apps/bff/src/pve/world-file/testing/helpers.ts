@@ -1,10 +1,10 @@
 import { subjectKey, type Judged, type Subject } from '@steward/diagnostics'
 import { createApi, createTransport } from '@steward/pve-client'
 import type { Ready, Simulator } from '@steward/testing/start-simulator'
-import { seconds, systemClock } from '../../runtime/clock.ts'
-import { judgeOnce } from '../diagnosis/judge-once.ts'
-import type { Source } from '../readers/cluster-poller.ts'
-import { readOnce } from '../readers/read-once.ts'
+import { seconds, systemClock } from '../../../runtime/clock.ts'
+import { judgeOnce } from '../../diagnosis/judge-once.ts'
+import type { Source } from '../../readers/cluster-poller.ts'
+import { readOnce } from '../../readers/read-once.ts'
 
 /** One reading of the simulator's present world. */
 export async function readWorld({ nodes, readingToken }: Ready, guests = 500): Promise<Source> {

@@ -1,6 +1,6 @@
 import type { PveResource } from '@steward/pve-format'
-import { assemble, emptyClusterState, type Readings } from './assemble.ts'
-import type { ClusterState } from './cluster-state.ts'
+import { assemble, emptyClusterState, type Readings } from '../assemble.ts'
+import type { ClusterState } from '../cluster-state.ts'
 
 export const guest = (vmid: number, values: Partial<PveResource> = {}): PveResource => ({
   id: `qemu/${vmid}`,

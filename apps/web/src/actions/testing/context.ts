@@ -1,7 +1,7 @@
 import type { Locale } from '@steward/messages'
-import { loadTexts } from '../messages/index.ts'
-import type { ActionContext } from './action.ts'
-import { guestVerbs } from './guest-verbs.ts'
+import { loadTexts } from '../../messages/index.ts'
+import type { ActionContext } from '../action.ts'
+import { guestVerbs } from '../guest-verbs.ts'
 
 /** An administrator's view of a cluster without problems. */
 export const testContext = async (locale: Locale): Promise<ActionContext> => ({

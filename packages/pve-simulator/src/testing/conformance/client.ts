@@ -1,9 +1,9 @@
 import { Agent, request } from 'node:https'
-import { makeCsrf, makeTicket } from '../access/tickets.ts'
-import { ownerOf, tokenIdOf } from '../access/store.ts'
-import type { Fields } from '../control/input.ts'
-import type { Simulator } from '../simulator.ts'
-import { nodeSeconds } from '../protocol/authenticate.ts'
+import { ownerOf, tokenIdOf } from '../../access/store.ts'
+import { makeCsrf, makeTicket } from '../../access/tickets.ts'
+import type { Fields } from '../../control/input.ts'
+import { nodeSeconds } from '../../protocol/authenticate.ts'
+import type { Simulator } from '../../simulator.ts'
 import type { Reply } from './compare.ts'
 
 export interface Asking {

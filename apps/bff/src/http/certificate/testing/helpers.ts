@@ -3,10 +3,10 @@ import { createServer, type Server } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect } from 'node:tls'
-import { readConfig } from '../../config.ts'
-import { testClock } from '../../testing/steward.ts'
-import type { Pair } from './authority.ts'
-import { openCertificate, type ServerCertificate } from './service.ts'
+import { readConfig } from '../../../config.ts'
+import { testClock } from '../../../testing/steward.ts'
+import type { Pair } from '../authority.ts'
+import { openCertificate, type ServerCertificate } from '../service.ts'
 
 export async function openOwn(env: Record<string, string> = {}, dataDir = mkdtempSync(join(tmpdir(), 'steward-tls-'))) {
   const clock = testClock()

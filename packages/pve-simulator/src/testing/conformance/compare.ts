@@ -6,7 +6,7 @@
  * must be the same. Values such as loads, sizes, names and digests may differ, and so may the order of keys and rows,
  * which is random in Perl.
  */
-import { fieldsOf, type Fields } from '../control/input.ts'
+import { fieldsOf, type Fields } from '../../control/input.ts'
 
 export interface Reply {
   /** Undefined if the client got no answer in time. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
-import type { Fields } from '../control/input.ts'
-import { fieldsOf, listOf, textOf } from '../control/input.ts'
-import { World, type WorldDescription } from '../world/description.ts'
+import type { Fields } from '../../control/input.ts'
+import { fieldsOf, listOf, textOf } from '../../control/input.ts'
+import { World, type WorldDescription } from '../../world/description.ts'
 
 /** A change of the world without a recorded request: an event of the control port, or an unrecorded call. */
 export interface Happening {

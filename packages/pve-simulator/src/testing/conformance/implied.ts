@@ -3,8 +3,8 @@
  * button. Only facts that a scenario could also describe; error messages are read, but never copied.
  */
 import type { Recording } from '@steward/pve-recordings'
-import { fieldsOf, textOf } from '../control/input.ts'
-import type { Behaviour, RunState } from '../world/description.ts'
+import { fieldsOf, textOf } from '../../control/input.ts'
+import type { Behaviour, RunState } from '../../world/description.ts'
 import { askedAbout, dataOf, startedBy } from './recordings.ts'
 
 export interface ImpliedFact {

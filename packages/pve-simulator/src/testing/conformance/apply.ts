@@ -1,8 +1,8 @@
-import { applyEvent } from '../control/events.ts'
-import { patchWorld } from '../control/patch.ts'
-import type { Simulator } from '../simulator.ts'
-import { isRunning, isTemplate, lockOf, type Guest } from '../world/guest.ts'
-import type { HaService, World } from '../world/world.ts'
+import { applyEvent } from '../../control/events.ts'
+import { patchWorld } from '../../control/patch.ts'
+import type { Simulator } from '../../simulator.ts'
+import { isRunning, isTemplate, lockOf, type Guest } from '../../world/guest.ts'
+import type { HaService, World } from '../../world/world.ts'
 import type { ImpliedFact } from './implied.ts'
 import type { RecordedState, GuestFact, ServiceFact, StorageFact } from './recorded-state.ts'
 

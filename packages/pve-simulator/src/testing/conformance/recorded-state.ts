@@ -6,8 +6,8 @@
  * itself, and the test compares it.
  */
 import type { Recording } from '@steward/pve-recordings'
-import { fieldsOf, textOf, type Fields } from '../control/input.ts'
-import type { RunState, VolumeDescription } from '../world/description.ts'
+import { fieldsOf, textOf, type Fields } from '../../control/input.ts'
+import type { RunState, VolumeDescription } from '../../world/description.ts'
 import { askedAbout, dataOf } from './recordings.ts'
 
 export interface GuestFact {
