@@ -1,6 +1,4 @@
-import { findProgram, getProgram } from '@steward/testing/find-program'
+import { getProgram } from '@steward/testing/find-program'
 
-/** Finds certutil, with which a test adds a root certificate to Chromium. As a program, it also installs it. */
-export const findCertutil = (): string | null => findProgram('certutil')
-
-if (process.argv[1] !== undefined && import.meta.filename === process.argv[1]) getProgram('certutil', 'libnss3-tools')
+/** Installs certutil, which a browser test uses to add a root certificate to Chromium. */
+getProgram('certutil', 'libnss3-tools')

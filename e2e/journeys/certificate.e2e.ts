@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium } from '@playwright/test'
-import { findCertutil } from '../../tools/find-certutil.ts'
+import { findProgram } from '@steward/testing/find-program'
 import { isNotTooWide, seriousFindings } from '../every-route.ts'
 import { putAway } from '../put-away.ts'
 import { calm, expect, startServer, test } from '../world.ts'
@@ -17,7 +17,10 @@ test('a browser that trusts the root alone opens Steward without a warning, and 
   signInByForm,
   launchOptions,
 }) => {
-  test.skip(findCertutil() === null && !isWanted, 'there is no certutil (node tools/find-certutil.ts gets one)')
+  test.skip(
+    findProgram('certutil') === null && !isWanted,
+    'there is no certutil (node tools/find-certutil.ts gets one)',
+  )
   const home = mkdtempSync(join(tmpdir(), 'steward-home-'))
   const server = await startServer({ STEWARD_DEMO_CONTROL_URL: simulator.control, STEWARD_TLS: 'own' })
   const open = () =>

@@ -2,13 +2,13 @@ import { execFileSync, spawn, type ChildProcess } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { findProgram } from '@steward/testing/find-program'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { findPrometheus } from '../../../../../tools/find-prometheus.ts'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { pollInRealTime } from '../../testing/steward.ts'
 
-const prometheus = findPrometheus()
+const prometheus = findProgram('prometheus')
 if (prometheus === null && (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('prometheus'))
   throw new Error('there is no Prometheus, and STEWARD_REQUIRE wants one: node tools/find-prometheus.ts')
 

@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import type { TargetKind } from '@steward/contracts'
+import { findProgram } from '@steward/testing/find-program'
 import { connectAsync, type MqttClient } from 'mqtt'
 import { SMTPServer } from 'smtp-server'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { findMosquitto } from '../../../../../tools/find-mosquitto.ts'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { listen } from '../../testing/listen.ts'
 import { eventually } from '../../testing/steward.ts'
@@ -75,7 +75,7 @@ const smtp = new SMTPServer({
   },
 })
 
-const mosquitto = findMosquitto()
+const mosquitto = findProgram('mosquitto')
 const folder = mkdtempSync(join(tmpdir(), 'steward-services-'))
 let broker: ChildProcess | null = null
 let listener: MqttClient | null = null

@@ -3,15 +3,15 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { GuestRow } from '@steward/contracts'
+import { findProgram } from '@steward/testing/find-program'
 import { connectAsync, type MqttClient } from 'mqtt'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { findMosquitto } from '../../../../../tools/find-mosquitto.ts'
 import { cluster, openWorld, type RunWorld } from '../../changes/runs/testing/world.ts'
 import { callAsRoot, eventually } from '../../testing/steward.ts'
 import { publicationsOf } from './sensors.ts'
 import { saveTarget, startMosquitto } from './testing/helpers.ts'
 
-const mosquitto = findMosquitto()
+const mosquitto = findProgram('mosquitto')
 if (mosquitto === null && (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('mosquitto'))
   throw new Error('there is no mosquitto, and STEWARD_REQUIRE wants one: node tools/find-mosquitto.ts')
 

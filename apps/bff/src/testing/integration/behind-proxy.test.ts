@@ -5,10 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect } from 'node:tls'
 import { createGunzip } from 'node:zlib'
+import { findProgram } from '@steward/testing/find-program'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { WebSocket } from 'ws'
-import { findCaddy } from '../../../../../tools/find-caddy.ts'
-import { findNginx } from '../../../../../tools/find-nginx.ts'
 import { openSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { issue, makeRoot } from '../../http/certificate/authority.ts'
@@ -33,7 +32,7 @@ type Ports = { steward: number; proxy: number }
 const proxies = [
   {
     program: 'nginx',
-    file: findNginx(),
+    file: findProgram('nginx'),
     start: (file: string, folder: string, { steward, proxy }: Ports) => {
       const site = blockFor('nginx', {
         '443': `127.0.0.1:${proxy}`,
@@ -49,7 +48,7 @@ const proxies = [
   },
   {
     program: 'caddy',
-    file: findCaddy(),
+    file: findProgram('caddy'),
     start: (file: string, folder: string, { steward, proxy }: Ports) => {
       const site = blockFor('caddyfile', { [name]: `${name}:${proxy}`, '8088': String(steward) })
       // With certificates of its own authority, and only on loopback.

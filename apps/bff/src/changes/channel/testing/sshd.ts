@@ -2,7 +2,7 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
-import { findSshd } from '../../../../../../tools/find-sshd.ts'
+import { findProgram } from '@steward/testing/find-program'
 import { freePort } from '../../../testing/listen.ts'
 import { pollInRealTime } from '../../../testing/steward.ts'
 import { channelCommands } from '../install.ts'
@@ -12,7 +12,7 @@ import type { FakeNode } from './node.ts'
 
 /** If STEWARD_REQUIRE names sshd, a missing one is a failure and not a reason to skip. */
 export const sshdIsHere = (): boolean => {
-  if (findSshd() !== null) return true
+  if (findProgram('sshd') !== null) return true
   if ((process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('sshd'))
     throw new Error('there is no sshd, and STEWARD_REQUIRE wants one: node tools/find-sshd.ts')
   process.stdout.write('skipped: there is no sshd (node tools/find-sshd.ts gets one)\n')
@@ -56,7 +56,9 @@ export async function startSshd(node: FakeNode): Promise<RealSshd> {
   const installed = install(place, node, steward.publicKey)
   let log = ''
   const start = async () => {
-    const child = spawn(findSshd() ?? '', ['-D', '-e', '-f', place.config], { stdio: ['ignore', 'ignore', 'pipe'] })
+    const child = spawn(findProgram('sshd') ?? '', ['-D', '-e', '-f', place.config], {
+      stdio: ['ignore', 'ignore', 'pipe'],
+    })
     child.stderr.on('data', (chunk: Buffer) => (log += chunk.toString()))
     await pollInRealTime(
       () => log.includes(`Server listening on 127.0.0.1 port ${place.port}`) || child.exitCode,
@@ -132,8 +134,8 @@ function install({ folder, config, user, ownKeys }: Place, node: FakeNode, publi
   const shown = channelCommands(publicKey).install
   const script = shown
     .replace(/^(install -m \d+ \/dev\/stdin )/gm, `$1${folder}`)
-    .replace('sshd -t && systemctl reload ssh', `${findSshd()} -t -f ${config}`)
-    .replace('sshd -T -C user=root', `${findSshd()} -T -f ${config} -C user=root`)
+    .replace('sshd -t && systemctl reload ssh', `${findProgram('sshd')} -t -f ${config}`)
+    .replace('sshd -T -C user=root', `${findProgram('sshd')} -T -f ${config} -C user=root`)
   const { status, stderr } = spawnSync('sh', ['-e'], { input: script })
   if (status !== 0) throw new Error(`the shown commands failed: ${stderr.toString()}`)
   const files = {

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { hasPulumi, pulumiDirectory } from '@steward/testing/pulumi'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import hcl from 'hcl2-parser'
-import { hasPulumi, pulumiFolder } from '../../../../../../tools/find-pulumi.ts'
 import { pollInRealTime } from '../../../testing/steward.ts'
 import { openExports, type Exports } from '../testing/exports.ts'
 import { openWorld, type RunWorld } from '../testing/world.ts'
@@ -170,7 +170,7 @@ describe.skipIf(!hasPulumi() && !isRequired('pulumi'))('Pulumi (skipped: run too
     ['clones', 'guest-clones', { ...clones, name: 'pu-#', first: 460, ip: '192.168.1.110/24' }],
   ])('%s is a program without type errors', async (_, runbook, input) => {
     const text = readFileSync(await exports.write('pulumi', runbook, input), 'utf8')
-    const file = join(pulumiFolder, `${runbook}.ts`)
+    const file = join(pulumiDirectory, `${runbook}.ts`)
     const compile = (source: string) => {
       writeFileSync(file, source)
       const options = [
@@ -184,7 +184,7 @@ describe.skipIf(!hasPulumi() && !isRequired('pulumi'))('Pulumi (skipped: run too
         'node',
       ]
       const tsc = join(import.meta.dirname, '../../../../../../node_modules/typescript/bin/tsc')
-      return spawnSync(process.execPath, [tsc, ...options, file], { cwd: pulumiFolder, encoding: 'utf8' }).stdout
+      return spawnSync(process.execPath, [tsc, ...options, file], { cwd: pulumiDirectory, encoding: 'utf8' }).stdout
     }
     expect(compile(text)).toBe('')
     expect(compile(text.replace('nodeName', 'nodeNome'))).toContain('nodeNome')
