@@ -44,10 +44,10 @@ describe.each(rules.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
 
   test('has a headline with its subject and a fact, in terms that administrators know', () => {
     const headline = english[`${id}.says`] ?? ''
-    const filledIn = headline.replace(/\{\{\w+\}\}/g, 'xxxxxx')
+    const filledIn = headline.replace(/\{\{\w+(?:, plural)?\}\}/g, 'xxxxxx')
     expect(filledIn.length).toBeLessThanOrEqual(64)
     expect(headline).toMatch(
-      /\{\{\w+\}\}|^(HA|PVE|Ceph|Cluster|Nodes|Two-node|Steward|No backup job|One more failure)\b/,
+      /\{\{\w+(?:, plural)?\}\}|^(HA|PVE|Ceph|Cluster|Nodes|Two-node|Steward|No backup job|One more failure)\b/,
     )
     for (const part of ['title', 'says']) {
       expect(english[`${id}.${part}`]).not.toMatch(/[.!]$/)

@@ -1,5 +1,6 @@
-import { createInstance, type I18nFormatModule, type i18n } from 'i18next'
+import { createInstance, type i18n } from 'i18next'
 import type { Locale } from './index.ts'
+import { pluralLookup } from './plurals.ts'
 
 /** The texts of one language: area → key → text. */
 export type TextTree = Readonly<Record<string, Readonly<Record<string, string>>>>
@@ -10,28 +11,7 @@ export type TextTree = Readonly<Record<string, Readonly<Record<string, string>>>
  */
 export function createI18n(onMissing: (area: string, key: string) => void): i18n {
   const instance = createInstance()
-  const forms: I18nFormatModule & { addLookupKeys: AddKeys } = {
-    type: 'i18nFormat',
-    // This replaces the whole lookup of i18next, contexts included. The last key is taken if its text exists.
-    addLookupKeys(keys, key, locale, area, params) {
-      const textOf = (name: string): string | undefined => instance.getResource(locale, area, name)
-      const addForms = (base: string) => {
-        const many = textOf(`${base}_other`)
-        const decides = (few: string) => numberOf(few, many ?? textOf(base) ?? '', params)
-        const one = textOf(`${base}_one`)
-        const none = textOf(`${base}_zero`)
-        if (many !== undefined) keys.push(`${base}_other`)
-        if (one !== undefined && decides(one) === 1) keys.push(`${base}_one`)
-        if (none !== undefined && decides(none) === 0) keys.push(`${base}_zero`)
-      }
-      addForms(key)
-      const { context } = params
-      if ((typeof context !== 'string' && typeof context !== 'number') || context === '') return
-      keys.push(`${key}_${context}`)
-      addForms(`${key}_${context}`)
-    },
-  }
-  instance.use(forms)
+  instance.use(pluralLookup(instance))
   void instance.init({
     initAsync: false,
     fallbackLng: false,
@@ -45,21 +25,9 @@ export function createI18n(onMissing: (area: string, key: string) => void): i18n
       onMissing(area, key)
     },
   })
+  // `plural` only marks a parameter for `pluralLookup`.
+  instance.services.formatter?.add('plural', String)
   return instance
-}
-
-type Params = Readonly<Record<string, unknown>>
-type AddKeys = (keys: string[], key: string, locale: string, area: string, params: Params) => void
-
-/**
- * The number that decides between "1 vote" and "3 votes": the one before the word that differs, otherwise `count`.
- * i18next itself only knows `count`, but a text can have several numbers, each with a name of its own.
- */
-function numberOf(one: string, many: string, params: Params): unknown {
-  let same = 0
-  while (same < one.length && one[same] === many[same]) same += 1
-  const [, name = ''] = /\{\{(\w+)[^}]*\}\}[\w\s-]*$/.exec(many.slice(0, same)) ?? []
-  return typeof params[name] === 'number' ? params[name] : params['count']
 }
 
 /** Every count has its thousands grouped, "4,378", without each text having to ask for it. */

@@ -24,12 +24,12 @@ test('texts are returned in the requested language, with plurals', () => {
   expect(say('zh-CN', 1)).toBe('1 台客户机')
 })
 
-test('the number before the word decides, whatever its name is', () => {
+test('the parameter marked as plural selects the form, and otherwise count', () => {
   const i18n = createI18n(() => {})
   const texts = {
-    votes_one: '{{present}} of {{total}} vote present, {{needed}} needed',
+    votes_one: '{{present}} of {{total, plural}} vote present, {{needed}} needed',
     votes: '{{present}} of {{total}} votes present, {{needed}} needed',
-    old_one: 'Snapshots: {{count}}, the oldest is {{days}} day old',
+    old_one: 'Snapshots: {{count}}, the oldest is {{days, plural}} day old',
     old: 'Snapshots: {{count}}, the oldest is {{days}} days old',
     gone_one: '{{storage}} keeps {{most}}. Disk {{name}} is removed',
     gone_other: '{{storage}} keeps {{most}}. {{count}} disks are removed',

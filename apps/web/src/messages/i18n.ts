@@ -24,6 +24,7 @@ declare module 'i18next' {
     defaultNS: 'common'
     keySeparator: false
     resources: Texts
+    interpolationFormatTypeMap: { plural: number | string }
   }
 }
 

@@ -1,6 +1,7 @@
 import { en as rules } from '@steward/diagnostics/messages/en'
 import { en as runs } from '@steward/runbooks/messages/en'
 import type { TextTree } from '@steward/messages/i18n'
+import { pluralParameter } from '@steward/messages/plurals'
 import { expect, test } from 'vitest'
 import { channel } from './en/channel.ts'
 import { history } from './en/history.ts'
@@ -47,11 +48,11 @@ const withTwo = new Set([
   'rules:node-cores-overcommitted.detail',
 ])
 
-/** The things that a text counts: "guests" in "{{count}} running guests". */
+/** The parameters that count a noun: `count` in "{{count}} running guests". */
 const countedIn = (text: string) =>
-  [...text.matchAll(/\{\{\w+(?:, number)?\}\} (?:([\w-]+) )?([A-Za-z]+s)\b/g)]
-    .filter(([, between = '', noun = '']) => !afterNames.has(between) && !afterNames.has(noun))
-    .map(([, , noun = '']) => noun)
+  [...text.matchAll(/\{\{(\w+)(?:, number)?\}\} (?:([\w-]+) )?([A-Za-z]+s)\b/g)]
+    .filter(([, , between = '', noun = '']) => !afterNames.has(between) && !afterNames.has(noun))
+    .map(([, name = '']) => name)
 
 test('what is counted has a form for one: "1 guest", not "1 guests"', () => {
   const all = Object.entries(texts)
@@ -69,4 +70,18 @@ test('what is counted has a form for one: "1 guest", not "1 guests"', () => {
   const twice = all.filter(({ id, text }) => countedIn(text).length > 1 && !several.has(id))
   expect(new Set(twice.map(({ id }) => id))).toEqual(withTwo)
   expect([...several].filter((id) => !without.some((one) => one.id === id))).toEqual([])
+})
+
+test('each singular is selected by the parameter that counts its noun', () => {
+  const wrong = Object.entries(texts).flatMap(([area, strings]) =>
+    Object.entries(strings).flatMap(([key, singular]) => {
+      if (!key.endsWith('_one')) return []
+      const base = key.replace(/_one$/, '')
+      const counted = countedIn(strings[`${base}_other`] ?? strings[base] ?? '')
+      return counted.length === 0 || counted.includes(pluralParameter(singular)) ? [] : [`${area}:${key}`]
+    }),
+  )
+  // To fix a failure, write the parameter as `{{name, plural}}` in the singular. These two are selected by `count`:
+  // `all` is that number with its digits grouped, and `total` is never 1.
+  expect(wrong.toSorted()).toEqual(['guests:groupCount_one', 'runs:expected.side_one'])
 })

@@ -1,7 +1,7 @@
 export const activity = {
   title: 'Tasks',
   shownAll: 'Total: {{all}}',
-  shownOf_one: '{{shown}} of {{all}} task shown',
+  shownOf_one: '{{shown}} of {{all, plural}} task shown',
   shownOf: '{{shown}} of {{all}} tasks shown',
   n_running: '{{count}} running',
   n_failed: '{{count}} failed',

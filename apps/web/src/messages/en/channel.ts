@@ -101,7 +101,7 @@ export const channel = {
   probes: 'Checks',
   probesAll_one: '{{count}} check passed',
   probesAll_other: 'All {{count}} checks passed',
-  probesSome_one: '{{passed}} of {{total}} check passed',
+  probesSome_one: '{{passed}} of {{total, plural}} check passed',
   probesSome: '{{passed}} of {{total}} checks passed',
   probesStopped: 'Test stopped, remaining checks skipped',
   passed: 'passed',

@@ -33,7 +33,7 @@ export const guest = {
 
   cpuCores_one: '{{count}} core',
   cpuCores_other: '{{count}} cores',
-  cpuSockets_one: '{{sockets}} sockets, {{cores}} core each',
+  cpuSockets_one: '{{sockets}} sockets, {{cores, plural}} core each',
   cpuSockets: '{{sockets}} sockets, {{cores}} cores each',
   cpuAll: 'all cores of the node',
   hugepages: 'hugepages',

@@ -1,7 +1,7 @@
 export const nodes = {
   title: 'Nodes',
   shownAll: 'Total: {{all}}',
-  shownOf_one: '{{shown}} of {{all}} node shown',
+  shownOf_one: '{{shown}} of {{all, plural}} node shown',
   shownOf: '{{shown}} of {{all}} nodes shown',
   n_online: '{{count}} online',
   'n_cut-off': '{{count}} disconnected from cluster',

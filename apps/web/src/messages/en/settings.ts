@@ -70,7 +70,7 @@ export const settings = {
   proofOtpHint: 'TOTP or a recovery key, if enabled for root@pam',
   proofPassword: 'Password of root@pam',
   parts: 'Data updates',
-  partsSmall_one: '{{used}} request per minute, {{budget}} at most in the background',
+  partsSmall_one: '{{used, plural}} request per minute, {{budget}} at most in the background',
   partsSmall: '{{used}} requests per minute, {{budget}} at most in the background',
   part: 'Data',
   readAt: 'Updated',

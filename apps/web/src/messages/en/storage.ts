@@ -1,7 +1,7 @@
 export const storage = {
   title: 'Storage',
   shownAll: 'Total: {{all}}',
-  shownOf_one: '{{shown}} of {{all}} storage shown',
+  shownOf_one: '{{shown}} of {{all, plural}} storage shown',
   shownOf: '{{shown}} of {{all}} storages shown',
   n_full: '{{count}} nearly full',
   n_unknown: '{{count}} unknown',
@@ -33,7 +33,7 @@ export const storage = {
   onNode: 'on {{node}}',
   seenAll_one: '{{count}} node',
   seenAll_other: 'all {{count}} nodes',
-  seenSome_one: '{{seen}} of {{all}} node',
+  seenSome_one: '{{seen}} of {{all, plural}} node',
   seenSome: '{{seen}} of {{all}} nodes',
   lastKnown: 'last known, {{why}}',
   holdsNothing: 'unknown',

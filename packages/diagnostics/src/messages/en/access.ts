@@ -4,7 +4,7 @@ export const access = {
   'reading-account-sees-nothing.detail':
     'PVE lists {{nodes}} nodes, but no guests and no storages. An API token with privilege separation needs its own permissions.',
   'reading-account-sees-nothing.detail_one':
-    'PVE lists {{nodes}} node, but no guests and no storages. An API token with privilege separation needs its own permissions.',
+    'PVE lists {{nodes, plural}} node, but no guests and no storages. An API token with privilege separation needs its own permissions.',
   'reading-account-sees-nothing.cost': 'Checks cannot run',
   'reading-account-tasks-blind.title': 'Steward’s account cannot see all tasks',
   'reading-account-tasks-blind.says': 'Sys.Audit missing on {{nodes}}',
@@ -16,6 +16,6 @@ export const access = {
   'user-enabled-but-expired.title': 'Expired user is still enabled',
   'user-enabled-but-expired.says': '{{user}} expired but is still enabled',
   'user-enabled-but-expired.detail': '{{user}} expired {{days}} days ago. PVE refuses the sign-in.',
-  'user-enabled-but-expired.detail_one': '{{user}} expired {{days}} day ago. PVE refuses the sign-in.',
+  'user-enabled-but-expired.detail_one': '{{user}} expired {{days, plural}} day ago. PVE refuses the sign-in.',
   'user-enabled-but-expired.cost': 'A new expiry date restores all permissions',
 } as const

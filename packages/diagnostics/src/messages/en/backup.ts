@@ -17,7 +17,7 @@ export const backup = {
   'backup-job-missing.detail':
     'This affects {{guests}} guests. Backups made by scripts or in guests are not visible here.',
   'backup-job-missing.detail_one':
-    'This affects {{guests}} guest. Backups made by scripts or in guests are not visible here.',
+    'This affects {{guests, plural}} guest. Backups made by scripts or in guests are not visible here.',
   'backup-job-missing.cost': 'Data is lost if a disk fails',
   'guests-not-backed-up.title': 'Guests without backup job',
   'guests-not-backed-up.says': '{{count}} guests without backup job',
@@ -30,7 +30,7 @@ export const backup = {
   'guests-not-backed-up.cost': 'Without a backup, lost data cannot be restored',
   'guest-backup-old.title': 'Newest backup is old',
   'guest-backup-old.says': '{{name}}: newest good backup is {{days}} days old',
-  'guest-backup-old.says_one': '{{name}}: newest good backup is {{days}} day old',
+  'guest-backup-old.says_one': '{{name}}: newest good backup is {{days, plural}} day old',
   'guest-backup-old.detail': '{{name}} is in backup job {{job}}. Backups that failed verification do not count.',
   'guest-backup-old.cost': 'A restore loses all changes since then',
   'backup-failed.title': 'Backup failed',

@@ -122,7 +122,7 @@ export const guest = {
   'onboot-off-long-running.title': 'Start at boot not set',
   'onboot-off-long-running.says': '{{name}}: start at boot is off',
   'onboot-off-long-running.detail_one':
-    'Guest {{guest}} has been running for {{days}} day, but start at boot was never set',
+    'Guest {{guest}} has been running for {{days, plural}} day, but start at boot was never set',
   'onboot-off-long-running.detail':
     'Guest {{guest}} has been running for {{days}} days, but start at boot was never set',
   'onboot-off-long-running.cost': 'The guest stays stopped after the node reboots',
@@ -131,7 +131,7 @@ export const guest = {
   'name-with-dot.detail': 'cloud-init takes the part before the first dot as the hostname',
   'name-with-dot.cost': 'Several guests can get the same hostname',
   'snapshot-old.title': 'Old snapshots',
-  'snapshot-old.says_one': '{{name}}: oldest snapshot is {{days}} day old',
+  'snapshot-old.says_one': '{{name}}: oldest snapshot is {{days, plural}} day old',
   'snapshot-old.says': '{{name}}: oldest snapshot is {{days}} days old',
   'snapshot-old.detail': '{{count}} snapshots are older than the rule allows',
   'snapshot-old.detail_one': '{{count}} snapshot is older than the rule allows',

@@ -18,7 +18,7 @@ export const lock = {
   'lock-owner-unseen.detail': 'To see the tasks of other users on {{node}}, Steward needs Sys.Audit there',
   'lock-owner-unseen.cost': 'Could not be checked whether the guest can be unlocked',
   'guest-hibernated-long.title': 'Guest hibernated for a long time',
-  'guest-hibernated-long.says_one': '{{name}} hibernated for {{days}} day',
+  'guest-hibernated-long.says_one': '{{name}} hibernated for {{days, plural}} day',
   'guest-hibernated-long.says': '{{name}} hibernated for {{days}} days',
   'guest-hibernated-long.detail':
     'The memory was saved to a storage of {{node}}, and stays there until the guest is resumed',

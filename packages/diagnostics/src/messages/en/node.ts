@@ -5,16 +5,16 @@ export const node = {
   'node-offline.detail':
     '{{node}} has {{guests}} guests, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
   'node-offline.detail_one':
-    '{{node}} has {{guests}} guest, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
+    '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. Can start on another node (disks on shared storage): {{movable}}',
   'node-offline.detail_empty': 'There are no guests on {{node}} that could run',
   'node-offline.detail_none':
     '{{node}} has {{guests}} guests, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
   'node-offline.detail_none_one':
-    '{{node}} has {{guests}} guest, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
+    '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. None can start on another node: their disks are on {{node}}.',
   'node-offline.detail_unread':
     '{{node}} has {{guests}} guests, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
   'node-offline.detail_unread_one':
-    '{{node}} has {{guests}} guest, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
+    '{{node}} has {{guests, plural}} guest, of which {{wanted}} ran before. Where their disks are is unknown: Steward has not reached the node since its own start.',
   'node-offline.cost': 'Guests on this node are stopped or cut off, and the cluster tolerates one failure less',
   'node-statistics-stalled.title': 'pvestatd not updating',
   'node-statistics-stalled.says': '{{node}}: pvestatd is not updating',
@@ -32,7 +32,7 @@ export const node = {
   'node-ghost.says': '{{node}} was removed, guest configs remain',
   'node-ghost.detail': '{{node}} is not a cluster member, but {{guests}} guest configurations remain in /etc/pve/nodes',
   'node-ghost.detail_one':
-    '{{node}} is not a cluster member, but {{guests}} guest configuration remains in /etc/pve/nodes',
+    '{{node}} is not a cluster member, but {{guests, plural}} guest configuration remains in /etc/pve/nodes',
   'node-ghost.cost': 'These guests cannot be started or removed, and their IDs stay in use',
   'node-api-silent.title': 'Node API not responding',
   'node-api-silent.says': 'API of {{node}} is not responding',
@@ -66,7 +66,7 @@ export const node = {
   'node-maintenance-long.cost': 'This node cannot take over guests if another node fails',
   'node-cpu-high.title': 'High CPU usage',
   'node-cpu-high.says': '{{node}}: CPU usage {{percent}} %',
-  'node-cpu-high.detail_one': 'The load is measured on {{cores}} core',
+  'node-cpu-high.detail_one': 'The load is measured on {{cores, plural}} core',
   'node-cpu-high.detail': 'The load is measured across all {{cores}} cores',
   'node-cpu-high.cost': 'Guests are slow',
   'node-memory-high.title': 'High memory usage',
@@ -91,13 +91,13 @@ export const node = {
   'node-memory-overcommitted.detail':
     '{{guests}} running guests on {{node}} can use {{promised}} of {{total}} GiB ({{percent}} %), with ballooning at its minimum',
   'node-memory-overcommitted.detail_one':
-    '{{guests}} running guest on {{node}} can use {{promised}} of {{total}} GiB ({{percent}} %), with ballooning at its minimum',
+    '{{guests, plural}} running guest on {{node}} can use {{promised}} of {{total}} GiB ({{percent}} %), with ballooning at its minimum',
   'node-memory-overcommitted.cost': 'Out of memory, the kernel kills a guest',
   'node-cores-overcommitted.title': 'CPU cores overcommitted',
-  'node-cores-overcommitted.says_one': '{{node}}: {{cores}} vCPUs on {{real}} core',
+  'node-cores-overcommitted.says_one': '{{node}}: {{cores}} vCPUs on {{real, plural}} core',
   'node-cores-overcommitted.says': '{{node}}: {{cores}} vCPUs on {{real}} cores',
   'node-cores-overcommitted.detail_one':
-    'Guests on {{node}} have {{cores}} vCPUs, the node has {{real}} core: {{ratio}} per core',
+    'Guests on {{node}} have {{cores}} vCPUs, the node has {{real, plural}} core: {{ratio}} per core',
   'node-cores-overcommitted.detail':
     'Guests on {{node}} have {{cores}} vCPUs, the node has {{real}} cores: {{ratio}} per core',
   'node-cores-overcommitted.cost': 'Guests slow each other down under load',
@@ -156,7 +156,7 @@ export const node = {
   'network-changes-pending.detail':
     '{{lines}} lines of the network configuration of {{node}} are pending. They are applied at the next reboot.',
   'network-changes-pending.detail_one':
-    '{{lines}} line of the network configuration of {{node}} is pending. It is applied at the next reboot.',
+    '{{lines, plural}} line of the network configuration of {{node}} is pending. It is applied at the next reboot.',
   'network-changes-pending.cost': 'Mistakes show only after the next reboot',
   'bridge-port-missing.title': 'Bridge port missing',
   'bridge-port-missing.says': '{{node}}: port {{missing}} of bridge {{iface}} is missing',

@@ -4,10 +4,10 @@
  */
 export const quorum = {
   'quorum-lost.title': 'No quorum',
-  'quorum-lost.says_one': 'No quorum: {{present}} of {{expected}} vote',
+  'quorum-lost.says_one': 'No quorum: {{present}} of {{expected, plural}} vote',
   'quorum-lost.says': 'No quorum: {{present}} of {{expected}} votes',
   'quorum-lost.says_ha': 'No quorum: HA resets {{nodes}} within a minute',
-  'quorum-lost.detail_one': '{{needed}} vote is needed. Until it is present, the configuration is read-only.',
+  'quorum-lost.detail_one': '{{needed, plural}} vote is needed. Until it is present, the configuration is read-only.',
   'quorum-lost.detail': '{{needed}} votes are needed. Until they are present, the configuration is read-only.',
   'quorum-lost.cost':
     'Guests keep running, but nothing can be started, changed or backed up. Nodes with HA guests are fenced.',
@@ -22,10 +22,11 @@ export const quorum = {
     'Nothing can be started or changed without quorum. HA resources are restarted on the other side.',
   'votes-fragile.title': 'One more failure breaks quorum',
   'votes-fragile.says': 'One more failure breaks quorum',
-  'votes-fragile.detail_one': '{{present}} of {{expected}} vote present, {{needed}} needed. Offline: {{absent}}',
+  'votes-fragile.detail_one':
+    '{{present}} of {{expected, plural}} vote present, {{needed}} needed. Offline: {{absent}}',
   'votes-fragile.detail': '{{present}} of {{expected}} votes present, {{needed}} needed. Offline: {{absent}}',
   'votes-fragile.says_whole': 'If one node fails, quorum is lost',
-  'votes-fragile.detail_whole_one': '{{present}} of {{expected}} vote present, {{needed}} needed',
+  'votes-fragile.detail_whole_one': '{{present}} of {{expected, plural}} vote present, {{needed}} needed',
   'votes-fragile.detail_whole': '{{present}} of {{expected}} votes present, {{needed}} needed',
   'votes-fragile.cost': 'After another node failure or reboot, nothing can be started or changed',
   'two-nodes-without-qdevice.title': 'Two-node cluster without QDevice',
@@ -35,7 +36,7 @@ export const quorum = {
   'even-votes-without-qdevice.title': 'Even number of votes without QDevice',
   'even-votes-without-qdevice.says': 'Even number of votes ({{votes}}) without QDevice',
   'even-votes-without-qdevice.detail_one':
-    '{{nodes}} nodes with {{votes}} votes. After a split into equal halves, {{half}} vote per side is no majority.',
+    '{{nodes}} nodes with {{votes}} votes. After a split into equal halves, {{half, plural}} vote per side is no majority.',
   'even-votes-without-qdevice.detail':
     '{{nodes}} nodes with {{votes}} votes. After a split into equal halves, {{half}} votes per side are no majority.',
   'even-votes-without-qdevice.cost': 'The cluster tolerates one failure less than with a QDevice',

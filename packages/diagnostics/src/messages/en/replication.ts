@@ -2,7 +2,7 @@ export const replication = {
   'replication-failing.title': 'Replication failed',
   'replication-failing.says': 'Guest {{guest}}: replication to {{target}} failed',
   'replication-failing.detail_one':
-    'Replication of guest {{guest}} from {{node}} to {{target}} failed {{failures}} time: {{error}}',
+    'Replication of guest {{guest}} from {{node}} to {{target}} failed {{failures, plural}} time: {{error}}',
   'replication-failing.detail':
     'Replication of guest {{guest}} from {{node}} to {{target}} failed {{failures}} times: {{error}}',
   'replication-failing.cost': 'If the node fails, the guest starts with old data',

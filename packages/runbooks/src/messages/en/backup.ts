@@ -15,7 +15,7 @@ export const backup = {
     'PVE cannot back up this container: {{storages}} does not allow containers. Enable “Container” for this storage first.',
   'backup.room_one': '{{storage}} has {{count}} backup of this guest and keeps {{most}}. None is deleted.',
   'backup.room': '{{storage}} has {{count}} backups of this guest and keeps {{most}}. None is deleted.',
-  'backup.none-deleted_one': '{{storage}} keeps {{most}} backup of each guest. None is deleted.',
+  'backup.none-deleted_one': '{{storage}} keeps {{most, plural}} backup of each guest. None is deleted.',
   'backup.none-deleted': '{{storage}} keeps {{most}} backups of each guest. None is deleted.',
   'backup.deletes_one': '{{storage}} keeps {{most}} per guest. PVE deletes the backup of {{days}}.',
   'backup.deletes_other': '{{storage}} keeps {{most}} per guest. PVE deletes {{count}} backups: {{days}}',
