@@ -45,4 +45,8 @@ test('a moment of today has no day', () => {
   expect(formatMoment(noon, 'en', noon + 3 * 86_400)).toBe('22 Nov 14:32')
   expect(formatDay(noon, 'zh-CN', noon)).toBe('11 月 22 日')
   expect(formatDay(noon, 'en', noon + 400 * 86_400)).toBe('22 Nov 2026')
+  expect(formatDay(noon, 'zh-CN', noon + 400 * 86_400)).toBe('2026 年 11 月 22 日')
+  const september = new Date(2026, 8, 3, 0, 5).getTime() / 1000
+  expect(formatMoment(september, 'en', noon)).toBe('3 Sep 00:05')
+  expect(formatMoment(1e20, 'en', noon)).toBe('? ?')
 })

@@ -35,26 +35,39 @@ export function formatAge(seconds: number, locale: Locale): string {
   return `${Math.floor(whole / length)}\u00a0${words[locale][unit]}`
 }
 
-const two = (value: number) => String(value).padStart(2, '0')
+const clock = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const
+const formats = new Map<string, Intl.DateTimeFormat>()
 
-/** 14:32, or with seconds where it is evidence: 14:32:06. */
+/** Creating a format is slow, and a table can have thousands of dates. */
+function cachedFormat(language: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+  // A format keeps the time zone in which it was created, and the computer's zone can change while a page is open.
+  const key = JSON.stringify([language, options, new Date().getTimezoneOffset()])
+  const format = formats.get(key) ?? new Intl.DateTimeFormat(language, options)
+  formats.set(key, format)
+  return format
+}
+
+/** "14:32", or "14:32:06" with seconds. */
 export function formatClock(unixSeconds: number, withSeconds = false): string {
   const date = new Date(unixSeconds * 1000)
-  const minutes = `${two(date.getHours())}:${two(date.getMinutes())}`
-  return withSeconds ? `${minutes}:${two(date.getSeconds())}` : minutes
+  return isValid(date) ? cachedFormat('en-GB', withSeconds ? { ...clock, second: '2-digit' } : clock).format(date) : '?'
 }
 
-/** The day in words: "22 Nov", with the year when it is not this one; "11 月 22 日". */
+/** "22 Nov" or "11 月 22 日". The year is added unless it is the current one. */
 export function formatDay(unixSeconds: number, locale: Locale, now: number = Date.now() / 1000): string {
   const date = new Date(unixSeconds * 1000)
-  const sameYear = date.getFullYear() === new Date(now * 1000).getFullYear()
-  if (locale === 'zh-CN') {
-    const day = `${date.getMonth() + 1} 月 ${date.getDate()} 日`
-    return sameYear ? day : `${date.getFullYear()} 年 ${day}`
-  }
-  const month = date.toLocaleString('en-GB', { month: 'short' }).slice(0, 3)
-  return sameYear ? `${date.getDate()} ${month}` : `${date.getDate()} ${month} ${date.getFullYear()}`
+  if (!isValid(date)) return '?'
+  const year = date.getFullYear() === new Date(now * 1000).getFullYear() ? {} : ({ year: 'numeric' } as const)
+  // British English puts the day first, but its "Sept" is longer than other months. Chinese needs spaces around digits.
+  return cachedFormat(locale === 'en' ? 'en-GB' : locale, { day: 'numeric', month: 'short', ...year })
+    .format(date)
+    .replace('Sept', 'Sep')
+    .replaceAll(/[年月日]/g, ' $& ')
+    .trim()
 }
+
+/** `Intl` throws on an invalid date, and one bad timestamp from PVE must not break a page. */
+const isValid = (date: Date) => !Number.isNaN(date.getTime())
 
 /** Today only the clock, otherwise day and clock. */
 export function formatMoment(unixSeconds: number, locale: Locale, now: number = Date.now() / 1000): string {
