@@ -539,6 +539,10 @@ importers:
         version: 5.5.0
 
   packages/pve-format:
+    dependencies:
+      ipaddr.js:
+        specifier: ^2.5.0
+        version: 2.5.0
     devDependencies:
       fast-check:
         specifier: 'catalog:'

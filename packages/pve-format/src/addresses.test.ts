@@ -2,23 +2,24 @@ import { expect, test } from 'vitest'
 import { addressAfter, isInNetwork, parseCidr, parseIpv4, plainAddress, isHostAddress, isNear } from './addresses.ts'
 
 test('addresses and networks', () => {
-  expect(parseIpv4('0.0.1.2')).toBe(258)
-  expect(parseIpv4('255.255.255.255')).toBe(2 ** 32 - 1)
+  expect(parseIpv4('0.0.1.2')?.octets).toEqual([0, 0, 1, 2])
+  expect(parseIpv4('192.168.001.010')?.octets).toEqual([192, 168, 1, 10])
+  expect(parseIpv4('255.255.255.255')?.octets).toEqual([255, 255, 255, 255])
   expect(parseCidr('192.0.2.7/24')).toMatchObject({ prefix: 24 })
 })
 
 test('refuses invalid addresses', () => {
-  for (const text of ['', 'dhcp', '1.2.3', '1.2.3.256', '1.2.3.4.5', 'a.b.c.d', null, undefined])
+  for (const text of ['', 'dhcp', '101', '0x7f.0.0.1', '1.2.3', '1.2.3.256', '1.2.3.4.5', 'a.b.c.d', null, undefined])
     expect(parseIpv4(text)).toBeNull()
   for (const text of ['', 'dhcp', '192.0.2.7', '192.0.2.7/33', '192.0.2.7/', '192.0.2.7/24/1', '2001:db8::1/64'])
     expect(parseCidr(text)).toBeNull()
 })
 
 test('finds addresses in a network, including its first and last', () => {
-  const network = { address: parseIpv4('192.0.2.130') ?? 0, prefix: 25 }
-  expect(isInNetwork(parseIpv4('192.0.2.128') ?? 0, network)).toBe(true)
-  expect(isInNetwork(parseIpv4('192.0.2.127') ?? 0, network)).toBe(false)
-  expect(isInNetwork(parseIpv4('198.51.100.1') ?? 0, { ...network, prefix: 0 })).toBe(true)
+  const network = { address: parseIpv4('192.0.2.130') ?? expect.unreachable(), prefix: 25 }
+  expect(isInNetwork(parseIpv4('192.0.2.128') ?? expect.unreachable(), network)).toBe(true)
+  expect(isInNetwork(parseIpv4('192.0.2.127') ?? expect.unreachable(), network)).toBe(false)
+  expect(isInNetwork(parseIpv4('198.51.100.1') ?? expect.unreachable(), { ...network, prefix: 0 })).toBe(true)
 })
 
 test('treats different notations of an address as equal', () => {

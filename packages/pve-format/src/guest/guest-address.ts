@@ -1,4 +1,4 @@
-import { isHostAddress, parseCidr, plainAddress } from '../addresses.ts'
+import { isHostAddress, isPrivateAddress, parseCidr } from '../addresses.ts'
 import type { GuestInterface } from '../pass-through-replies.ts'
 import { parseProperty } from '../property.ts'
 import type { ConfigValues } from './config.ts'
@@ -36,9 +36,6 @@ const innerDevice =
   /^(lo\d*$|docker|br-[\da-f]{12}|veth|vEthernet \((WSL|Default)|virbr|lx[cd]br|incusbr|hassio|cni|flannel|cali|cilium|kube-|podman|tailscale|wg)/
 /** A guest decides what it reports, and the result is sent to every browser. */
 const mostAddresses = 8
-
-export const isPrivateAddress = (address: string): boolean =>
-  /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|f[cd][\da-f]{2}:)/.test(plainAddress(address) ?? '')
 
 /**
  * The addresses that a container or a guest agent reports, without those that cannot be reached from outside. IPv4 comes

@@ -1,5 +1,4 @@
-import { plainAddress } from '../addresses.ts'
-import { isPrivateAddress } from './guest-address.ts'
+import { isPrivateAddress, plainAddress } from '../addresses.ts'
 
 type Url = Record<'href' | 'hostname' | 'port' | 'pathname' | 'username' | 'password', string>
 /** Browsers and Node both have it, but this package has the types of neither. */
