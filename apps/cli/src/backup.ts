@@ -5,7 +5,7 @@ import { backupName, writeBackup } from '@steward/bff/write-backup'
 import { readNewPassword } from './password.ts'
 import { configFor, exitOnSignal, noData, WrongUse, type BackupOptions } from './usage.ts'
 
-/** Writes Steward's data to one encrypted file, also while the server runs. */
+/** Writes Steward's data to one encrypted file. Works while the server is running. */
 export async function backup(name: string | undefined, options: BackupOptions): Promise<void> {
   const place = configFor(options)
   const file = name ?? backupName(Date.now())

@@ -11,7 +11,7 @@ export async function run(args: readonly string[]): Promise<void> {
   const words = args.filter((arg) => arg !== '--')
   const [first = 'serve'] = words
   const isKnown = first.startsWith('-') || first === 'help' || program.commands.some((one) => one.name() === first)
-  // Otherwise it would count as an argument of the default command.
+  // Commander would treat an unknown command as an argument of the default command.
   if (!isKnown) end(new WrongUse(`There is no command "${first}". See steward --help.`))
   await program.parseAsync(first === '--version' ? ['version'] : words, { from: 'user' }).catch(end)
 }
@@ -75,7 +75,7 @@ function createProgram(): Command {
     .action(async (folder: string, options: ServerOptions) => (await import('./versions.ts')).versions(folder, options))
 
   command('version', 'print the version (also: --version)').action(() =>
-    // Scripts get the version alone.
+    // Scripts get the bare version, without the build stamp.
     console.log(process.stdout.isTTY && build?.stamp ? `${version}+${build.stamp}` : version),
   )
   return program
@@ -84,7 +84,7 @@ function createProgram(): Command {
 const usageOf = ({ registeredArguments }: Command) =>
   registeredArguments.map((one) => (one.required ? one.name() : `[${one.name()}]`)).join(' ')
 
-/** Commander begins its messages with "error: " and a small letter. */
+/** Turns Commander's "error: lower-case message" into a sentence. */
 const asSentence = (text: string) =>
   text.replace(/^error: (.)(.*?)\.?$/m, (_line, first: string, rest: string) => `${first.toUpperCase()}${rest}.`)
 
@@ -122,7 +122,7 @@ need several updates are listed as not checked.
 
 Exit status: 0 no problems or notices only, 1 warning, 2 critical, 3 could not check.`,
     )
-    // Status 1 would mean a warning.
+    // Usage errors exit with 3, because status 1 means that a warning was found.
     .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 3))
     .action(async (flags: Flags) => (await import('./diagnose/diagnose.ts')).diagnose(flags))
 }

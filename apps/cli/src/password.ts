@@ -5,7 +5,7 @@ import { errorCode } from '@steward/bff/file-errors'
 import { decodeTextFile, shortestBackupPassword } from '@steward/contracts'
 import { WrongUse } from './usage.ts'
 
-/** The password for a new backup. It must be one that can be typed when the file is lost with the machine. */
+/** Reads the password for a new backup. It must be typeable, in case the password file is lost with the machine. */
 export async function readNewPassword(file: string | undefined): Promise<string> {
   const text = file === undefined ? await ask('Password for the backup: ') : decodeTextFile(readBytes(file))
   if (text === null || /[\0\uFFFD]/.test(text))
@@ -15,7 +15,7 @@ export async function readNewPassword(file: string | undefined): Promise<string>
   const password = firstLine(text).replace(/^\uFEFF/, '')
   if (password.length < shortestBackupPassword)
     throw new WrongUse(`The password must have at least ${shortestBackupPassword} characters.`)
-  // A typing error would make the backup useless.
+  // Ask twice, because a typo would make the backup useless.
   if (file === undefined && process.stdin.isTTY && password !== (await ask('The same password again: ')))
     throw new WrongUse('The passwords differ. Nothing was written.')
   if (password !== password.trim())
@@ -31,7 +31,10 @@ export async function readPasswordsToTry(file: string | undefined): Promise<stri
   return [...new Set([firstLine(text), asEarlierReleasesRead(bytes), ...spellingsOf(firstLine(text))])]
 }
 
-/** The encoding of a password file that is not UTF-8 can only be guessed, so a refused password may well be right. */
+/**
+ * Adds a hint to a wrong-password error if the password file is not UTF-8. Its encoding had to be guessed, so the
+ * password may well be right.
+ */
 export function blameEncoding(error: unknown, file: string | undefined): unknown {
   if (file === undefined || !(error instanceof Error) || !error.message.includes('password is wrong')) return error
   if (!/[\0\uFFFD]/.test(decodeTextFile(readBytes(file)) ?? '\0')) return error
@@ -40,7 +43,7 @@ export function blameEncoding(error: unknown, file: string | undefined): unknown
 
 const firstLine = (text: string) => text.split(/\r\n?|\n/)[0] ?? ''
 
-/** They took every password file for UTF-8, and their backups still have to open. */
+/** Earlier releases read every password file as UTF-8, and their backups must still open. */
 const asEarlierReleasesRead = (bytes: Buffer) => bytes.toString('utf8').split(/\r?\n/)[0] ?? ''
 
 /** The forms that a password may have taken in a file that was saved on Windows or macOS. */
@@ -52,7 +55,7 @@ export function spellingsOf(password: string): string[] {
   return [...new Set([password, password.trim(), `${password} `, marked, ...forms, ...misread])]
 }
 
-/** One line from the terminal, which does not show what is typed, or from a pipe. */
+/** Reads one line from a pipe, or from the terminal without echo. */
 async function ask(question: string): Promise<string> {
   process.stderr.write(question)
   const silent = new Writable({ write: (_chunk, _encoding, done) => done() })

@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 
-/** The bundle has all of its files in one folder; from the sources, each program has its place. */
+/** The bundle keeps all programs in one directory, whereas in the sources each is in its own package. */
 const isBundle = import.meta.filename.endsWith('.js')
 const fileOf = (source: string, inBundle: string) => join(import.meta.dirname, isBundle ? inBundle : source)
 
-/** The files that this command starts as processes of their own. */
+/** The paths of the programs that the CLI starts as separate processes. */
 export const programs = {
   server: fileOf('../../bff/src/main.ts', 'server.js'),
   simulator: fileOf('../../../packages/pve-simulator/src/main.ts', 'simulator.js'),

@@ -8,8 +8,8 @@ import { blameEncoding, readPasswordsToTry } from './password.ts'
 import { configFor, exitOnSignal, noData, WrongUse, type BackupOptions } from './usage.ts'
 
 /**
- * Replaces Steward's data with a backup, or without a file with the copy from before the last update. The later data is
- * kept beside it.
+ * Replaces Steward's data with a backup or, if no file is given, with the copy from before the last update. The
+ * replaced data is kept alongside.
  */
 export async function restore(file: string | undefined, options: BackupOptions): Promise<void> {
   const place = configFor(options)

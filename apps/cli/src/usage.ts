@@ -3,13 +3,13 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { ConfigError, readConfig, type Config } from '@steward/bff/config'
 
-/** A message with advice for the user of the command. */
+/** A usage error. Its message tells the user what to do. */
 export class WrongUse extends Error {}
 
 export type ServerOptions = { port?: string; host?: string; dataDir?: string }
 export type BackupOptions = { dataDir?: string; passwordFile?: string }
 
-/** Options go where the server reads its settings. */
+/** Copies command-line options into the environment variables that the server reads. */
 export function applyOptions({ port, host, dataDir }: ServerOptions, env: NodeJS.ProcessEnv): void {
   if (port !== undefined) env['STEWARD_PORT'] = port
   if (host !== undefined) env['STEWARD_HOST'] = host
@@ -25,7 +25,7 @@ export function configFor(options: ServerOptions): Config {
 export const noData = (dataDir: string): WrongUse =>
   new WrongUse(`There is no data of Steward in ${dataDir}. Name its folder with --data-dir.`)
 
-/** The data of an installed command must not depend on the folder in which it is started, unless there is data already. */
+/** The default data directory. It does not depend on the working directory, unless that already contains data. */
 function usualFolder(env: NodeJS.ProcessEnv): string {
   if (existsSync(join('data', 'steward.db'))) return 'data'
   const home = homedir()
@@ -34,7 +34,7 @@ function usualFolder(env: NodeJS.ProcessEnv): string {
   return join(env['XDG_DATA_HOME'] || join(home, '.local/share'), 'steward')
 }
 
-/** Ends with `process.exit` on a signal, which removes the temporary files. */
+/** Calls `process.exit` on a signal, so that exit handlers remove temporary files. */
 export function exitOnSignal(): void {
   for (const [signal, status] of [
     ['SIGHUP', 129],
@@ -44,7 +44,7 @@ export function exitOnSignal(): void {
     process.once(signal, () => process.exit(status))
 }
 
-/** Ends the command: a known problem with its sentence, a bug with its stack. */
+/** Prints an error and exits: only the message for a known problem, and the stack for a bug. */
 export function end(error: unknown): never {
   const isKnown = error instanceof WrongUse || error instanceof ConfigError
   console.error(isKnown ? `\n${error.message}\n` : error)

@@ -4,7 +4,9 @@ import { writeVersionFiles } from '@steward/bff/version-files'
 import { errorCode, explainFileError } from '@steward/bff/file-errors'
 import { configFor, noData, WrongUse, type ServerOptions } from './usage.ts'
 
-/** Writes all kept versions of settings to a folder that people back up, also while the server runs. */
+/**
+ * Exports all stored versions of settings to a directory for the user to back up. Works while the server is running.
+ */
 export async function versions(folder: string, options: ServerOptions): Promise<void> {
   const { dataDir } = configFor(options)
   if (!existsSync(join(dataDir, 'steward.db'))) throw noData(dataDir)

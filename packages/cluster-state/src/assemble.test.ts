@@ -130,7 +130,7 @@ describe('guests', () => {
     const first = look(10_000, 100)
     const silent = look(10_040, 0, first)
     expect(silent.guests.get('100')?.startedAt).toBeNull()
-    // The first value after it may be outdated.
+    // The first value after a silence may be outdated.
     expect(look(10_200, 100, silent).guests.get('100')?.startedAt).toBe(9900)
     expect(look(10_200, 295, silent).guests.get('100')?.startedAt).toBe(9900)
     expect(look(10_200, 20, silent).guests.get('100')?.startedAt).toBe(10_180)
@@ -155,7 +155,7 @@ describe('guests', () => {
     }
     const blind = read({ resources, tasks: [stop] })
     expect([...blind.guests.values()].map((row) => row.offOnPurpose)).toEqual([null, 'template', 'stopped-by-person'])
-    // A rollback without memory does not start it.
+    // Rolling back to a snapshot without RAM does not start the guest.
     const rollback = { ...stop, upid: 'UPID:y', type: 'qmrollback', starttime: 3, endtime: 4 }
     expect(read({ resources, tasks: [stop, rollback] }, blind).guests.get('102')?.offOnPurpose).toBe(
       'stopped-by-person',
@@ -167,7 +167,7 @@ describe('guests', () => {
       blind,
     )
     expect(swept.guests.get('100')?.offOnPurpose).toBe('not-started-at-boot')
-    // A person wanted it to run.
+    // A user tried to start the guest.
     const start = { ...stop, upid: 'UPID:z', id: '100', type: 'qmstart', status: "bridge 'vmbr9' does not exist" }
     const guestConfigs = new Map([['100', { startsAtBoot: false, addresses: [], readAt: 1 }]])
     expect(read({ resources, guestConfigs, tasks: [start] }, swept).guests.get('100')?.offOnPurpose).toBeNull()

@@ -19,7 +19,7 @@ import type { ClusterState } from './cluster-state.ts'
 import { toStorages } from './storages.ts'
 import { failedStarts, followStops, toTasks, withFailures } from './tasks.ts'
 
-/** The latest results of all readers; null for a part that was never read. */
+/** The latest results of all readers; null for a section that was never read. */
 export type Readings = {
   /** Unix seconds at which the resources were read. */
   now: number
@@ -36,7 +36,9 @@ export type Readings = {
   extras?: GuestExtras
   /** Reserved bytes of each storage, neither used nor available, by `node/storage`. Absent if not read. */
   reserved?: ReadonlyMap<string, number>
-  /** By node: tasks that failed in the last day, and those after them, which PVE's own list may no longer have. */
+  /**
+   * By node: the tasks that failed in the last day and those that followed them, which PVE's own list may have dropped.
+   */
   failures?: ReadonlyMap<string, readonly PveTask[]>
 }
 export const emptyClusterState: ClusterState = {
@@ -56,7 +58,7 @@ export const emptyClusterState: ClusterState = {
   },
 }
 
-/** The nodes that say the same about their guests as before. */
+/** The nodes whose state, as far as it affects their guests, is unchanged. */
 const steadyNodes = (before: ClusterState['nodes'], now: ClusterState['nodes']): Set<string> =>
   new Set(
     [...now].flatMap(([name, { state, unknown, stalledSince, ghost }]) => {
@@ -66,13 +68,16 @@ const steadyNodes = (before: ClusterState['nodes'], now: ClusterState['nodes']):
     }),
   )
 
-/** It accepts connections: a service has stopped or hangs there, and its guests may still be running. */
+/**
+ * Whether a node accepts connections but cannot answer. One of its services has stopped or hangs, and its guests may
+ * still be running.
+ */
 const isMute = (notAsked: NodeAnswer['notAsked']) =>
   notAsked === 'no-file-system' || notAsked === 'no-daemon' || notAsked === 'silent'
 
 /**
- * Builds the next state from the readings and the previous state. Pure: the same input gives the same output.
- * `rests`: only the figures of this guest have moved, and its former row is still good enough.
+ * Builds the next cluster state from the readings and the previous state, as a pure function. `rests` says whether only
+ * a guest's metrics have changed, so that its previous row can be reused.
  */
 export function assemble(
   readings: Readings,

@@ -2,7 +2,7 @@ import type { GuestRow, NodeRow, QuorumStatus, StorageRow, TaskRow } from '@stew
 import type { Motion } from './motion.ts'
 import type { Presence } from './presence.ts'
 
-/** The rows of all lists by id, with the data that the next reading needs. */
+/** The current rows of all lists by id, plus what must be remembered until the next poll. */
 export type ClusterState = {
   guests: ReadonlyMap<string, GuestRow>
   nodes: ReadonlyMap<string, NodeRow>
@@ -19,9 +19,12 @@ export type ClusterState = {
     lostWithNode: ReadonlySet<string>
     /** The node whose view is used. */
     viewer: string | null
-    /** When the votes first seemed to be lowered by hand (Unix seconds); null if they do not. */
+    /** When the expected votes first appeared to be lowered manually (Unix seconds); null if they do not. */
     loweredAt: number | null
-    /** New storages that were never seen available, and since when (Unix seconds), as long as that is normal. */
+    /**
+     * When each new storage first appeared (Unix seconds), while it is still within its grace period and not yet
+     * available.
+     */
     newStorages?: ReadonlyMap<string, number>
   }
 }

@@ -3,19 +3,19 @@ import { plainAddress } from '@steward/pve-format'
 
 /** The links that a guest's configuration suggests for its web page. */
 export type WebPageHints = {
-  /** The link on Steward's own line of the notes. */
+  /** The link on the "Web page:" line of the notes. */
   written: string | null
   /** Another link in the notes that probably leads to the guest. */
   likely: string | null
-  /** The usual page of the application that it is named after; `*` stands for its address. */
+  /** The default URL of the application that the guest is named after; `*` stands for the guest's address. */
   usual: string | null
 }
 
 const none: readonly GuestAddress[] = []
-/** Unchanged lists remain the same objects, so that thousands of rows are compared quickly. */
+/** Caches merged lists, so that unchanged ones keep their identity and thousands of rows compare quickly. */
 const merged = new WeakMap<readonly GuestAddress[], { fixed: readonly GuestAddress[]; all: readonly GuestAddress[] }>()
 
-/** IPv4 first. A configured address is certain, so it comes before a reported one, which may be outdated. */
+/** Merges a guest's addresses, IPv4 first. Configured addresses come before reported ones, which may be outdated. */
 export function mergeAddresses(fixed = none, reported = none): readonly GuestAddress[] {
   if (reported.length === 0) return fixed
   if (fixed.length === 0) return reported

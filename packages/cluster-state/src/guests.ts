@@ -22,9 +22,9 @@ export type GuestConfigSummary = {
   readAt: number
 }
 
-/** The parts of a guest's row that PVE's lists and configurations do not have, by VMID. */
+/** Looks up, by VMID, the fields of a guest's row that do not come from PVE's lists or configurations. */
 export type GuestExtras = {
-  /** The link that a user has confirmed for the present guest. */
+  /** The link that a user has confirmed for the guest that currently has this VMID. */
   confirmedPage(id: string): string | null
   lastBackup(id: string): LastBackup | null
 }
@@ -39,14 +39,14 @@ export type GuestContext = {
   /** Addresses that containers and guest agents have reported. */
   reportedAddresses: ReadonlyMap<string, readonly GuestAddress[]>
   extras: GuestExtras | undefined
-  /** Guests whose last power task was a stop or shutdown that a person requested. */
+  /** Guests whose last power task was a stop or shutdown requested by a user. */
   stoppedByPerson: ReadonlySet<string>
   /** Guests whose last power task was a start that failed. */
   failedToStart: ReadonlySet<string>
   /** Guests that were running when their node failed, and have not run since. */
   lostWithNode: ReadonlySet<string>
   presence: ReadonlyMap<string, Presence>
-  /** Whether this row, from the last picture, is still good enough. */
+  /** Whether this row from the previous cluster state can be reused. */
   rests: (raw: PveResource, row: GuestRow) => boolean
 }
 
@@ -71,10 +71,10 @@ type RawGuest = PveResource & { type: 'qemu' | 'lxc'; vmid: number; node: string
 const isGuest = (raw: PveResource): raw is RawGuest =>
   (raw.type === 'qemu' || raw.type === 'lxc') && raw.vmid !== undefined && raw.node !== undefined
 
-/** Rows of type qemu and lxc, with the motion to remember for the next reading. */
+/** Builds the rows of VMs and containers, and the samples to remember for the next poll. */
 export function toGuests(resources: readonly PveResource[], context: GuestContext) {
   const listed = resources.filter(isGuest)
-  // With thousands of guests, copies of the former lists cost much less than new ones.
+  // With thousands of guests, copying the previous maps is much cheaper than building new ones.
   const isSameSet =
     listed.length === context.before.size && listed.every(({ vmid }) => context.before.has(String(vmid)))
   const rows = new Map<string, GuestRow>(isSameSet ? context.before : [])
@@ -93,8 +93,8 @@ export function toGuests(resources: readonly PveResource[], context: GuestContex
       continue
     }
     const moved = raw.uptime ? follow(held, raw.uptime, countersOf(raw), context.now) : undefined
-    // A missing uptime does not mean that it has ended, unless it is off: pvestatd may hang while the process is still
-    // running.
+    // Unless the guest is stopped, a missing uptime does not mean that it has exited: pvestatd may hang while the guest
+    // runs on.
     const kept = moved ?? (raw.status === 'stopped' ? undefined : held)
     if (kept) motion.set(id, kept)
     else motion.delete(id)
@@ -107,12 +107,12 @@ export function toGuests(resources: readonly PveResource[], context: GuestContex
   return { rows, motion, lost }
 }
 
-/** It was running in the last reading before its node failed; this ends when a person starts or stops it. */
+/** Whether the guest was running just before its node failed. This is cleared when a user starts or stops it. */
 function isLost(row: GuestRow, context: GuestContext): boolean {
   const { before, lostWithNode, stoppedByPerson, presence } = context
   if (row.state === 'stopped') return lostWithNode.has(row.id) && !stoppedByPerson.has(row.id)
   if (row.unknown === null) return false
-  // Nothing shows that it has ended if its node is on, unless the node was off and is booting.
+  // If the node is up, there is no sign that the guest has stopped, unless the node was off and is now booting.
   if (row.unknown === 'node-silent') return lostWithNode.has(row.id) && presence.get(row.node)?.wasOff === true
   const last = before.get(row.id)
   const wasUp =
@@ -124,7 +124,10 @@ function isLost(row: GuestRow, context: GuestContext): boolean {
 /** Start times are derived from uptimes, which are read some seconds apart. */
 const startSlackSec = 30
 
-/** No reading shows a node as offline while all nodes are off, or the only one. Its new start time does, afterwards. */
+/**
+ * Detects a guest that was stopped by its node's reboot. No poll shows a node as offline while the whole cluster is
+ * off, so only its new start time reveals this.
+ */
 function endedWithBoot(row: GuestRow, held: Motion | undefined, context: GuestContext): boolean {
   if (row.state !== 'stopped' || !held || context.stoppedByPerson.has(row.id)) return false
   const bootedAt = context.nodes.get(row.node)?.startedAt ?? 0
@@ -142,7 +145,7 @@ function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined
   const addresses = mergeAddresses(config?.addresses, context.reportedAddresses.get(identity.id))
   const written = config?.webPage?.written ?? null
   const isConfirmed = written !== null && written === context.extras?.confirmedPage(identity.id)
-  // Without spreads, V8 makes one object of the exact size. Thousands of rows are made for each reading.
+  // Avoid spreads, so that V8 allocates one object of the exact size. Thousands of rows are built per poll.
   return {
     id: identity.id,
     vmid: identity.vmid,
@@ -166,7 +169,7 @@ function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined
     webPage: isConfirmed ? written : null,
     proposedWebPage: isConfirmed ? null : proposalOf(config?.webPage, addresses[0]),
     lastBackup: context.extras?.lastBackup(identity.id) ?? null,
-    // A restored copy may have the same MAC address, but cannot run beside the original.
+    // A restored copy may have the same MAC address, but cannot run at the same time as the original.
     ...(config?.runsSteward && raw.status !== 'stopped' && { runsSteward: true as const }),
     lock: raw.lock ?? null,
     tags: before && before.tags.join(';') === (raw.tags ?? '') ? before.tags : tagsOf(raw.tags).slice(),
@@ -187,13 +190,16 @@ function toGuest(identity: Identity, raw: PveResource, moved: Motion | undefined
   }
 }
 
-/** PVE calls a lost node's guests "running" for five minutes, which would hide the failure. */
+/**
+ * Determines a guest's state. PVE reports a lost node's guests as "running" for five minutes, which would hide the
+ * failure.
+ */
 function stateOf(raw: PveResource, node: NodeRow | undefined): { state: GuestState; unknown: UnknownReason | null } {
   if (node?.state === 'offline' && node.unknown === 'node-silent') return { state: 'unknown', unknown: 'node-silent' }
   if (node?.ghost || node?.state === 'offline') return { state: 'unknown', unknown: 'node-offline' }
   // PVE's data dates from before the failure.
   if (node?.unknown === 'starting') return { state: 'unknown', unknown: 'starting' }
-  // For a backup of a guest that is off, only its process is started.
+  // To back up a stopped VM, PVE starts its QEMU process without booting it.
   if (raw.status === 'prelaunch' && raw.lock === 'backup') return { state: 'stopped', unknown: null }
   const state = states[raw.status ?? 'unknown'] ?? 'other'
   if (state === 'unknown')

@@ -1,11 +1,11 @@
 /**
- * The data to remember between two readings: when the values of a guest or node last changed. PVE updates them every 10
- * s (pvestatd) and repeats the old ones in between, or for ever if that daemon hangs. Therefore rates are based on the
- * guest's own uptime, and values that no longer change are noticed.
+ * What is remembered between polls about a guest or node, chiefly when its metrics last changed. pvestatd updates them
+ * every 10 s, and PVE repeats the old values in between, or forever if that daemon hangs. Rates are therefore based on
+ * the guest's own uptime, and frozen values are detected.
  */
 export type Motion = {
   uptime: number
-  /** Unix seconds of the reading in which `uptime` last changed. */
+  /** The time of the poll in which `uptime` last changed, in Unix seconds. */
   movedAt: number
   startedAt: number
   counters: Counters
@@ -15,17 +15,17 @@ export type Counters = { netIn: number; netOut: number; diskRead: number; diskWr
 export type Rates = { [K in keyof Counters]: number | null }
 
 /**
- * Values arrive every 10 s: if more time has passed between two of them than the uptime has increased, the clock was
- * put forward.
+ * Metrics arrive every 10 s. If the clock advanced this much more than the uptime, the clock must have been set
+ * forward.
  */
 const clockWasSetSec = 12
 
 const noRates: Rates = { netIn: null, netOut: null, diskRead: null, diskWrite: null }
 
 /**
- * Follows one guest or node from reading to reading. `uptime` is in seconds. The start time is the earliest one that
- * was calculated: a reading is up to 10 s old, so `now - uptime` can only be too late. If the clock was slow until now,
- * that time was too early, and every running guest would seem to have been unresponsive since then.
+ * Updates the tracked sample of a guest or node. `uptime` is in seconds. The earliest computed start time is kept,
+ * because metrics are up to 10 s old and `now - uptime` can only be too late. The exception is a clock that was slow
+ * until now: then the kept time is too early, and would make every running guest look unresponsive.
  */
 export function follow(before: Motion | undefined, uptime: number, counters: Counters, now: number): Motion {
   const fresh = now - uptime
@@ -49,5 +49,5 @@ export function follow(before: Motion | undefined, uptime: number, counters: Cou
   }
 }
 
-/** A counter that has decreased was reset (migration, restart of QEMU): no rate instead of a negative one. */
+/** A counter that decreased was reset by a migration or a QEMU restart, so report no rate instead of a negative one. */
 const rate = (from: number, to: number, seconds: number) => (to >= from ? (to - from) / seconds : null)

@@ -1,10 +1,10 @@
 import type { StorageRow } from '@steward/contracts'
 import type { ClusterState } from './cluster-state.ts'
 
-/** pvestatd reads a storage within ten seconds after it was added; until then PVE calls it unknown, like a dead one. */
+/** pvestatd polls a new storage within ten seconds. Until then PVE reports it as unknown, just like a dead one. */
 const firstSeenWithinSec = 30
 
-/** New storages that were not seen available yet: their state is not known, which is normal. */
+/** Gives new storages a grace period, during which an unknown state is normal. */
 export function waitForNew(
   rows: ReadonlyMap<string, StorageRow>,
   { now, before }: { now: number; before: ClusterState },

@@ -118,10 +118,10 @@ test('a guest is not lost if its node is on but cannot report its state', () => 
   }
   const mute = look('no-file-system', 10_010, before)
   expect(mute.nodes.get('birch')).toMatchObject({ state: 'offline', unknown: 'node-silent' })
-  // Its last state is kept, even after PVE has forgotten it.
+  // The guest's last state is kept, even after PVE has forgotten it.
   const lastSeen = { state: 'unknown', rawState: 'running' }
   expect(mute.guests.get('100')).toMatchObject({ ...lastSeen, unknown: 'node-silent', lostWithNode: false })
-  // It was on all the time, so it is not starting when the others see it again.
+  // The node was up all along, so it does not count as starting when the others see it again.
   const healed = read({ now: 10_015, status: whole, resources: [node('alder'), node('birch'), onBirch] }, mute)
   expect(healed.guests.get('100')).toMatchObject({ state: 'running', unknown: null })
   const off = look('offline', 10_020, mute)

@@ -10,10 +10,7 @@ import { settle, settleBytes, settleLoad } from './settle.ts'
  */
 export const stalledAfterSec = 30
 
-/**
- * A node that has come back reports nothing until the first round of its pvestatd, which takes a while on slow
- * hardware.
- */
+/** A rebooted node reports nothing until its pvestatd's first pass, which takes a while on slow hardware. */
 const startsWithinSec = 120
 
 export type NodeContext = {
@@ -25,7 +22,7 @@ export type NodeContext = {
   before: ReadonlyMap<string, NodeRow>
   motion: ReadonlyMap<string, Motion>
   presence: ReadonlyMap<string, Presence>
-  /** Nodes that have lost each other and answer Steward: their own answers show which of them is cut off. */
+  /** The state that each node reports for itself during a split, which shows which side is cut off. */
   selfReported: ReadonlyMap<string, 'online' | 'cut-off'>
   /**
    * Nodes that accept connections but cannot report their state, because one of their services has stopped or hangs.
@@ -56,10 +53,7 @@ export function toNodes(resources: readonly PveResource[], context: NodeContext)
 
 const noCounters = { netIn: 0, netOut: 0, diskRead: 0, diskWrite: 0 }
 
-/**
- * Removed nodes: they have guests but are in no member list, because their directory still exists
- * (docs/pve-behaviour.md §7.4).
- */
+/** Finds removed nodes that still own guests, because their directory was left behind (docs/pve-behaviour.md §7.4). */
 function ghostsOf(
   resources: readonly PveResource[],
   known: ReadonlyMap<string, NodeRow>,
@@ -122,7 +116,7 @@ function toNode(
     rootUsed: tells ? settleBytes(before?.rootUsed, raw.disk, raw.maxdisk) : null,
     rootMax: raw.maxdisk ?? before?.rootMax ?? null,
     ...detailsOf(details, before),
-    // PVE drops figures of this age, which is still the same trouble.
+    // PVE eventually drops stale metrics, but the stall is still the same one.
     stalledSince: stalled
       ? moved.movedAt
       : seen.unknown === 'statistics-stalled'
@@ -137,13 +131,13 @@ function memoryOf(
   details: PveNodeStatus | undefined,
   before: NodeRow | undefined,
 ): Pick<NodeRow, 'memory' | 'arc'> {
-  // The two figures are read at different times. A cache that is larger than all used memory has shrunk since.
+  // The two values are read at different times. A cache larger than all used memory must have shrunk in between.
   const arc = mem !== undefined && details?.arc && details.arc < mem ? details.arc : 0
   const memory = settleBytes(before?.memory, mem === undefined ? mem : mem - arc, maxmem)
   return arc === 0 ? { memory } : { memory, arc: settleBytes(before?.arc, arc, maxmem) ?? arc }
 }
 
-/** Its usage data, if there is any, dates from before the failure. */
+/** Whether a node has just returned and has sent no metrics since it failed. */
 function isStarting(name: string, moved: Motion | undefined, { presence, now }: NodeContext): boolean {
   const held = presence.get(name)
   if (held?.stayedUp) return false
@@ -189,7 +183,7 @@ function detailsOf(details: PveNodeStatus | undefined, before: NodeRow | undefin
     version: releaseOf(details.pveversion) ?? lasting.version,
     kernel: details['current-kernel']?.release ?? details.kversion ?? lasting.kernel,
     cpuModel: details.cpuinfo?.model ?? lasting.cpuModel,
-    // An empty text if there is none (pve-common: src/PVE/ProcFSTools.pm, read_cpuinfo).
+    // `hvm` is an empty string without hardware virtualization (pve-common: src/PVE/ProcFSTools.pm, read_cpuinfo).
     hvm: details.cpuinfo?.hvm === undefined ? lasting.hvm : details.cpuinfo.hvm !== '',
   }
 }
@@ -204,7 +198,9 @@ function votesOf(config: PveConfigNode | undefined): number | null {
   return Number.isInteger(votes) ? votes : null
 }
 
-/** The state of the node's local resource manager contains it as a text (pve-ha-manager: PVE/API2/HA/Status.pm). */
+/**
+ * PVE only reports maintenance mode inside the status text of the node's LRM (pve-ha-manager: PVE/API2/HA/Status.pm).
+ */
 function inMaintenance(name: string, ha: readonly PveHaRow[] | null): boolean {
   return (
     ha?.some(

@@ -2,15 +2,15 @@ import { type NodeAnswer, quorateOf } from './quorum.ts'
 import type { PveResource, PveStatusRow } from '@steward/pve-format'
 
 type Asked = {
-  /** The first one is from the node whose view is used. */
+  /** The first answer is from the node whose view is used. */
   answers: readonly NodeAnswer[]
   status: readonly PveStatusRow[] | null
 }
 
 /**
- * A node that has lost the others and answers Steward still reports its own state and guests; the others' data about it
- * is outdated. A guest that was recovered on another node since is reported by that node. `selfReported`: which of the nodes is
- * cut off, and which still has quorum.
+ * Replaces the outdated rows of an isolated node with what that node itself reports to Steward. A guest that has since
+ * been recovered on another node keeps that node's row. `selfReported` says which nodes are cut off and which still
+ * have quorum.
  */
 export function withOwnRows(resources: readonly PveResource[], { answers, status }: Asked) {
   const selfReported = new Map<string, 'online' | 'cut-off'>()

@@ -33,7 +33,7 @@ function diffRow<Row extends { id: string }>(before: Row, after: Row): RowChange
   return change
 }
 
-/** Lists and objects, such as a guest's address, are made again for each picture: their content is compared. */
+/** Compares by content, because arrays and objects such as a guest's address are rebuilt for each cluster state. */
 function same(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (!isObject(a) || !isObject(b) || Array.isArray(a) !== Array.isArray(b)) return false
@@ -45,8 +45,8 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null
 
 /**
- * The same list with its unchanged rows as the former objects, and the former list itself if nothing changed: later
- * comparisons can then be made by reference.
+ * Reuses the previous objects for unchanged rows, and the previous list if nothing changed, so that later comparisons
+ * can be by reference.
  */
 export function reuseRows<Row extends { id: string }>(
   before: ReadonlyMap<string, Row>,

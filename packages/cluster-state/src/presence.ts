@@ -2,9 +2,9 @@ import type { NodeRow } from '@steward/contracts'
 import type { NodeAnswer } from './quorum.ts'
 
 /**
- * Whether the cluster sees a node, and since when (Unix seconds); 0: since the first reading. `stayedUp`: Steward could
- * reach it while the cluster had lost it, so it has not booted since; `wasOff`: Steward could not. `joining`: it is a
- * new member that no other one has seen yet.
+ * Whether the cluster sees a node, and since when (Unix seconds; 0 means since the first poll). `stayedUp`: Steward
+ * could reach the node while the cluster could not, so it has not rebooted. `wasOff`: Steward could not reach it
+ * either. `joining`: the node is a new member that no other has seen yet.
  */
 export type Presence = { online: boolean; since: number; stayedUp?: boolean; wasOff?: boolean; joining?: true }
 
@@ -18,7 +18,7 @@ export function followPresence(
     off,
   }: {
     now: number
-    /** Nodes that report their own state, which does not make them members. */
+    /** Nodes that report their own state, which does not mean that the cluster sees them. */
     selfReported: ReadonlyMap<string, unknown>
     /** Nodes that accept connections but do not answer. */
     mute: ReadonlySet<string>
@@ -46,8 +46,7 @@ export function followPresence(
 }
 
 /**
- * A node's answer, or its missing answer, from before it left or returned says nothing about the present: it has to be
- * asked again.
+ * Discards a node's response, or its lack of one, from before the node left or returned. The node must be polled again.
  */
 export const stillValid =
   (presence: ReadonlyMap<string, Presence>) =>

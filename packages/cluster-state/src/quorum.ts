@@ -1,17 +1,17 @@
 import type { QdeviceAdvice, QuorumStatus, QuorumStep, QuorumView, QuorumVote } from '@steward/contracts'
 import type { PveConfigNode, PveHaRow, PveQdevice, PveResource, PveStatusRow } from '@steward/pve-format'
 
-/** One node's answer about its own view. */
+/** One node's own view of the cluster. */
 export type NodeAnswer = {
   node: string
   status: readonly PveStatusRow[] | null
   ha: readonly PveHaRow[] | null
-  /** Its own `/cluster/resources`: only read from a node that the others have lost. */
+  /** The node's own `/cluster/resources`, which is only read if the others have lost it. */
   resources?: readonly PveResource[] | null
-  /** When these were read (Unix seconds). */
+  /** When `resources` was read (Unix seconds). */
   ownAt?: number
   readAt: number | null
-  /** When it was asked (Unix seconds). */
+  /** When the node was queried (Unix seconds). */
   askedAt?: number
   notAsked: QuorumView['notAsked']
   refused?: true
@@ -77,9 +77,9 @@ export function judgeQuorum(input: QuorumInput): QuorumStatus {
 }
 
 /**
- * While votes are being lost, `/cluster/status` and the HA manager are read at different moments, and one reading may
- * look as if the expected votes had been lowered by hand. This only counts after a second reading shows the same.
- * `firstAt`: the time of the first such reading (Unix seconds).
+ * Requires a second poll to confirm that the expected votes were lowered manually. While votes are being lost,
+ * `/cluster/status` and the HA manager are read at different moments, which can look the same once. `firstAt` is the
+ * time of the first such poll (Unix seconds).
  */
 export function doubtLowered(
   quorum: QuorumStatus,
@@ -100,8 +100,8 @@ const isSingleNode = (status: readonly PveStatusRow[] | null) =>
   status !== null && status.length > 0 && !status.some((row) => row.type === 'cluster')
 
 /**
- * For some seconds a new cluster does not list its only node, and then the HA manager's older answer still says that
- * there is no quorum. A single member has no votes to lose, so neither shows a loss.
+ * For a few seconds, a new cluster does not list its only node, and the HA manager's older response still reports no
+ * quorum. A single member has no votes to lose, so neither counts as a loss.
  */
 function isStartingAlone(answer: NodeAnswer): boolean {
   const members = answer.status?.filter((row) => row.type === 'node').length
@@ -122,7 +122,10 @@ function toView(answer: NodeAnswer): QuorumView {
   return { node, quorate: quorateOf(answer), online, readAt, notAsked, ...how }
 }
 
-/** A node that is off does not answer Steward either; one that answers Steward but not its neighbours is cut off. */
+/**
+ * Classifies missing nodes. One that is off does not respond to Steward either; one that responds to Steward but not to
+ * its peers is cut off.
+ */
 function unheardOf(views: readonly QuorumView[]): QuorumStatus['unheard'] {
   const answered = views.filter((view) => view.online !== null)
   return answered.flatMap(({ node }) => {
@@ -168,7 +171,7 @@ function countVotes(input: QuorumInput, leader: QuorumView): Count {
   const present = sum(voters.map((voter) => (voter.present ? voter.votes : 0)))
   const majority = Math.floor(expected / 2) + 1
   if (votes.some((vote) => vote.present === null) || isStale(leader, present, majority))
-    // Without quorum no voter may fail; with it, the number is not known.
+    // Without quorum, no vote can be spared; with quorum, the margin is unknown.
     return { ...uncounted(votes), mayFail: leader.quorate ? null : 0, expected, needed: majority, qdevice }
   const lowered = leader.quorate === true && present < majority
   const needed = lowered ? present : majority
@@ -193,9 +196,9 @@ const votersOf = (votes: readonly QuorumVote[], qdevice: QuorumStatus['qdevice']
 
 type Situation = { voters: readonly Voter[]; present: number; majority: number; lowered: boolean; quorate: boolean }
 
-/** For each voter, the situation after only that one has left or returned. */
+/** Computes, for each voter, what happens if only that voter leaves or returns. */
 function stepsOf({ voters, present, majority, lowered, quorate }: Situation): Pick<Count, 'ifFails' | 'ifReturns'> {
-  // The lowered number of expected votes is not available; it cannot be less than the votes that are present
+  // PVE does not report the lowered number of expected votes, but it cannot be less than the votes present
   // (man/votequorum.5).
   const leastNeeded = lowered ? Math.floor(present / 2) + 1 : majority
   const after = (node: string | null, votes: number): QuorumStep => {
@@ -213,7 +216,7 @@ function stepsOf({ voters, present, majority, lowered, quorate }: Situation): Pi
   }
 }
 
-/** A node whose corosync has stopped still calls all others online, so it is not known which it really sees. */
+/** Detects an outdated view: a node whose corosync has stopped still lists all others as online. */
 const isStale = (leader: QuorumView, counted: number, needed: number) => leader.quorate === false && counted >= needed
 
 const uncounted = (votes: readonly QuorumVote[]) => ({

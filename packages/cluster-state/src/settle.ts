@@ -1,6 +1,6 @@
 /**
- * Rounding with memory. A value that is displayed as "3 %" need not be sent when it changes from 3.1 to 3.3: the
- * displayed value is kept until the new one has left its range. This keeps patches small and the screen calm.
+ * Rounding with hysteresis. A value displayed as "3 %" need not be sent when it changes from 3.1 to 3.3, so the
+ * displayed value is kept until the new one leaves its band. This keeps patches small and avoids flicker.
  */
 
 /** Keeps `shown` while `next` is within `band` of it, otherwise rounds `next` to `step`. */
@@ -18,10 +18,10 @@ export function settle(
 
 const load = { step: 0.01, band: 0.012 }
 
-/** A fraction 0..1, displayed in whole percent. */
+/** Rounds a fraction from 0 to 1 to whole percent, with hysteresis. */
 export const settleLoad = (shown: number | null | undefined, next: number | undefined) => settle(shown, next, load)
 
-/** Used bytes of `max`, in steps of about half a percent of the maximum, at least 1 MiB. */
+/** Rounds used bytes, with hysteresis, in steps of about half a percent of `max` and at least 1 MiB. */
 export function settleBytes(
   shown: number | null | undefined,
   next: number | undefined,
@@ -31,7 +31,8 @@ export function settleBytes(
 }
 
 /**
- * Bytes with three significant digits, as displayed: half a percent of a large disk is many times the size of a guest.
+ * Rounds bytes to the three significant digits that are displayed. Half a percent of a large disk would be many times
+ * the size of a guest.
  */
 export function settleExactly(shown: number | null | undefined, next: number | undefined): number | null {
   return settleInSteps(shown, next, Math.max(1_048_576, 10 ** (Math.floor(Math.log10(Math.max(1, next ?? 0))) - 2)))

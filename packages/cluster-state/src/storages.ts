@@ -9,7 +9,7 @@ type StorageContext = {
   reserved: ReadonlyMap<string, number> | undefined
 }
 
-/** Storage rows, one for each node that knows the storage. */
+/** Builds one row per storage and node. */
 export function toStorages(resources: readonly PveResource[], context: StorageContext): Map<string, StorageRow> {
   const rows = new Map<string, StorageRow>()
   for (const raw of resources) {

@@ -13,7 +13,7 @@ type Failures = {
   nodes: ReadonlyMap<string, NodeRow>
 }
 
-/** Adds tasks that have left the list of 25 since. A removed node has none. */
+/** Adds the failed tasks that have dropped out of PVE's list of 25, except for removed nodes. */
 export function withFailures(listed: ReadonlyMap<string, TaskRow>, { failures, nodes }: Failures) {
   const rows = new Map(listed)
   for (const [name, tasks] of failures ?? []) {
@@ -23,12 +23,12 @@ export function withFailures(listed: ReadonlyMap<string, TaskRow>, { failures, n
   return rows
 }
 
-/** The subject of a task; tasks without one are grouped by their type. */
+/** The subject of a task, or its type if it has none. */
 const aboutOf = ({ id, type }: Pick<PveTask, 'id' | 'type'>) => id || type
 
 /**
- * From a node's tasks since its first failure, newest first: the newest task of each kind for every subject with a
- * failure. Without them, a failure would seem to be the last result although a later task succeeded.
+ * Picks the newest task of each type for every subject that had a failure, from a node's tasks since its first failure
+ * (newest first). Without them, a failure would look like the latest result although a later task succeeded.
  */
 export function afterFailures(failed: readonly PveTask[], since: readonly PveTask[]): PveTask[] {
   const troubled = new Set(failed.map(aboutOf))
@@ -41,7 +41,8 @@ export function afterFailures(failed: readonly PveTask[], since: readonly PveTas
 }
 
 /**
- * By node: when a task last failed, or ended for a subject with an earlier failure. The failures are then read again.
+ * By node: when a task last failed, or last ended for a subject with an earlier failure. A change triggers rereading
+ * the failures.
  */
 export function lastTroubles(tasks: Iterable<TaskRow>): Map<string, number> {
   const ended = [...tasks].filter(({ endedAt }) => endedAt !== null)
@@ -72,7 +73,8 @@ function toTask(raw: PveTask, node: NodeRow | undefined): TaskRow {
 }
 
 /**
- * Final messages as returned by `/nodes/{node}/tasks/{upid}/status` (pve-common: src/PVE/Tools.pm upid_read_status).
+ * Classifies a task by its exit status from `/nodes/{node}/tasks/{upid}/status` (pve-common: src/PVE/Tools.pm
+ * upid_read_status).
  */
 export function taskState(task: { endtime?: number | undefined; status?: string | undefined }): TaskState {
   if (task.endtime === undefined && task.status === undefined) return 'running'
@@ -110,8 +112,8 @@ export function failedStarts(tasks: Iterable<TaskRow>): ReadonlySet<string> {
 export const stoppedIn = (tasks: Iterable<TaskRow>): ReadonlySet<string> => followStops(new Set(), tasks, new Set())
 
 /**
- * Updates the list of guests that a person has stopped: the latest power task of each guest decides. HA works as
- * root@pam, so for guests that HA manages, only tasks of other users count as a person's.
+ * Updates the set of guests that a user has stopped, based on each guest's latest power task. HA acts as root@pam, so
+ * for guests under HA only other users' tasks count.
  */
 export function followStops(
   before: ReadonlySet<string>,
@@ -121,7 +123,7 @@ export function followStops(
 ): Set<string> {
   const stopped = new Set(before)
   for (const [guest, task] of lastPowerTasks(tasks)) {
-    // A rollback only starts a guest if the snapshot has its memory.
+    // A rollback only starts a guest if the snapshot includes RAM.
     if (task.type === 'qmrollback' && isOff(guest)) continue
     const byPerson =
       stops.has(task.type) &&

@@ -10,7 +10,7 @@ const noble = findImage('ubuntu-24.04')
 const folder = 'https://cloud-images.ubuntu.com/releases/noble/'
 const file = 'ubuntu-24.04-server-cloudimg-amd64.img'
 
-/** A vendor's server with just these pages. */
+/** Fakes a vendor's server that has only these pages. */
 const vendor = (pages: Readonly<Record<string, string>>) => async (url: string) => {
   const page = pages[url]
   if (page === undefined) throw new Error(`404 ${url}`)

@@ -10,7 +10,7 @@ import { rocky10, rocky9 } from './catalog/rocky.ts'
 import { ubuntu2204, ubuntu2404, ubuntu2604 } from './catalog/ubuntu.ts'
 import type { Image } from './image.ts'
 
-/** The first one is preselected. */
+/** The cloud images on offer. The first is preselected. */
 export const catalog: readonly Image[] = [
   debian13,
   ubuntu2404,

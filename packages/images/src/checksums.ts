@@ -14,8 +14,8 @@ const tagged = /^SHA(?:256|512)\s*\((.+)\)\s*=\s*([0-9a-f]{64}|[0-9a-f]{128})$/i
 const bare = /^(?:[0-9a-f]{64}|[0-9a-f]{128})$/i
 
 /**
- * Finds a file's checksum in its vendor's list. `own`: the list is for this file only, so a hash without a name, or
- * under the file's original name, also counts. Comments and PGP's armour match nothing.
+ * Finds a file's checksum in its vendor's list. Set `own` if the list covers only this file; then a bare hash, or one
+ * under the file's original name, also counts. Comments and PGP armour are ignored.
  */
 export function findChecksum(list: string, file: string, { own = false } = {}): Checksum | null {
   const lines = list.split(/\r?\n/).map((line) => line.trim())
@@ -36,7 +36,7 @@ export function findChecksum(list: string, file: string, { own = false } = {}): 
   return byLength[0] === undefined || isAmbiguous ? null : toSum(byLength[0])
 }
 
-/** A typed or pasted checksum: the hash alone, or a whole line of a list. */
+/** Parses a checksum that the user entered: a bare hash, or a whole line of a checksum list. */
 export function readChecksum(typed: string): Checksum | null {
   const [hash] = /[0-9a-f]{64,}/i.exec(typed.trim()) ?? []
   return hash === undefined ? null : toSum(hash)

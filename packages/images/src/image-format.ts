@@ -3,7 +3,7 @@ export type ImageFormat = 'qcow2' | 'vmdk' | 'ova' | 'iso' | 'raw' | 'packed' | 
 
 export type ImageStart = {
   format: ImageFormat
-  /** PVE refuses it: it is only a part, and the rest is in another file. */
+  /** Whether the image depends on another file, in which case PVE rejects it. */
   isPart: boolean
 }
 
@@ -34,8 +34,8 @@ export function formatOf(start: Uint8Array): ImageStart {
 const isDisc = (start: Uint8Array) => ['CD001', 'BEA01', 'NSR0'].some((magic) => is(start, 32_769, magic))
 
 /**
- * Compares a file's first bytes with the type under which PVE would store it: PVE only checks disk images, and stores
- * everything else under the given name. `other`: it is neither a web page nor of that type. null: no contradiction.
+ * Checks a file's first bytes against the content type that it is uploaded as. PVE only checks disk images, and stores
+ * everything else unchecked. Returns `other` if the file is neither that type nor a web page, and null if it matches.
  */
 export function formatMismatch(
   kind: 'iso' | 'vztmpl' | 'import',
@@ -53,7 +53,7 @@ export function formatMismatch(
 }
 const tarballs = packed.slice(0, 4)
 
-/** QEMU, docs/interop/qcow2.txt: a backing file, or a separate data file. */
+/** Whether a qcow2 image has a backing file or a separate data file (QEMU, docs/interop/qcow2.txt). */
 function hasMore(start: Uint8Array): boolean {
   if (start.length < 80) return false
   const header = new DataView(start.buffer, start.byteOffset, start.byteLength)
@@ -61,6 +61,6 @@ function hasMore(start: Uint8Array): boolean {
   return header.getBigUint64(8) !== 0n || (features & 4) !== 0
 }
 
-/** A web page instead of the file, such as a sign-in page. */
+/** Detects a web page, such as a sign-in page, that was served instead of the file. */
 const isText = (start: Uint8Array) =>
   /^\s*<(?:!doctype|html|\?xml)/i.test(String.fromCharCode(...start.subarray(0, 200)))

@@ -3,9 +3,9 @@ export type CpuLevel = 1 | 2 | 3
 
 export type Firmware = 'bios' | 'uefi' | 'secure-boot'
 
-/** A cloud image of a distribution: the vendor's addresses, and the properties of the system inside. */
+/** A distribution's cloud image: where to download it, and the properties of the system inside. */
 export type Image = {
-  /** Saved in the notes of templates, so it is never reused. */
+  /** The id is stored in the notes of templates, so it must never be reused. */
   id: string
   name: string
   /**
@@ -13,11 +13,11 @@ export type Image = {
    * `{build}` in `url`. null if builds are deleted after a few days.
    */
   builds: { index: string; pattern: RegExp; url: string } | null
-  /** The newest build under a permanent name. null: only the index has its address. */
+  /** The permanent URL of the newest build; null if it must be looked up in the index. */
   latest: string | null
   /** The checksum file next to the image; `{file}` is the image's own name, `{build}` its build. */
   sums: string
-  /** The name of the first account. */
+  /** The name of the default user. */
   user: string
   cpu: CpuLevel
   /** Supported firmware; the first one is used. */
@@ -32,11 +32,11 @@ export type Image = {
   minGib: number
   /** The most important thing to know in advance (text `image.trouble-…`). */
   trouble: string
-  /** When the addresses and properties were last checked. */
+  /** When the URLs and properties were last verified. */
   checked: string
 }
 
-/** Default values. */
+/** The defaults for catalogue entries. */
 export const usual = {
   cpu: 1,
   firmware: ['bios', 'uefi', 'secure-boot'],

@@ -1,4 +1,4 @@
-/** Copies of the vendors' directories, by the beginning of their addresses. */
+/** A mirror, with the vendor URL prefixes that it replaces. */
 export type Mirror = { id: string; trees: readonly (readonly [vendor: string, mirror: string])[] }
 
 const ubuntu = 'https://cloud-images.ubuntu.com/'
@@ -43,8 +43,8 @@ export const mirrors: readonly Mirror[] = [
 ]
 
 /**
- * The same file on a mirror; null if it has none. Mirrors are hours behind, so under a permanent name they may have
- * another file than the one for the vendor's checksum.
+ * Returns the URL of the same file on a mirror, or null if it has none. Mirrors lag by hours, so a permanent URL there
+ * may not match the vendor's checksum.
  */
 export function atMirror(id: string, { url, build }: { url: string; build: string | null }): string | null {
   if (build === null) return null

@@ -1,12 +1,12 @@
 import { findChecksum, type Checksum } from './checksums.ts'
 import type { Image } from './image.ts'
 
-/** Reads a vendor's page; throws if that fails. */
+/** Fetches a vendor's page; throws if that fails. */
 export type Ask = (url: string) => Promise<string>
 
 export type Build = {
   url: string
-  /** null for a permanent name. */
+  /** The build's name; null if the URL is a permanent one. */
   build: string | null
   sum: Checksum
 }
@@ -21,7 +21,7 @@ export function buildsIn({ pattern }: { pattern: RegExp }, index: string): strin
 
 type Way = { what: 'builds' | 'latest'; find: () => Promise<Build> }
 
-/** The ways to find the newest build, preferring one with its own name. */
+/** Lists the strategies for finding the newest build, versioned URLs first. */
 export function waysTo(image: Image, ask: Ask): Way[] {
   const { builds, latest } = image
   const ways: Way[] = []
@@ -39,8 +39,8 @@ export function waysTo(image: Image, ask: Ask): Way[] {
 }
 
 /**
- * The newest build with its present checksum. A build with its own name is better than a permanent name: it is still
- * the same file when the download begins. If the vendor is just publishing, the other way is used.
+ * Finds the newest build and its current checksum. A versioned URL is preferred to a permanent one, because its file
+ * cannot change before the download starts. If the vendor is in the middle of publishing, the other is used.
  */
 export async function findNewest(image: Image, ask: Ask): Promise<Build> {
   let last: unknown
@@ -69,7 +69,7 @@ async function withSum(image: Image, at: Pick<Build, 'url' | 'build'>, ask: Ask)
   return { ...at, sum }
 }
 
-/** The name under which PVE stores it: it describes the image, and is different for each build. */
+/** The file name under which PVE stores an image. It describes the image, and is unique per build. */
 export const storedName = (image: Pick<Image, 'id'>, { build, sum }: Pick<Build, 'build' | 'sum'>): string =>
   `${image.id}-${(build ?? sum.value.slice(0, 12)).replaceAll(/[^A-Za-z0-9_.-]/g, '_')}.qcow2`
 
@@ -80,6 +80,6 @@ export function isOutdated(
 ): boolean | null {
   if (sum !== null && sum.value === newest.sum.value) return false
   if (build !== null && newest.build !== null) return byNumber(build, newest.build) < 0
-  // Under a permanent name, only the checksum distinguishes the files.
+  // Files at a permanent URL can only be told apart by their checksums.
   return sum !== null && sum.algorithm === newest.sum.algorithm && build === null ? true : null
 }

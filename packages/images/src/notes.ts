@@ -3,7 +3,7 @@ import type { Checksum } from './checksums.ts'
 
 /** The origin of a template, stored in PVE's own notes, so that it does not depend on Steward. */
 export type TemplateNotes = {
-  /** The template's name when it was created. PVE copies notes to clones, which are recognized by it. */
+  /** The template's name at creation. PVE copies notes to clones, and this name tells them apart from the template. */
   template: string | null
   /** The id in the catalogue; null for a custom image. */
   image: string | null
@@ -55,13 +55,13 @@ export const writeNotes = ({
 
 const ownLine = /^- (?:Template|Image|Build|Source|SHA256|SHA512|User|Guest agent|Created): /
 
-/** Keeps other text, and replaces the part about the template's origin. */
+/** Replaces the origin block in a template's notes, and keeps all other text. */
 export function replaceNotes(description: string, notes: TemplateNotes): string {
   const others = description.split(/\r?\n/).filter((text) => !ownLine.test(text))
   return [others.join('\n').trim(), writeNotes(notes)].filter(Boolean).join('\n\n')
 }
 
-/** Parses the notes, also with other text before, after or between them. null: there are none. */
+/** Parses the origin block, even with other text around or inside it. Returns null if there is none. */
 export function readNotes(description: string): TemplateNotes | null {
   const values = new Map<string, string>()
   for (const text of description.split(/\r?\n/)) {

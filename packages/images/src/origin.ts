@@ -15,11 +15,14 @@ export type Origin = {
   sum: Checksum | null
   /** YYYY-MM-DD */
   created: string | null
-  /** `guest`: it was a guest before. `words`: guessed from the name or the notes. */
+  /**
+   * How the origin was determined. `guest`: the template was made from a guest. `words`: guessed from the name or the
+   * notes.
+   */
   by: 'notes' | 'guest' | 'address' | 'words'
 }
 
-/** Codenames are used in the vendors' addresses, and in names that people choose. */
+/** Codenames appear in vendors' URLs, and in names that users choose. */
 const codenames: Readonly<Record<string, string>> = {
   'ubuntu-24.04': 'noble',
   'ubuntu-22.04': 'jammy',
@@ -30,7 +33,7 @@ const codenames: Readonly<Record<string, string>> = {
 
 const escaped = (text: string) => text.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`)
 
-/** "Debian 13", "debian13-template", "ubuntu_24.04": the parts of the id, with or without separators. */
+/** Builds a pattern for an image's id with any separators: "Debian 13", "debian13-template", "ubuntu_24.04". */
 function soundsLike({ id, name }: Image): RegExp {
   const parts = id === 'arch' ? ['arch', 'linux'] : id.split(/[-.]/)
   const words = [
@@ -47,7 +50,7 @@ const patterns = catalog
   .toSorted((one, other) => other.image.id.length - one.image.id.length)
 const imageIn = (text: string): Image | null => patterns.find(({ pattern }) => pattern.test(text))?.image ?? null
 
-/** The build in the vendor's address. */
+/** Extracts the build's name from a vendor's URL. */
 function buildIn(url: string, { builds }: Image): string | null {
   if (builds === null) return null
   const [first = '', ...rest] = builds.url.split('{build}').map(escaped)

@@ -1,4 +1,4 @@
-/** A copy of Debian's packages, and of Proxmox's if it has them. */
+/** A mirror of Debian's packages, and possibly of Proxmox's. */
 export type PackageMirror = { id: string; name: string; debian: string; security: string; pve: string }
 
 const proxmox = 'http://download.proxmox.com/debian/pve'
@@ -10,7 +10,7 @@ const university = (id: string, name: string, host: string): PackageMirror => ({
   pve: `https://${host}/proxmox/debian/pve`,
 })
 
-/** The only addresses that are measured: users cannot add any. */
+/** The only mirrors whose speed is measured. Users cannot add others. */
 export const packageMirrors: readonly PackageMirror[] = [
   {
     id: 'official',
@@ -22,9 +22,9 @@ export const packageMirrors: readonly PackageMirror[] = [
   university('tuna', 'TUNA 清华大学', 'mirrors.tuna.tsinghua.edu.cn'),
   university('ustc', 'USTC 中国科学技术大学', 'mirrors.ustc.edu.cn'),
   university('bfsu', 'BFSU 北京外国语大学', 'mirrors.bfsu.edu.cn'),
-  // It has no copy of Proxmox's packages.
+  // Aliyun does not mirror Proxmox's packages.
   { ...university('aliyun', 'Aliyun 阿里云', 'mirrors.aliyun.com'), pve: proxmox },
 ]
 
-/** Every mirror has it, and it is read at each `apt-get update`. */
+/** The URL of the index file that every mirror has, and that each `apt-get update` fetches. */
 export const indexOf = ({ debian }: PackageMirror): string => `${debian}/dists/stable/InRelease`

@@ -9,7 +9,7 @@ export type System = {
   cores: number
   /** MiB */
   memory: number
-  /** The smallest disk on which it runs; null if its own is large enough. */
+  /** The minimum disk size in GiB; null if the image is already large enough. */
   minGib: number | null
   /** Whether the QEMU guest agent is installed. */
   agent: boolean
@@ -18,13 +18,13 @@ export type System = {
   /** The most important thing to know in advance (text `system.trouble-…`). */
   trouble: string
   from: Ready | Packed
-  /** When its addresses were last checked. */
+  /** When the URLs were last verified. */
   checked: string
 }
 
-/** PVE downloads it. `disk`: its name inside an .ova file. */
+/** A disk image that PVE can download directly. `disk` is its name inside an .ova file. */
 type Ready = { index: string; pattern: RegExp; url: string; disk: string | null }
-/** The vendor only offers a compressed disk, which PVE does not unpack: a person does, and uploads it. */
+/** A compressed disk image that PVE cannot unpack, so the user must unpack and upload it. */
 type Packed = { page: string }
 
 export const isReady = (from: System['from']): from is Ready => 'url' in from
@@ -56,7 +56,7 @@ export const systems: readonly System[] = [
     memory: 4096,
     minGib: 10,
     agent: true,
-    // From its vendor's guide: no ballooning, and a CPU type with all features of the node.
+    // The vendor's guide asks for no ballooning, and a CPU type with all of the node's features.
     options: { balloon: '0', cpu: 'host', scsihw: 'virtio-scsi-pci' },
     trouble: 'talos',
     from: {

@@ -1,8 +1,8 @@
 import type { Locale } from './index.ts'
 
 /**
- * Words that must not appear in texts, each with its replacement: one thing has one name on every page, which is the
- * one in PVE's interface.
+ * Words that must not appear in strings, each with its replacement. Everything has one name on every page: the one in
+ * PVE's interface.
  */
 const banned: Readonly<Record<Locale, readonly (readonly [RegExp, string])[]>> = {
   en: [
@@ -47,7 +47,7 @@ const banned: Readonly<Record<Locale, readonly (readonly [RegExp, string])[]>> =
   ],
 }
 
-/** Banned words in a text, each with its replacement. */
+/** Lists the banned words in a string, each with its replacement. */
 export const bannedIn = (locale: Locale, text: string): string[] =>
   banned[locale].flatMap(([word, instead]) => {
     const [found] = word.exec(text) ?? []

@@ -2,12 +2,12 @@ import { createInstance, type i18n } from 'i18next'
 import type { Locale } from './index.ts'
 import { pluralLookup } from './plurals.ts'
 
-/** The texts of one language: area → key → text. */
+/** The strings of one language: area → key → string. */
 export type TextTree = Readonly<Record<string, Readonly<Record<string, string>>>>
 
 /**
- * An i18next instance without detector, backend or fallback language: a missing text is a bug and is passed to
- * `onMissing`, which throws in tests.
+ * Creates an i18next instance without detector, backend or fallback language. A missing string is a bug, and is
+ * reported to `onMissing`, which throws in tests.
  */
 export function createI18n(onMissing: (area: string, key: string) => void): i18n {
   const instance = createInstance()
@@ -30,7 +30,7 @@ export function createI18n(onMissing: (area: string, key: string) => void): i18n
   return instance
 }
 
-/** Every count has its thousands grouped, "4,378", without each text having to ask for it. */
+/** Formats every `count` with grouped thousands ("4,378"), so that individual strings need not ask for it. */
 const withGroupedCounts = (words: TextTree[string]): TextTree[string] =>
   Object.fromEntries(
     Object.entries(words).map(([key, text]) => [key, text.replaceAll('{{count}}', '{{count, number}}')]),

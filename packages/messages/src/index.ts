@@ -21,20 +21,20 @@ export function chooseLocale(wishes: readonly string[]): Locale {
 const between: Readonly<Record<Locale, string>> = { en: ', ', 'zh-CN': '、' }
 
 /**
- * Replaces the ", " between names by the separator of the language. A text with spaces is a sentence, and is not
- * changed.
+ * Replaces the ", " between names with the language's list separator. A value whose items contain spaces is a sentence,
+ * and is left unchanged.
  */
 export const separateNames = (value: string, locale: Locale): string =>
   /^[^\s,]+(?:, [^\s,]+)+$/.test(value) ? value.replaceAll(', ', between[locale]) : value
 
-/** The placeholders of a text: `{{name}}` and `{{count, number}}`. */
+/** The names of a string's placeholders, such as `{{name}}` and `{{count, number}}`. */
 export type Names<Text> = Text extends `${string}{{${infer P}}}${infer Rest}`
   ? (P extends `${infer Name},${string}` ? Name : P) | Names<Rest>
   : never
 
 /**
- * A translation has every key of the English texts except the `_one` forms (Chinese has no plural), no other keys, and
- * no placeholder that is missing in English.
+ * A valid translation: it has every English key except the `_one` forms (Chinese has no plural), no other keys, and no
+ * placeholder that English lacks.
  */
 export type Checked<English, Other> = {
   [K in Exclude<keyof English, `${string}_one`>]: K extends keyof Other

@@ -11,22 +11,21 @@ import type { PveTransport } from './transport.ts'
 
 export type CallOptions = {
   signal?: AbortSignal | undefined
-  /** Only this endpoint, without fail-over. */
+  /** Sends the call to this endpoint only, without failover. */
   via?: string | undefined
   /**
-   * Time limit for the whole call. Below 4000, a refused ticket looks like a time-out, because PVE delays each 401 by 3
-   * s.
+   * Timeout for the whole call. Below 4000, a rejected ticket looks like a timeout, because PVE delays each 401 by 3 s.
    */
   timeoutMs?: number | undefined
-  /** Time limit for each attempt from the moment it is sent, after which another node is tried if possible. */
+  /** Timeout for each attempt, counted from when it is sent. After it, another node is tried if possible. */
   answerMs?: number | undefined
-  /** Sent even if the endpoint is paused after failures, to find out whether it is back. */
+  /** Sends the call even if the endpoint is paused after failures, to find out whether it has recovered. */
   evenIfPaused?: boolean | undefined
-  /** This write may be sent again if no answer arrived, because it leaves nothing behind. */
+  /** Marks a write as safe to retry if no response arrived, because it has no lasting effect. */
   repeatable?: boolean | undefined
   /**
-   * Called for each row of a list as soon as it is parsed: what it returns takes the row's place. If that is an earlier
-   * object with the same content, a long list needs hardly any memory.
+   * Called for each row of a list as soon as it is parsed; its result replaces the row. Returning an earlier object
+   * with the same content lets a long list use hardly any memory.
    */
   keepRow?: ((row: unknown) => unknown) | undefined
 }
@@ -42,7 +41,7 @@ export type PveReply<T> = {
   changes?: string
 }
 
-/** A call that is not in the table: its parameters are not checked, and its reply has no type. */
+/** A call that is not in the call table. Its parameters are not validated, and its reply is untyped. */
 export type RawCall = { method: Method; path: string; args?: Readonly<Record<string, ParamValue>> }
 
 export type PveApi = {
@@ -52,7 +51,7 @@ export type PveApi = {
    * @throws PveError
    */
   call<N extends CallName>(name: N, args?: CallArgs<N>, options?: CallOptions): Promise<PveReply<CallReply<N>>>
-  /** Opens the websocket of a console that `via` has offered, with the identity that requested it. */
+  /** Opens the websocket of a console on the endpoint `via` that issued it, as the same user or token. */
   socket(via: string, path: string, query: Readonly<Record<string, string>>): WebSocket
   /**
    * Makes any other call. Names in braces in `path` are replaced from `args`, and the rest is sent. @throws PveError
@@ -62,7 +61,10 @@ export type PveApi = {
 
 type Prepared = { request: TransportRequest; secrets: string[] }
 
-/** The API for one identity. `auth` may be a function, so that a renewed ticket is used from the next call on. */
+/**
+ * Creates an API client for one user or token. `auth` may be a function, so that a renewed ticket is used from the next
+ * call on.
+ */
 export function createApi(transport: PveTransport, auth: PveAuth | (() => PveAuth)): PveApi {
   const identity = typeof auth === 'function' ? auth : () => auth
 

@@ -1,10 +1,10 @@
 export type TicketAuth = { kind: 'ticket'; ticket: string; csrf: string }
 
-/** The identity of a request. A token is `user@realm!id=uuid`. */
+/** The credentials of a request. A token has the form `user@realm!id=uuid`. */
 export type PveAuth = { kind: 'none' } | { kind: 'token'; token: string } | TicketAuth
 
 /**
- * Headers that carry the identity. Never a cookie and a token together: PVE would use the cookie and ignore the token.
+ * Builds the authentication headers. A cookie and a token are never sent together, because PVE would ignore the token.
  *
  * @throws TypeError when the value would break out of its header.
  */
@@ -21,7 +21,7 @@ export function authHeaders(auth: PveAuth, method: string): Record<string, strin
   }
 }
 
-/** Texts that must be masked in errors. */
+/** The strings in these credentials that must be masked in errors. */
 export function authSecrets(auth: PveAuth): string[] {
   switch (auth.kind) {
     case 'none':

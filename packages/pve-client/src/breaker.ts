@@ -2,20 +2,20 @@
 const failuresToPause = 2
 const firstPauseMs = 5_000
 const longestPauseMs = 60_000
-/** Slow growth, so that an endpoint that was down for half a minute is found again within ten seconds. */
+/** Pauses grow slowly, so that an endpoint that was down for half a minute is retried within ten seconds. */
 const growth = 1.5
 
 export type BreakerState = 'untried' | 'ok' | 'failing' | 'paused' | 'trial'
 
-/** Circuit breaker of one endpoint. Times are milliseconds of the clock that is passed in. */
+/** The circuit breaker of one endpoint. Times are in milliseconds, on the caller's clock. */
 export type Breaker = {
   state(now: number): BreakerState
   pausedUntil(): number | null
-  /** Whether a request may be sent. False during a pause; after it, exactly one caller gets the trial. */
+  /** Whether a request may be sent. False during a pause; afterwards, exactly one caller may send a trial request. */
   admit(now: number): boolean
   succeeded(): void
   failed(now: number): void
-  /** An attempt ended without a result for the endpoint (it was aborted), so another trial is allowed. */
+  /** Records an aborted attempt. It says nothing about the endpoint, so another trial request is allowed. */
   undecided(): void
 }
 

@@ -36,7 +36,7 @@ describe('recordings of a real PVE', () => {
       const call = templates.find(
         (template) => template.method === method && template.pattern.test(path.replace(/\?.*$/, '')),
       )
-      // Downloads are texts, which the client never requests.
+      // Downloads are plain text, and the client never requests them.
       if (!call || status !== 200 || body === undefined) continue
       used.add(call.name)
       const parsed = call.reply.safeParse(body.data)

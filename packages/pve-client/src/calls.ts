@@ -13,5 +13,5 @@ export type CallName = keyof typeof calls
 export type CallArgs<N extends CallName> = ArgsOf<(typeof calls)[N]>
 export type CallReply<N extends CallName> = z.output<(typeof calls)[N]['reply']>
 
-/** The table with the reply's type tied to the name, in a form that also works for a name that is a type parameter. */
+/** The call table, typed so that a generic call name still determines the reply type. */
 export const definitions: { readonly [N in CallName]: CallDefinition & { reply: z.ZodType<CallReply<N>> } } = calls

@@ -15,7 +15,7 @@ export type ProbedCertificate = {
   fingerprint: string
   altNames: string[]
   selfSigned: boolean
-  /** The system trusts it for this host: no pin is needed. */
+  /** Whether the system trusts the certificate for this host, so that no pinning is needed. */
   trustedBySystem: boolean
 }
 
@@ -48,8 +48,8 @@ export async function probeCertificate(options: {
 }
 
 /**
- * No secret is sent over these connections, so their keys need not withstand a quantum computer, which takes most of the
- * processor time of a handshake. Each node is probed several times a minute to see that it is on.
+ * No secret is sent over probe connections, so they skip post-quantum key exchange, which takes most of a handshake's
+ * CPU time. Each node is probed several times a minute to check that it is up.
  */
 let context: SecureContext | null = null
 const ecdhCurve = 'X25519:P-256:P-384:P-521'
@@ -69,7 +69,7 @@ function probe(options: {
       host,
       port,
       secureContext: (context ??= createSecureContext({ ecdhCurve })),
-      // Verification still runs, and its result is in `authorized`; it must just not end the handshake.
+      // Verification still runs and sets `authorized`, but a failure must not abort the handshake.
       rejectUnauthorized: false,
       ...(!isIP(host) && { servername: host }),
       ...(isAllowedAddress && { lookup: guardedLookup(isAllowedAddress) }),

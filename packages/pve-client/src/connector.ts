@@ -25,7 +25,7 @@ type ConnectorOptions = {
   isAllowedAddress: AllowTarget | undefined
 }
 
-/** The connection pool of one endpoint. The certificate is checked before undici may send anything. */
+/** Creates the connection pool of one endpoint. The certificate is verified before undici can send anything. */
 export function createAgent(endpoint: PveEndpoint, options: ConnectorOptions): Agent {
   return new Agent({
     connect: createConnector(endpoint, options),
@@ -43,12 +43,15 @@ export function createAgent(endpoint: PveEndpoint, options: ConnectorOptions): A
 }
 
 /**
- * Keys for these two are sent with the first message: the best one that PVE 9 knows, and the one of PVE 8. By default,
- * others are prepared as well, which takes half the time of a connection.
+ * Key shares for the two starred groups go into the first TLS message: the best group of PVE 9, and that of PVE 8. By
+ * default, more are prepared, which takes half of the connection time.
  */
 const curves = '*X25519MLKEM768:*X25519:P-256:P-384:P-521'
 
-/** Made once: Node would load all root certificates again for each connection, and pveproxy closes idle ones soon. */
+/**
+ * The TLS context is created once. Otherwise Node would reload all root certificates for each connection, and pveproxy
+ * closes idle connections quickly.
+ */
 let context: SecureContext | null = null
 
 function secureContext(): SecureContext {
@@ -56,7 +59,7 @@ function secureContext(): SecureContext {
   try {
     context = createSecureContext({ ecdhCurve: curves })
   } catch {
-    // A Node that was built with an older OpenSSL does not understand the list.
+    // Node builds with an older OpenSSL do not understand the list of curves.
     context = createSecureContext()
   }
   return context
@@ -75,7 +78,7 @@ function createConnector(
     timeout: connectMs,
     maxCachedSessions: 0,
     secureContext: secureContext(),
-    // There is no time limit for a call that hangs: only this shows that its node was restarted.
+    // A hung call has no timeout, so only TCP keep-alive reveals that its node was restarted.
     keepAliveInitialDelay: 10_000,
     ...(isAllowedAddress && { lookup: guardedLookup(isAllowedAddress) }),
   })
@@ -101,7 +104,7 @@ function createConnector(
   }
 }
 
-/** A resolver that leaves out addresses that are not allowed. */
+/** Creates a DNS resolver that filters out disallowed addresses. */
 export function guardedLookup(isAllowedAddress: AllowTarget): LookupFunction {
   return (hostname, options, callback) => {
     systemLookup(hostname, { ...options, all: true }, (failure, addresses) => {

@@ -6,9 +6,12 @@ export type PveEndpoint = {
   name: string
   host: string
   port: number
-  /** SHA-256 of the certificate as 'AA:BB:…'; null: it has to be trusted by the system. */
+  /** SHA-256 of the certificate as 'AA:BB:…'. If null, the system must trust the certificate. */
   fingerprint: string | null
-  /** Only used when requested by name: a removed node would report a cluster that no longer exists. */
+  /**
+   * Marks an endpoint that is only used when requested by name. A removed node, for example, would report a cluster
+   * that no longer exists.
+   */
   aside?: boolean
 }
 
@@ -38,8 +41,8 @@ export function normalizeFingerprint(text: string): string {
 }
 
 /**
- * Host and port from typed text: `pve1`, `pve1:8006`, `https://pve1:8006/`, `[fd00::1]`. The port defaults to 8006,
- * also with `https://`, because PVE only uses 443 behind a proxy, and then the port has to be typed.
+ * Parses user input into host and port: `pve1`, `pve1:8006`, `https://pve1:8006/`, `[fd00::1]`. The port defaults to
+ * 8006, even with `https://`, because PVE only uses 443 behind a proxy.
  *
  * @throws TypeError for http:// and anything that is not an address.
  */

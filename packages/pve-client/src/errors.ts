@@ -1,7 +1,4 @@
-/**
- * The kinds of errors, for decisions in the calling code. Each PVE status and each connection failure belongs to one of
- * them.
- */
+/** Error categories for callers to branch on. Every PVE status and every connection failure maps to one of them. */
 export type PveErrorKind =
   /** 401: no ticket, refused ticket or token, wrong password. PVE delays every 401 by 3 s. */
   | 'unauthorized'
@@ -12,7 +9,7 @@ export type PveErrorKind =
    * is sent.
    */
   | 'bad-request'
-  /** PVE ran the call and it failed; the reason is PVE's own sentence. */
+  /** PVE ran the call and it failed; `reason` is PVE's own message. */
   | 'failed'
   /** 501, or a call that this version has replaced by another one. */
   | 'not-in-this-version'
@@ -20,15 +17,18 @@ export type PveErrorKind =
   | 'node-unreachable'
   /** No server answered at the address. Nothing was sent. */
   | 'unreachable'
-  /** Not sent: the node has not answered an earlier call, and each further one would block another of its workers. */
+  /**
+   * The call was not sent, because an earlier call to the node still hangs and each further one would block another
+   * worker.
+   */
   | 'resting'
-  /** The time limit has passed. A write may have been carried out. */
+  /** The call timed out. A write may have been carried out. */
   | 'timeout'
   /** The connection was closed without an answer. A write may have been carried out; see docs/pve-behaviour.md §1.6. */
   | 'reset'
   /** The certificate is not the pinned one; `seenFingerprint` has the presented one. Nothing was sent. */
   | 'certificate-changed'
-  /** Without a pin: the system does not trust the certificate. Nothing was sent. */
+  /** No fingerprint is pinned, and the system does not trust the certificate. Nothing was sent. */
   | 'certificate-untrusted'
   /** This installation may not connect to the address. Nothing was sent. */
   | 'target-refused'
@@ -36,7 +36,7 @@ export type PveErrorKind =
   | 'bad-reply'
   /** The reply is longer than the client accepts. */
   | 'too-large'
-  /** The caller's signal ended the call. */
+  /** The caller aborted the call. */
   | 'aborted'
   /** PVE refused a write because the node that answered has no quorum. */
   | 'no-quorum'
@@ -56,8 +56,8 @@ export type PveErrorDetails = {
 }
 
 /**
- * Every failure of a call. `reason` and `fields` are PVE's words and may contain any text from a guest's owner: show
- * them as text, never as markup. Secrets that were sent with the call are masked in both.
+ * The error for any failed call. `reason` and `fields` come from PVE and may contain arbitrary text from a guest's
+ * owner, so show them as text, never as markup. Secrets that were sent with the call are masked in both.
  */
 export class PveError extends Error {
   override readonly name = 'PveError'
@@ -65,7 +65,7 @@ export class PveError extends Error {
   /** HTTP status, null if no status line arrived. */
   readonly status: number | null
   readonly reason: string
-  /** Parameter name → its problem; only for 400. */
+  /** Validation errors by parameter name; only set for status 400. */
   readonly fields: Record<string, string> | null
   /** Name in the call table, or method and path template for raw calls. */
   readonly call: string
@@ -75,7 +75,7 @@ export class PveError extends Error {
   readonly via: string | null
   /** True if the same call may succeed later and can be repeated without harm. */
   readonly retryable: boolean
-  /** A part of the request may have reached PVE, and may still be carried out. */
+  /** Whether any of the request may have reached PVE, in which case it may still be carried out. */
   readonly sent: boolean
   /** For `certificate-changed`: SHA-256 of the presented certificate. */
   readonly seenFingerprint: string | null
@@ -102,8 +102,9 @@ export class PveError extends Error {
 const describeCause = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause))
 
 /**
- * The node whose address PVE does not know. After a restart, pmxcfs only has the addresses of nodes that it has seen, so
- * without DNS a call that involves an offline node fails with 500 instead of 595 (docs/pve-behaviour.md §6.13).
+ * Extracts the node name from PVE's error about an unknown node address. After a restart, pmxcfs only has the addresses
+ * of nodes that it has seen, so without DNS a call that involves an offline node fails with 500 instead of 595
+ * (docs/pve-behaviour.md §6.13).
  */
 export const unresolvedNode = ({ reason }: Pick<PveError, 'reason'>): string | null =>
   /^hostname lookup '([^']+)' failed/.exec(reason)?.[1] ?? null

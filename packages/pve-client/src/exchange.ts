@@ -4,19 +4,20 @@ import { type Dispatcher, errors } from 'undici'
 import { ConnectFailure } from './connector.ts'
 import type { PveErrorKind } from './errors.ts'
 
-/** Limits in milliseconds. */
+/** Timeouts in milliseconds. */
 export type Timeouts = {
-  /** TCP and TLS together; checked about once a second. */
+  /** Covers the TCP and TLS handshakes together, and is checked about once a second. */
   connectMs: number
   /**
-   * Until the status line. PVE's internal proxy stops waiting after 30 s and answers 596, which is useful information.
+   * The wait for the status line. PVE's internal proxy gives up after 30 s and responds with 596, which is worth
+   * waiting for.
    */
   headersMs: number
-  /** Between two parts of the body. */
+  /** The wait between two chunks of the body. */
   bodyMs: number
-  /** The whole call with all its attempts. */
+  /** Covers the whole call, including retries. */
   totalMs: number
-  /** An endpoint that takes this long for a quick call has a problem, whatever the caller's own limit. */
+  /** An endpoint that takes this long for a fast call counts as failing, whatever the caller's own timeout. */
   silenceMs: number
 }
 
@@ -28,14 +29,14 @@ export const defaultTimeouts: Timeouts = {
   silenceMs: 5_000,
 }
 
-/** Default limit for one reply, which takes several times as much memory after parsing. */
+/** The default size limit of a reply. Parsed, a reply takes several times as much memory. */
 export const maxReplyBytes = 2 * 1024 * 1024
 
-/** Longer replies are read, parsed and processed one after another, because many at once would fill the memory. */
+/** Replies above this size are read, parsed and processed one at a time, because many at once would fill the memory. */
 const largeBytes = 256 * 1024
 let turn: Promise<void> = Promise.resolve()
 
-/** Resolves when it is this reply's turn; the next one follows after all immediate processing. */
+/** Waits until this large reply may be processed. The next one follows once all immediate processing is done. */
 async function takeTurn(): Promise<void> {
   const before = turn
   const { promise, resolve } = Promise.withResolvers<void>()
@@ -44,24 +45,27 @@ async function takeTurn(): Promise<void> {
   setImmediate(resolve)
 }
 
-/** A request as it is sent. */
+/** An encoded HTTP request. */
 export type WireRequest = {
   method: 'GET' | 'POST' | 'PUT' | 'DELETE'
   /** Path and query, encoded. */
   target: string
   headers: Record<string, string>
-  /** A stream is sent as it arrives, however long that takes; only the answer has a time limit. */
+  /** A stream is forwarded as it arrives, however long that takes; only the response has a timeout. */
   body: string | Readable | null
 }
 
 export type WireReply = { status: number; reason: string; contentType: string; body: string }
 
-/** A physical request without a complete reply. `sent` is false if no part of it can have reached the server. */
+/** An HTTP request that got no complete response. `sent` is false if none of it can have reached the server. */
 export class ExchangeFailure extends Error {
   readonly kind: PveErrorKind
   readonly sent: boolean
   readonly seenFingerprint: string | null
-  /** The call continues without its caller: resolves with the late answer, or null if the connection was closed. */
+  /**
+   * Set if the request is still running after its caller gave up. Resolves with the late response, or null if the
+   * connection was closed.
+   */
   readonly later: Promise<WireReply | null> | null
   constructor(
     kind: PveErrorKind,
@@ -84,17 +88,17 @@ export class ExchangeFailure extends Error {
 type ExchangeOptions = {
   origin: string
   signal: AbortSignal | undefined
-  /** The whole time, including the wait for a free connection. */
+  /** The total time left, including the wait for a free connection. */
   remainingMs: number
-  /** From the first byte sent (for a stream, the last one) to the last byte received. */
+  /** The timeout from the first byte sent (for a stream, the last) to the last byte received. */
   answerMs: number
   maxBytes: number
 }
 
 /**
- * One physical request. Ends with a reply of any status or with an ExchangeFailure, after `remainingMs` at the latest.
- * A request that was sent by then is not aborted: the node still works on it, and its answer shows that the node is
- * free again.
+ * Sends one HTTP request. Returns a reply of any status or throws ExchangeFailure, after `remainingMs` at the latest. A
+ * request that was already sent is not aborted: the node is still working on it, and its response shows that the node
+ * is free again.
  */
 export async function exchange(agent: Dispatcher, request: WireRequest, options: ExchangeOptions): Promise<WireReply> {
   const { signal, remainingMs, answerMs } = options
@@ -148,7 +152,7 @@ async function carryOut(
     method: request.method,
     headers: request.headers,
     body: request.body,
-    // Only the caller sets a limit.
+    // Disables undici's timeout in favour of the caller's.
     ...(request.body instanceof Readable ? {} : { headersTimeout: 0 }),
   })
   const contentType = headers['content-type']
@@ -160,7 +164,7 @@ async function carryOut(
   }
 }
 
-/** Reports when a request leaves the queue and is sent, because the time for the answer starts then. */
+/** Reports when a request leaves the queue and is sent, because the response timeout starts then. */
 function noticeSending(onSending: () => void): Dispatcher.DispatcherComposeInterceptor {
   return (dispatch) => (options, handler) =>
     dispatch(options, {

@@ -2,8 +2,8 @@ import type { ExchangeFailure, WireReply } from './exchange.ts'
 import type { TransportRequest } from './transport-request.ts'
 
 /**
- * The cheapest call that needs every part of a node's API. Every user may list the realms; a node behind another one
- * has to be named.
+ * Builds the cheapest call that exercises a node's whole API stack. Every user may list the realms, but a node that is
+ * reached through another must be named in the path.
  */
 export function quickCall(
   { purpose, signal, answerMs = 8_000, headers }: TransportRequest,
@@ -27,7 +27,7 @@ export function quickCall(
   }
 }
 
-/** docs/pve-behaviour.md §1.4 */
+/** Classifies a reply by what it says about the target node (docs/pve-behaviour.md §1.4). */
 export function endingOf({ status, reason }: WireReply): 'answered' | 'silent' | 'away' {
   if (status < 595 || status > 599) return 'answered'
   return status === 596 && /timed out/i.test(reason) ? 'silent' : 'away'
@@ -40,8 +40,8 @@ export function mayFailOver(request: TransportRequest, failure: ExchangeFailure)
 }
 
 /**
- * The endpoint answered, but is unable to work: its daemon or its cluster file system is down or hangs
- * (docs/pve-behaviour.md §1.7, §1.8). Another node can make the same call if it is not about a single node.
+ * Whether the endpoint responded but cannot do its job, because its daemon or cluster file system is down or hung
+ * (docs/pve-behaviour.md §1.7, §1.8). Another node can serve the call unless it is about a specific node.
  */
 export function isEntrySick(request: TransportRequest, reply: WireReply): boolean {
   if (request.node !== null) return false

@@ -18,8 +18,8 @@ export function encodeForm(params: Readonly<Record<string, ParamValue>>): string
 }
 
 /**
- * The value of a parameter that PVE stores URL-encoded (`sshkeys`): it is decoded once by the form decoder and once
- * more when it is used, so it must be encoded before it is added to the form.
+ * Encodes a parameter that PVE stores URL-encoded (`sshkeys`). PVE decodes it once with the form and again on use, so
+ * it must be encoded before it is added to the form.
  */
 export function urlencodedValue(text: string): string {
   return encode(text)
@@ -34,7 +34,7 @@ export function fillPath(template: string, values: Readonly<Record<string, Param
   return template.replaceAll(/\{([a-z_-]+)\}/g, (_, name: string) => encodeSegment(name, values[name]))
 }
 
-/** Names in braces in a path template, in order. */
+/** Lists the `{placeholders}` of a path template, in order. */
 export function pathParams(template: string): string[] {
   return [...template.matchAll(/\{([a-z_-]+)\}/g)].map((match) => match[1] ?? '')
 }

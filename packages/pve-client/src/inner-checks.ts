@@ -1,7 +1,7 @@
 /**
- * PVE's methods that check the calls of plans beyond their parameter schemas: permissions for storages, bridges and
- * devices, formats, locks, stored values and omissions. The simulator follows these methods. A test checks that the
- * list is complete.
+ * For each call that plans send, the PVE method that validates it beyond its parameter schema: permissions for
+ * storages, bridges and devices, formats, locks, stored values and omissions. The simulator mirrors these methods, and
+ * a test checks that the list is complete.
  */
 export const innerChecks: Readonly<Record<string, string>> = {
   'DELETE /cluster/backup/{id}': 'pve-manager: PVE/API2/Backup.pm, delete_job',

@@ -1,56 +1,52 @@
 /**
- * Prevents calls from piling up for a node that does not answer. Each call blocks one of three API workers until it is
- * answered, even if the caller no longer waits (docs/pve-behaviour.md §1.11): a time limit frees nothing, and a
- * repeated call blocks the next worker.
+ * Prevents calls from piling up on an unresponsive node. Each call blocks one of three API workers until it is
+ * answered, even if the caller has given up (docs/pve-behaviour.md §1.11). So a timeout frees nothing, and a retry
+ * blocks the next worker.
  */
 export type NodeGate = {
   /**
-   * Waits until these nodes may be called; the first is the one that is connected to.
+   * Waits until these nodes may be called. The first is the node that Steward connects to.
    *
-   * @throws NodeSilent when one of them is not called at the moment
+   * @throws NodeSilent when calls to one of them are suspended
    */
   enter(nodes: Way, call: Asking): Promise<Visit>
   /**
-   * Since when (milliseconds of the transport's clock) a call to this node has been waiting for an answer; null: it may
-   * be called.
+   * When the hung call to this node started, in milliseconds of the transport's clock; null if the node may be called.
    */
   silentSince(node: string, by: Door): number | null
-  /** A call is waiting longer than usual. */
+  /** Whether a call to this node is taking longer than usual. */
   isLate(node: string): boolean
-  /** It has answered before, but not recently, so its present state is not known. */
+  /** Whether the node has responded before but not recently, so that its current state is unknown. */
   isStale(node: string): boolean
   /**
-   * There is other proof that the call which hung has ended. A call whose connection is still open would have been
-   * answered by then; it is only dropped if the node itself was restarted since, or was disconnected
+   * Allows calls again when there is other evidence that a hung call has ended. A call whose connection is still open
+   * would have been answered by then, so it is only dropped if the node was restarted or disconnected
    * (`evenUnanswered`).
    */
   reopen(node: string, evenUnanswered: boolean): void
 }
 
-/** How a call reaches a node: over its own connection, or forwarded by another node. */
+/** How a call reaches a node: directly, or proxied by another node. */
 export type Door = 'direct' | 'handed-on'
-/** The connected node, and the one to which it forwards the call. */
+/** The node that Steward connects to, and the node to which that one forwards the call. */
 export type Way = readonly [entry: string, target: string | null]
 
 export type Asking = {
-  /** Answered from memory, so a delay means that the node has a problem. */
+  /** Whether PVE answers the call from memory, so that any delay means the node has a problem. */
   isQuick: boolean
-  /** Another node can be called instead of one that is already late. */
+  /** Whether another node can be called if this one is already slow. */
   hasChoice: boolean
-  /**
-   * Only useful together with other calls of the same moment: once one of them was answered, the others are sent at
-   * once.
-   */
+  /** Marks one of several calls that must be simultaneous. Once the first is answered, the others are sent at once. */
   together: boolean
   ended: AbortSignal
 }
 
 export type Visit = {
-  /** The caller no longer waits, while the node still works on the call, or hangs. */
+  /** Records that the caller has given up while the call is still running or hung. */
   leave(hasWaited: boolean): void
   /**
-   * `silent`: the connected node reported that the other one accepted the call but did not answer; `away`: that it did
-   * not accept the call.
+   * Records the outcome. `silent`: the proxying node reported that the target accepted the call but never responded.
+   * `away`: the target did not accept it.
    */
   end(how: 'answered' | 'silent' | 'away' | 'unknown'): void
 }
@@ -65,13 +61,13 @@ export class NodeSilent extends Error {
   }
 }
 
-/** How long after an answer the other calls of the same moment may be sent. */
+/** For this long after a response, calls marked `together` are sent without waiting. */
 const freshMs = 30
-/** After this time, a harmless call comes before one that may take long. */
+/** After this long without a response, a cheap probe is sent before any call that may be slow. */
 const staleMs = 2_000
-/** Quick answers take a few milliseconds. If one takes longer than this, further calls wait for it. */
+/** Fast calls take a few milliseconds. If one takes longer than this, further calls wait for it. */
 const lateMs = 1_000
-/** A call whose caller left early counts as late after this time. */
+/** A call whose caller gave up early counts as hung after this time. */
 const patienceMs = 8_000
 const lookAgainMs = 100
 
@@ -101,8 +97,8 @@ export function createNodeGate(now: () => number): NodeGate {
   const ownOf = (node: string) =>
     [...placeOf(node).flights].filter((flight) => flight.way[0] === node && isDirect(flight))
   /**
-   * A call that was lost behind a node that does not answer says nothing about the node behind it; and two nodes that
-   * are disconnected from each other may both answer Steward.
+   * A call that was proxied through an unresponsive node says nothing about its target. Also, two nodes that cannot
+   * reach each other may both respond to Steward.
    */
   const handedOnTo = (node: string) =>
     [...placeOf(node).flights].filter(
@@ -153,7 +149,7 @@ export function createNodeGate(now: () => number): NodeGate {
       for (const [node] of doors) placeOf(node).flights.add(flight)
       return {
         leave(hasWaited) {
-          // A caller that has hardly waited has learned nothing about the node.
+          // A caller that gave up almost at once has learned nothing about the node.
           flight.silentFromMs = hasWaited ? Math.max(performance.now(), atMs + lateMs) : atMs + patienceMs
           wakeWaiting()
         },

@@ -1,13 +1,13 @@
 import type { ParamKind } from './calls/define.ts'
 import { type ParamValue, pathParams, urlencodedValue } from './form.ts'
 
-/** `raw` does not change the value. */
+/** Parameters of kind `raw` are passed on unchanged. */
 export type ParamTable = Readonly<Record<string, ParamKind | 'raw'>>
 
 type Values = Record<string, ParamValue>
 
 /**
- * Divides the arguments of a call between the path and the form, each in the format of its kind.
+ * Splits a call's arguments between the path and the form, and formats each according to its kind.
  *
  * @throws TypeError for an unknown parameter, a missing one, or one of the wrong type.
  */

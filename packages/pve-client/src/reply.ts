@@ -19,7 +19,7 @@ export type Envelope = { data: unknown; total?: number; changes?: string }
 
 type Context = { request: TransportRequest; secrets: readonly string[] }
 
-/** The content of a 200 reply. @throws PveError for any other status, and for content that is not PVE's JSON. */
+/** Parses the body of a 200 reply. @throws PveError for any other status, and for a body that is not PVE's JSON. */
 export function readEnvelope(reply: TransportReply, context: Context, keepRow?: (row: unknown) => unknown): Envelope {
   if (reply.status !== 200) throw toPveError(reply, context)
   const parsed = Envelope.safeParse((keepRow && parseRows(reply.body, keepRow)) ?? parseJson(reply.body))
@@ -34,7 +34,7 @@ export function readEnvelope(reply: TransportReply, context: Context, keepRow?: 
 }
 
 /**
- * Parses `data` with the schema of its call. @throws PveError of kind bad-reply with the place and value of the error.
+ * Parses `data` with the schema of its call. @throws PveError of kind bad-reply, with the path and value that failed.
  */
 export function readData<T>(schema: z.ZodType<T>, data: unknown, reply: TransportReply, context: Context): T {
   const parsed = schema.safeParse(data)
@@ -80,7 +80,7 @@ function toPveError(reply: TransportReply, { request, secrets }: Context): PveEr
   })
 }
 
-/** docs/pve-behaviour.md §1.4 */
+/** Maps a status and its message to an error kind (docs/pve-behaviour.md §1.4). */
 function kindOf(status: number, reason: string): PveErrorKind {
   if (status >= 595 && status <= 599) return 'node-unreachable'
   switch (status) {
@@ -97,7 +97,7 @@ function kindOf(status: number, reason: string): PveErrorKind {
     case 500:
       return kindOfFailure(reason)
     default:
-      // PVE's API has neither redirects nor other successes, so another server is at this address.
+      // PVE's API uses no redirects and no other success codes, so a different server must be at this address.
       return status < 400 ? 'bad-reply' : 'failed'
   }
 }
@@ -115,7 +115,7 @@ function parseJson(body: string): unknown {
   try {
     return JSON.parse(body)
   } catch {
-    // Empty and foreign bodies are common (401, 59x, a proxy's page); the caller notices the missing format.
+    // Empty and non-JSON bodies are common (401, 59x, a proxy's error page). The caller handles them.
     return undefined
   }
 }

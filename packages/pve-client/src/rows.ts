@@ -4,9 +4,9 @@ const begin = '{"data":['
 const end = ']}'
 
 /**
- * Parses a reply that is nothing but a list of objects, some rows at a time, and passes each row through `keepRow`. Parsed
- * at once, a list of thousands of rows outlives the memory for short-lived objects, and removing it later costs more
- * than parsing it. Returns null for any other reply.
+ * Parses a reply that is just a list of objects in slices, and passes each row through `keepRow`. Parsed in one go,
+ * thousands of rows would be promoted to V8's old generation, and collecting them costs more than parsing them. Returns
+ * null for any other reply.
  */
 export function parseRows(body: string, keepRow: (row: unknown) => unknown): { data: unknown[] } | null {
   if (!body.startsWith(begin) || !body.endsWith(end)) return null
@@ -15,7 +15,7 @@ export function parseRows(body: string, keepRow: (row: unknown) => unknown): { d
   let from = begin.length
   try {
     while (from < last) {
-      // Inside a text or an inner list, this would leave an open quotation mark or bracket, which JSON.parse refuses.
+      // A split inside a string or nested list would leave an open quote or bracket, which JSON.parse rejects.
       const border = body.indexOf('},{', from + sliceLength)
       const to = border < 0 ? last : border + 1
       const rows: unknown = JSON.parse(`[${body.slice(from, to)}]`)

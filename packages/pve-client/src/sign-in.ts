@@ -9,7 +9,7 @@ export type TfaMethod = 'totp' | 'recovery' | 'webauthn' | 'u2f' | 'yubico'
 export type TicketResult = {
   kind: 'ticket'
   auth: TicketAuth
-  /** With realm, as PVE returns it. */
+  /** Includes the realm, as PVE returns it. */
   username: string
   /** Area → privilege → propagate: a rough summary, not exact for each path. */
   cap: Record<string, Record<string, number>>
@@ -21,7 +21,7 @@ export type TicketResult = {
 
 export type TfaRequired = {
   kind: 'tfa'
-  /** To be sent back with the answer; useless for anything else. */
+  /** A partial ticket, which is only good for submitting the second factor. */
   challenge: string
   methods: TfaMethod[]
   username: string
@@ -46,7 +46,7 @@ export async function signIn(transport: PveTransport, options: SignInOptions): P
     username,
     realm,
     password,
-    // 7.x needs it to return the challenge for the next step; later versions ignore it (PVE::API2::AccessControl).
+    // PVE 7 needs this flag to return the second-factor challenge; later versions ignore it (PVE::API2::AccessControl).
     'new-format': true,
     ...(otp !== undefined && { otp: withKind(otp.trim()) }),
   })
@@ -73,7 +73,8 @@ export async function renewTicket(transport: PveTransport, auth: TicketAuth, use
 }
 
 /**
- * The sign-in page for an OpenID realm, and the node that has started the sign-in and can finish it. @throws PveError
+ * Starts an OpenID sign-in. Returns the provider's sign-in URL, and the only node that can finish the sign-in. @throws
+ * PveError
  */
 export async function openIdAddress(
   transport: PveTransport,
@@ -98,10 +99,10 @@ export async function finishOpenId(
   return complete(toResult(data, via, transport.now()))
 }
 
-/** Meanwhile the node contacts the provider, which may be far away. */
+/** The timeout for OpenID calls, during which the node contacts a provider that may be far away. */
 const providerMs = 20_000
 
-/** PVE delays a refusal by 3 s. If a node takes much longer, another one is tried, because a person is waiting. */
+/** PVE delays a rejection by 3 s. If a node takes much longer, another one is tried, because a user is waiting. */
 const answerMs = 8_000
 
 async function askForTicket(
@@ -146,7 +147,10 @@ const isHalfTicket = (ticket: string): boolean => halfTicket.test(ticket)
 
 const tfaMethods = ['totp', 'recovery', 'webauthn', 'u2f', 'yubico'] as const
 
-/** The factors that a partial ticket offers. Its second field is the percent-encoded challenge (PVE::AccessControl). */
+/**
+ * Lists the second factors that a partial ticket offers. Its second field is the percent-encoded challenge
+ * (PVE::AccessControl).
+ */
 export function challengeMethods(ticket: string): TfaMethod[] {
   const field = ticket.split(':')[1] ?? ''
   let challenge: unknown

@@ -14,7 +14,7 @@ function fakeApi(
 ): PveApi & { asked: number } {
   const api = {
     asked: 0,
-    // A generic method cannot be written for just two calls.
+    // TypeScript cannot type a generic method that handles only two of the calls.
     call: async (name: string, args: { start?: number }) => {
       if (name === 'taskLog') {
         const { lines } = logs[Math.min(api.asked, logs.length) - 1] ?? { lines: [] }

@@ -6,7 +6,7 @@ import { parseUpid } from '@steward/pve-format'
 export type TaskEnd = {
   /** `lost`: PVE does not know the result, because the worker was killed or its node failed. */
   outcome: 'ok' | 'warnings' | 'failed' | 'lost'
-  /** PVE's words: OK, WARNINGS: n, or the error message. */
+  /** PVE's exit status: OK, WARNINGS: n, or the error message. */
   exitStatus: string
   /** Number of warnings, 0 if there are none. */
   warnings: number
@@ -23,21 +23,21 @@ export function toTaskEnd(exitStatus: string): TaskEnd {
 
 export type WaitOptions = {
   signal?: AbortSignal
-  /** Time between two requests; 1000 by default. */
+  /** The polling interval; 1000 by default. */
   intervalMs?: number
   /** How long temporary failures (node not reachable) are tolerated; 60000 by default. */
   patienceMs?: number
   now?: () => number
   sleep?: (ms: number, signal?: AbortSignal) => Promise<unknown>
-  /** Called for each new line of the log; needs one more request each time. */
+  /** Called for each new log line. Setting it costs one more request per poll. */
   onLog?: (line: { n: number; t: string }) => void
 }
 
 const defaultSleep = (ms: number, signal?: AbortSignal): Promise<unknown> => delay(ms, undefined, signal && { signal })
 
 /**
- * Waits for the end of a task by querying its node. It only means that the worker has ended: for guests under HA, the
- * work itself follows as a separate task.
+ * Polls a task's node until the task ends. That only means that the worker has exited: for guests under HA, the actual
+ * work follows as a separate task.
  *
  * @throws PveError: of kind aborted, of any permanent kind, or the last temporary one after `patienceMs`.
  */
@@ -68,7 +68,7 @@ export async function waitForTask(api: PveApi, upid: string, options: WaitOption
     try {
       const { data } = await api.call('taskStatus', { node, upid }, { signal })
       lastSeen = now()
-      // After the status, because the last lines are written before the task counts as stopped.
+      // Read the log after the status, because the last lines are written before the task counts as stopped.
       if (onLog) await readLog()
       if (data.status === 'stopped') return toTaskEnd(data.exitstatus ?? 'unexpected status')
     } catch (failure) {

@@ -1,24 +1,24 @@
 import type { WireReply, WireRequest } from './exchange.ts'
 
-/** A request from the layer above. */
+/** A request as the API layer passes it to the transport. */
 export type TransportRequest = WireRequest & {
   call: string
   /** Path without query, for errors. */
   path: string
-  /** It changes nothing, so it can be repeated. */
+  /** Whether the request is read-only, and thus safe to retry. */
   reading: boolean
   /** The node in the path: a 59x or a missing answer is about that node, not about the endpoint. */
   node: string | null
-  /** Depends on disks, a storage or a guest, which may take long although the API works. */
+  /** Whether the request depends on disks, a storage or a guest, and may be slow even when the API is healthy. */
   slow: boolean
   purpose?: string | undefined
-  /** One of several readings that have to be from the same moment. All others are made one after another. */
+  /** Marks one of several reads that must be simultaneous. All other requests to a node are sent one at a time. */
   together?: boolean | undefined
   via?: string | undefined
   signal?: AbortSignal | undefined
-  /** For the whole call with all its attempts. */
+  /** The timeout for the whole call, including retries. */
   timeoutMs?: number | undefined
-  /** For each attempt, from the moment it is sent. */
+  /** The timeout for each attempt, counted from when it is sent. */
   answerMs?: number | undefined
   evenIfPaused?: boolean | undefined
   /** The longest reply that is accepted. */

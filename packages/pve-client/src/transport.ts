@@ -15,14 +15,14 @@ import { endingOf, isEntrySick, mayFailOver, quickCall } from './failover.ts'
 import { createNodeGate, NodeSilent, type Visit } from './node-gate.ts'
 import type { TransportReply, TransportRequest } from './transport-request.ts'
 
-/** One physical request, for counting. Contains no parameters or secrets. */
+/** A record of one HTTP request, for statistics. Contains no parameters or secrets. */
 export type RequestRecord = {
   /** Milliseconds of the transport's clock when it was sent. */
   at: number
   via: string
   method: WireRequest['method']
   call: string
-  /** The purpose, in the caller's own words. */
+  /** A label that the caller chose for the request. */
   purpose: string | null
   status: number | null
   /** Connection failure; null if there was a status. */
@@ -34,7 +34,7 @@ export type EndpointHealth = {
   name: string
   host: string
   port: number
-  /** `paused`: not used until `pausedUntil`; `trial`: the one request after a pause is active. */
+  /** `paused`: the endpoint is not used until `pausedUntil`. `trial`: the first request after a pause is in flight. */
   state: BreakerState
   pausedUntil: number | null
   lastError: { kind: PveErrorKind; reason: string; at: number; seenFingerprint: string | null } | null
@@ -54,11 +54,11 @@ export type PveTransport = {
   /** Sends one request, failing over between endpoints; any HTTP status is a reply. @throws PveError */
   send(request: TransportRequest): Promise<TransportReply>
   /**
-   * Since when (milliseconds) a call to this node has been without an answer, so that nothing is sent there. null: it
-   * may be called.
+   * When the hung call that blocks further requests to this node started, in milliseconds; null if the node may be
+   * called.
    */
   silentSince(node: string): number | null
-  /** There is other proof than an answer that calls no longer hang on this node: see `NodeGate`. */
+  /** Allows calls to a node again when there is other evidence that it no longer hangs. See `NodeGate`. */
   reopen(node: string, evenUnanswered: boolean): void
   /** A websocket to one endpoint, over TLS with the pinned certificate. `target` is the path with its query. */
   socket(via: string, target: string, headers: Readonly<Record<string, string>>): WebSocket
@@ -71,20 +71,23 @@ export type TransportOptions = {
   endpoints: readonly PveEndpoint[]
   /** The wall clock in milliseconds, for times that are reported. */
   now?: () => number
-  /** A clock in milliseconds that never jumps, for the pauses of endpoints. Default: `now`, or else the process's own. */
+  /** A monotonic clock in milliseconds, used for pausing endpoints. Defaults to `now`, or else the process's own. */
   monotonic?: () => number
   onRequest?: (record: RequestRecord) => void
   timeouts?: Partial<Timeouts>
   /** Checks each address after name resolution, before a connection is made. Default: all are allowed. */
   isAllowedAddress?: AllowTarget
-  /** Default for calls without their own limit; 2 MiB by default. */
+  /** The size limit for calls that do not set their own; 2 MiB by default. */
   maxReplyBytes?: number
 }
 
 type Member = {
   key: string
   endpoint: PveEndpoint
-  /** Its name until the cluster reported the nodes' names: consoles that it offered before can still be opened. */
+  /**
+   * The endpoint's name before the cluster reported its node names, kept so that consoles issued earlier can still be
+   * opened.
+   */
   formerName: string | null
   agent: Agent
   breaker: Breaker
@@ -95,7 +98,7 @@ type Member = {
 
 type Limits = {
   deadline: number
-  /** Another endpoint can answer the same request. */
+  /** Whether another endpoint can serve the same request. */
   hasChoice: boolean
 }
 
@@ -145,7 +148,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     for (const dropped of old.values()) dropped.agent.close().catch(() => dropped.agent.destroy())
   }
 
-  /** One physical request, which is recorded. */
+  /** Sends and records one HTTP request. */
   const attempt = async (member: Member, request: TransportRequest, limits: Limits): Promise<TransportReply> => {
     const visit = await enter(member, request, limits)
     const at = now()
@@ -191,7 +194,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     }
   }
 
-  /** Waits until the nodes for this call have answered earlier calls. */
+  /** Waits until the nodes involved have responded to earlier calls. */
   const enter = async (
     { endpoint, breaker }: Member,
     request: TransportRequest,
@@ -217,7 +220,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     }
   }
 
-  /** A call without a waiting caller still blocks its worker: its late answer shows that the node works again. */
+  /** An abandoned call still blocks its worker, and its late response shows that the node has recovered. */
   const follow = (member: Member, visit: Visit, { kind, later }: ExchangeFailure) => {
     if (!later) return visit.end('unknown')
     visit.leave(kind === 'timeout')
@@ -230,8 +233,8 @@ export function createTransport(options: TransportOptions): PveTransport {
   }
 
   /**
-   * A slow call would hide that the node hangs, and so would a call that another node forwards: instead, a quick call
-   * blocks just one worker there if it hangs.
+   * Probes the node with a fast call first. A slow or proxied call would hide that the node hangs, whereas a hung probe
+   * blocks only one worker.
    */
   const prove = async (member: Member, request: TransportRequest, limits: Limits): Promise<void> => {
     const { name } = member.endpoint
@@ -244,7 +247,7 @@ export function createTransport(options: TransportOptions): PveTransport {
         await attempt(member, quickCall(request, node === name ? null : node), limits)
   }
 
-  /** All attempts on one endpoint: a read is repeated after a lost connection. */
+  /** Makes all attempts on one endpoint. A read is retried after a lost connection. */
   const ask = async (member: Member, request: TransportRequest, limits: Limits): Promise<TransportReply> => {
     try {
       await prove(member, request, limits)
@@ -267,7 +270,7 @@ export function createTransport(options: TransportOptions): PveTransport {
     const open = members.filter(({ endpoint }) => !endpoint.aside)
     const first = open.findIndex((member) => member.key === preferred)
     const usual = first < 0 ? open : [...open.slice(first), ...open.slice(0, first)]
-    // An endpoint that is already late is tried last.
+    // An endpoint that is already slow to respond is tried last.
     const isLate = ({ endpoint: { name } }: Member) => gate.isLate(name) || gate.silentSince(name, 'direct') !== null
     const inOrder = [...usual.filter((member) => !isLate(member)), ...usual.filter(isLate)]
     const direct = request.reading && inOrder.find(({ endpoint }) => endpoint.name === request.node)

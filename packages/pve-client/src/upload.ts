@@ -12,16 +12,18 @@ export type Upload = {
   node: string
   storage: string
   content: UploadContent
-  /** As PVE stores it: letters, digits, `_`, `.` and `-`. */
+  /** The file name as PVE stores it: letters, digits, `_`, `.` and `-`. */
   name: string
   /** The exact size of `file`. */
   bytes: number
   file: Readable
-  /** Called for each part before it is sent. */
+  /** Called for each chunk before it is sent. */
   onPiece?: (piece: Uint8Array) => void
-  /** PVE compares it with the received data before it moves the file into place. */
+  /** PVE verifies the received data against this checksum before it moves the file into place. */
   sha256?: string | undefined
-  /** The endpoint that receives it, preferably the node itself, because any other one copies it there by SSH. */
+  /**
+   * The endpoint to upload to. The target node itself is best, because any other node copies the file there over SSH.
+   */
   via: string
   signal?: AbortSignal | undefined
 }
@@ -29,7 +31,7 @@ export type Upload = {
 const path = '/nodes/{node}/storage/{storage}/upload'
 
 /**
- * Forwards a file while it arrives, no faster than PVE accepts it. Returns the id of the task that moves it into place.
+ * Streams a file to PVE, with backpressure. Returns the id of the task that moves it into place.
  *
  * @throws PveError
  */
@@ -61,12 +63,12 @@ export async function uploadFile(transport: PveTransport, auth: PveAuth, upload:
   return readData(z.string(), readEnvelope(reply, context).data, reply, context)
 }
 
-/** The buffer for PVE; the rest is not read from the source yet. */
+/** How much is buffered for PVE before reading from the source pauses. */
 const waitingBytes = 1024 * 1024
 
 /**
- * Forwarded with events: a promise for each part would take a third of the time. Data that arrives while PVE is busy is
- * sent as one part, which takes a quarter less time than many.
+ * Streams the file between the multipart header and footer. Uses events, because a promise per chunk would cost a third
+ * of the time. Data that arrives while PVE is busy is sent as one chunk, which saves a quarter of the time.
  */
 function between(before: Buffer, { file, onPiece }: Upload, after: Buffer): Readable {
   let waiting: Buffer[] = [before]

@@ -1,19 +1,19 @@
 import * as z from 'zod'
 
-// How replies are read:
-// - Unknown keys are dropped: PVE adds keys in minor releases.
+// How replies are parsed:
+// - Unknown keys are dropped, because PVE adds keys in minor releases.
 // - A key that is absent or null is absent in the output.
-// - Flags stay 0 | 1 as PVE sends them (or absent, which is not always "no"); "0", "1", true, false become 0 | 1.
-// - Numbers may arrive as strings ("0.00", "1") because Perl does not tell them apart; they become numbers.
-// - Texts may arrive as numbers for the same reason; they become strings.
-// - States and types are plain strings: a new state must not make a whole list unreadable.
+// - Flags become 0 | 1, also from "0", "1", true and false. An absent flag does not always mean "no".
+// - Numbers may arrive as strings ("0.00", "1"), because Perl does not distinguish them; they become numbers.
+// - Strings may arrive as numbers for the same reason; they become strings.
+// - States and types are plain strings, so that a new state does not make a whole list unreadable.
 
 const decimal = /^\s*-?\d+(\.\d+)?([eE][+-]?\d+)?\s*$/
 
 /** A number, which PVE may send as a string. */
 export const numeric = z.union([z.number(), z.string().regex(decimal).transform(Number)])
 
-/** A text, which PVE may send as a number. */
+/** A string, which PVE may send as a number. */
 export const text = z.union([z.string(), z.number().transform(String)])
 
 /** PVE's boolean: 0 or 1. */
@@ -94,13 +94,13 @@ function isPlain(value: unknown, kinds: ReadonlyMap<string, string>): boolean {
   return known > 1 && 'id' in value && 'type' in value
 }
 
-/** For calls that answer `{"data":null}`, and those whose answer does not matter. */
+/** The schema for calls that return `{"data":null}`, or whose result does not matter. */
 export const nothing = z.unknown().transform(() => null)
 
 /** The id of the started task. */
 export const upidText = z.string().regex(/^UPID:/)
 
-/** The error in a reply: path and value of the first wrong place. */
+/** Describes the first schema mismatch in a reply by its path and value. */
 export function describeMismatch(error: z.ZodError, data: unknown): string {
   const first = error.issues[0]
   if (!first) return 'the reply has an unexpected shape'
@@ -114,7 +114,7 @@ export function describeMismatch(error: z.ZodError, data: unknown): string {
 
 type Place = { path: PropertyKey[]; expected: string }
 
-/** Unions nest their issues: the branch that got furthest has the wrong place. */
+/** Unions nest their issues. The branch that got furthest points to the actual mismatch. */
 function deepest(issue: z.core.$ZodIssue, path: PropertyKey[]): Place {
   const here: Place = { path, expected: issue.message.replace(/, received .*$/, '') }
   if (issue.code !== 'invalid_union') return here

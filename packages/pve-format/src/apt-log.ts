@@ -1,4 +1,7 @@
-/** `apt-get update` ends well without an answer, too, and goes on with the lists that it had (docs/pve-behaviour.md §4.18). */
+/**
+ * What `apt-get update` managed to fetch. It succeeds even if no repository responds, and keeps the old lists
+ * (docs/pve-behaviour.md §4.18).
+ */
 export type Fetched = {
   /** Address and reason of the first list that could not be fetched. */
   missed: string | null

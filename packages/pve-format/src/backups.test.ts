@@ -47,7 +47,7 @@ test('protected and renamed backups are neither deleted nor counted', () => {
 
 test('a rule for days keeps the last backup of each day, and one for weeks those of weeks without a kept day', () => {
   const twice = [madeOn(23, 10), madeOn(23, 2), madeOn(22), madeOn(21)]
-  // Today will have a newer one, so both of this morning are deleted.
+  // There will be a newer backup today, so both of this morning's are deleted.
   expect(backupsDeletedBy(readKeep('keep-daily=2'), twice, noon)).toEqual([
     madeOn(23, 10).volid,
     madeOn(23, 2).volid,

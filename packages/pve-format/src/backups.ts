@@ -1,11 +1,14 @@
-/** The data in a backup's name: its guest, and the time on the node's own clock. */
+/** The guest and the node's local time, as encoded in a backup's name. */
 export type BackupName = { vmid: number; kind: 'qemu' | 'lxc'; madeAt: number }
 
 /** The names of vzdump's files, and of snapshots in Proxmox Backup Server. */
 const file = /vzdump-(qemu|lxc|openvz)-(\d{3,9})-(?:(\d{4})_(\d\d)_(\d\d)-(\d\d)_(\d\d)_(\d\d))?/
 const snapshot = /(?:^|[:/])backup\/(vm|ct)\/(\d{3,9})\/(\S*)/
 
-/** `madeAt` counts from 1970 as if that clock showed UTC; 0 if the name has no time. null: it has no guest either. */
+/**
+ * Parses a backup's name; returns null if it names no guest. `madeAt` treats the node's local time as UTC, and is 0 if
+ * the name has no time.
+ */
 export function readBackupName(volid: string): BackupName | null {
   const [, type, vmid, ...time] = file.exec(volid) ?? []
   if (vmid !== undefined) {
@@ -18,7 +21,7 @@ export function readBackupName(volid: string): BackupName | null {
   return { vmid: Number(groupId), kind: group === 'vm' ? 'qemu' : 'lxc', madeAt: Date.parse(at) / 1000 || 0 }
 }
 
-/** How many backups of each guest a storage keeps: `keep-last`, `keep-daily` and so on. Without rules it keeps all. */
+/** A storage's retention rules per guest: `keep-last`, `keep-daily` and so on. Without rules, all backups are kept. */
 export type Keep = Readonly<Record<string, number>>
 
 export function readKeep(rules: string | Readonly<Record<string, unknown>> | undefined): Keep {
@@ -32,14 +35,17 @@ export function readKeep(rules: string | Readonly<Record<string, unknown>> | und
 }
 
 /**
- * With this number of backups of a guest, PVE only makes another one if it may delete an older one (pve-manager:
- * PVE/VZDump.pm). 0: no limit.
+ * The number of backups per guest at which PVE only makes another if it may delete an older one (pve-manager:
+ * PVE/VZDump.pm). 0 means no limit.
  */
 export const backupLimit = (keep: Keep): number => Object.values(keep).reduce((sum, count) => sum + count, 0)
 
 type Kept = { volid: string; takenAt: number | null; protected: boolean }
 
-/** In the order in which PVE applies them; each keeps the newest backup of that many periods. */
+/**
+ * The retention rules in the order in which PVE applies them. Each keeps the newest backup per period, for the
+ * configured number of periods.
+ */
 const spans: readonly [string, (at: Date) => string][] = [
   ['keep-last', (at) => at.toISOString()],
   ['keep-hourly', (at) => at.toISOString().slice(0, 13)],

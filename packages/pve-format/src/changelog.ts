@@ -1,4 +1,4 @@
-/** The news of one version: its new lines, and the security holes that they fix. */
+/** The changelog lines of an update, and the vulnerabilities that it fixes. */
 export type News = { lines: readonly string[]; fixes: readonly string[] }
 
 const head = /^\S+ \(([^)]+)\) /
@@ -6,8 +6,9 @@ const hole = /\b(?:CVE-\d{4}-\d{4,7}|PSA-\d{4}-\d{5}(?:-\d+)?|DSA-\d{4}(?:-\d+)?
 const linesAtMost = 40
 
 /**
- * A Debian changelog has its newest entry first. `from`: the installed version; without one only the newest counts. null:
- * it is none, since PVE answers what apt-get has printed, whatever came of it (pve-manager: PVE/API2/APT.pm, changelog).
+ * Extracts the entries newer than the installed version `from` from a Debian changelog, or only the newest if there is
+ * none. Returns null if the text is no changelog: PVE returns whatever apt-get printed, even an error (pve-manager:
+ * PVE/API2/APT.pm, changelog).
  */
 export function newsIn(text: string, from: string | undefined): News | null {
   const lines: string[] = []

@@ -1,6 +1,6 @@
 import type { NetworkInterface } from './replies.ts'
 
-/** Names in a list of PVE; `none` means an empty one. */
+/** Splits PVE's list of port names; `none` is the empty list. */
 export const portsOf = (text: string | undefined): string[] =>
   (text ?? '').split(/[\s,;]+/).filter((port) => port !== '' && port !== 'none')
 
@@ -10,19 +10,19 @@ export type Interface = {
   /** PVE's type: bridge, bond, vlan, eth, OVSBridge … */
   type: string
   active: boolean
-  /** The card only exists in the configuration. */
+  /** Whether the card is configured but does not exist. */
   missing: boolean
   /** Ports of a bridge, or the cards of a bond. */
   ports: readonly string[]
-  /** The interface below a VLAN. */
+  /** A VLAN's parent interface. */
   device: string | null
   /**
-   * IPv4 from DHCP, or IPv6 from DHCP or the router: no API call can set that (pve-manager: PVE/API2/Network.pm,
-   * update_network).
+   * Whether the interface uses DHCP or IPv6 autoconfiguration, which no API call can set (pve-manager:
+   * PVE/API2/Network.pm, update_network).
    */
   automatic: boolean
   automatic6: boolean
-  /** Under the API's names, in its format. */
+  /** The settings, with the API's names and formats. */
   settings: Readonly<Record<string, string>>
 }
 
@@ -69,10 +69,7 @@ export function readInterface(row: NetworkInterface): Interface {
 /** `enp2s0.20` is VLAN 20 on enp2s0, even if only a bridge refers to it. */
 const deviceIn = (name: string): string | null => /^(.+)\.\d+$/.exec(name)?.[1] ?? null
 
-/**
- * An interface and all those that it depends on: the ports of a bridge, the cards of a bond, the interface below a
- * VLAN.
- */
+/** Lists an interface and everything that it depends on: a bridge's ports, a bond's members, a VLAN's parent. */
 export function withUnder(name: string, all: readonly Interface[], above: readonly string[] = []): string[] {
   if (above.includes(name)) return []
   const found = all.find((one) => one.name === name)
@@ -85,7 +82,10 @@ export function withUnder(name: string, all: readonly Interface[], above: readon
 export const usersOf = (name: string, all: readonly Interface[]): Interface[] =>
   all.filter((one) => one.name !== name && (one.ports.includes(name) || one.device === name))
 
-/** A wireless card may only send with its own MAC address. On every PVE, its name begins like this. */
+/**
+ * Whether the card is wireless, which limits it to sending with its own MAC address. All PVE versions name such cards
+ * `wl…`.
+ */
 export const isWireless = (name: string): boolean => name.startsWith('wl')
 
 /** Whether the interface has the node's own address, ignoring the prefix length. */
@@ -96,7 +96,7 @@ export const hasAddress = ({ settings }: Interface, address: string): boolean =>
 export type InterfaceChange = {
   /** null: PVE's diff does not show which interface the lines belong to. */
   name: string | null
-  /** It does not exist yet, or no longer. */
+  /** Whether the interface is added, removed or modified. */
   kind: 'new' | 'gone' | 'changed'
   before: readonly string[]
   after: readonly string[]

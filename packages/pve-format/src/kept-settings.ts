@@ -1,32 +1,31 @@
-/** An object's settings by PVE's own names, each as the text that PVE's calls accept. An absent key is not set. */
+/** An object's stored settings, with PVE's names and in the format that its API accepts. An absent key is not set. */
 export type KeptSettings = Readonly<Record<string, string>>
 type Row = Readonly<Record<string, unknown>>
 
-/** Passwords, keys and tokens are never kept. SSH keys are public, but name people. */
+/** Passwords, keys and tokens are never stored. SSH keys are public, but identify their owners. */
 const secretKey = /pass(word|wd|phrase)?$|secret|token|(^|[-_])keys?$|keyring|^sshkeys$|^env/i
 const privateKey = /-----BEGIN [A-Z ]*PRIVATE KEY/
 /**
- * Settings that take free options: QEMU's arguments, a container's command, those of a mount or of an interface, the
- * address of a proxy.
+ * Settings with free-form content: QEMU arguments, a container's command, mount and interface options, and a proxy URL.
  */
 const freeOptions = /(^|\.)(args|entrypoint|options6?|http_proxy)$/
 const secretOption =
   /(pass(word|wd|phrase)?|pwd|secret|token|psk|auth|(\b|_|api)key\d?)\s*[=:,\s]|\s(-u|--user)[\s=]*[^\s:]+:|:\/\/[^/\s]*:[^/\s]*@/i
 
-/** Stands for free options with a password among them: they are set, but not kept. */
+/** Replaces a free-form setting that contains a password, to record that it is set without storing it. */
 export const hiddenLine = '********'
 
-/** The line as it may be kept; null: not at all. */
+/** Removes secrets from a setting before it is stored. Returns null if it must not be stored at all. */
 export function keptLine(key: string, line: string): string | null {
   if (isRawKey(key)) return keptRawLines(key, line)
   if (secretKey.test(key) || privateKey.test(line)) return null
   return freeOptions.test(key) && secretOption.test(line) ? hiddenLine : line
 }
 
-/** A container's `lxc.*` lines, which PVE passes on to LXC. Its API shows them, but cannot set them. */
+/** Whether this is a container's raw `lxc.*` setting. PVE's API shows those, but cannot set them. */
 export const isRawKey = (key: string): boolean => key.startsWith('lxc.')
 
-/** A key may occur several times, so each gets all its values, one on each line. */
+/** Groups raw `lxc.*` pairs by key. A key may occur several times, so its values are joined with newlines. */
 export const rawSettings = (pairs: readonly (readonly string[])[]): KeptSettings =>
   Object.fromEntries(
     [...Map.groupBy(pairs, ([key = '']) => key)].map(([key, own]) => [
@@ -53,7 +52,7 @@ export const withoutSecretLines = (settings: KeptSettings): KeptSettings =>
 /** PVE keeps these lists as hashes, and prints them in another order each time (pve-storage: src/PVE/Storage/Plugin.pm). */
 const unordered = new Set(['content', 'content-dirs', 'nodes', 'users', 'privs', 'prune-backups', 'resources'])
 
-/** One spelling for values that mean the same. Earlier releases kept a value with parts as JSON. */
+/** Normalizes a value, so that equivalent values compare equal. Earlier releases stored structured values as JSON. */
 export function inOneSpelling(key: string, value: unknown): string {
   const parts = typeof value === 'string' ? partsInJson(value) : value
   if (typeof parts === 'object' && parts !== null && !Array.isArray(parts))
@@ -83,7 +82,7 @@ export const settingsIn = (row: Row, left: RegExp): KeptSettings =>
     }),
   )
 
-/** The objects of one of PVE's lists, by their names. */
+/** Indexes the settings of the objects in a PVE list by their ids. */
 export const settingsById = (rows: readonly Row[], id: string): Map<string, KeptSettings> => {
   const left = new RegExp(`^(${id}|digest|next-run)$`)
   return new Map(rows.map((row) => [String(row[id]), settingsIn(row, left)]))

@@ -1,6 +1,6 @@
 /**
- * The entry for a name that users choose. `record[name]` would find a function for a node, storage or bridge that is
- * called `constructor` or `valueOf`.
+ * Looks up a user-chosen name safely. `record[name]` would return a function for a node, storage or bridge called
+ * `constructor` or `valueOf`.
  */
 export const ownValue = <Value>(record: Readonly<Record<string, Value>>, name: string): Value | undefined =>
   Object.hasOwn(record, name) ? record[name] : undefined

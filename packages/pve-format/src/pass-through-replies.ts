@@ -21,8 +21,8 @@ import type {
 } from './replies.ts'
 
 /**
- * PVE's reply to each call that the browser makes through Steward, by the call's name in the contract. The server and
- * the web app are both compiled against it. Texts in these replies are untrusted.
+ * The reply types of the PVE calls that the browser makes through Steward, by call name. Both the server and the web
+ * app are compiled against them. Strings in these replies are untrusted.
  */
 export type PassThroughReplies = {
   guestStatus: GuestStatus
@@ -80,7 +80,7 @@ export type PassThroughReplies = {
   backupJobs: readonly BackupJob[]
 }
 
-/** Containers report only `ha` of these. */
+/** A guest's live status. Of these fields, containers only report `ha`. */
 export type GuestStatus = {
   qmpstatus?: string | undefined
   memhost?: number | undefined
@@ -106,7 +106,7 @@ export type GuestInterface = {
   inet?: string | undefined
   inet6?: string | undefined
 }
-/** An error of the agent itself replaces its answer. */
+/** The guest agent's list of interfaces, or its error. */
 export type AgentInterfaces = {
   result: readonly GuestInterface[] | { error: { class?: string | undefined; desc?: string | undefined } }
 }

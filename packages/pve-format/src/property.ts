@@ -1,6 +1,6 @@
 /**
- * A value with parts, such as `local-lvm:vm-100-disk-0,discard=on,size=32G`: an optional first value without a name,
- * then options in their order (pve-common: src/PVE/JSONSchema.pm, parse_property_string).
+ * A property string such as `local-lvm:vm-100-disk-0,discard=on,size=32G`: an optional unnamed first value, then
+ * options in order (pve-common: src/PVE/JSONSchema.pm, parse_property_string).
  */
 export type Property = { first: string | null; options: Readonly<Record<string, string>> }
 
@@ -19,14 +19,17 @@ export function parseProperty(text: string): Property {
 export const printProperty = ({ first, options }: Property): string =>
   [...(first === null ? [] : [first]), ...Object.entries(options).map(([name, value]) => `${name}=${value}`)].join(',')
 
-/** The same text with one option changed or, for null, removed; the others keep their places. */
+/** Sets one option of a property string, or removes it if `value` is null. The other options keep their order. */
 export function withOption(text: string, name: string, value: string | null): string {
   const { first, options } = parseProperty(text)
   const { [name]: _, ...others } = options
   return printProperty({ first, options: value === null ? others : { ...options, [name]: value } })
 }
 
-/** PVE writes 1, but accepts all of these (pve-common: src/PVE/JSONSchema.pm, parse_boolean). */
+/**
+ * Whether a PVE boolean is true. PVE writes 1, but also accepts on, yes and true (pve-common: src/PVE/JSONSchema.pm,
+ * parse_boolean).
+ */
 export const isOn = (text: string | undefined): boolean => /^(1|on|yes|true)$/i.test(text ?? '')
 /** Not the opposite of `isOn`: a setting that is absent has its default, and is neither. */
 export const isOff = (text: string | undefined): boolean => /^(0|off|no|false)$/i.test(text ?? '')

@@ -1,6 +1,6 @@
 const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
-/** This package runs in browsers and in Node, whose own functions for base64 differ. */
+/** Decodes base64 by hand, because this package runs in both browsers and Node, whose functions differ. */
 function bytesOf(base64: string): Uint8Array | null {
   if (base64.length % 4 !== 0) return null
   const values = Array.from(base64.replace(/=+$/, ''), (digit) => digits.indexOf(digit))
@@ -37,7 +37,7 @@ function isWhole(type: string, base64: string): boolean {
   const parts = partsOf(base64)
   if (!parts || textOf(parts[0]) !== type) return false
   const [, first, second] = parts
-  // Keys of a hardware device end with the name of their application.
+  // Hardware security keys have an extra field at the end: the application name.
   const count = parts.length - (type.startsWith('sk-') ? 2 : 1)
   if (type.includes('ed25519')) return count === 1 && first?.length === 32
   // OpenSSH refuses RSA keys under 1024 bits.
@@ -50,8 +50,8 @@ const line =
   /^(?:(?:"(?:\\"|[^"])*"|[^\s"])+[ \t]+)?((?:ssh-(?:ed25519|rsa)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\.com))[ \t]+([A-Za-z0-9+/]+={0,3})(?:[ \t][^\p{Cc}]*)?$/u
 
 /**
- * A line of `authorized_keys`, with or without options before the key. PVE passes each line to `ssh-keygen -l`, which
- * refuses a truncated key.
+ * Whether the text is a valid `authorized_keys` line, with or without options. PVE passes each line to `ssh-keygen -l`,
+ * which rejects a truncated key.
  */
 export function isPublicKeyLine(text: string): boolean {
   const [, type, base64] = line.exec(text.trim()) ?? []

@@ -75,7 +75,7 @@ export type PveHaRow = {
   'armed-state'?: string | undefined
 }
 
-/** `/cluster/ha/status/manager_status`: an agent that is `active` holds a watchdog (docs/pve-behaviour.md §14.3). */
+/** `/cluster/ha/status/manager_status`. An `active` LRM has its watchdog armed (docs/pve-behaviour.md §14.3). */
 export type HaManagerStatus = {
   lrm_status?: Readonly<Record<string, { state?: string | undefined }>> | undefined
 }
@@ -87,7 +87,7 @@ export type PveConfigNode = {
   nodeid?: string | number | undefined
   quorum_votes?: string | number | undefined
   ring0_addr?: string | undefined
-  /** Its addresses on links 0 to 7. */
+  /** The node's addresses on links 0 to 7. */
   [address: `ring${number}_addr`]: unknown
 }
 
@@ -140,7 +140,10 @@ export type StorageConfig = {
 }
 /** `/nodes/{node}/status`. */
 export type PveNodeStatus = {
-  /** Bytes of ZFS's cache, which are part of the used memory. From the node's history; PVE 8 does not report it. */
+  /**
+   * The size of the ZFS cache in bytes, which counts as used memory. Read from the node's RRD data; PVE 8 does not
+   * report it.
+   */
   arc?: number | undefined
   uptime: number
   cpu?: number | undefined
@@ -298,7 +301,7 @@ export type Snapshot = {
   /** "prepare", "commit" or "delete" while it is being created or removed, and permanently if that has failed. */
   snapstate?: string | undefined
 }
-/** The present and the future value of a key. */
+/** The current and the pending value of a setting. */
 export type PendingRow = {
   key: string
   value?: string | undefined

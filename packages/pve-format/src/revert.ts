@@ -7,12 +7,15 @@ import { withOption } from './property.ts'
 /** Settings by their keys; null: not set. */
 type Lines = Readonly<Record<string, string | null>>
 
-/** Why a guest cannot get a former setting back. */
+/** Why a guest setting cannot be reverted. */
 export type Obstacle = 'hidden' | 'raw' | 'fixed' | 'volume' | 'size' | 'boot'
 
 const anyOf = (keys: string) => new RegExp(`^(${keys.trim().split(/\s+/).join('|').replaceAll('#', '\\d+')})$`)
 
-/** The keys that PVE's API sets in an existing guest, without secrets and those that PVE keeps itself. `#`: a number. */
+/**
+ * The keys that PVE's API can set on an existing guest, except secrets and keys that PVE manages itself. `#` stands for
+ * a number.
+ */
 const ofVm = anyOf(`
   acpi affinity agent allow-ksm amd-sev arch args audio0 autostart balloon bios boot bootdisk cicustom citype ciupgrade
   ciuser cores cpu cpulimit cpuunits description efidisk0 freeze hookscript hostpci# hotplug hugepages ide# intel-tdx
@@ -27,9 +30,9 @@ const ofContainer = anyOf(`
 const requiredInContainer = /^(memory|ostype|rootfs)$/
 
 /**
- * Sorts the former settings of a guest into those that can be put back and those that cannot. `now`: its configuration
- * for the next start. `unusedN` is in neither: PVE writes these lines when disks are attached and detached, and removing
- * one would destroy its volume.
+ * Divides a guest's former settings into those that can be reverted and those that cannot. `now` is its configuration
+ * including pending changes. `unusedN` is in neither group: PVE writes these lines when disks are attached and
+ * detached, and removing one would destroy its volume.
  */
 export function checkGuestRevert(lines: Lines, now: ConfigValues): { possible: Lines; left: Map<string, Obstacle> } {
   const left = new Map<string, Obstacle>()
@@ -57,7 +60,7 @@ function obstacleTo(key: string, line: string | null, change: Change): Obstacle 
   const { now } = change
   const isContainer = 'rootfs' in now
   if (isRawKey(key)) return 'raw'
-  // A hidden value that is written over could not be restored by an undo.
+  // An undo could not restore a hidden value once it is overwritten.
   if (isHidden(key, line) || isHidden(key, now[key])) return 'hidden'
   if (!(isContainer ? ofContainer : ofVm).test(key)) return 'fixed'
   if (line === null) return isContainer && requiredInContainer.test(key) ? 'fixed' : null
@@ -92,7 +95,10 @@ export const revertibleKeys = {
     remove repeat-missed schedule script stdexcludes stop stopwait storage tmpdir vmid zstd`),
 }
 
-/** Settings that a type of storage only accepts when it is added (pve-storage: `fixed` in the options of each plugin). */
+/**
+ * Settings that can only be set when a storage is created, by storage type (pve-storage: `fixed` in the options of each
+ * plugin).
+ */
 const fixedByType = new Map([
   ['cifs', keysIn('server snapshot-as-volume-chain')],
   ['dir', keysIn('snapshot-as-volume-chain')],
@@ -102,7 +108,7 @@ const fixedByType = new Map([
   ['zfspool', keysIn('pool')],
 ])
 
-/** A job's excluded paths are kept as a JSON list; any other text is one path. */
+/** Parses a backup job's excluded paths. They are stored as a JSON list; any other string is a single path. */
 export const pathsIn = (line: string): string[] =>
   !line.startsWith('[')
     ? [line]
@@ -110,7 +116,10 @@ export const pathsIn = (line: string): string[] =>
 
 type Setting = { key: string; line: string | null }
 
-/** Whether one call can give a storage, an HA resource or a backup job this former setting, and another one undo that. */
+/**
+ * Whether this setting of a storage, HA resource or backup job can be reverted with one call, and that undone with
+ * another.
+ */
 export function canRevert(kind: keyof typeof revertibleKeys, { key, line }: Setting, now: KeptSettings): boolean {
   const lines = [line, now[key]].filter((one) => typeof one === 'string')
   if (!revertibleKeys[kind].has(key) || lines.includes(hiddenLine)) return false

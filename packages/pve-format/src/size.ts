@@ -19,7 +19,7 @@ export function printSize(bytes: number): string {
   }
   return `${figure}${units[unit]}`
 }
-/** For display: "32.5", and "0.047" for a disk of 48 MiB, which must not become "0". */
+/** Converts bytes to GiB for display: 32.5, or 0.047 for a 48 MiB disk, which must not become 0. */
 export function inGib(bytes: number): number {
   const exact = bytes / 1024 ** 3
   return exact >= 1 ? Math.round(exact * 10) / 10 : Number(exact.toPrecision(2))
@@ -27,7 +27,7 @@ export function inGib(bytes: number): number {
 
 const shown = ['B', 'KiB', 'MiB', 'GiB'] as const
 
-/** A displayed size, in a unit in which it is at least 1: 41 B, 48 MiB, 1.5 GiB. Large disks are shown in GiB, too. */
+/** Formats a size for display: 41 B, 48 MiB, 1.5 GiB. GiB is the largest unit. */
 export function sizeText(bytes: number): string {
   const step = bytes < 1 ? 0 : Math.min(Math.floor(Math.log2(bytes) / 10), shown.length - 1)
   return `${Number((bytes / 1024 ** step).toFixed(step === 3 ? 2 : 0))} ${shown[step] ?? 'B'}`

@@ -1,6 +1,6 @@
 /**
- * The keys in a VM's configuration, which PVE escapes byte by byte: a Latin-1 comment, as older programs write it, is
- * not valid UTF-8 (qemu-server: src/PVE/CLI/qm.pm).
+ * Decodes the SSH keys in a VM's configuration. PVE escapes them byte by byte, and a Latin-1 comment from an older
+ * program is not valid UTF-8 (qemu-server: src/PVE/CLI/qm.pm).
  */
 export function keysOf(escaped: string | undefined): string {
   const text = escaped ?? ''

@@ -5,8 +5,9 @@ const prefixes = ['K', 'M', 'G', 'T']
 export const bytesIn = (unit: SizeUnit): number => 1024 ** (unit === 'MiB' ? 2 : 3)
 
 /**
- * The bytes of a size that a user has typed: "8", "8G", "512 MiB", "1,5 GiB". As in PVE, all units are powers of 1024.
- * `unit` applies to a number without one. null: it is no size, or its comma may as well separate thousands ("1,024").
+ * Parses a size that a user typed into bytes: "8", "8G", "512 MiB", "1,5 GiB". As in PVE, all units are powers of 1024.
+ * `unit` applies to a bare number. Returns null if the text is no size, or if its comma could be a thousands separator
+ * ("1,024").
  */
 export function parseTypedSize(text: string, unit: SizeUnit): number | null {
   const [, figure, prefix] = /^(\d{1,12}(?:[.,]\d{1,6})?)\s*(?:([KMGT])(?:i?B)?)?$/i.exec(text.trim()) ?? []
@@ -15,6 +16,6 @@ export function parseTypedSize(text: string, unit: SizeUnit): number | null {
   return Number(figure.replace(',', '.')) * factor
 }
 
-/** MiB for a field whose plain numbers are GiB, without rounding: "6", "1.5", "512 MiB". */
+/** Formats MiB for an input field whose default unit is GiB, without rounding: "6", "1.5", "512 MiB". */
 export const typedInGib = (mib: number): string =>
   mib === 0 || (mib >= 1024 && mib % 256 === 0) ? String(mib / 1024) : `${mib} MiB`

@@ -13,7 +13,7 @@ export type Upid = {
   user: string
 }
 
-// PVE::UPID. pstart gets a ninth digit after about 497 days of uptime.
+// The format of PVE::UPID. `pstart` gets a ninth digit after about 497 days of uptime.
 const form =
   /^UPID:([A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?):([0-9A-Fa-f]{8}):([0-9A-Fa-f]{8,9}):([0-9A-Fa-f]{8}):([^:\s/]+):([^:\s]*):([^:\s]+):$/
 

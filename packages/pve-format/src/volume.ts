@@ -1,7 +1,7 @@
 /** `STORAGE:NAME`, the id of everything on a storage. */
 export type Volume = { storage: string; name: string }
 
-/** null for `none`, for a path of the node, and for other invalid texts. */
+/** Parses a volume id. Returns null for `none`, for a path on the node, and for invalid input. */
 export function parseVolume(text: string): Volume | null {
   const [, storage, name] = /^([A-Za-z][\w.-]*):(.+)$/.exec(text) ?? []
   return storage === undefined || name === undefined ? null : { storage, name }
@@ -10,8 +10,9 @@ export function parseVolume(text: string): Volume | null {
 export const printVolume = ({ storage, name }: Volume): string => `${storage}:${name}`
 
 /**
- * `vm-9-cloudinit`, `9/vm-9-cloudinit.qcow2` on file-based storages, and the short form `cloudinit`, which creates one.
- * An image called `cloudinit.iso` is an ordinary CD (qemu-server: src/PVE/QemuServer/Drive.pm, drive_is_cloudinit).
+ * Matches `vm-9-cloudinit`, `9/vm-9-cloudinit.qcow2` on file-based storages, and the short form `cloudinit`, which
+ * creates one. An image called `cloudinit.iso` is an ordinary CD (qemu-server: src/PVE/QemuServer/Drive.pm,
+ * drive_is_cloudinit).
  */
 export const isCloudInitVolume = (text: string): boolean =>
   /(?:^|[:/])(?:vm-\d+-)?cloudinit(?:\.(?:raw|qcow2?|qed|vmdk|cloop))?$/.test(text)
@@ -26,8 +27,8 @@ export function baseOf(volume: string): number | null {
 }
 
 /**
- * VMID of the guest that PVE deletes a volume with: by its directory on storages with files, whatever the file is called
- * (pve-storage: src/PVE/Storage/Plugin.pm, parse_volname), and otherwise by its name. null for paths and ISO images.
+ * The VMID that owns a volume, so that PVE deletes it with that guest; null for paths and ISO images. On file-based
+ * storages the directory decides (pve-storage: src/PVE/Storage/Plugin.pm, parse_volname), and elsewhere the name.
  */
 export function ownerOfVolume(volid: string): number | null {
   const name = parseVolume(volid)?.name ?? ''

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
 
-/** A request to a real PVE, and its answer. */
+/** A recorded request to a real PVE, and its response. */
 export interface Recording {
   readonly name: string
   /** When it was sent, in Unix milliseconds. */
   readonly at: number
-  /** How long the answer took, in milliseconds. */
+  /** The response time in milliseconds. */
   readonly elapsed: number
   /** Such as `root@pam (ticket)`, `root@pam!full (API token) via pve2` or `anonymous`. */
   readonly auth: string
@@ -18,7 +18,7 @@ export interface Recording {
   /** The text of the status line, in which PVE explains an error. */
   readonly reason: string
   readonly headers: Readonly<Record<string, string>>
-  /** Absent if it was not JSON. */
+  /** Absent if the response was not JSON. */
   readonly body?: Readonly<Record<string, unknown>>
 }
 
@@ -26,7 +26,7 @@ const folder = new URL('../stories/', import.meta.url)
 
 export const stories: readonly string[] = readdirSync(folder).map((file) => file.replace('.jsonl', ''))
 
-/** Left out of the files, because most answers have them. */
+/** Defaults that the recording files omit, because most responses have them. */
 const usual = {
   params: {},
   reason: 'OK',

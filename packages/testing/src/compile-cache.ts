@@ -1,4 +1,4 @@
 import { join } from 'node:path'
 
-/** The folder of Node's compile cache: tests start hundreds of simulators and servers from the same sources. */
+/** The directory of Node's compile cache. Tests start hundreds of simulators and servers from the same sources. */
 export const compileCache = join(import.meta.dirname, '../../../node_modules/.cache/node')

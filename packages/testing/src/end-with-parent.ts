@@ -11,7 +11,7 @@ function listen() {
   if (listens) return
   listens = true
   process.on('exit', endAll)
-  // Test runners end in different ways after Ctrl-C. Their children must end in any case.
+  // Test runners exit in different ways after Ctrl-C, but their children must always be stopped.
   process.on('SIGINT', endAll)
   for (const signal of ['SIGTERM', 'SIGHUP'] as const)
     process.once(signal, () => {
@@ -20,7 +20,7 @@ function listen() {
     })
 }
 
-/** Ends a child process even if the tests are interrupted. */
+/** Makes sure that a child process is stopped, even if the tests are interrupted. */
 export function endWithUs(child: ChildProcess): void {
   listen()
   children.add(child)

@@ -1,6 +1,6 @@
 import { type Ready, type Simulator, simulatorsInUse, startSimulator } from './start-simulator.ts'
 
-/** Stopped simulators, by the options that only a new process can change. */
+/** Idle simulators, keyed by the options that only a new process can change. */
 const idle = new Map<string, Simulator[]>()
 
 /**
@@ -20,11 +20,11 @@ export async function openSimulator(args: readonly string[] = []): Promise<Simul
   return {
     ...simulator,
     async stop() {
-      // If it were released twice, two tests would get it at once.
+      // A simulator that was released twice would be handed to two tests at once.
       if (isStopped) return
       isStopped = true
       simulatorsInUse.delete(simulator.control)
-      // Its world would go on using the processor.
+      // Stop the clock, or the idle simulator would keep using the CPU.
       await simulator.ask('/time/stop', {})
       idle.set(kind, [...(idle.get(kind) ?? []), simulator])
     },

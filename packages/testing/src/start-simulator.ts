@@ -13,14 +13,14 @@ export type Ready = {
   readingToken: string
 }
 export type Simulator = Ready & {
-  /** Sends a request to the control port. Throws its answer if it refuses. */
+  /** Sends a request to the control port. Throws the response if it is an error. */
   ask<T = unknown>(path: string, body?: unknown): Promise<T>
   event(type: string, values?: Record<string, unknown>): Promise<unknown>
   advance(seconds: number): Promise<unknown>
   stop(): Promise<void>
 }
 
-/** By control address. Tests advance their time together with the server's. */
+/** The running simulators by control address. Tests advance their clocks together with the server's. */
 export const simulatorsInUse = new Map<string, Simulator>()
 
 /** Starts the simulator as a process, for tests, benchmarks and the demo. */
@@ -34,7 +34,7 @@ export async function startSimulator(args: readonly string[] = []): Promise<Simu
   let isWanted = true
   const ended = new Promise<void>((done) =>
     child.once('exit', (code, signal) => {
-      // Otherwise a test would only report that there is no answer.
+      // Report the crash, or the test would only fail with a missing response.
       if (isWanted && ready) console.error(`the simulator ended by itself (${signal ?? code}): ${complaint}`)
       done()
     }),

@@ -10,7 +10,7 @@ const tiles: readonly (readonly [vmid: number, name: string, picture: TilePictur
   [110, 'Minecraft', 'games', ''],
 ]
 
-/** The board of the demo's home lab. */
+/** Creates the household board of the demo's home lab. */
 export async function writeDemoBoard(dataDir: string): Promise<void> {
   const board: Omit<Board, 'hasPin'> = {
     id: 'de30'.repeat(8),

@@ -2,19 +2,19 @@ import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
 import { programs } from '../programs.ts'
 
-/** The time for a process to end by itself. A busy process does not react to signals. */
+/** How long a child gets to exit before it is killed. A busy process does not react to signals. */
 const graceMs = 5_000
 
 export type Children = {
   start(command: string, args: readonly string[], options: SpawnOptions): ChildProcess
-  /** Ends all of them and then this process. A second call ends them at once. */
+  /** Stops all children and then exits. A second call kills them immediately. */
   stop(code: number): void
 }
 
-/** Node's arguments for a script that ends with its parent process, even if that was killed. */
+/** Node arguments that make a script exit with its parent process, even if the parent is killed. */
 export const withParent = ['--import', pathToFileURL(programs.endWithParent).href]
 
-/** The processes of one command. When one ends, all end. */
+/** Manages the child processes of one command. When one exits, all are stopped. */
 export function createChildren(atEnd: () => void = () => {}): Children {
   const running = new Set<ChildProcess>()
   let code: number | null = null

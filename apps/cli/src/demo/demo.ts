@@ -10,14 +10,14 @@ import { writeDemoHistory } from './history.ts'
 import { confirmDemoWebPages } from './web-pages.ts'
 
 /**
- * The demo: a simulated home lab and Steward connected to it. Both end together, and the data folder is temporary. The
- * arguments are the simulator's.
+ * Runs a simulated home lab and a Steward connected to it. Both exit together, and the data directory is temporary. The
+ * arguments go to the simulator.
  */
 export async function demo(args: readonly string[]): Promise<void> {
   const dataDir = mkdtempSync(join(tmpdir(), 'steward-demo-'))
   const children = createChildren(() => rmSync(dataDir, { recursive: true, force: true, maxRetries: 5 }))
-  // A package script waits for the demo. If the script has gone, the demo must end, because the user can no longer end
-  // it.
+  // When a package script started the demo and that script is gone, the user can no longer stop the demo, so it must
+  // exit.
   if (process.env['npm_lifecycle_event'] !== undefined) await import('./end-with-parent.ts')
 
   const start = (script: string, options: readonly string[], env: Record<string, string>): ChildProcess =>
@@ -52,6 +52,6 @@ async function readyLine(child: ChildProcess): Promise<{ control: string }> {
     if (typeof ready === 'object' && ready !== null && 'control' in ready && typeof ready.control === 'string')
       return { control: ready.control }
   }
-  // The simulator has printed the reason, and the demo ends, too.
+  // The simulator has exited and printed why, which also stops the demo.
   return new Promise(() => {})
 }

@@ -1,7 +1,7 @@
 import { blockOf, blockSec } from '@steward/bff/history-blocks'
 import { openDatabase, type Database } from '@steward/bff/database'
 
-/** Half a year of history for the home lab, so that the demo looks like a Steward that has been running for long. */
+/** This file writes six months of history for the home lab, so that the demo looks like a long-running installation. */
 const cluster = 'home-lab'
 const day = 86_400
 const hour = 3600
@@ -20,13 +20,13 @@ type Thing = {
   id: string
   name: string
   node?: string
-  /** The times without power: days before now and the duration in hours, the latest last. */
+  /** Periods of downtime, oldest first. */
   stops?: readonly (readonly [daysAgo: number, hours: number])[]
   goneDaysAgo?: number
   series?: readonly Series[]
 }
 
-/** Varies within a day, and is the same at each start. */
+/** A daily cycle that is the same on every start. */
 const wave = (daysAgo: number) => Math.sin(daysAgo * 2 * Math.PI)
 const fill = (name: string, [now, max]: readonly [number, number], perDay: number): Series => ({
   unit: 'used',
@@ -43,7 +43,7 @@ const warmth = (name: string, mean: number, step: number): Series => ({
   at: (daysAgo) => mean + wave(daysAgo) * 4 + wave(daysAgo / 40) * 3,
 })
 
-/** The last boot of each node, as in the simulator. Its guests were off meanwhile. */
+/** The last reboot of each node, matching the simulator. The node's guests were down during it. */
 const reboots: Readonly<Record<string, NonNullable<Thing['stops']>>> = {
   alder: [[41.217, 0.2]],
   birch: [[40.092, 0.2]],

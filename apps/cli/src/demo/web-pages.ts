@@ -1,6 +1,6 @@
 import { openDatabase } from '@steward/bff/database'
 
-/** The links in the notes of the simulator's home lab. That of unifi is left for the visitor to confirm. */
+/** The links in the notes of the simulated home lab. The one for unifi is left for the visitor to confirm. */
 const confirmed = {
   101: 'http://ha.home.arpa/',
   102: 'http://pihole.home.arpa/admin',

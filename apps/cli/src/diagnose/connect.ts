@@ -38,7 +38,7 @@ export async function connect({ endpoints, token }: Pick<Options, 'endpoints' | 
 
 type Answer = { endpoint: PveEndpoint; failure: PveError | null }
 
-/** The node's own name, if it answers. One of several addresses may be silent, as after a power cut. */
+/** Queries an endpoint for its node name. Some of the addresses may not respond, for example after a power cut. */
 async function askName(endpoint: PveEndpoint, api: PveApi): Promise<Answer> {
   try {
     const { data } = await api.call('clusterStatus', {}, { via: endpoint.name })
@@ -48,7 +48,7 @@ async function askName(endpoint: PveEndpoint, api: PveApi): Promise<Answer> {
     if (!(error instanceof PveError)) throw error
     if (error.kind === 'certificate-changed' || error.kind === 'certificate-untrusted' || error.kind === 'unauthorized')
       throw await explain(error, endpoint)
-    // A token may lack the right for this call and still be able to read everything that the rules need.
+    // A token may lack permission for this call and still be able to read everything that the rules need.
     return { endpoint, failure: error.kind === 'forbidden' ? null : error }
   }
 }

@@ -23,7 +23,7 @@ async function judge(options: Options): Promise<Judgement> {
   }
 }
 
-/** Does not overwrite an existing file, which may be anything. */
+/** Writes the world file, but never overwrites an existing file. */
 function writeCopy(source: Source, path: string) {
   const { file } = writeWorld(source, seconds(systemClock))
   try {

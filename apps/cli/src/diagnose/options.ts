@@ -10,9 +10,9 @@ export type Options = {
   locale: Locale
   json: boolean
   evidence: boolean
-  /** The number of guests that are read one by one. */
+  /** The maximum number of guests whose configuration is read. */
   guests: number
-  /** The file for a copy of the cluster that the demo can simulate. */
+  /** Where to write a copy of the cluster that the demo can simulate. */
   world: string | null
 }
 
@@ -23,7 +23,7 @@ export type Flags = Partial<
     Record<'quick' | 'evidence' | 'json', boolean>
 >
 
-/** A message with advice for the user of the command. */
+/** An error that prevents the check. Its message tells the user what to do. */
 export class CannotCheck extends Error {}
 
 export function readOptions(values: Flags): Options {

@@ -42,7 +42,7 @@ function findingLines({ rule, severity, subject, params, evidence }: Judged, { s
 
 const time = (at: number) => new Date(at * 1000).toISOString().replace('.000', '')
 
-/** Grouped by reason, so that a missing right is one paragraph instead of forty lines. */
+/** Lists skipped rules grouped by reason, so that a missing permission is one paragraph instead of forty lines. */
 function notChecked(outcomes: readonly Outcome[], say: Say, own: Words): string[] {
   const whole = Map.groupBy(
     outcomes.flatMap((outcome) =>
@@ -82,7 +82,7 @@ function summary({ roots, outcomes }: Judgement, own: Words): string {
   return `${own.critical}: ${count('critical')}  ${own.warning}: ${count('warning')}  ${own.notice}: ${count('notice')}  (${own.looked}: ${looked}/${outcomes.length})`
 }
 
-/** The same as JSON. Its strings are made safe, too, because JSON does not escape C1 control characters. */
+/** Prints the result as JSON. Its strings are sanitized too, because JSON does not escape C1 control characters. */
 export async function asJson(judgement: Judgement, { locale }: { locale: Locale }): Promise<string> {
   const say = await sayIn(locale)
   const one = (finding: Judged) => ({

@@ -16,7 +16,7 @@ const en = {
 }
 export type Words = Readonly<Record<keyof typeof en, string>>
 
-/** The texts around those of the rules. */
+/** The CLI's own strings, as opposed to those of the rules. */
 export const words: Readonly<Record<Locale, Words>> = {
   en,
   'zh-CN': {

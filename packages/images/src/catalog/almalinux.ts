@@ -24,7 +24,7 @@ const almalinux = (version: string, build: 'x86_64' | 'x86_64_v2', own: Partial<
 }
 
 export const almalinux10 = almalinux('10', 'x86_64', { cpu: 3, trouble: 'needs-v3' })
-/** The only one of its family that is also built for older CPUs. */
+/** AlmaLinux is the only distribution of its family that is also built for older CPUs. */
 export const almalinux10v2 = almalinux('10', 'x86_64_v2', {
   id: 'almalinux-10-v2',
   name: 'AlmaLinux 10 (x86-64-v2)',

@@ -1,6 +1,6 @@
 import { usual, type Image } from '../image.ts'
 
-/** File names changed with 3.24.2, so only the index has the newest one. */
+/** File names changed with 3.24.2, so the newest file must be looked up in the index. */
 const folder = 'https://dl-cdn.alpinelinux.org/alpine/v3.24/releases/cloud/'
 
 export const alpine: Image = {

@@ -1,6 +1,6 @@
 import { usual, type Image } from '../image.ts'
 
-/** download.fedoraproject.org redirects to a mirror, about which nothing is known. */
+/** Avoids download.fedoraproject.org, which redirects to an arbitrary mirror. */
 const fedora = (version: string): Image => {
   const folder = `https://dl.fedoraproject.org/pub/fedora/linux/releases/${version}/Cloud/x86_64/images/`
   return {

@@ -1,9 +1,9 @@
 import { usual, type Image } from '../image.ts'
 
-/** Builds with their own names are deleted after a few days. */
+/** openSUSE deletes builds with versioned names after a few days. */
 const opensuse = { ...usual, builds: null, sums: '{file}.sha256', console: 'serial' } as const
 
-/** Its first account has another name than in all other openSUSE images. */
+/** Leap 16 has a different default user from all other openSUSE images. */
 export const leap16: Image = {
   ...opensuse,
   id: 'opensuse-leap-16.0',

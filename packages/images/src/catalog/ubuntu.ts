@@ -22,5 +22,5 @@ const ubuntu = (version: string, codename: string, download: number): Image => {
 
 export const ubuntu2404 = ubuntu('24.04', 'noble', 621e6)
 export const ubuntu2204 = ubuntu('22.04', 'jammy', 660e6)
-/** Its initramfs blocks the interface when cloud-init renames it (canonical/cloud-init#6887). */
+/** The initramfs of 26.04 blocks the interface when cloud-init renames it (canonical/cloud-init#6887). */
 export const ubuntu2604: Image = { ...ubuntu('26.04', 'resolute', 859e6), trouble: 'static-address' }

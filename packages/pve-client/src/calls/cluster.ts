@@ -30,7 +30,7 @@ export const clusterCalls = {
   clusterConfigQdevice: define({ method: 'GET', path: '/cluster/config/qdevice', reply: cluster.Qdevice }),
   clusterOptions: define({ method: 'GET', path: '/cluster/options', reply: cluster.ClusterOptions }),
   clusterBackup: define({ method: 'GET', path: '/cluster/backup', reply: list(cluster.BackupJob) }),
-  /** The next times of a calendar event. */
+  /** Lists the next times at which a calendar event fires. */
   scheduleAnalyze: define({
     method: 'GET',
     path: '/cluster/jobs/schedule-analyze',
@@ -43,7 +43,8 @@ export const clusterCalls = {
     reply: list(cluster.NotBackedUp),
   }),
   /**
-   * The disks of guests in a job, read from the cluster file system, so it also works for nodes that cannot be reached.
+   * Lists the disks that a backup job covers. PVE reads them from the cluster file system, so unreachable nodes are
+   * included.
    */
   clusterBackupVolumes: define({
     method: 'GET',
@@ -84,7 +85,7 @@ export const clusterCalls = {
     since: '9.0',
   }),
   haGroups: define({ method: 'GET', path: '/cluster/ha/groups', reply: list(cluster.HaGroup) }),
-  /** Only those that the user may see. */
+  /** PVE only lists the VNets that the user may see. */
   sdnVnets: define({ method: 'GET', path: '/cluster/sdn/vnets', reply: list(cluster.Vnet) }),
   nodes: define({ method: 'GET', path: '/nodes', reply: list(cluster.NodeRow) }),
 }

@@ -18,11 +18,11 @@ export type CallDefinition<P extends string = string, Q extends Params = Params,
   readonly params: Q
   readonly reply: R
   /**
-   * Blocks a worker on the node for long, or grows with the stored data: to be called rarely, and one at a time for
-   * each node.
+   * Marks a call that occupies a worker on the node for a long time, or grows with the stored data. Make such calls
+   * rarely, and one at a time per node.
    */
   readonly slow?: boolean
-  /** The maximum length of the reply, if it is more than usual. */
+  /** Overrides the default size limit of the reply. */
   readonly maxBytes?: number
   /** First version of pve-manager with this call, if later than 7.4. */
   readonly since?: string

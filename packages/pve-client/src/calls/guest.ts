@@ -62,7 +62,7 @@ export const guestCalls = {
     reply: guest.MigratePreconditions,
     slow: true,
   }),
-  /** Since PVE 9. */
+  /** Available since PVE 9. */
   lxcMigratePreconditions: define({
     method: 'GET',
     path: '/nodes/{node}/lxc/{vmid}/migrate',
@@ -126,7 +126,7 @@ export const guestCalls = {
     params: { timeout: 'integer?', forceStop: 'boolean?' },
     reply: upidText,
   }),
-  // overrule-shutdown since 8.2; without permission to stop the shutdown task, it is silently ignored.
+  // `overrule-shutdown` exists since 8.2. PVE silently ignores it if the user may not stop the shutdown task.
   qemuStop: define({
     method: 'POST',
     path: '/nodes/{node}/qemu/{vmid}/status/stop',

@@ -7,7 +7,7 @@ import { define } from './define.ts'
 
 const cf = { maybe: ['AVERAGE', 'MAX'] } as const
 
-/** The node compares its devices with the mappings. */
+/** With `check-node`, PVE verifies the mappings against that node's devices. */
 const onNode = { 'check-node': 'string?' } as const
 
 const logBytes = 8 * 1024 * 1024
@@ -16,7 +16,7 @@ export const nodeCalls = {
   nodeStatus: define({ method: 'GET', path: '/nodes/{node}/status', reply: node.NodeStatus }),
   nodeVersion: define({ method: 'GET', path: '/nodes/{node}/version', reply: Version }),
   nodeTime: define({ method: 'GET', path: '/nodes/{node}/time', reply: node.NodeTime }),
-  /** The node requests the headers of an address. */
+  /** Makes the node fetch the HTTP headers of a URL. */
   nodeQueryUrl: define({
     method: 'GET',
     path: '/nodes/{node}/query-url-metadata',
@@ -56,7 +56,7 @@ export const nodeCalls = {
     slow: true,
   }),
   nodeTemplates: define({ method: 'GET', path: '/nodes/{node}/aplinfo', reply: list(node.ListedTemplate) }),
-  /** VNets are listed only with a `type`: `any_bridge` has all that a guest can be connected to. */
+  /** PVE only lists VNets if `type` is given. `any_bridge` returns everything that a guest can be connected to. */
   nodeNetwork: define({
     method: 'GET',
     path: '/nodes/{node}/network',
@@ -86,7 +86,7 @@ export const nodeCalls = {
     reply: list(node.PackageUpdate),
     slow: true,
   }),
-  /** The node downloads it from the package's vendor. */
+  /** The node downloads the changelog from the package's vendor. */
   nodeAptChangelog: define({
     method: 'GET',
     path: '/nodes/{node}/apt/changelog',
@@ -191,14 +191,14 @@ export const nodeCalls = {
     // 250 bytes for each volume; a large backup storage has tens of thousands.
     maxBytes: 8 * 1024 * 1024,
   }),
-  /** The rules for keeping backups that the node would apply for a storage. */
+  /** Returns the backup retention rules that the node would apply to a storage. */
   backupDefaults: define({
     method: 'GET',
     path: '/nodes/{node}/vzdump/defaults',
     params: { storage: 'string?' },
     reply: node.BackupDefaults,
   }),
-  /** The guest's configuration in a backup, for which PVE opens the archive. */
+  /** Returns the guest configuration in a backup. PVE has to open the archive for this. */
   backupConfig: define({
     method: 'GET',
     path: '/nodes/{node}/vzdump/extractconfig',
@@ -206,7 +206,7 @@ export const nodeCalls = {
     reply: text,
     slow: true,
   }),
-  /** The disk inside an image, not the file. */
+  /** Describes the virtual disk inside an image, not the image file. */
   storageVolume: define({
     method: 'GET',
     path: '/nodes/{node}/storage/{storage}/content/{volume}',

@@ -110,7 +110,7 @@ const ClusterStatusRow = z.object({
   level: maybe(text),
 })
 
-/** Without one of its rows, the quorum would be judged wrongly. */
+/** Parsed strictly, because quorum would be misjudged if a row were dropped. */
 export const ClusterStatus = z.array(ClusterStatusRow)
 
 /** A row of either task list. In /cluster/tasks a running task has no `status`; in a node's list it says RUNNING. */
@@ -146,7 +146,7 @@ export const NodeRow = z.object({
   ssl_fingerprint: maybe(text),
 })
 
-/** The last notes of the HA manager and of the agents of the nodes. */
+/** The last status written by the HA manager and by each node's LRM. */
 export const HaManagerStatus = z.object({
   /** `maintenance_node`: the node to which HA moves the guest back after its maintenance. */
   manager_status: maybe(
@@ -184,10 +184,10 @@ const ConfigNode = z.looseObject({
   ring0_addr: maybe(text),
 })
 
-/** Without one of its rows, votes would be counted wrongly. */
+/** Parsed strictly, because votes would be miscounted if a row were dropped. */
 export const ConfigNodes = z.array(ConfigNode)
 
-/** Null on a standalone node. */
+/** The totem section of corosync.conf; null on a standalone node. */
 export const Totem = z
   .object({
     cluster_name: text,

@@ -12,7 +12,7 @@ const pressure = {
 
 const common = {
   name: maybe(text),
-  /** only running or stopped */
+  /** Only `running` or `stopped`. */
   status: text,
   lock: maybe(text),
   tags: maybe(text),
@@ -77,7 +77,7 @@ export const QemuStatus = z.object({
   vmid: numeric,
   ...qemu,
   ha,
-  /** Enabled in the configuration, whether or not an agent answers. */
+  /** Whether the guest agent is enabled in the configuration, even if it does not respond. */
   agent: maybe(flag),
   spice: maybe(flag),
   clipboard: maybe(text),
@@ -91,10 +91,12 @@ export const LxcStatus = z.object({ vmid: maybe(numeric), ...container, ha })
  */
 export const GuestConfig = z.object({ lxc: maybe(z.array(z.array(text))) }).catchall(text)
 
-/** Changes at the next start: `pending` is a new value, `delete` is 1 for a removal and 2 for a forced one. */
+/**
+ * Changes that take effect at the next start. `pending` is a new value; `delete` is 1 for a removal and 2 for a forced
+ * one.
+ */
 export const Pending = list(z.object({ key: text, value: maybe(text), pending: maybe(text), delete: maybe(numeric) }))
 
-/** Includes the pseudo-snapshot `current`. */
 export const Feature = z.looseObject({ hasFeature: flag })
 
 export const Snapshots = list(
@@ -106,7 +108,7 @@ export const Snapshots = list(
     snaptime: maybe(numeric),
     vmstate: maybe(flag),
     running: maybe(flag),
-    /** It is being created or removed, or that has failed. */
+    /** Set while the snapshot is being created or removed, and after that has failed. */
     snapstate: maybe(text),
     digest: maybe(text),
   }),
@@ -166,7 +168,7 @@ export const AgentInfo = agentReply(
   }),
 )
 
-/** Its errors are PVE's own: a missing file is a 500. */
+/** Unlike other agent calls, this one reports errors as PVE does: a missing file is a 500. */
 export const AgentFileRead = z.object({ content: text, truncated: maybe(flag) })
 
 export const AgentOsinfo = agentReply(
@@ -212,7 +214,10 @@ export const LxcInterfaces = list(
   }),
 )
 
-/** Where a console waits for ten seconds. `password`: for the VNC protocol; older releases use the ticket for it. */
+/**
+ * The port and ticket of a console, which waits ten seconds for a connection. `password` is for VNC; older releases use
+ * the ticket instead.
+ */
 export const ConsoleOffer = z.object({ port: numeric, ticket: text, password: maybe(text) })
-/** The same for a text console, whose first line must be `user:ticket`. */
+/** The port and ticket of a text console. The first line sent to it must be `user:ticket`. */
 export const TerminalOffer = z.object({ port: numeric, ticket: text, user: text })

@@ -14,7 +14,7 @@ export const NodeStatus = z.object({
   /** Fractions 0…1. */
   cpu: maybe(numeric),
   wait: maybe(numeric),
-  /** 1, 5 and 15 minutes; PVE sends strings. */
+  /** Load averages over 1, 5 and 15 minutes, which PVE sends as strings. */
   loadavg: z.array(numeric),
   kversion: maybe(text),
   pveversion: text,
@@ -40,7 +40,7 @@ export const NodeStatus = z.object({
   ksm: maybe(z.object({ shared: maybe(numeric) })),
 })
 
-/** Unix seconds; `localtime` is `time` moved by the zone's offset. */
+/** Times are in Unix seconds; `localtime` is `time` plus the time zone's offset. */
 export const NodeTime = z.object({ time: numeric, localtime: numeric, timezone: text })
 
 export const NodeConfig = z.looseObject({ description: maybe(text), digest: maybe(text) })
@@ -108,7 +108,7 @@ const Vdev = z.object({
 /** The output of `zpool status`. `errors` is a sentence, such as "No known data errors". */
 export const ZfsPoolStatus = z.object({ errors: maybe(text), children: maybe(z.array(Vdev)) })
 
-/** The only call of the API that returns the usage of a thin pool's metadata. */
+/** An LVM thin pool, from the only API call that reports its metadata usage. */
 export const ThinPool = z.object({
   lv: text,
   vg: text,
@@ -300,7 +300,7 @@ export const BackupDefaults = z.looseObject({
 
 export const VolumeInfo = z.looseObject({ path: text, format: text, size: numeric, used: maybe(numeric) })
 
-/** How to create a guest from an appliance. Only VMs have been observed. */
+/** The settings for creating a guest from an appliance. Only VMs have been observed. */
 export const ImportMetadata = z.looseObject({
   'create-args': z.record(z.string(), z.unknown()),
   disks: maybe(z.record(z.string(), z.unknown())),
@@ -338,9 +338,9 @@ export const TaskStatus = z.object({
   user: text,
   tokenid: maybe(text),
   starttime: numeric,
-  /** running or stopped */
+  /** `running` or `stopped`. */
   status: text,
-  /** Only if stopped. */
+  /** Only set once the task has stopped. */
   exitstatus: maybe(text),
   pid: maybe(numeric),
   pstart: maybe(numeric),

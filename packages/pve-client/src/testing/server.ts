@@ -28,7 +28,7 @@ export const ok =
     response.end(JSON.stringify({ data, ...extra }))
   }
 
-/** An error as PVE sends it: message in the status line, connection closed. */
+/** Responds with an error as PVE does: the message is in the status line, and the connection is closed. */
 export const refuse =
   (status: number, reason: string, body: object | '' = ''): Answer =>
   (_, response) => {

@@ -1,8 +1,8 @@
 /** A disk inside an appliance. */
 export type ApplianceDisk = {
-  /** Its slot in the appliance: scsi0, ide1 … */
+  /** The disk's slot in the appliance: scsi0, ide1 … */
   place: string
-  /** In the form for `import-from`. */
+  /** The volume id, in the form that `import-from` expects. */
   volume: string
   bytes: number | null
 }
@@ -29,7 +29,10 @@ export type ImportMetadata = {
   net?: Readonly<Record<string, unknown>> | undefined
 }
 
-/** The whole content comes from the author of the file, so everything that does not have PVE's format is left out. */
+/**
+ * Parses an appliance's metadata. The file's author controls all of it, so values that are not in PVE's format are
+ * dropped.
+ */
 export function readAppliance(volid: string, { 'create-args': made, disks = {}, net = {} }: ImportMetadata): Appliance {
   const text = (key: string, form: RegExp) => {
     const value = made[key]

@@ -11,8 +11,8 @@ export function parseBootOrder(text: string | undefined): string[] | null {
 export const printBootOrder = (devices: readonly string[]): string => `order=${devices.join(';')}`
 
 /**
- * The devices that a VM tries to boot from, in either format. The old one has a letter for each kind: `c` for the disk
- * in `bootdisk`, `d` for all CD drives, `n` for all network cards; `cdn` by default (qemu-server:
+ * The devices that a VM tries to boot from, in either format. The legacy format has a letter for each kind: `c` for the
+ * disk in `bootdisk`, `d` for all CD drives, `n` for all network cards; `cdn` by default (qemu-server:
  * src/PVE/QemuServer.pm, bootorder_from_legacy).
  */
 export function bootDevices(config: ConfigValues): string[] {
@@ -30,7 +30,10 @@ export function bootDevices(config: ConfigValues): string[] {
 
 const buses = ['rootfs', 'scsi', 'virtio', 'sata', 'ide']
 
-/** The disk that most likely holds the system: the first one to boot from, or else the first of the most usual bus. */
+/**
+ * The disk that most likely holds the operating system: the first boot disk, or else the first disk on the most common
+ * bus.
+ */
 export function systemDisk(config: ConfigValues): string | null {
   const all = parseDisks(config).filter(isDataDisk)
   const disks = buses.flatMap((bus) => all.filter((disk) => disk.bus === bus).map(({ key }) => key))

@@ -1,8 +1,8 @@
 import type { ConfigValues } from './config.ts'
 
 /**
- * A guest's configuration in the format of its file or its backup: `key: value` on each line. Comments contain its
- * notes, and lines after a heading in brackets belong to snapshots or pending changes.
+ * Parses a guest's configuration file, which has `key: value` on each line. Comments hold the guest's notes, and lines
+ * after a `[section]` belong to snapshots or pending changes.
  */
 export function readConfigText(text: string): ConfigValues {
   const [own = ''] = text.split(/^\[/m)

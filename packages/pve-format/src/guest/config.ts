@@ -1,4 +1,4 @@
-/** A guest's configuration as in its file: all values are texts. */
+/** A guest's configuration as in its file: all values are strings. */
 export type ConfigValues = Readonly<Record<string, string>>
 
 /** Keys that consist of a name and a number, sorted by number: net0, net1, net10. */

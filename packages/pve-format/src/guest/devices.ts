@@ -1,6 +1,9 @@
 import { parseProperty } from '../property.ts'
 
-/** As PVE lists them (pve-manager: PVE/API2/Hardware; pve-guest-common: src/PVE/Mapping). All names are untrusted. */
+/**
+ * A USB device as PVE lists it (pve-manager: PVE/API2/Hardware; pve-guest-common: src/PVE/Mapping). All names are
+ * untrusted.
+ */
 export type UsbRow = {
   vendid: string
   prodid: string
@@ -24,9 +27,7 @@ export type Device = {
   id: string
   kind: 'usb' | 'pci'
   name: string
-  /**
-   * For a mapping: the nodes that have it. null: a single device of this node, which only root@pam may pass through.
-   */
+  /** The nodes that have this mapping; null for a raw device, which only root@pam may pass through. */
   nodes: readonly string[] | null
   iommuGroup: number | null
   /** PCI class, such as 0x030000. */

@@ -11,7 +11,7 @@ export type Disk = {
   key: string
   bus: string
   role: DiskRole
-  /** From the line: `STORAGE:NAME`, a path of the node, or `none`. */
+  /** `STORAGE:NAME`, a path on the node, or `none`. */
   volume: string
   /** null for a path, and for an empty drive. */
   storage: string | null
@@ -47,13 +47,16 @@ export function parseDisk(key: string, text: string): Disk {
   }
 }
 
-/** All of them, including CD and cloud-init drives, sorted by number. */
+/** Parses all of a guest's disks, including CD and cloud-init drives, sorted by number. */
 export const parseDisks = (values: ConfigValues): Disk[] =>
   numbered(values, diskKey).map((key) => parseDisk(key, values[key] ?? ''))
 
-/** Disks with a guest's data. */
+/** Whether the disk holds the guest's data. */
 export const isDataDisk = ({ role, volume }: Pick<Disk, 'role' | 'volume'>): boolean =>
   (role === 'disk' || role === 'root' || role === 'mount') && volume !== 'none'
 
-/** A physical disk of a VM or a bind mount of a container: no storage manages it, so it cannot be grown or moved. */
+/**
+ * Whether this is a VM's physical disk or a container's bind mount. No storage manages those, so they cannot be resized
+ * or moved.
+ */
 export const isHostPath = ({ volume }: Pick<Disk, 'volume'>): boolean => volume.startsWith('/')

@@ -25,21 +25,24 @@ export function fixedAddresses(values: ConfigValues): string[] {
 
 const hasCloudInit = (values: ConfigValues) => parseDisks(values).some(({ role }) => role === 'cloudinit')
 
-/** The address without its prefix length, unless it is invalid or only the guest's own link can use it. */
+/** Returns the address without its prefix length, or nothing if it is invalid or not reachable from other networks. */
 function reachable(text: string | undefined): string[] {
   const address = /^[\da-f.:]+(?=$|[/%])/i.exec(text ?? '')?.[0] ?? ''
   return isHostAddress(address) && !/^(169\.254\.|fe[89ab].:)/i.test(address) ? [address] : []
 }
 
-/** Networks inside the guest, and tunnels. Docker's bridges are `br-` and an ID; OpenWrt's `br-lan` is the real one. */
+/**
+ * Matches guest-internal networks and tunnels. Docker's bridges are `br-` plus an ID, whereas OpenWrt's `br-lan` is a
+ * real interface.
+ */
 const innerDevice =
   /^(lo\d*$|docker|br-[\da-f]{12}|veth|vEthernet \((WSL|Default)|virbr|lx[cd]br|incusbr|hassio|cni|flannel|cali|cilium|kube-|podman|tailscale|wg)/
-/** A guest decides what it reports, and the result is sent to every browser. */
+/** The list is capped, because the guest controls what it reports and the result is sent to every browser. */
 const mostAddresses = 8
 
 /**
- * The addresses that a container or a guest agent reports, without those that cannot be reached from outside. IPv4 comes
- * first, then the network cards of the configuration, then private addresses: a router is managed from inside.
+ * The externally reachable addresses that a container or guest agent reports. Sorted by IPv4 first, then configured
+ * network cards, then private addresses, because a router is managed from its LAN side.
  */
 export function agentAddresses(devices: readonly GuestInterface[], config: ConfigValues = {}): string[] {
   const macs = new Set(

@@ -2,8 +2,8 @@ import { isOff, isOn, parseProperty } from '../property.ts'
 import type { ConfigValues } from './config.ts'
 
 /**
- * The values that a guest has for settings that its file leaves out (qemu-server: src/PVE/QemuServer.pm;
- * pve-container: src/PVE/LXC/Config.pm). Settings whose default depends on the guest, such as `balloon`, are not listed.
+ * The defaults for settings that a guest's configuration omits (qemu-server: src/PVE/QemuServer.pm; pve-container:
+ * src/PVE/LXC/Config.pm). Settings whose default depends on the guest, such as `balloon`, are not listed.
  */
 const defaults = {
   acpi: '1',
@@ -36,18 +36,18 @@ type Defaulted = keyof typeof defaults
 
 export const settingOf = (config: ConfigValues, key: Defaulted): string => config[key] ?? defaults[key]
 
-/** A switch of a guest, in any spelling, or its default. */
+/** Reads a boolean guest setting in any of PVE's spellings, or its default. */
 export const isEnabled = (config: ConfigValues, key: Exclude<Defaulted, 'agent'>): boolean =>
   isOn(settingOf(config, key))
 
 export const isOffByDefault = (key: string): boolean =>
   Object.entries(defaults).some(([name, value]) => name === key && isOff(value))
 
-/** `host`, `cputype=host` or `host,flags=+aes`: the CPU type; null for PVE's default. */
+/** Extracts the CPU type from `host`, `cputype=host` or `host,flags=+aes`; null for PVE's default. */
 export const parseCpuType = (line: string | null | undefined): string | null =>
   withDefaultKey(line ?? '', 'cputype').value || null
 
-/** `1`, `enabled=1` or `type=isa,enabled=yes`: whether the guest agent is enabled, and the other options. */
+/** Parses the `agent` setting (`1`, `enabled=1` or `type=isa,enabled=yes`) into its switch and other options. */
 export function parseAgent(line: string | null | undefined): { enabled: boolean; options: ConfigValues } {
   const { value, options } = withDefaultKey(line ?? '', 'enabled')
   return { enabled: isOn(value), options }
@@ -55,17 +55,17 @@ export function parseAgent(line: string | null | undefined): { enabled: boolean;
 
 export const agentIsOn = (line: string | null | undefined): boolean => parseAgent(line).enabled
 
-/** MiB, as a text: since PVE 8 a VM's memory is also written as `current=4096`. */
+/** A guest's memory in MiB, as a string. Since PVE 8, a VM's memory can also be written as `current=4096`. */
 export const memoryIn = (config: ConfigValues): string =>
   withDefaultKey(settingOf(config, 'memory'), 'current').value ?? ''
 
-/** `order=1,up=30,down=60` or `1,up=30`. */
+/** Parses the `startup` setting: `order=1,up=30,down=60` or `1,up=30`. */
 export function parseStartup(line: string | undefined): Partial<Record<'order' | 'up' | 'down', string>> {
   const { value, options } = withDefaultKey(line ?? '', 'order')
   return { ...(value !== undefined && { order: value }), ...options }
 }
 
-/** One option of a line may be written without its name, and at any position. */
+/** Parses a property string whose default option may be written without its name, at any position. */
 export function withDefaultKey(line: string, name: string): { value: string | undefined; options: ConfigValues } {
   const named = line.split(',').map((part) => (part === '' || part.includes('=') ? part : `${name}=${part}`))
   const { [name]: value, ...options } = parseProperty(named.join(',')).options

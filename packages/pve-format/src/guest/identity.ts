@@ -12,8 +12,8 @@ export const identityIn = (values: ConfigValues): ConfigValues =>
   Object.fromEntries(Object.entries(values).filter(([key]) => /^(name|hostname|smbios1|meta|net\d+)$/.test(key)))
 
 /**
- * Whether two configurations belong to the same guest, judged by values that never change: VMIDs are reused, and other
- * clusters use the same ones. null: they have no such values to compare.
+ * Whether two configurations belong to the same guest; null if that cannot be determined. Compares values that never
+ * change, because VMIDs are reused and repeat across clusters.
  */
 export function isSameGuest(one: ConfigValues, other: ConfigValues): boolean | null {
   const uuids = [uuidOf(one), uuidOf(other)]
@@ -22,7 +22,7 @@ export function isSameGuest(one: ConfigValues, other: ConfigValues): boolean | n
   const hasOneName = nameIn(one) !== null && nameIn(one) === nameIn(other)
   if (uuids[0] !== undefined && uuids[0] === uuids[1]) return true
   if (own.some((mac) => others.includes(mac))) return true
-  // After it was given a new identity on purpose, it still has its name and creation time.
+  // A guest that was deliberately given a new identity still has its name and creation time.
   if (hasOneName && madeAt(one) !== undefined && madeAt(one) === madeAt(other)) return true
   const wereCompared = (uuids[0] !== undefined && uuids[1] !== undefined) || (own.length > 0 && others.length > 0)
   return wereCompared ? false : hasOneName || null

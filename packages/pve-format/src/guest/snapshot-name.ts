@@ -1,4 +1,4 @@
-/** pve-guest-common: src/PVE/AbstractConfig.pm */
+/** Whether PVE accepts this snapshot name (pve-guest-common: src/PVE/AbstractConfig.pm). */
 export const isSnapshotName = (name: string): boolean =>
   /^[A-Za-z][A-Za-z0-9_-]{1,39}$/.test(name) && name !== 'current' && name !== 'pending'
 

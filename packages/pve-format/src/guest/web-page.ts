@@ -1,12 +1,12 @@
 import { isPrivateAddress, plainAddress } from '../addresses.ts'
 
 type Url = Record<'href' | 'hostname' | 'port' | 'pathname' | 'username' | 'password', string>
-/** Browsers and Node both have it, but this package has the types of neither. */
+/** Browsers and Node both have `URL`, but this package uses the type definitions of neither. */
 declare const URL: { new (text: string): Url; canParse(text: string): boolean }
 
 const longest = 500
 
-/** The link in its standard form; null unless it is http or https, and without a user name or password. */
+/** Normalizes a link. Returns null unless it is http or https and has no user name or password. */
 export function toWebPage(text: string): string | null {
   if (!/^https?:\/\/[^\s/\\]\S*$/i.test(text) || !URL.canParse(text)) return null
   const url = new URL(text)
@@ -16,10 +16,10 @@ export function toWebPage(text: string): string | null {
 /** A Markdown autolink on a line of its own, so that PVE's own interface shows it as a link too. */
 const ownLine = /^Web page: <([^\s<>]*)>(?=[ \t\r]*$)/m
 
-/** The link that Steward has written to a guest's notes, or that someone has written in the same way. */
+/** Finds the "Web page:" link in a guest's notes, whether Steward or a user wrote it. */
 export const webPageIn = (notes: string): string | null => toWebPage(ownLine.exec(notes)?.[1] ?? '')
 
-/** The notes with this link, or without one. Everything else stays as it is. */
+/** Sets or removes the web page link in a guest's notes, and leaves the rest unchanged. */
 export function withWebPage(notes: string, link: string | null): string {
   const line = `Web page: <${link}>`
   const found = ownLine.exec(notes)
@@ -31,7 +31,7 @@ export function withWebPage(notes: string, link: string | null): string {
   const [before, after] = [notes.slice(0, found.index), notes.slice(found.index + found[0].length)]
   if (link !== null) return `${before}${line}${after}`
   const rest = after.replace(/^[ \t\r]*\n?/, '')
-  // A second line of this kind would take the place of the removed one.
+  // Repeat, because a second link line would otherwise take the place of the removed one.
   return withWebPage(rest === '' ? before.replace(/\n\n?$/, '') : `${before}${rest}`, null)
 }
 
@@ -53,7 +53,10 @@ export function likelyWebPage(notes: string, name: string): string | null {
   return links.toSorted((a, b) => b.score - a.score)[0]?.link ?? null
 }
 
-/** 0: not the guest's page. `jellyfin.org` is the project, while `jellyfin.example.org` is an installation. */
+/**
+ * Scores how likely a URL is the guest's own page; 0 if it is not. `jellyfin.org` is the project, while
+ * `jellyfin.example.org` is an installation.
+ */
 function scoreOf({ hostname, pathname, port }: Url, name: string): number {
   if (file.test(pathname) || /^(localhost|127\.|0\.0\.0\.0|\[::1?\])/.test(hostname)) return 0
   if (plainAddress(hostname) !== null) return isPrivateAddress(hostname) || port !== '' ? 2 : 1

@@ -4,7 +4,9 @@ import { hostname } from 'node:os'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { corosyncConf, fakeNode, membersText, type FakeNode } from './testing/node.ts'
 
-/** A stolen Steward key is used to write a corosync.conf: only valid successors of the present file are accepted. */
+/**
+ * These tests write corosync.conf with a stolen Steward key. Only valid successors of the current file may be accepted.
+ */
 const file = '/etc/pve/corosync.conf'
 const next = corosyncConf.replace('config_version: 3', 'config_version: 4')
 const nextWith = (from: string | RegExp, to: string) => next.replace(from, to)

@@ -23,12 +23,12 @@ const sha256 = (text: string) => createHash('sha256').update(text).digest('hex')
 const ask: FakeNode['ask'] = (line, options) => node.ask(line, options)
 const send = (command: ShellCommand) => node.send(command)
 
-/** Calls of other programs by the dispatcher's own commands when they refuse to act. */
+/** The programs that the dispatcher's own commands call before they refuse to act. */
 const asked =
   /^(pvesm status --storage |apt-get -q -o APT::Update::Error-Mode=any update$|apt-get -s |systemctl is-active steward-upgrade$)/
 
 const all: readonly ShellCommand[] = Object.values(samples).flat()
-/** The fixed beginnings of the accepted commands, as the script lists them. */
+/** The fixed prefixes of the accepted commands, as the script lists them. */
 const taken = [...dispatcherText.matchAll(/^ {2}'([^']+)'\*?\) /gm)].map((found) => found[1] ?? '')
 
 describe('the list', () => {
@@ -124,7 +124,7 @@ describe('a command that runs', () => {
     node.program('pvecm', 'sleep 300 & echo $!; sleep 300')
     const { status, out } = ask('pvecm status')
     expect(status).toBe(124)
-    // Gone, or a zombie whose parent has not read its status yet.
+    // The process is gone, or is a zombie that its parent has not reaped yet.
     expect(spawnSync('ps', ['-o', 'stat=', '-p', out.trim()]).stdout.toString()).toMatch(/^Z|^$/)
   })
 

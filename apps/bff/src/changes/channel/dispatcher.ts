@@ -2,16 +2,18 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** The forced command, exactly as it is installed on each node. */
+/** The dispatcher script, exactly as it is installed on each node. Edit its sources in `dispatcher/`. */
 export const dispatcherText = readFileSync(join(import.meta.dirname, 'steward-dispatch.sh'), 'utf8')
 
-/** Changes with every change of the script: a node with another digest must be proven again. */
+/**
+ * The dispatcher's checksum. A node that was tested with another checksum counts as outdated, and must be tested again.
+ */
 export const dispatcherDigest = createHash('sha256').update(dispatcherText).digest('hex')
 
-/** Its path on a node. */
+/** Where the dispatcher is installed on a node. */
 export const dispatcherPath = '/usr/local/sbin/steward-dispatch'
 
-/** The exit status of a refusal: nothing was run. */
+/** The dispatcher's exit status when it refuses a command without running anything. */
 export const refusedStatus = 126
-/** `timeout` ended the command, which may have done its work. */
+/** The exit statuses when `timeout` kills a command, which may still have done its work. */
 export const timedOutStatuses: readonly number[] = [124, 137]

@@ -29,7 +29,7 @@ describe('the process that holds a guest’s lock file', () => {
   beforeEach(() => {
     node.write(file, '')
     rmSync(`${node.root}/proc`, { recursive: true })
-    // The kernel's own /proc: only the kernel knows which process has a lock.
+    // Uses the real /proc, because only the kernel knows which process holds a lock.
     symlinkSync('/proc', `${node.root}/proc`)
   })
 
@@ -162,7 +162,7 @@ describe('a cloud-init snippet', () => {
   })
 
   test('is not left on a storage where every file is executable', () => {
-    // Like a CIFS mount, whose options decide the mode.
+    // Imitates a CIFS mount, whose options determine the file mode.
     node.program('chmod', `exec /bin/chmod 755 "$2"`)
     expect(write(text).err).toContain('can be run as a program')
     expect(readdirSync(`${node.root}${folder}`)).toEqual(['vendor.yaml'])

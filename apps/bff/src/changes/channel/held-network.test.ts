@@ -15,7 +15,7 @@ let node: FakeNode
 const hold = (seconds = 90) => node.send({ name: 'interfaces-hold', digest, seconds })
 const keep = () => node.send({ name: 'interfaces-keep', digest })
 const state = () => heldNetworkIn(node.send({ name: 'interfaces-held' }).out)
-/** Stands for the end of the timer: the same unit is started. */
+/** Simulates the timer firing, by starting the same unit. */
 const timerEnds = () => node.send({ name: 'interfaces-return', digest })
 const reloads = () => node.calls().filter((call) => call.startsWith('ifreload')).length
 
@@ -73,7 +73,7 @@ test('a confirmed change stays, also if it is confirmed twice or an old timer st
 test('a reboot does not end the wait: the timer is on disk, and finishes what it had begun', () => {
   hold()
   node.write(file, wrong)
-  // The power fails while the files are put back.
+  // The power fails while the files are being restored.
   node.program('ifreload', 'kill -9 $(ps -o ppid= -p $(ps -o ppid= -p $PPID))')
   node.ask(undefined, { words: ['return-network'] })
   expect(state()).toMatchObject({ state: 'returning', digest })

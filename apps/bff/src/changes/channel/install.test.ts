@@ -13,7 +13,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Runs the line with stand-ins for a node's programs; installed files are written into the test's folder. */
+/** Runs the install command with fake node programs. Installed files go into the test's directory. */
 function runLine(served: string, sshdSettings = 'authorizedkeysfile /etc/ssh/steward_authorized_keys') {
   writeFileSync(join(folder, 'served'), served)
   const programs = {

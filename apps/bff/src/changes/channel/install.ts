@@ -2,16 +2,16 @@ import { createHash } from 'node:crypto'
 import { shellWord } from '@steward/runbooks'
 import { dispatcherPath, dispatcherText } from './dispatcher.ts'
 
-/** Commands that a person runs as root on a node. They are shown, never sent. */
+/** Commands for the user to run as root on a node. Steward shows them, but never sends them. */
 export type ChannelCommands = { install: string; remove: string; compare: string }
 
 const keyFile = '/etc/ssh/steward_authorized_keys'
 const dropIn = '/etc/ssh/sshd_config.d/steward.conf'
 
 /**
- * The key has its own file: on PVE, /root/.ssh/authorized_keys is in the cluster file system, which cannot be written
- * without quorum, and that is when the channel is needed (pve-cluster: src/PVE/Cluster/Setup.pm). Root's own keys stay
- * where they are.
+ * Steward's key has its own file. On PVE, /root/.ssh/authorized_keys is in the cluster file system, which is read-only
+ * without quorum, just when SSH access is needed (pve-cluster: src/PVE/Cluster/Setup.pm). Root's own keys are not
+ * touched.
  */
 const dropInText = `# Steward's key beside root's own. Removing this file and reloading ssh takes it away.
 Match User root
@@ -36,7 +36,7 @@ const writeFiles = (publicKey: string) =>
 const scriptName = 'ssh-access.sh'
 export const installScriptPath = `/api/${scriptName}`
 
-/** The installation as a file that a node downloads. Unlike pasted commands, it can stop at the first error. */
+/** Builds the install script that a node downloads. Unlike pasted commands, it stops at the first error. */
 export const installScript = (publicKey: string): string => `#!/bin/sh
 # Installs Steward's SSH access on this node.
 set -e

@@ -5,7 +5,7 @@ import type { SshEnd } from './ssh.ts'
 /** `status`: the command's exit status; null if it was not run or not reported. */
 export type ShellSent = Sent & { status: number | null }
 
-/** Exit status 0 means "done". Any other status means "not done" only where that is certain. */
+/** Interprets a command's exit status. 0 means "done"; any other status means "not done" only where that is certain. */
 export function judge(command: ShellCommand, { status, output, cut }: SshEnd): ShellSent {
   const said = output.slice(0, 2000)
   if (status === 0) return { kind: 'done', status, words: said }

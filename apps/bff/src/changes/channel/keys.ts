@@ -3,8 +3,8 @@ import ssh2 from 'ssh2'
 export type KeyPair = { publicKey: string; privateKey: string }
 
 /**
- * A new ed25519 pair in OpenSSH's own format. The library writes about one in three hundred so that it cannot read it
- * itself (ssh2 1.17), so each pair is tried before it is used.
+ * Generates an ed25519 key pair in OpenSSH format. About one in 300 pairs from ssh2 1.17 cannot be read by ssh2 itself,
+ * so each pair is tested before use.
  */
 export function makeKeyPair(comment: string): KeyPair {
   for (;;) {
@@ -13,7 +13,7 @@ export function makeKeyPair(comment: string): KeyPair {
   }
 }
 
-/** Whether the two keys belong together: one signs, the other verifies. */
+/** Whether the two keys form a pair, tested by signing and verifying. */
 export function signs(privateKey: string, publicKey: string): boolean {
   const [own, shown] = [ssh2.utils.parseKey(privateKey), ssh2.utils.parseKey(publicKey)]
   if (own instanceof Error || shown instanceof Error) return false

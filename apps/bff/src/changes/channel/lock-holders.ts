@@ -2,7 +2,7 @@ import type { GuestRow } from '@steward/contracts'
 import type { LockHolder } from '@steward/diagnostics'
 import type { ChannelService } from './service.ts'
 
-/** The processes that hold a guest's lock file, asked over its node's channel; null if it could not be asked. */
+/** Queries a node over SSH for the processes that hold a guest's lock file. Returns null if that is not possible. */
 export async function askLockHolders(
   channel: Pick<ChannelService, 'ask'>,
   cluster: string,
@@ -12,7 +12,7 @@ export async function askLockHolders(
   return answer?.status === 0 ? holdersIn(answer.output) : null
 }
 
-/** Lines such as `899 task UPID:pve1:`. */
+/** Parses lines such as `899 task UPID:pve1:`. */
 export const holdersIn = (output: string): LockHolder[] =>
   output.split('\n').flatMap((line) => {
     const [, pid, command] = /^(\d+) (.+)$/.exec(line) ?? []

@@ -21,8 +21,8 @@ const line = (command: ShellCommand) => commandWords(command).join(' ')
 const harmless = line({ name: 'service-state', service: 'pveproxy' })
 
 /**
- * Commands that must be refused. They are harmless, because they would run if the check fails. The first one that is
- * not refused ends the proof.
+ * Commands that the node must refuse. They are harmless, because they would run if the restriction were broken. The
+ * test stops at the first one that is not refused.
  */
 const unlisted: readonly string[] = [
   'id',
@@ -46,7 +46,9 @@ const unlisted: readonly string[] = [
   'scp -f /etc/hostname',
 ]
 
-/** Each returns the text of the refusal, or null if the request was granted. */
+/**
+ * SSH features that the node must refuse. Each probe returns the refusal message, or null if the request was granted.
+ */
 const openings: Readonly<Record<string, (client: Client, target: SshTarget) => Promise<string | null>>> = {
   shell: (client) =>
     asked((done) =>
@@ -79,7 +81,7 @@ const prohibited = 1
 
 function asked(ask: (done: (error?: Error | null) => void) => void): Promise<string | null> {
   return new Promise((resolve) => {
-    // Without an answer, the refusal is not proven.
+    // A timeout does not count as a refusal.
     const timer = setTimeout(() => resolve(null), openingMs)
     ask((error) => {
       clearTimeout(timer)
@@ -89,8 +91,8 @@ function asked(ask: (done: (error?: Error | null) => void) => void): Promise<str
 }
 
 /**
- * Proves on the node itself that the listed commands can be run and everything else is refused: other commands, a
- * shell, a terminal, files, forwarded ports, agents and displays, and environment variables.
+ * Verifies on the node that the allowed commands run and that everything else is refused: other commands, a shell, a
+ * terminal, file transfer, forwarding of ports, agents and X11, and environment variables.
  *
  * @throws SshFailure when the connection cannot be opened.
  */
@@ -120,10 +122,10 @@ async function sameDispatcher(session: SshSession, what: string, env: Record<str
   return { what, expects: 'works', ok: status === 0 && output.startsWith(dispatcherDigest), words: shown(output) }
 }
 
-/** Refused, not found, or ended by the time limit. */
+/** The exit statuses for refused, not found and timed out. */
 const notRun = new Set([refusedStatus, 127, ...timedOutStatuses])
 
-/** The command may fail, as on a node without a cluster, which has no votes. It only has to run. */
+/** The command only has to run. It may fail, as it does on a standalone node, which has no votes. */
 async function works(session: SshSession, command: string): Promise<ChannelProbe> {
   const { status, output } = await session.exec(command)
   const ok = status !== null && !notRun.has(status)

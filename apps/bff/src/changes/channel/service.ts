@@ -13,7 +13,7 @@ import { judge, type ShellSent } from './judge.ts'
 import type { SshAddress, SshEnd, SshTarget } from './ssh.ts'
 import { SshFailure } from './ssh-failure.ts'
 
-/** The one-line installation is added by the route, which knows the address in the browser. */
+/** The route adds `installLine`, because only it knows the address that the browser uses. */
 export type Channel = Omit<ChannelReply, 'installLine'>
 
 export type ChannelService = {
@@ -22,17 +22,17 @@ export type ChannelService = {
   read(cluster: Cluster): Promise<Channel>
   /** Saves the SSH server's address and reads its host key, without signing in. */
   setUp(cluster: Cluster, node: string, address: SshAddress, actor: Actor): Promise<Channel>
-  /** Confirms the last shown host key, after a person has compared it. */
+  /** Confirms the most recently shown host key, after the user has verified it. */
   confirm(cluster: Cluster, node: string, fingerprint: string, actor: Actor): Promise<Channel>
   prove(cluster: Cluster, node: string, actor: Actor): Promise<Channel>
   remove(cluster: Cluster, node: string, actor: Actor): Promise<Channel>
-  /** For a node that has left the cluster: it can only return with a new host key, and without the script. */
+  /** Forgets a node that has left the cluster. It can only rejoin with a new host key and without the dispatcher. */
   forgetNode(cluster: string, node: string): Promise<void>
-  /** Nodes on which listed commands can be run by SSH. */
+  /** The nodes on which allowed commands can be run over SSH. */
   provenNodes(cluster: string): Promise<ReadonlySet<string>>
-  /** Runs a listed command; `by-hand` when certainly nothing was sent. */
+  /** Runs an allowed command. The result is `by-hand` if it is certain that nothing was sent. */
   send(cluster: string, node: string, command: ShellCommand): Promise<ShellSent>
-  /** The complete output of a command that only reads, with its digest; null if there is no answer. */
+  /** Runs a read-only command, and returns its full output with a digest; null if the node does not respond. */
   ask(cluster: string, node: string, command: ShellCommand): Promise<SshEnd | null>
 }
 
@@ -40,16 +40,16 @@ type Deps = {
   clock: Clock
   store: ChannelStore
   audit: AuditLog
-  /** The known address of a node's SSH server, which is better than a guess. */
+  /** Returns the address of a node's SSH server if it is known. */
   suggest: (cluster: string, node: string) => SshAddress | null
 }
 
-/** Most installations never open a connection, and the library takes some megabytes. */
+/** Loaded lazily, because most installations never use SSH and the library takes several megabytes. */
 const ssh = () => import('./over-ssh.ts')
 
 export function createChannelService({ clock, store, audit, suggest }: Deps): ChannelService {
   let held: ChannelKey | null = null
-  /** Made once, when the channel is first opened. The private part never leaves this server. */
+  /** Returns Steward's key pair, and creates it on first use. The private key never leaves this server. */
   async function ownKey(): Promise<ChannelKey> {
     held ??= (await store.key()) ?? (await store.keepKey((await ssh()).makeKeyPair('steward')))
     return held
@@ -68,14 +68,14 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
     return { host, port, user, hostKey, privateKey: (await ownKey()).privateKey }
   }
 
-  /** null if the node's channel is not proven, or if its dispatcher does not know the command yet. */
+  /** Returns null if the node's SSH access is untested, or if its dispatcher is too old for the command. */
   async function runListed(cluster: string, node: string, command: ShellCommand): Promise<SshEnd | SshFailure | null> {
     const channel = await find(cluster, node)
     if (!channel || !isUsable(channel)) return null
     try {
       const options = { input: commandInput(command), timeoutMs: timeoutSecOf(command) * 1000 }
       const ended = await (await ssh()).runOverSsh(await targetOf(channel), commandWords(command).join(' '), options)
-      // An earlier dispatcher does not know every command; a refused command was not started.
+      // An older dispatcher does not know every command, and a refused command was never started.
       return stateOf(channel) === 'outdated' && ended.status === refusedStatus ? null : ended
     } catch (error) {
       if (!(error instanceof SshFailure)) throw error
@@ -131,7 +131,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
       if (!nodesOf(cluster).includes(node)) throw new AppError('not-found', `There is no node ${node}.`)
       const host = hostOf(typed)
       const before = await find(cluster.record.id, node)
-      // Another address counts as another server until a person has compared its key.
+      // A new address counts as a different server until the user has verified its key.
       const same = before?.host === host && before.port === port
       const channel: StoredChannel = {
         ...fresh(cluster.record.id, node, { host, port }),
@@ -149,7 +149,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
     },
     async confirm(cluster, node, fingerprint, actor) {
       const channel = await get(cluster, node)
-      // Only the shown key can be confirmed: another one has come meanwhile, or none was shown.
+      // Only the key on screen can be confirmed. Either it has changed since, or none was shown.
       if (channel.seenHostKey !== fingerprint)
         throw new AppError('host-key-changed', 'This is not the key that the server showed last. Look again.')
       await store.save({ ...fresh(cluster.record.id, node, channel), hostKey: fingerprint, seenHostKey: fingerprint })
@@ -227,7 +227,7 @@ function stateOf({ hostKey, seenHostKey, provenAt, provenDigest, probes }: Store
   return provenDigest === dispatcherDigest ? 'proven' : 'outdated'
 }
 
-/** The dispatcher of an earlier release was proven too, and still runs the commands that it knows. */
+/** An outdated dispatcher was also tested, and still runs the commands that it knows. */
 const isUsable = (channel: StoredChannel) => ['proven', 'outdated'].includes(stateOf(channel))
 
 function toNode(channel: StoredChannel): ChannelNode {

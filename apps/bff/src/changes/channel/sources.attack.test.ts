@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { commandWords } from '@steward/runbooks'
 import { fakeNode, type FakeNode } from './testing/node.ts'
 
-/** A stolen Steward key is used to write package sources: none may let APT install unsigned packages. */
+/** These tests write APT sources with a stolen Steward key. No source may let APT install unsigned packages. */
 let node: FakeNode
 beforeEach(() => {
   node = fakeNode()

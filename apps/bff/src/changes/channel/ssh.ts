@@ -18,17 +18,17 @@ export type SshTarget = SshAddress & {
 export type SshEnd = {
   /** null if a signal ended it. */
   status: number | null
-  /** Both outputs in order of arrival, made safe to show; hostile input. */
+  /** stdout and stderr in order of arrival, with control characters removed. Treat it as hostile input. */
   output: string
   /** SHA-256 of the original output. */
   digest: string
-  /** Part of the output was dropped. */
+  /** Whether the output was truncated. */
   cut: boolean
 }
 export type SshOptions = { input?: string | null; timeoutMs?: number; env?: Record<string, string> }
 
 export type SshSession = {
-  /** For requests that must be refused. */
+  /** The raw client, for testing requests that the node must refuse. */
   client: Client
   exec(command: string, options?: SshOptions): Promise<SshEnd>
   close(): void
@@ -57,8 +57,8 @@ export async function lookAtHostKey(address: SshAddress): Promise<string> {
 }
 
 /**
- * Opens a connection only to the server with the pinned host key, and signs in with Steward's own key. `agent` serves
- * to test whether the server would use it.
+ * Connects to a server that has the pinned host key, and signs in with Steward's key. `agent` is for testing whether
+ * the server allows agent forwarding.
  *
  * @throws SshFailure, never with `sent`.
  */
@@ -105,7 +105,7 @@ export async function openSsh(target: SshTarget, agent: ssh2.BaseAgent | null = 
   }
 }
 
-/** One command over a connection of its own. */
+/** Runs one command over a new connection. */
 export async function runOverSsh(target: SshTarget, command: string, options: SshOptions = {}): Promise<SshEnd> {
   const session = await openSsh(target)
   try {

@@ -13,7 +13,7 @@ import { attacks } from './testing/attacks.ts'
 import { corosyncConf, fakeNode, type FakeNode } from './testing/node.ts'
 import { sshdIsHere, startSshd, type RealSshd } from './testing/sshd.ts'
 
-/** Against a real OpenSSH server, set up with the commands that Steward shows. */
+/** These tests use a real OpenSSH server, set up with the commands that Steward shows. */
 describe.runIf(sshdIsHere())('over a real sshd', () => {
   let node: FakeNode
   let sshd: RealSshd

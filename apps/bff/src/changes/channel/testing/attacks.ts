@@ -47,14 +47,14 @@ export const attacks: readonly string[] = [
   "qm' 'unlock 100",
   '(pvecm status)',
   '{ pvecm status; }',
-  // spaces that divide the words differently than it seems
+  // misleading whitespace
   ' pvecm status',
   'pvecm status ',
   'pvecm  status',
   'pvecm\tstatus',
   'qm unlock  100',
   'qm unlock 100 ',
-  // options and further words
+  // options and extra arguments
   'qm unlock 100 101',
   'qm unlock --help',
   'qm unlock -- 100',
@@ -164,7 +164,7 @@ export const attacks: readonly string[] = [
   'apt-sources replace /etc/apt/sources.list nothing 10',
   'apt-sources replace /etc/apt/sources.list none 0',
   'apt-sources replace /etc/apt/sources.list none 65537',
-  // another guest's file, another folder, another kind
+  // another guest's file, another directory, another guest type
   'guest-config move qemu 100 barn',
   'guest-config move qemu 100 barn attic cellar',
   'guest-config move openvz 100 barn attic',
@@ -175,7 +175,7 @@ export const attacks: readonly string[] = [
   'guest-config move qemu 100.conf barn attic',
   'guest-config copy qemu 100 barn attic',
   'mv /etc/pve/nodes/barn/qemu-server/100.conf /etc/pve/nodes/attic/qemu-server/',
-  // snippets of others, hook scripts, other volumes
+  // foreign snippets, hook scripts, other volumes
   'snippet read local vendor.yaml',
   'snippet read local steward-.yaml',
   'snippet read local steward-x.pl',
@@ -233,7 +233,7 @@ export const attacks: readonly string[] = [
   'corosync-conf replace-local none 999999',
   'apt-sources /etc',
   'sha256sum /etc/shadow',
-  // words of the script's own list
+  // names from the script itself
   'run 1 id',
   'refuse',
   'clean id',

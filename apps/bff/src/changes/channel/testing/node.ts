@@ -6,12 +6,12 @@ import { commandInput, commandWords, type ShellCommand } from '@steward/runbooks
 import { dispatcherPath, dispatcherText } from '../dispatcher.ts'
 
 /**
- * A simulated node for the dispatcher: a folder instead of `/`, and programs instead of PVE's that record their calls.
- * The dispatcher is the real one except for the two lines with the paths of programs and files.
+ * A fake node for the dispatcher: a directory stands in for `/`, and stubs that record their calls stand in for PVE's
+ * programs. The dispatcher is the real one, except for the two lines that set these paths.
  */
 export type FakeNode = {
   folder: string
-  /** The forced command. */
+  /** The path of the dispatcher. */
   dispatcher: string
   root: string
   /** Starts the forced command as sshd does. */
@@ -26,17 +26,17 @@ export type FakeNode = {
   has(path: string): boolean
   /** Replaces the body of a stand-in program; its calls are still recorded. */
   program(name: string, body: string): void
-  /** Changes the dispatcher's text. */
+  /** Replaces text in the dispatcher. */
   change(from: string, to: string): void
   forget(): void
   remove(): void
 }
 
-/** `words`: as a unit of systemd starts it. */
+/** `words` are command-line arguments, as a systemd unit would pass them. */
 type AskOptions = { input?: string; env?: Record<string, string>; shell?: string; words?: readonly string[] }
 type Asked = { status: number | null; out: string; err: string }
 
-/** Stand-ins for programs of PVE and the system, also for those that must never run on a test machine. */
+/** The PVE and system programs that get stubs, including those that must never run on a test machine. */
 const programs = [
   'qm',
   'pct',
@@ -56,7 +56,7 @@ const programs = [
   'zfs',
 ]
 
-/** In PVE's format (pve-cluster: src/PVE/Corosync.pm). */
+/** A corosync.conf in PVE's format (pve-cluster: src/PVE/Corosync.pm). */
 export const corosyncConf = `logging {
   debug: off
   to_syslog: yes
@@ -116,7 +116,7 @@ export function fakeNode(): FakeNode {
   const callsFile = join(folder, 'calls')
   const logFile = join(folder, 'syslog')
   const dispatcher = join(folder, 'steward-dispatch')
-  // Readable by a server that runs as another user.
+  // The SSH server may run as another user, and must be able to read the directory.
   chmodSync(folder, 0o755)
   for (const made of [bin, root]) mkdirSync(made)
   const script = (file: string, text: string) => {
@@ -173,7 +173,7 @@ export function fakeNode(): FakeNode {
 
 const digest = '0'.repeat(64)
 
-/** At least one of each command. */
+/** At least one sample of each command. */
 export const samples: { [N in ShellCommand['name']]: readonly Extract<ShellCommand, { name: N }>[] } = {
   'guest-unlock': [
     { name: 'guest-unlock', kind: 'qemu', vmid: 100 },

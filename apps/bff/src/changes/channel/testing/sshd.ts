@@ -10,7 +10,7 @@ import { makeKeyPair } from '../keys.ts'
 import { fingerprintOf, type SshTarget } from '../ssh.ts'
 import type { FakeNode } from './node.ts'
 
-/** If STEWARD_REQUIRE names sshd, a missing one is a failure and not a reason to skip. */
+/** Whether sshd is installed. Throws if it is missing although STEWARD_REQUIRE names it. */
 export const sshdIsHere = (): boolean => {
   if (findProgram('sshd') !== null) return true
   if ((process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('sshd'))
@@ -27,10 +27,10 @@ export type RealSshd = {
   /** Replaces the line in Steward's key file. */
   authorize(line: string): void
   publicKey: string
-  /** The files that the shown commands install, before their paths are changed to the test's folder. */
+  /** The files that the shown commands install, before their paths are changed to the test's directory. */
   installed: { dispatcher: string; keys: string; dropIn: string }
   log(): string
-  /** Restarts it on the same port with another host key. */
+  /** Restarts the server on the same port with a new host key. */
   changeHostKey(): Promise<void>
   stop(): Promise<void>
 }
@@ -94,7 +94,7 @@ const end = (child: ChildProcess) =>
   })
 
 function configOf({ folder, port, ownKeys }: Place): string {
-  // Debian's service makes this folder; sshd does not start as root without it.
+  // sshd does not start as root without this directory, which Debian's service normally creates.
   if (process.getuid?.() === 0) mkdirSync('/run/sshd', { recursive: true, mode: 0o755 })
   return [
     `Include ${folder}/etc/ssh/sshd_config.d/*.conf`,
@@ -103,7 +103,7 @@ function configOf({ folder, port, ownKeys }: Place): string {
     `HostKey ${folder}/host_key`,
     `AuthorizedKeysFile ${ownKeys}`,
     'PidFile none',
-    // The test's folder is below /tmp, which everybody may write to.
+    // The test's directory is under /tmp, which is world-writable.
     'StrictModes no',
     'UsePAM no',
     'PasswordAuthentication no',
@@ -129,7 +129,10 @@ function newHostKey(folder: string): string {
   return fingerprintOf(Buffer.from(pair.publicKey.split(' ')[1] ?? '', 'base64'))
 }
 
-/** Runs the shown commands with their files below the test's folder, then changes the paths inside those files too. */
+/**
+ * Runs the shown commands with their files redirected to the test's directory, then rewrites the paths inside those
+ * files too.
+ */
 function install({ folder, config, user, ownKeys }: Place, node: FakeNode, publicKey: string) {
   const shown = channelCommands(publicKey).install
   const script = shown
