@@ -627,9 +627,6 @@ importers:
       '@steward/images':
         specifier: workspace:*
         version: link:../packages/images
-      '@steward/messages':
-        specifier: workspace:*
-        version: link:../packages/messages
       '@steward/pve-client':
         specifier: workspace:*
         version: link:../packages/pve-client
