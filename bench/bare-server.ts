@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import Fastify from 'fastify'
 
-/** The other side of the list benchmark: a Fastify route that sends the bytes of a file. */
+/** The baseline for the list benchmark: a Fastify route that sends the bytes of a file. */
 const body = readFileSync(process.argv[2] ?? '')
 const app = Fastify()
 app.get('/', (_request, reply) => reply.type('application/json; charset=utf-8').send(body))

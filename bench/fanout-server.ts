@@ -3,7 +3,10 @@ import { createInterface } from 'node:readline'
 import type { LiveMessage } from '@steward/contracts'
 import { createHub } from '../apps/bff/src/pve/live/hub.ts'
 
-/** One side of the fan-out benchmark: `hub` is the product's, `bare` writes the same bytes to each response. */
+/**
+ * A server for the fan-out benchmark. `hub` uses Steward's event hub, and `bare` writes the same bytes to each
+ * response.
+ */
 const kind = process.argv[2] ?? 'bare'
 const message: LiveMessage = {
   type: 'patch',

@@ -1,6 +1,6 @@
-/** One measured figure, as it is printed: a line of JSON. `better` says in which direction it improves. */
+/** One benchmark result, printed as a line of JSON. `better` says in which direction it improves. */
 export type Figure = { figure: string; value: number; unit: string; bound: number | null; better: 'higher' | 'lower' }
-/** A benchmark measures one or more figures; both sides of a ratio in the same run, in alternation. */
+/** A benchmark produces one or more results. Both sides of a ratio are measured alternately in the same run. */
 export type Benchmark = { figures: readonly string[]; run(): Promise<Figure[]> }
 
 export const atLeast = (figure: string, value: number, bound: number, unit = 'ratio'): Figure => ({
@@ -27,7 +27,7 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? at(middle) : (at(middle - 1) + at(middle)) / 2
 }
 
-/** Times two functions in alternation and answers the median of each in milliseconds. */
+/** Times two functions alternately, and returns the median of each in milliseconds. */
 export function alternate(one: () => unknown, two: () => unknown, rounds: number): { one: number; two: number } {
   const times: { one: number[]; two: number[] } = { one: [], two: [] }
   for (let index = 0; index < rounds; index += 1) {

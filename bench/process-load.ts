@@ -9,13 +9,13 @@ function statusMib(pid: number, field: string): number {
   return Number(found?.[1] ?? 0) / 1024
 }
 
-/** Linux counts processor time in hundredths of a second, whatever the processor (`man 5 proc_pid_stat`). */
+/** Linux counts CPU time in hundredths of a second on every processor (`man 5 proc_pid_stat`). */
 const ticksPerSec = 100
 
-/** Processor time that the process has used since its start, for itself and for the system, in seconds. */
+/** The user and system CPU time that a process has used since it started, in seconds. */
 export function processorSec(pid: number): number {
   const text = readFileSync(`/proc/${pid}/stat`, 'utf8')
-  // The program's name, in brackets, may contain spaces and brackets itself.
+  // The program's name is in parentheses, and may itself contain spaces and parentheses.
   const fields = text.slice(text.lastIndexOf(') ') + 2).split(' ')
   return (Number(fields[11]) + Number(fields[12])) / ticksPerSec
 }

@@ -21,8 +21,9 @@ import { views } from './figures/views.ts'
 import { formOpen, webList, webSize } from './figures/web.ts'
 
 /**
- * Prints one JSON line per figure. `--only NAME` runs the benchmark that measures it. Ratios are measured within one run,
- * because machines differ and are noisy; nothing here fails by itself, a reader compares value and bound.
+ * Runs the benchmarks, and prints one JSON line per result. `--only NAME` runs the benchmark that measures NAME. Ratios
+ * are measured within one run, because machines differ and are noisy. Nothing fails automatically: the reader compares
+ * each value with its bound.
  */
 const all = [
   packageFiles,

@@ -19,9 +19,10 @@ export type RunningSteward = {
 type Options = { demo?: boolean; script?: string; stored?: readonly string[] }
 
 /**
- * Starts the bundle by its own command, connected to the simulator with its reading token; `demo`: as the demo,
- * which knows the addresses of all nodes at once; `script`: another way to start it; `stored`: ids of
- * connections that know them too; `cluster` is the one that is always there.
+ * Starts the bundled Steward, connected to the simulator with its read token.
+ * - `demo` starts it in demo mode, which knows all node addresses immediately.
+ * - `script` starts it with another entry point.
+ * - `stored` lists the IDs of stored connections, which also know all addresses; `cluster` always exists.
  */
 export async function startSteward(
   simulator: Simulator,

@@ -4,8 +4,8 @@ import { connectionStore } from '../apps/bff/src/data/store/tables/connections.t
 import type { Simulator } from '@steward/testing/start-simulator'
 
 /**
- * Stores connections to the simulator with the addresses of all its nodes. Steward learns no addresses over loopback,
- * and its set-up refuses to connect a cluster twice.
+ * Stores connections to the simulator with the addresses of all its nodes. Steward does not discover addresses on
+ * loopback, and its setup refuses to connect the same cluster twice.
  */
 export async function storeConnections(
   { nodes, readingToken: token }: Simulator,

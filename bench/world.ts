@@ -1,7 +1,7 @@
 import { createApi, createTransport, signIn } from '@steward/pve-client'
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
-/** Runs a benchmark against a simulated world and ends the simulator whatever happens. */
+/** Runs a benchmark against a simulated world, and always stops the simulator afterwards. */
 export async function withWorld<T>(
   scenario: string,
   work: (simulator: Simulator) => Promise<T>,

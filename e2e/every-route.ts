@@ -4,7 +4,7 @@ import { followRequests } from './follow-requests.ts'
 import { fill, homeLab, routes } from './routes.ts'
 import { expect } from './world.ts'
 
-/** Opens each route, waits for its heading, and hands it to the check. */
+/** Opens each route, waits for its heading, and passes the page to the check. */
 export async function onEveryRoute(
   page: Page,
   check: (route: string) => Promise<void>,
@@ -15,7 +15,8 @@ export async function onEveryRoute(
   let before = ''
   for (const route of only) {
     const path = fill(route, values)
-    // Like following a link: loading the whole app for each page would take longer than all checks together.
+    // Navigates within the app where possible, because reloading it for each page would take longer than all checks
+    // together.
     const isNear = before !== '' && kindOf(route) !== kindOf(before) && ![route, before].includes('/board')
     before = route
     if (isNear) await page.evaluate(leaveFor, path)
@@ -32,14 +33,17 @@ async function latestTask(page: Page, cluster: string): Promise<string> {
   return encodeURIComponent(rows[0]?.id ?? '')
 }
 
-/** Pages of one kind and the tabs of one page keep their heading when they are changed for one another. */
+/**
+ * Groups routes that keep the same heading element when one replaces another: pages of one kind, and the tabs of one
+ * page.
+ */
 const kindOf = (route: string) =>
   route
     .replace(/\?.*/, '')
     .replace(/(\/(guests|nodes|storage)\/)\{.*|(\/(cluster|backups|updates))\/.*/, '$1$3')
     .replace(/\/quorum$/, '/cluster')
 
-/** The heading is marked, so that the next one can be told from it. */
+/** Navigates after marking the current heading, so that the next page's heading can be told apart. */
 function leaveFor(path: string) {
   for (const heading of document.querySelectorAll('h1')) heading.dataset['left'] = 'yes'
   history.pushState(null, '', path)
@@ -47,9 +51,12 @@ function leaveFor(path: string) {
 
 const contrast = 'color-contrast'
 
-/** `about`: another theme changes colours only, and another language all but them. */
+/**
+ * Returns the serious accessibility violations on a page. `about` limits the checks, because a theme only changes
+ * colors, and a language everything else.
+ */
 export async function seriousFindings(page: Page, about: 'all' | 'colours' | 'words' = 'all'): Promise<string[]> {
-  // To load it takes longer than most of its checks, so it stays as long as the document.
+  // Loading axe takes longer than most of its checks, so it is injected once per document.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source)
   const options: RunOptions = {
     resultTypes: ['violations'],
@@ -64,11 +71,14 @@ export async function seriousFindings(page: Page, about: 'all' | 'colours' | 'wo
     )
 }
 
-/** The page is not wider than the window: nothing has to be scrolled sideways. */
+/** Whether the page fits the window without horizontal scrolling. */
 export const isNotTooWide = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth + 1)
 
-/** Controls that a finger misses: 19 px beside their middle something else is hit. Links in a text are no controls. */
+/**
+ * Finds controls that are too small to tap: 19 px from their center, something else is hit. Links inside text are
+ * exempt.
+ */
 export const smallTargets = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const reach = 19
@@ -81,7 +91,7 @@ export const smallTargets = (page: Page): Promise<string[]> =>
       element.scrollIntoView({ block: 'center', behavior: 'instant' })
       const { left, top, width, height } = element.getBoundingClientRect()
       const [x, y] = [left + width / 2, top + height / 2]
-      // Not drawn, or under something that is open.
+      // Skips elements that are not rendered, or are covered by an open overlay.
       if (width === 0 || !isHit(element, x, y)) return []
       const isLarge = [-reach, reach].every((by) => isHit(element, x + by, y) && isHit(element, x, y + by))
       const name = element.getAttribute('aria-label') ?? element.textContent

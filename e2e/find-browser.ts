@@ -3,11 +3,11 @@ import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
 /**
- * Finds a Chromium, or gets one: CHROMIUM_PATH, then one that is installed, then the system's package manager, then
- * Playwright's own download. Run as a program it makes sure that there is one; imported it only looks.
+ * Finds or installs Chromium, trying in order: CHROMIUM_PATH, an installed browser, the system's package manager, and
+ * Playwright's download. It only installs when run as a program, not when imported.
  */
 const names = [
-  // Debian's build without windows uses a quarter less processor time.
+  // Debian's headless build uses a quarter less CPU time.
   'chromium-headless-shell',
   'chromium',
   'chromium-browser',
@@ -20,7 +20,7 @@ const macPaths = [
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
 ]
 
-/** The path of a browser that starts; null lets Playwright use its own. */
+/** The path of a working browser; null lets Playwright use its own. */
 export function findBrowser(env: NodeJS.ProcessEnv = process.env): string | null {
   const given = env['CHROMIUM_PATH']
   if (given) {
@@ -41,7 +41,7 @@ function isProgram(file: string): boolean {
   }
 }
 
-/** Ubuntu's chromium is a stub that only tells about snap: so it is asked for its version. */
+/** Ubuntu's chromium is a stub that only points to the snap, so check that the browser can print its version. */
 const starts = (file: string) => spawnSync(file, ['--version'], { timeout: 20_000 }).status === 0
 
 function isDebian(): boolean {
@@ -56,14 +56,14 @@ function run(command: string, args: readonly string[]): boolean {
   )
 }
 
-/** An older Debian has no shell without windows. */
+/** Installs Chromium with apt. Older Debian releases have no headless shell package. */
 function installWithApt(): boolean {
   const install = (name: string) => run('apt-get', ['install', '-y', '--no-install-recommends', name, 'fonts-noto-cjk'])
   const either = () => install('chromium-headless-shell') || install('chromium')
   return either() || (run('apt-get', ['update']) && either())
 }
 
-/** Playwright's own Chromium, if it was downloaded earlier or can be now. */
+/** Downloads Playwright's own Chromium, unless it is already there. */
 const downloadOwn = () =>
   run(process.execPath, [
     join(import.meta.dirname, 'node_modules/@playwright/test/cli.js'),

@@ -1,19 +1,21 @@
 import { expect, type Page, type Request } from '@playwright/test'
 
 /**
- * A string, because the benchmarks that import this file are checked without the browser's types. The page of all
- * components shows the loading state for good. A background task runs after React's pending renders; Chromium may put
- * off an idle callback indefinitely.
+ * This is a string, because the benchmarks that import this file are type-checked without the DOM types. The component
+ * gallery shows the loading state permanently. A background task runs after React's pending renders, whereas Chromium
+ * may postpone an idle callback indefinitely.
  */
 const isLoadingAfterRender = `scheduler.postTask(() => new Promise(requestAnimationFrame), { priority: 'background' })
   .then(() => location.pathname !== '/kit' && document.querySelector('[aria-busy=true]') !== null)`
 
-/** Returns a function that waits until the page's requests have ended and their answers have led to no further ones. */
+/**
+ * Returns a function that waits until the page's requests have finished and their responses have triggered no new ones.
+ */
 export function followRequests(page: Page): () => Promise<void> {
   const pending = new Set<Request>()
   let started = 0
   let isReplacing = false
-  // Requests of the former document are never reported as ended.
+  // Requests from the previous document are never reported as finished.
   page.on('framenavigated', () => {
     if (isReplacing) pending.clear()
     isReplacing = false

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 /** The most that each page may transfer, in KiB. */
 export const sizeBounds = { entry: 150, overview: 240, board: 115 }
 
-/** Bytes of the body on the wire, for a browser without TLS: these accept gzip, but not brotli. */
+/** The size of a response body on the wire. Without TLS, browsers accept gzip but not brotli. */
 const transferred = (url: string) =>
   new Promise<number>((done, failed) => {
     get(url, { headers: { 'accept-encoding': 'gzip, deflate' } }, (response) => {
@@ -19,14 +19,14 @@ async function kibOf(origin: string, paths: Iterable<string>): Promise<number> {
   return sizes.reduce((sum, bytes) => sum + bytes, 0) / 1024
 }
 
-/** The scripts and styles that are needed before the browser shows anything. */
+/** The size in KiB of the scripts and styles that are needed before the first paint. */
 export async function entryKib(origin: string): Promise<number> {
   const html = await (await fetch(`${origin}/index.html`)).text()
   const paths = [...html.matchAll(/(?:src|href)="(\/[^"]+\.(?:js|css))"/g)].map((match) => match[1] ?? '')
   return kibOf(origin, paths)
 }
 
-/** All static files that the page loads until `open` resolves, with its own `html` file. */
+/** The size in KiB of the `html` file and all static files that the page loads until `open` resolves. */
 export async function pageKib(page: Page, html: string, open: () => Promise<unknown>): Promise<number> {
   const paths = new Set([html])
   page.on('request', (request) => {

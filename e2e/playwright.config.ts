@@ -28,7 +28,7 @@ export default defineConfig({
     locale: 'en-GB',
     timezoneId: zoneAtNoon,
     reducedMotion: 'reduce',
-    // It would fetch the whole app in each journey; journeys that go offline allow it.
+    // The service worker would fetch the whole app in every test. Tests that go offline allow it.
     serviceWorkers: 'block',
     launchOptions: {
       ...(executablePath === null ? {} : { executablePath }),
@@ -42,7 +42,7 @@ export default defineConfig({
     },
   },
   projects: [
-    // First, since one of them is among the longest.
+    // The phone tests go first, because one of them is among the longest.
     { name: 'phone', testMatch: '**/*.phone.e2e.ts', use: phone },
     { name: 'desktop', testIgnore: '**/*.phone.e2e.ts', use: { viewport: { width: 1440, height: 900 } } },
   ],

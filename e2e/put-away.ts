@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { expect } from './world.ts'
 
-/** As when a phone is put away: the worker has installed, and what was seen last is kept. */
+/** Imitates putting a phone away: the service worker has installed, and the last state is cached. */
 export async function putAway(page: Page) {
   const isActive = () => page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state)
   await expect.poll(isActive).toBe('activated')

@@ -1,4 +1,7 @@
-/** Every route of the web app, for the checks that go through all of them. `{guest}` and the like are filled in by the world. */
+/**
+ * Every route of the web app, for the tests that visit all of them. Placeholders such as `{guest}` are filled in per
+ * scenario.
+ */
 export const routes = [
   '/c/{cluster}',
   '/c/{cluster}/guests',

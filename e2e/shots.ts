@@ -6,7 +6,7 @@ import { chromium, expect, type Browser, type BrowserContextOptions, type Page }
 import { endWithUs } from '@steward/testing/end-with-parent'
 import { findBrowser } from './find-browser.ts'
 
-/** Takes the pictures of the documents from the demo. Names given as arguments take only these. */
+/** Takes the documentation's screenshots from the demo. Pass names as arguments to take only those. */
 const root = join(import.meta.dirname, '..')
 const desktop = { viewport: { width: 1440, height: 860 }, deviceScaleFactor: 1.25 }
 const phone = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }
@@ -15,7 +15,7 @@ type Shot = {
   name: string
   scenario?: string
   options?: BrowserContextOptions
-  /** From the overview to what is shown. The page that it returns is photographed. */
+  /** Navigates from the overview to the view to capture. If it returns a page, that page is captured. */
   open?: (page: Page) => Promise<Page | void>
 }
 
@@ -89,7 +89,7 @@ async function startDemo(scenario: string) {
   return { baseURL, stop }
 }
 
-/** Waits with an empty page: an open one costs requests that the checks need. */
+/** Waits for the first checks on a blank page, because an open page would use up requests that the checks need. */
 async function firstChecks(page: Page) {
   const overview = new URL(page.url())
   const [, , cluster] = overview.pathname.split('/')
@@ -116,13 +116,13 @@ async function take(browser: Browser, baseURL: string, { name, scenario, options
   await page.goto('/sign-in')
   await page.getByRole('button', { name: /^(Enter the demo|进入演示)$/ }).click()
   await page.waitForURL('**/c/**')
-  // Trouble is shown at once, and in a healthy cluster only the end of all checks says that there is none.
+  // Problems appear immediately, but a healthy cluster is only declared healthy once all checks have finished.
   if (scenario === undefined) await firstChecks(page)
   const shown = (await open?.(page)) ?? page
-  // Texts and pictures of a page come right after it.
+  // A page's strings and images load right after the page itself.
   await shown.locator('h1', { hasText: /\S/ }).waitFor()
   await shown.waitForTimeout(3_000)
-  // The line of the demo is no part of the product.
+  // The demo banner is not part of the product.
   await shown.evaluate(() => document.querySelector('[data-demo]')?.remove())
   const devtools = await context.newCDPSession(shown)
   const { data } = await devtools.send('Page.captureScreenshot', { format: 'webp', quality: 80 })

@@ -2,7 +2,9 @@ import { createHmac } from 'node:crypto'
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
 
-/** RFC 6238 with SHA-1, six digits and 30 seconds, from a base32 secret. `at` is in Unix seconds. */
+/**
+ * Computes a TOTP code from a base32 secret: RFC 6238 with SHA-1, six digits and 30 seconds. `at` is in Unix seconds.
+ */
 export function totp(secret: string, at: number): string {
   const bits = secret
     .split('')

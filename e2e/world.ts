@@ -10,7 +10,7 @@ import type { Simulator } from '@steward/testing/start-simulator'
 
 export { expect } from '@playwright/test'
 
-/** The overview's headline while nothing is known to be wrong. The first full look takes a while. */
+/** Matches the overview's headline while no problem is known. The first full scan takes a while. */
 export const calm = /^(Checking|No problems)/
 
 export type Server = { url: string; output: () => string; stop(): Promise<void> }
@@ -24,7 +24,7 @@ const ownEnv = Object.fromEntries(
   ['PATH', 'NODE_COMPILE_CACHE', 'OPENSSL_CONF'].map((name) => [name, process.env[name] ?? '']),
 )
 
-/** Starts Steward by its own start command on a free port, with a data folder of its own. */
+/** Starts Steward with its real start command, on a free port and with its own data directory. */
 export async function startServer(
   env: Record<string, string>,
   dataDir = mkdtempSync(join(tmpdir(), 'steward-e2e-')),
@@ -38,7 +38,7 @@ export async function startServer(
   const url = await new Promise<string>((settle, fail) => {
     const collect = (chunk: Buffer) => {
       output += chunk.toString()
-      // The address comes first, the code that goes with it right after; a demo has none.
+      // The URL is printed first, and the setup code right after it. A demo has no code.
       const found = (
         env['STEWARD_DEMO_CONTROL_URL']
           ? /Steward is at (\S+)\n/
@@ -67,7 +67,7 @@ async function end(child: ChildProcess) {
   await gone
 }
 
-/** One for all journeys of this process. */
+/** One host process is shared by all tests in this worker. */
 let host: ChildProcess | null = null
 
 async function tellHost(env: Record<string, string>): Promise<string> {
@@ -83,23 +83,26 @@ async function tellHost(env: Record<string, string>): Promise<string> {
     const [url]: unknown[] = await Promise.race([answered, ended])
     return String(url)
   } finally {
-    // Whichever did not happen is waited for no longer.
+    // Stops waiting for whichever event did not happen.
     done.abort()
   }
 }
 
 type World = {
-  /** Which world the simulator plays; set with `test.use({ scenario })`. */
+  /** The simulator's scenario; set it with `test.use({ scenario })`. */
   scenario: string
   speed: number
-  /** The home lab as the demo starts it. */
+  /** Whether the home lab gets the history that it has in the demo. */
   withPast: boolean
   simulator: Simulator
   /** Steward in demo mode, connected to the simulator. */
   server: Pick<Server, 'url'>
-  /** Signs in by the API and opens this page. Loading the app costs more than most of a journey, so it is done once. */
+  /**
+   * Signs in through the API, and opens the path directly. Loading the app takes longer than most tests, so it is done
+   * only once.
+   */
   openSignedIn: (page: Page, path: string, username?: string) => Promise<void>
-  /** The same for the overview. */
+  /** Signs in through the API, and opens the overview. */
   signIn: (page: Page, username?: string) => Promise<void>
   signInByForm: (page: Page, username?: string) => Promise<void>
 }
@@ -141,7 +144,7 @@ export const test = base.extend<World>({
         data: { cluster: scenario, username, realm, password },
       })
       base.expect(response.ok(), await response.text()).toBe(true)
-      // A journey must not depend on whether the browser or the first reading is faster.
+      // A test must not depend on whether the browser or the first poll is faster.
       await base.expect.poll(async () => (await page.request.get('/readyz')).status(), { intervals: [50] }).toBe(200)
       await page.goto(path)
     })
@@ -158,7 +161,7 @@ export const test = base.extend<World>({
       await page.getByRole('button', { name: 'Sign in', exact: true }).click()
     })
   },
-  // Every journey also proves that nothing breaks the content security policy and nothing is logged as an error.
+  // Every test also verifies that nothing violates the content security policy, and that no error is logged.
   page: async ({ page }, use) => {
     const complaints: string[] = []
     await page.addInitScript(() =>
@@ -167,7 +170,7 @@ export const test = base.extend<World>({
       ),
     )
     page.on('console', (message) => {
-      // A refused request is logged by the browser itself; journeys that provoke one look at the page instead.
+      // The browser itself logs failed requests. Tests that provoke one check the page instead.
       if (message.type() === 'error' && !/Failed to load resource/.test(message.text())) complaints.push(message.text())
     })
     page.on('pageerror', (error) => complaints.push(error.message))

@@ -4,15 +4,15 @@ import { join, resolve } from 'node:path'
 import { aptGet } from '@steward/testing/apt-get'
 
 /**
- * Makes dist/apt of the Debian packages in dist/: a folder that any web server can offer to apt, signed with a key of
- * yours. `npx -y pnpm@12 package:apt KEY`
+ * Builds dist/apt from the Debian packages in dist/: an apt repository for any web server, signed with your key. Usage:
+ * `npx -y pnpm@12 package:apt KEY`
  */
 type Wanted = { key: string; from: string; to: string }
 
 const about = ['Origin=Steward', 'Label=Steward', 'Suite=stable', 'Description=Packages of Steward']
 
 export function makeAptFolder({ key, from, to }: Wanted): void {
-  // Names such as steward.deb are links to one of these.
+  // Names such as steward.deb are only links to one of these versioned files.
   const packages = globSync('steward_*.deb', { cwd: from })
   if (packages.length === 0) fail(`There is no package in ${from}. Make one first: npx -y pnpm@12 package`)
   const publicKey = spawnSync('gpg', ['--armor', '--export', key], { encoding: 'utf8' })
@@ -23,7 +23,7 @@ export function makeAptFolder({ key, from, to }: Wanted): void {
   if (spawnSync('apt-ftparchive', ['--version']).error)
     fail('This needs apt-ftparchive. On Debian: sudo apt install apt-utils')
 
-  // The folder may be served meanwhile, so it is replaced only when it is complete.
+  // A web server may be serving the directory, so it is only replaced once the new one is complete.
   const work = `${to}.new`
   rmSync(work, { recursive: true, force: true })
   mkdirSync(work, { recursive: true })

@@ -1,5 +1,6 @@
-// npm and pnpm install a git address without building it: they run no scripts, or spoil a global install with them. So
-// the command builds itself at its first start. Plain JavaScript, because packages may not have types to strip.
+// npm and pnpm install from a git URL without building: they either run no scripts, or break a global install by
+// running them. The command therefore builds itself on first start. This file is plain JavaScript, because Node does
+// not strip types inside packages.
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
@@ -9,7 +10,10 @@ import { delimiter, dirname, join } from 'node:path'
 
 const source = join(import.meta.dirname, '..')
 
-/** Returns the folder of the bundle in the user's cache. The package's own folder may belong to another user. */
+/**
+ * Builds the bundle into the user's cache if needed, and returns its directory. The package's own directory may belong
+ * to another user.
+ */
 export function buildOnce(node) {
   const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'steward')
   const built = join(cache, digest())
@@ -38,7 +42,7 @@ export function buildOnce(node) {
   }
 }
 
-/** Another release has another bundle. */
+/** Hashes the sources, so that each release gets its own bundle. */
 function digest() {
   const hash = createHash('sha256').update(source)
   const add = (folder) => {
@@ -66,7 +70,7 @@ function install(work, node) {
   })
 }
 
-/** The package manager has installed SQLite beside the sources. */
+/** Links the bundle to the SQLite module that the package manager installed next to the sources. */
 function linkSqlite(modules) {
   const manifest = createRequire(join(source, 'steward.mjs')).resolve('better-sqlite3/package.json')
   mkdirSync(modules, { recursive: true })

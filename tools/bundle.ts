@@ -7,8 +7,8 @@ import { rebuild } from './packaging/made-of.ts'
 import { readRelease } from './packaging/release.ts'
 
 /**
- * Makes dist/steward: one folder with everything that runs. All packages are made of it, and `start` and `demo` use it.
- * Only SQLite stays outside, because a part of it is machine code.
+ * Builds dist/steward, a single directory with everything needed at run time. All packages are built from it, and
+ * `start` and `demo` use it. Only SQLite stays outside, because it contains native code.
  */
 const root = join(import.meta.dirname, '..')
 const folder = join(root, 'dist/steward')
@@ -49,19 +49,19 @@ await rebuild(folder, sources, async (digest) => {
   )
   const manifest = { name: 'steward', version, type: 'module', license: 'MIT', bin: 'steward.mjs', dependencies }
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
-  // `npm pack` now makes a package of the bundle, and without one of the sources.
+  // Makes `npm pack` pack the bundle. Without a bundle, it packs the sources.
   writeFileSync(join(root, '.npmignore'), '/*\n!/dist/\n/dist/*\n!/dist/steward/\n.made-of\n')
   writeRelease()
 })
 writeRelease()
 
-/** A commit that changes no code needs no new bundle, but has another stamp. */
+/** Writes the release stamp. A commit that changes no code needs no new bundle, but gets a new stamp. */
 function writeRelease() {
   const { stamp, epoch, repository } = readRelease()
   const file = join(folder, 'lib/release.json')
   const text = JSON.stringify({ stamp, committedAt: epoch, repository })
   if (existsSync(file) && readFileSync(file, 'utf8') === text) return
-  // A server may be starting from this folder, and must not read half a file.
+  // A server may be starting from this directory, and must not read a half-written file.
   const unfinished = join(root, `dist/release-${process.pid}.json`)
   writeFileSync(unfinished, text)
   renameSync(unfinished, file)
@@ -72,9 +72,9 @@ async function bundle(outDir: string, identity: { hash: string }) {
     configFile: false,
     root,
     logLevel: 'warn',
-    // Modules in the older format ask for it.
+    // CommonJS modules need `__dirname`.
     define: { __dirname: 'import.meta.dirname', STEWARD_BUILD: JSON.stringify(identity) },
-    // `cpu-features` only lets SSH choose a faster cipher, and is part of no installation.
+    // `cpu-features` only lets SSH choose a faster cipher, and is never installed.
     plugins: [{ name: 'ascii', renderChunk: (code) => ({ code: asciiCode(code), map: null }) }],
     resolve: {
       alias: Object.fromEntries(unused.map((name) => [name, join(import.meta.dirname, 'unused-compiler.cjs')])),
@@ -94,7 +94,7 @@ async function bundle(outDir: string, identity: { hash: string }) {
         output: {
           entryFileNames: '[name].js',
           chunkFileNames: '[name]-[hash].js',
-          // Code keeps its lines and names, because Node prints them with an error.
+          // The code is not minified, so that stack traces keep their lines and names.
           minify: false,
           comments: false,
         },

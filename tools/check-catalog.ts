@@ -12,7 +12,7 @@ import {
 import type { Outside } from '@steward/runbooks'
 import { createOutside } from '../apps/bff/src/outbound/internet/outside.ts'
 
-/** Checks at each vendor and mirror whether the images of the catalogue are still there. */
+/** Checks that a catalog image is still available from its vendor and mirrors. */
 export async function checkImage(image: Image, outside: Outside): Promise<string[]> {
   const wrong: string[] = []
   for (const { what, find } of waysTo(image, (url) => outside.text(url))) {

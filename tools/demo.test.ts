@@ -7,7 +7,7 @@ import { endWithUs } from '@steward/testing/end-with-parent'
 
 const script = join(import.meta.dirname, 'demo.ts')
 
-/** The ids of all processes below this one. */
+/** The IDs of all descendants of a process. */
 function below(pid: number): number[] {
   const rows = execFileSync('ps', ['-A', '-o', 'pid=,ppid='], { encoding: 'utf8' })
     .trim()
@@ -25,7 +25,7 @@ const isThere = (pid: number) => {
   }
 }
 
-/** Starts the demo as a package script does, below a process that waits for it. */
+/** Starts the demo as a package script does, under a parent process that waits for it. */
 async function startDemo() {
   const temporary = mkdtempSync(join(tmpdir(), 'steward-demo-test-'))
   const starter = `require('node:child_process').spawn(process.execPath, [${JSON.stringify(script)}], { stdio: 'inherit' })`

@@ -1,4 +1,6 @@
 import { demo } from '../apps/cli/src/demo/demo.ts'
 
-/** The demo from the sources, without a build. STEWARD_PORT chooses the port, the arguments are the simulator's. */
+/**
+ * Runs the demo from the sources, without a build. STEWARD_PORT sets the port, and the arguments go to the simulator.
+ */
 await demo(process.argv.slice(2))

@@ -1,7 +1,10 @@
 import { join } from 'node:path'
 import { createChildren } from '../apps/cli/src/demo/children.ts'
 
-/** Development: the demo's server with reload on port 8088, and Vite's page server in front of it. */
+/**
+ * Runs the development setup: the demo's server on port 8088 with automatic reload, and Vite's dev server in front of
+ * it.
+ */
 const root = join(import.meta.dirname, '..')
 const children = createChildren()
 if (process.env['npm_lifecycle_event'] !== undefined) await import('../apps/cli/src/demo/end-with-parent.ts')
@@ -13,7 +16,7 @@ const watched = [
   'tools/demo.ts',
   ...process.argv.slice(2),
 ]
-// The demo ends with the process that watches its files.
+// Makes the demo exit together with the process that watches its files.
 const env = { ...process.env, npm_lifecycle_event: 'dev' }
 children.start(process.execPath, watched, { cwd: root, stdio: 'inherit', env })
 children.start('pnpm', ['-C', 'apps/web', 'dev'], { cwd: root, stdio: 'inherit' })

@@ -1,4 +1,4 @@
 import { run } from '../apps/cli/src/commands.ts'
 
-/** The command `steward diagnose` from the sources, without a build. */
+/** Runs `steward diagnose` from the sources, without a build. */
 await run(['diagnose', ...process.argv.slice(2)])

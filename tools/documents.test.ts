@@ -9,7 +9,7 @@ const exclude = (path: string) => /(^|\/)(node_modules|dist|generated|test-resul
 const documents = globSync(['*.md', 'docs/**/*.md'], { cwd: root })
 const code = globSync(['{apps,bench,deploy,e2e,packages,tools}/**/*.{ts,tsx,mjs,sh,css}'], { cwd: root, exclude })
 
-/** The anchor that GitHub makes from a heading. */
+/** The anchors that GitHub generates from a document's headings. */
 const anchorsOf = (markdown: string) =>
   new Set(
     [...markdown.matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>

@@ -1,9 +1,9 @@
 /**
- * Writes the simulator's table of calls: parameters (types, limits, formats), permission rule and routing of every call
- * that a dashboard with guided changes uses. It is made from PVE's own schema, which is not part of the project: the array
- * in `/usr/share/pve-docs/api-viewer/apidoc.js` on a node, saved as JSON.
+ * Generates the simulator's call table: the parameters (types, limits, formats), permission rule and routing of every
+ * call that Steward could use. The input is PVE's own schema, which is not part of this project: the array in
+ * `/usr/share/pve-docs/api-viewer/apidoc.js` on a node, saved as JSON.
  *
- *   node tools/generate-call-table.ts SCHEMA.json
+ * node tools/generate-call-table.ts SCHEMA.json
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -14,7 +14,7 @@ const target = `${root}/packages/pve-simulator/src/generated/call-table.ts`
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 type Obj = { [key: string]: Json }
 
-/** Areas that the simulator does not have. Everything else below these roots is included. */
+/** API areas that the simulator does not implement. Everything else under these roots is included. */
 const left = [
   /^\/cluster\/(acme|ceph\/flags|ceph\/metadata|sdn\/|notifications\/(endpoints\/(gotify|sendmail|smtp)|matcher-field)|firewall\/(groups|ipset|aliases|rules)|metrics\/server|jobs\/realm|qemu)/,
   /^\/nodes\/\{node\}\/(ceph|sdn|firewall\/rules|scan|certificates\/acme|capabilities\/qemu\/migration|execute$)/,
@@ -39,7 +39,7 @@ const isObj = (value: Json | undefined): value is Obj =>
 const obj = (value: Json | undefined): Obj => (isObj(value) ? value : {})
 const list = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : [])
 
-/** Equal parameters are written once: a third of the table is `node` and `vmid`. */
+/** Identical parameters are stored once, because a third of the table is `node` and `vmid`. */
 const pool: string[] = []
 const poolIndex = new Map<string, number>()
 function pooled(value: Obj): number {
@@ -64,7 +64,7 @@ function param(source: Obj, depth = 0): Obj {
     'alias',
   ]) {
     const value = source[key]
-    // The schema is made from Perl, where a number may also be a string.
+    // The schema comes from Perl, where a number may also be a string.
     const counted = ['minimum', 'maximum', 'minLength', 'maxLength', 'default_key'].includes(key)
     if (value !== undefined && value !== null) result[key] = counted ? Number(value) : value
   }

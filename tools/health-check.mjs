@@ -1,4 +1,5 @@
-// Asks this container's own server whether it serves. Plain HTTP first where TLS is off, else TLS with the server's own certificate.
+// The container's health check. It tries plain HTTP first, for when TLS is off, and then TLS with the server's own
+// certificate.
 import { get as getPlain } from 'node:http'
 import { get as getSecure } from 'node:https'
 
@@ -14,7 +15,7 @@ const ask = (get, url, options) =>
   })
 
 const healthy =
-  // The only thing asked is "do you serve?", on loopback: nothing is sent that a stranger could use.
+  // Skipping verification is safe, because the request stays on loopback and carries no secrets.
   (await ask(getSecure, `https://127.0.0.1:${port}/healthz`, { rejectUnauthorized: false })) ||
   (await ask(getPlain, `http://127.0.0.1:${port}/healthz`, {}))
 process.exit(healthy ? 0 : 1)

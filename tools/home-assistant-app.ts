@@ -5,8 +5,8 @@ import { readRelease } from './packaging/release.ts'
 import { writeProgram } from './program-folder.ts'
 
 /**
- * Makes dist/home-assistant: a repository of apps for Home Assistant with Steward in it, which Home Assistant builds
- * itself. It runs on both of its architectures.
+ * Builds dist/home-assistant, a Home Assistant app repository that contains Steward. Home Assistant builds the image
+ * itself, on either of its architectures.
  */
 const root = join(import.meta.dirname, '..')
 const folder = join(root, 'dist/home-assistant')
@@ -15,10 +15,11 @@ const app = join(folder, 'steward')
 rmSync(folder, { recursive: true, force: true })
 cpSync(join(root, 'deploy/home-assistant'), folder, { recursive: true })
 cpSync(join(root, 'apps/web/public/icon-192.png'), join(app, 'icon.png'))
-// Home Assistant looks for further apps in all folders but `rootfs`.
+// Home Assistant searches every directory except `rootfs` for more apps.
 writeProgram(join(app, 'rootfs/app'), { architectures: ['x64', 'arm64'] })
 const config = join(app, 'config.yaml')
-// It updates only when the version is another one. A plus sign may not be in it, because the version names the image.
+// Home Assistant only updates when the version changes. The version names the image, so it must not contain a plus
+// sign.
 writeFileSync(config, readFileSync(config, 'utf8').replace(/^version: .*/m, `$&.${readRelease().stamp}`))
 normalizeModes(folder)
 console.log(folder)

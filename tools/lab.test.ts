@@ -12,14 +12,14 @@ import {
 import { startSimulator, type Simulator } from '@steward/testing/start-simulator'
 
 /**
- * The client's reading calls against a real node if PVE_TARGET, PVE_FINGERPRINT and PVE_TOKEN are set
- * (docs/lab-check.md), otherwise against the simulator. Sends no write, no storage listing and no agent call.
+ * Tests the client's read calls against a real node if PVE_TARGET, PVE_FINGERPRINT and PVE_TOKEN are set
+ * (docs/lab-check.md), and otherwise against the simulator. It sends no writes, storage listings or agent calls.
  */
 const target = process.env['PVE_TARGET']
 /** Without a real node, both simulated versions are tested, so that nothing is skipped. */
 const targets = target ? [target] : ['simulated 9.2', 'simulated 8.4']
 
-/** Calls that block a worker for long, or wake up a disk. */
+/** Calls that are skipped because they block a worker for a long time, or wake up a disk. */
 const left = new Set<CallName>([
   'nodeStorage',
   'storageContent',

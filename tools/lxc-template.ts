@@ -8,13 +8,13 @@ import { aptGet } from '@steward/testing/apt-get'
 import { writeChecksums } from './packaging/checksums.ts'
 
 /**
- * Builds a container template for Proxmox VE in dist/: Debian 13 with Steward's package, which needs no internet when a
- * container is made of it. With a node, such as `root@pve1`, it also makes the container there, over SSH; with `--update`,
- * it updates the one that is there, for which the package is enough.
+ * Builds a container template for Proxmox VE in dist/: Debian 13 with Steward's package, so that creating a container
+ * needs no internet. Given a node, such as `root@pve1`, it also creates the container there over SSH. With `--update`,
+ * it updates the existing container, which only needs the package.
  */
 const root = join(import.meta.dirname, '..')
 const scripts = ['install.sh', 'update.sh'].map((name) => join(root, 'deploy/lxc', name))
-/** The variables of install.sh. Without `NAME`: Windows' Linux sets it to the computer's own name. */
+/** The variables passed on to install.sh. `NAME` is omitted, because WSL sets it to the computer's name. */
 const choices = ['CTID', 'STORAGE', 'BRIDGE', 'ADDRESS', 'MEMORY', 'DISK', 'KEEP']
 const quoted = (word: string) => `'${word.replaceAll("'", String.raw`'\''`)}'`
 const chosen = choices.flatMap((name) => (process.env[name] ? [`${name}=${quoted(process.env[name])} `] : [])).join('')
@@ -51,7 +51,7 @@ const file = values.update ? deb : makeTemplate()
 console.log(file)
 if (node !== undefined) {
   console.error(`Copying it to ${node} …`)
-  // update.sh decides what it keeps in its own folder, so that no earlier package is overwritten.
+  // update.sh decides what to keep in its own directory, so that no earlier package is overwritten.
   const script = values.update ? 'update.sh' : 'install.sh'
   runOnNode(node, [file, ...scripts], `${chosen}sh "$folder/${script}" "$folder/${basename(file)}"`)
 }
@@ -69,7 +69,10 @@ async function requirePrograms(programs: readonly string[]) {
 On other systems, install from the node's own shell: docs/install.md`)
 }
 
-/** Scripts cannot answer, and have always got the programs. */
+/**
+ * Asks before installing programs. Scripts cannot answer a prompt, so for them the programs are installed, as they
+ * always have been.
+ */
 async function mayInstall(programs: readonly string[]): Promise<boolean> {
   if (!process.stdin.isTTY) return true
   using terminal = createInterface({ input: process.stdin, output: process.stderr })
@@ -92,12 +95,12 @@ function makeTemplate(): string {
   // PVE writes the network's settings for ifupdown, and ifupdown needs a client for DHCP.
   const programs = ['systemd-sysv', 'dbus', 'ifupdown', 'dhcpcd-base', 'iproute2', 'ca-certificates', 'openssh-client']
   const hooks = [
-    // install.sh moves the package to the node, as the way back from the first update.
+    // install.sh moves the package to the node, so that the first update can be rolled back.
     `upload "${deb}" /root/steward.deb`,
     'chroot "$1" sh -c "dpkg --install /root/steward.deb > /dev/null"',
     // PVE leaves the network to ifupdown; without this, each start waits two minutes for the other service.
     'chroot "$1" systemctl --quiet mask systemd-networkd-wait-online.service',
-    // Each container gets its own.
+    // Each container gets its own host name, resolver settings and machine ID.
     'rm -f "$1/etc/hostname" "$1/etc/resolv.conf" && : > "$1/etc/machine-id"',
   ]
   const options = ['--variant=minbase', `--include=${programs.join(',')}`]
@@ -105,14 +108,14 @@ function makeTemplate(): string {
   const [program = '', ...args] = isRoot ? command : ['sudo', ...command]
   process.umask(0o022)
   const { status } = spawnSync(program, args, { stdio: ['inherit', 'ignore', 'inherit'] })
-  // mmdebstrap has said why.
+  // mmdebstrap has already printed the error.
   if (status !== 0) process.exit(1)
   renameSync(unfinished, template)
   writeChecksums(dirname(template))
   return template
 }
 
-/** Copies files into a temporary folder of the node, `$folder`, and runs a command there. Exits if that fails. */
+/** Copies files into a temporary directory on the node (`$folder`), and runs a command there. Exits if that fails. */
 function runOnNode(address: string, files: readonly string[], command: string) {
   const there = `folder=$(mktemp -d -p /var/tmp) && trap 'rm -rf "$folder"' EXIT && tar -xf - -C "$folder" && ${command}`
   const packed = files.flatMap((path) => ['-C', dirname(path), basename(path)])

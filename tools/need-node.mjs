@@ -1,4 +1,4 @@
-// Plain JavaScript on purpose: it must run on the very Node that is too old for the rest.
+// This file is plain JavaScript, because it must run on a Node that is too old for the rest.
 const major = Number(process.versions.node.split('.')[0])
 if (major < 24) {
   console.error(

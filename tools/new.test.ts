@@ -9,8 +9,8 @@ import { newRule } from './new/rule.ts'
 import { newRunbook } from './new/runbook.ts'
 
 /**
- * The generators find their places in the current source, and touch no more files than promised. No document suggests these
- * names, so that a newcomer's first rule does not break the test.
+ * Tests that the generators find their insertion points in the current source, and touch no more files than documented.
+ * No document suggests the names used here, so a newcomer's first rule does not break the test.
  */
 const root = join(import.meta.dirname, '..')
 let copy: string
@@ -64,7 +64,7 @@ test('an endpoint in each kind of file', () => {
     newEndpoint(changes, ['readTriedHere', area])
     const [, schemas = '', ...others] = changes.save()
     expect(others).toHaveLength(1)
-    // The new route uses it.
+    // The new route needs this import.
     expect(textOf(schemas)).toMatch(/import \{[^}]*\bcluster\b/)
   }
 })

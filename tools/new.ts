@@ -6,7 +6,10 @@ import { newPage } from './new/page.ts'
 import { newRule } from './new/rule.ts'
 import { newRunbook } from './new/runbook.ts'
 
-/** `pnpm new:rule`, `new:runbook`, `new:endpoint`, `new:page`: writes the files of a new thing that works and passes `pnpm check` as it is. */
+/**
+ * Implements `pnpm new:rule`, `new:runbook`, `new:endpoint` and `new:page`. Each writes a working example that passes
+ * `pnpm check` as it is.
+ */
 const kinds: Readonly<Record<string, (edit: Edit, words: readonly string[]) => void>> = {
   rule: newRule,
   endpoint: newEndpoint,

@@ -37,7 +37,7 @@ try {
   writeProgram(app, { node: await findNode() })
   const files = [makeArchive(app), makePackage()]
   writeChecksums(join(root, 'dist'))
-  // The newest ones also have a name that a command can tell in advance; earlier ones stay, as the way back.
+  // The newest files also get a fixed name that commands can rely on. Earlier files are kept for downgrades.
   for (const file of files) nameNewest(file, file.endsWith('.deb') ? 'steward.deb' : 'steward.tar.gz')
   for (const file of files) console.log(file)
 } finally {
@@ -58,7 +58,7 @@ function nameNewest(file: string, name: string) {
   symlinkSync(basename(file), link)
 }
 
-/** The same commit always gives the same files. */
+/** Builds the archive reproducibly: the same commit always gives the same files. */
 function makeArchive(app: string): string {
   const file = join(root, `dist/steward-${version}-linux-${process.arch}.tar.gz`)
   const same = ['--owner=0', '--group=0', '--numeric-owner', '--sort=name', `--mtime=@${epoch}`]
@@ -78,7 +78,7 @@ function makePackage(): string {
   compress(changelog(), 'usr/share/doc/steward/changelog')
   compress(readFileSync(join(root, 'tools/debian/steward.1')), 'usr/share/man/man1/steward.1')
   put('tools/debian/lintian-overrides', 'usr/share/lintian/overrides/steward')
-  // install.sh and update.sh copy it to the node.
+  // install.sh and update.sh copy this script to the node.
   put('deploy/lxc/update.sh', 'usr/share/steward/update.sh', 0o755)
   put('tools/debian/steward', 'usr/bin/steward', 0o755)
   put('tools/debian/steward.service', 'usr/lib/systemd/system/steward.service')
@@ -99,7 +99,7 @@ function sizeOf(path: string): number {
   return Number(execFileSync('du', ['-sk', path], { encoding: 'utf8' }).split('\t')[0])
 }
 
-/** Debian requires this file. */
+/** Renders the changelog that Debian requires. */
 function changelog(): string {
   return `steward (${version}) stable; urgency=medium
 

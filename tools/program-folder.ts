@@ -4,12 +4,12 @@ import './bundle.ts'
 import { normalizeModes } from './packaging/file-modes.ts'
 
 /**
- * A folder that runs anywhere on Linux: the bundle with SQLite, and with a Node of its own if wanted. The Debian package,
- * the archive and the container are made of it. `node tools/program-folder.ts FOLDER` writes one without Node.
+ * Builds a directory that runs on any Linux: the bundle with SQLite, and optionally its own Node. The Debian package,
+ * the archive and the container image are built from it. `node tools/program-folder.ts FOLDER` writes one without Node.
  */
 const root = join(import.meta.dirname, '..')
 
-/** Files that earlier releases had, because people call them in units, compose files and scripts of their own. */
+/** Entry points of earlier releases, kept because users call them from units, compose files and their own scripts. */
 const earlier = {
   'apps/bff/src/main.ts': "import '../../../lib/server.js'",
   'apps/bff/src/restore.ts': "process.argv.splice(2, 0, 'restore')\nawait import('../../../lib/steward.js')",
@@ -17,7 +17,7 @@ const earlier = {
   'tools/health-check.mjs': "import '../health-check.mjs'",
 }
 
-/** `node`: a folder with `bin/node` and `LICENSE`, which are included. */
+/** `node` is a directory with `bin/node` and `LICENSE` to include. */
 type Options = { node?: string; architectures?: readonly string[] }
 
 export function writeProgram(to: string, { node, architectures = [process.arch] }: Options = {}): void {
@@ -44,7 +44,7 @@ folder=$(dirname "$(readlink -f "$0")")
 exec "$folder/node" "$folder/steward.mjs" "$@"
 `
 
-/** Without what it is built of, and without the machine code for other systems. */
+/** Copies the SQLite module without its sources, and without the binaries for other platforms. */
 function copySqlite(to: string, architectures: readonly string[]) {
   const from = realpathSync(join(root, 'node_modules/better-sqlite3'))
   const wanted = [

@@ -9,16 +9,16 @@ import { dataSteps, programSteps } from './testing/record-steps.ts'
 import { createSend, givenBy, startProgram } from './testing/release-session.ts'
 
 /**
- * Records a release for the tests that hold later ones against it (apps/bff/src/testing/compatibility): what a program was answered, and
- * a data folder that was left in the middle of a run.
+ * Records a release for the compatibility tests (apps/bff/src/testing/compatibility): its API responses, and a data
+ * directory that was left in the middle of a run.
  *
- *   git worktree add --detach ../release COMMIT && (cd ../release && npx -y pnpm@12 install --frozen-lockfile)
- *   node tools/record-release.ts ../release COMMIT
+ * git worktree add --detach ../release COMMIT && (cd ../release && npx -y pnpm@12 install --frozen-lockfile)
+ * node tools/record-release.ts ../release COMMIT
  */
 const [folder = '', name = ''] = process.argv.slice(2)
 const dataDir = mkdtempSync(join(tmpdir(), 'steward-release-'))
 
-// Its directory differs between releases.
+// The dispatcher's directory differs between releases.
 const dispatcher = join(folder, globSync('apps/bff/src/**/steward-dispatch.sh', { cwd: folder })[0] ?? '')
 const simulator = startProgram(join(folder, 'packages/pve-simulator/src/main.ts'), [
   '--scenario',
@@ -55,7 +55,7 @@ await play(dataSteps, given, send, (step, { status, body }) => {
   if (status >= 400) throw new Error(`refused after ${JSON.stringify(last)}`)
   last = body
 })
-// As after a power failure.
+// Kills Steward without a clean shutdown, as a power failure would.
 await Promise.all([steward.stop('SIGKILL'), simulator.stop('SIGTERM')])
 
 const files = Object.fromEntries(

@@ -7,8 +7,8 @@ import { writeChecksums } from './packaging/checksums.ts'
 import { readRelease, type Release } from './packaging/release.ts'
 
 /**
- * Completes a folder of built packages for publishing: adds the node's scripts and the checksums, and prints the release
- * notes. `node tools/release-files.ts FOLDER`
+ * Prepares a directory of built packages for publishing: adds the node scripts and the checksums, and prints the
+ * release notes. Usage: `node tools/release-files.ts FOLDER`
  */
 const scripts = join(import.meta.dirname, '../deploy/lxc')
 

@@ -3,9 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseCLI, startVitest } from 'vitest/node'
 
-// OpenSSL reads its settings when a process starts, so they are set here for the workers and not in Vitest's own file.
+// OpenSSL reads its configuration at process start, so it is set here for the workers rather than in Vitest's
+// configuration.
 process.env['OPENSSL_CONF'] = join(import.meta.dirname, 'testing/tls.cnf')
-// Whatever tests leave behind goes with this folder. Programs that drop root's rights need to write there too.
+// Deleting this directory removes whatever the tests leave behind. Programs that drop root privileges must be able to
+// write to it too.
 const folder = mkdtempSync(join(tmpdir(), 'steward-tests-'))
 chmodSync(folder, 0o1777)
 process.env['TMPDIR'] = folder

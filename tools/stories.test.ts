@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { dataOf, exists, recordingOf, refusalOf, secondsOf } from './replay/testing/recordings.ts'
 
 /**
- * Answers of a real cluster, through the client's schemas and the snapshot, up to the picture. The tests in replay/
+ * Passes a real cluster's responses through the client's schemas and into the cluster state. The tests in replay/
  * continue with the rules.
  */
 
@@ -12,7 +12,7 @@ import { dataOf, exists, recordingOf, refusalOf, secondsOf } from './replay/test
 function answer<T>(call: CallName, name: string): T | null {
   if (!exists(name)) return null
   const recording = recordingOf(name)
-  // The schema of the call has checked it.
+  // The call's schema has validated the value.
   return refusalOf(recording) === null ? (dataOf(call, recording) as T) : null
 }
 

@@ -8,7 +8,7 @@ import { launch, signedIn } from './web.ts'
 const board = 'board00000000000'
 const headers = { 'x-steward': 'used' }
 
-/** From the start of the page to a tile that says how its service is, on a tablet that is five years old. */
+/** Measures the time from page load until a board tile shows its service's state, on a five-year-old tablet. */
 export const boardTile: Benchmark = {
   figures: ['board.first-tile-ms'],
   run: () =>
@@ -27,7 +27,7 @@ export const boardTile: Benchmark = {
         for (let round = 0; round < 8; round += 1) {
           await tablet.goto(`${steward.url}/board`, { waitUntil: 'commit' })
           const shown = await tablet.evaluate<number>(firstTile)
-          // The first visits warm the caches, as on a wall they are.
+          // The first visits only warm the caches, which are always warm on a wall tablet.
           if (round > 1) times.push(shown)
           await tablet.waitForTimeout(500)
         }
@@ -39,14 +39,14 @@ export const boardTile: Benchmark = {
     }),
 }
 
-/** Until then a tile that is remembered from the last visit says that its state is not known. */
+/** Waits for a tile with a live state. Until then, a tile cached from the last visit shows its state as unknown. */
 const firstTile = `new Promise((done) => {
   const look = () =>
     /Works/.test(document.querySelector('li')?.textContent ?? '') ? done(performance.now()) : requestAnimationFrame(look)
   look()
 })`
 
-/** As many tiles as are shown without scrolling. */
+/** Saves a board with as many tiles as fit without scrolling. */
 async function saveBoard(request: APIRequestContext, url: string) {
   const reply = await request.get(`${url}/api/clusters/cluster/guests`)
   const { rows }: { rows: GuestRow[] } = await reply.json()

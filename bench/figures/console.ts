@@ -7,7 +7,7 @@ import { withWorld } from '../world.ts'
 
 const keys = 200
 
-/** The delay of a typed letter that Steward adds, and the time until the first picture. */
+/** Measures the latency that Steward adds to a keystroke in a console, and the time until the first frame. */
 export const consoleEcho: Benchmark = {
   figures: ['console.echo-ms', 'console.open-ms'],
   run: () =>
@@ -49,7 +49,7 @@ async function openScreen(socket: Socket): Promise<Screen> {
   const closed = new Promise<never>((_, fail) =>
     socket.addEventListener('close', () => fail(new Error('the console was closed')), { once: true }),
   )
-  // At the end it is closed on purpose.
+  // The connection is closed on purpose at the end, so this rejection is expected.
   closed.catch(() => undefined)
   const heard = () =>
     Promise.race([closed, new Promise((done) => socket.addEventListener('message', done, { once: true }))])

@@ -8,11 +8,11 @@ import { seconds, systemClock } from '../../apps/bff/src/runtime/clock.ts'
 import { alternate, atMost, type Benchmark } from '../figure.ts'
 import { resourcesText, withWorld } from '../world.ts'
 
-// A run is short, and a pause of the garbage collector long against it.
+// Warm-up rounds. A single run is short compared with a garbage collection pause.
 const warmUp = 10
 const rounds = 75
 
-/** All rules over everything that is read of 5,000 guests, and whether they take more time per guest than for a tenth. */
+/** Measures all rules on a fully read cluster of 5,000 guests, and whether they take longer per guest than with 500. */
 export const diagnose: Benchmark = {
   figures: ['diagnose.ratio-5000', 'diagnose.growth'],
   run: () =>
@@ -44,14 +44,14 @@ function judging(source: Source) {
     return fold(outcomes.flatMap((outcome) => (outcome.state === 'found' ? outcome.findings : [])))
   }
   const silent = runRules(rules, parts, settings).filter(({ state }) => state === 'crashed' || state === 'not-checked')
-  // A rule that did not run would make the figure too good.
+  // A rule that did not run would make the result look too good.
   if (silent.length > 0) throw new Error(`rules that did not run: ${silent.map(({ rule }) => rule).join(', ')}`)
   return { run, guests: source.picture().guests.size }
 }
 
 /**
- * The lists as after another reading, so that no rule can reuse its last results. Facts that are read guest by guest
- * stay, as in a running Steward between two sweeps.
+ * Copies the lists as a new poll would, so that no rule can reuse its cached results. Per-guest readings are kept, as
+ * in a running Steward between two sweeps.
  */
 const withNewLists = (parts: RuleInputs): RuleInputs => ({
   ...parts,
@@ -66,7 +66,7 @@ const copied = <T>(part: T): T => {
   return { ...part, value: part.value.map((row: object) => ({ ...row })) }
 }
 
-/** The same world with a tenth of its nodes, and what belongs to them: about 500 guests. */
+/** Reduces a world to a tenth of its nodes and what belongs to them, which is about 500 guests. */
 function tenthOf(source: Source): Source {
   const picture = source.picture()
   const names = new Set([...picture.nodes.keys()].toSorted().slice(0, Math.round(picture.nodes.size / 10)))

@@ -6,7 +6,7 @@ import { atMost, median, type Benchmark } from '../figure.ts'
 const streams = 200
 const rounds = 15
 
-/** Publishing one patch to 200 streams: our hub against a bare server that writes the same bytes to each. */
+/** Measures publishing one patch to 200 streams, compared with a bare server that writes the same bytes to each. */
 export const fanout: Benchmark = {
   figures: ['live.fanout-ratio'],
   async run() {

@@ -3,13 +3,13 @@ import { atMost, median, type Benchmark } from '../figure.ts'
 import { startSteward } from '../steward-process.ts'
 import { withWorld } from '../world.ts'
 
-/** How long PVE takes for each answer, as on an ordinary network with an ordinary node. */
+/** PVE's response time, typical of an ordinary network and node. */
 const answerMs = 20
 const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 
 type Read = <T>(path: string) => Promise<T>
 
-/** Seconds from the first request to PVE to the moment that `until` returns. */
+/** Measures the seconds from the first request to PVE until `until` returns. */
 async function firstLook(
   scenario: string,
   until: (read: Read) => Promise<number>,
@@ -35,16 +35,16 @@ async function firstLook(
   )
 }
 
-/** The first headline that no longer says that Steward is still checking. */
+/** Returns the time at which the headline first stops saying that Steward is still checking. */
 async function knownAt(read: Read): Promise<number> {
   while (!(await isKnown(read))) await wait(100)
   return performance.now()
 }
 
-/** Longer than the usual confirmation of a problem. */
+/** How long to watch. It must exceed the usual confirmation delay of a problem. */
 const watchedMs = 45_000
 
-/** The last moment at which the list of problems changed, had an unconfirmed one, or was not complete. */
+/** Returns the last time at which the list of problems changed, had an unconfirmed entry, or was incomplete. */
 async function settledAt(read: Read): Promise<number> {
   const endAt = performance.now() + watchedMs
   let last = { list: '', at: 0 }
@@ -59,7 +59,10 @@ async function settledAt(read: Read): Promise<number> {
   return last.at
 }
 
-/** As the overview judges it: all that may warn was read, and no problem waits for its confirmation. */
+/**
+ * Whether the overview considers the state known: every input that can cause a warning was read, and no problem awaits
+ * confirmation.
+ */
 async function isKnown(read: Read): Promise<boolean> {
   const { judgement } = await read<ClusterStatus>('')
   if (!judgement.complete) return false

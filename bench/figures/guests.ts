@@ -8,11 +8,14 @@ import { startSteward } from '../steward-process.ts'
 
 const run = promisify(execFile)
 const rounds = 5
-/** All rounds together stay below what one person may ask in a minute. */
+/** Chosen so that all rounds together stay below one user's rate limit per minute. */
 const requestsPerRound = 220
 const connections = 20
 
-/** Our list of 5,000 guests against a bare Fastify route that sends the same bytes; load from a process of its own. */
+/**
+ * Compares Steward's list of 5,000 guests with a bare Fastify route that sends the same bytes. A separate process
+ * generates the load.
+ */
 export const guests: Benchmark = {
   figures: ['guests.throughput-ratio', 'guests.p99-ratio'],
   async run() {
@@ -21,7 +24,7 @@ export const guests: Benchmark = {
     const cookie = await steward.cookie()
     const list = `${steward.url}/api/clusters/cluster/guests`
     const body = Buffer.from(await (await fetch(list, { headers: { cookie } })).arrayBuffer())
-    // The snapshot must stand still: without a PVE nothing changes.
+    // Stopping PVE freezes the cluster state during the measurement.
     await simulator.stop()
     const bare = await startBare(body)
     const ours: Load[] = []

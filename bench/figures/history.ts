@@ -11,12 +11,15 @@ import { atMost, median, type Benchmark } from '../figure.ts'
 
 const cluster = 'large'
 const guests = 5000
-/** Of each guest in thirty days: it is restarted once a week, and has a problem every second month. */
+/** Events per guest in thirty days: it is restarted once a week, and has a problem every second month. */
 const stops = 4
 const steps = { guest: 6 * 3600, hour: 3600 }
 const begin = blockSec * 700
 
-/** A guest's year out of a store that holds 5,000 guests for 1, 6 and 12 months, and how large that store is. */
+/**
+ * Measures reading a year of one guest's history from a store with 5,000 guests after 1, 6 and 12 months, and the size
+ * of that store.
+ */
 export const history: Benchmark = {
   figures: ['history.query-ms', 'history.query-ms-1', 'history.query-ms-6', 'history.query-ms-12', 'history.size-mib'],
   async run() {
@@ -62,7 +65,7 @@ async function timeOf(database: Database, now: number): Promise<number> {
 
 const ids = (count: number) => Array.from({ length: count }, (_, index) => index + 1)
 
-/** SQLite takes so many values in one statement. */
+/** Inserts rows in chunks, because SQLite limits the number of values in one statement. */
 async function inParts<Row>(rows: readonly Row[], insert: (part: Row[]) => Promise<unknown>) {
   for (let at = 0; at < rows.length; at += 1000) await insert(rows.slice(at, at + 1000))
 }

@@ -8,7 +8,7 @@ import { withWorld } from '../world.ts'
 import { launch, signedIn } from './web.ts'
 
 const delayMs = 300
-/** From pointing at a link to pressing it, as people do. */
+/** The time that a user takes between hovering over a link and clicking it. */
 const aimMs = 400
 const rounds = 5
 
@@ -35,7 +35,7 @@ function withPage<Result>(
   )
 }
 
-/** Measured in the page: until the tab is marked, and a section follows the head. */
+/** Measures in the page how long it takes until the tab is selected and its first section appears. */
 const pressAndWait = (href: string) => `new Promise((done) => {
   const begin = performance.now()
   const look = () =>
@@ -53,7 +53,7 @@ const presses = [
   ['/c/cluster/nodes/alder', '/c/cluster/nodes/alder/network'],
 ] as const
 
-/** The slowest of four presses, each with an empty HTTP cache and a slow network. */
+/** Measures the slowest of four clicks on links, each with an empty HTTP cache and a slow network. */
 export const navigation: Benchmark = {
   figures: ['web.navigation-ratio'],
   run: () =>
@@ -95,7 +95,7 @@ const sumOfShifts = `new Promise((done) => {
   setTimeout(done, 100, 0)
 })`
 
-/** All pages of a cluster and of the settings, each loaded by its address. */
+/** Measures layout shift on all cluster and settings pages, each loaded by its URL. */
 export const layoutShift: Benchmark = {
   figures: ['web.layout-shift'],
   run: () =>
@@ -116,7 +116,7 @@ export const layoutShift: Benchmark = {
     }),
 }
 
-/** Each of the browser's requests below `/pve/` is one call of PVE. */
+/** Counts the PVE calls of a guest's page. Each browser request under `/pve/` is one call. */
 const callsOfGuestPage = (scenario: string, args: readonly string[]) =>
   withPage(scenario, args, async (open, url) => {
     const page = await open()

@@ -9,7 +9,7 @@ import { untilLookedAt } from '../until-looked-at.ts'
 import { asRoot, withWorld } from '../world.ts'
 import { launch, signedIn } from './web.ts'
 
-/** Each round begins at another moment of Steward's rhythm. */
+/** Each round begins at a different point in Steward's polling cycle. */
 const offsetsMs = [0, 700, 1400, 2100, 2800]
 
 type Lab = { simulator: Simulator; steward: RunningSteward; api: PveApi }
@@ -63,7 +63,10 @@ async function loseNode({ simulator, api }: Lab, afterMs: number): Promise<numbe
   )
 }
 
-/** The worst of five outages, each in a new cluster. `measure`: when PVE shows it, and when Steward does. */
+/**
+ * Measures the worst of five outages, each in a new cluster. `measure` returns when PVE shows the outage and when
+ * Steward does.
+ */
 const outage = (figure: string, measure: (lab: Lab, afterMs: number) => Promise<[number, number]>): Benchmark => ({
   figures: [figure],
   async run() {
@@ -89,7 +92,9 @@ const nodeInMetrics = outage('notice.scrape-seconds', (lab, afterMs) =>
 
 const pihole = { node: 'alder', vmid: 102 }
 
-/** A container is stopped and started in PVE, while its page is open. The worst of ten tasks. */
+/**
+ * Measures how soon an open page shows that a container was stopped or started in PVE. Reports the worst of ten tasks.
+ */
 const guestState: Benchmark = {
   figures: ['notice.guest-seconds'],
   run: () =>
@@ -119,7 +124,7 @@ const guestState: Benchmark = {
 
 const containers = [pihole, { node: 'cedar', vmid: 106 }, { node: 'alder', vmid: 107 }, { node: 'birch', vmid: 109 }]
 
-/** From a shutdown that the guest ignores to the button that forces it. The worst of four. */
+/** Measures the time from an ignored shutdown until the button to force it appears. Reports the worst of four. */
 const hangingShutdown: Benchmark = {
   figures: ['notice.hang-seconds'],
   run: () =>

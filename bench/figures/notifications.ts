@@ -8,8 +8,8 @@ const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 const storages = ['nas', 'local']
 
 /**
- * How long a message takes to arrive after its problem has stood for the time of its rule, the longest of two that begin one
- * after the other. The browser is closed: then PVE is asked most rarely.
+ * Measures how long a notification takes to arrive once its problem is confirmed, as the worse of two consecutive
+ * problems. The browser is closed, because PVE is then polled least often.
  */
 export const notificationDelay: Benchmark = {
   figures: ['notifications.delay-ms'],
@@ -34,7 +34,7 @@ export const notificationDelay: Benchmark = {
         const response = await fetch(`${steward.url}/api/clusters/cluster/findings`, { headers })
         const { rows }: { rows: FindingRow[] } = JSON.parse(await response.text())
         const full = rows.filter(({ rule }) => rule === 'storage-filling')
-        // The second one is on each node, and told once.
+        // The second problem exists on every node, but is only notified once.
         const begun = [...new Set(full.map(({ since, firstSeenAt }) => since ?? firstSeenAt))].toSorted((a, b) => a - b)
         if (arrivals.length !== storages.length || begun.length !== storages.length)
           throw new Error(`${arrivals.length} messages for ${full.length} problems of ${begun.length} moments`)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { writeProgram } from '../../tools/program-folder.ts'
 import { atMost, type Benchmark } from '../figure.ts'
 
-/** The files of the Debian package without Node's own. The npm package has the same without SQLite. */
+/** Counts the files in the Debian package, excluding Node's. The npm package has the same files without SQLite. */
 export const packageFiles: Benchmark = {
   figures: ['package.files'],
   async run() {

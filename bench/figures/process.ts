@@ -7,7 +7,7 @@ import { withWorld } from '../world.ts'
 const minute = 60_000
 const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 
-/** From spawning the process to the first 200 on /readyz, for the bundle and for the sources. */
+/** Measures the time from spawning the process to the first 200 on /readyz, for the bundle and for the sources. */
 export const startTime: Benchmark = {
   figures: ['start.ready-ms', 'start.sources-ready-ms'],
   run: () =>
@@ -32,7 +32,7 @@ export const startTime: Benchmark = {
     }),
 }
 
-/** The highest resident memory in five busy minutes with 5,000 guests and 200 streams. */
+/** Measures peak resident memory during five busy minutes with 5,000 guests and 200 streams. */
 export const memory: Benchmark = {
   figures: ['memory.rss-mib'],
   run: () =>
@@ -52,9 +52,9 @@ export const memory: Benchmark = {
 }
 
 /**
- * The requests that reach PVE in a quiet five minutes without a browser, and how many more with 50 sessions of 5 people.
- * All are measured at once, each with its own world and in the same minutes after the start: a fact that is read every
- * ten minutes must fall into all windows or into none.
+ * Counts the requests to PVE in five quiet minutes without a browser, and how many more there are with 50 sessions of 5
+ * users. All variants run at the same time, each with its own world, so that a ten-minute poll falls into either all
+ * windows or none.
  */
 export const requests: Benchmark = {
   figures: ['pve.requests-per-minute', 'pve.requests-ratio-50-browsers'],
@@ -82,11 +82,11 @@ export const requests: Benchmark = {
 
 const people = ['root@pam', 'lena@pve', 'mia@pve', 'auditor@pve', 'nobody@pve']
 
-/** Sessions of five people, each with an open page: its lists and its event stream. */
+/** Opens sessions for five users, each with an open page that loads its lists and its event stream. */
 async function openPeople(steward: RunningSteward, sessions: number): Promise<() => void> {
   const closers: (() => void)[] = []
   for (let index = 0; index < sessions; index += 1) {
-    // The sign-in is limited to twelve a minute and address.
+    // Sign-ins are limited to twelve per minute and address.
     if (index > 0 && index % 10 === 0) await wait(minute + 1000)
     const cookie = await steward.cookie(people[index % people.length])
     for (const list of ['guests', 'nodes', 'storages', 'tasks'])
@@ -96,7 +96,7 @@ async function openPeople(steward: RunningSteward, sessions: number): Promise<()
   return () => closers.forEach((close) => close())
 }
 
-/** A session has room for 24 streams, and the sign-in is limited to twelve a minute and address. */
+/** A session allows 24 streams, and sign-ins are limited to twelve per minute and address. */
 const streamsPerSession = 20
 
 async function openStreams(steward: RunningSteward, count: number): Promise<() => void> {

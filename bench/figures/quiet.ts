@@ -8,10 +8,10 @@ import { launch, signedIn } from './web.ts'
 const minute = 60_000
 const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 
-/** Some data are read every ten minutes only, so a shorter time would miss them or count them twice. */
+/** Some data is only polled every ten minutes, so a shorter window would miss it or overweight it. */
 const measuredMin = 10
 
-/** Processor time without an open page, while little happens in the cluster. */
+/** Measures CPU time without an open page, while little happens in the cluster. */
 const quiet = (figure: string, scenario: string, bound: number): Benchmark => ({
   figures: [figure],
   run: () =>
@@ -31,8 +31,8 @@ export const quietSmall = quiet('cpu.quiet-15', 'home-lab', 0.1)
 export const quietLarge = quiet('cpu.quiet-5000', 'large', 2)
 
 /**
- * One browser shows the overview of a home lab: the peak memory of the first five minutes, and the requests to PVE in
- * five minutes after the first look.
+ * With one browser on a home lab's overview, measures the peak memory of the first five minutes, and the requests to
+ * PVE in the five minutes after the initial scan.
  */
 export const memorySmall: Benchmark = {
   figures: ['memory.small-mib', 'pve.requests-open-overview'],

@@ -5,14 +5,16 @@ import { atMost, median, type Benchmark } from '../figure.ts'
 import { startSteward, type RunningSteward } from '../steward-process.ts'
 import { asRoot, withWorld } from '../world.ts'
 
-/** At this speed of the simulated world the task that starts a virtual machine takes 3 s. */
+/** At this simulation speed, the task that starts a VM takes 3 s. */
 const speed = '0.4'
 const vmid = 103
 const node = 'birch'
 const rounds = 5
 const wait = (ms: number) => new Promise((done) => setTimeout(done, ms))
 
-/** The time that the engine adds to a start: plan again, save, send, follow, prove, save. */
+/**
+ * Measures the overhead that the engine adds to starting a guest: replanning, saving, sending, following and verifying.
+ */
 export const runs: Benchmark = {
   figures: ['run.overhead-ratio', 'run.overhead-ms'],
   run: () =>
@@ -46,7 +48,7 @@ const clones = { count: 20, atOnce: 4 }
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0wqW3H8v0m5wq7lqv9m6d2sJq8yTtYd0m1rjv2yQx9 lena'
 const ofClone = { ciuser: 'lena', sshkeys: encodeURIComponent(key) }
 
-/** A template copied twenty times, each copy with settings of its own. */
+/** Measures cloning a template twenty times, each clone with its own settings. */
 export const cloning: Benchmark = {
   figures: ['clone.batch-ratio'],
   run: () =>
@@ -81,11 +83,11 @@ export const cloning: Benchmark = {
     ),
 }
 
-/** As on a node in the same house. */
+/** PVE's response time, typical of a node on the local network. */
 const answerMs = 20
 const saved = Array.from({ length: 20 }, (_, at) => 201 + at)
 
-/** The time between the first and the last request for a snapshot, as the nodes receive them. */
+/** Measures the time between the first and last snapshot request of a save point, as the nodes receive them. */
 export const savePoints: Benchmark = {
   figures: ['savepoint.spread-ms'],
   run: () =>
@@ -126,7 +128,7 @@ async function cloneByHand(api: PveApi, newid: number) {
   await send(`/nodes/${node}/qemu/${newid}/config`, ofClone)
 }
 
-/** From the POST that starts the run to the answer that says it is finished. */
+/** Times a run from the POST that starts it to the response that says it has finished. */
 async function byRun(
   steward: RunningSteward,
   cookie: string,
@@ -155,7 +157,7 @@ async function byRun(
   }
 }
 
-/** The bare call, its task asked for each second. */
+/** Times the bare PVE call, polling its task once a second. */
 async function byHand(api: PveApi): Promise<number> {
   const begin = performance.now()
   const { data: upid } = await api.call('qemuStart', { node, vmid })

@@ -9,7 +9,7 @@ import { startSteward } from '../steward-process.ts'
 import { untilLookedAt } from '../until-looked-at.ts'
 import { withWorld } from '../world.ts'
 
-/** The metrics of 5,000 guests against a bare route that sends the same bytes. */
+/** Compares scraping the metrics of 5,000 guests with a bare route that sends the same bytes. */
 export const scrapeRatio: Benchmark = {
   figures: ['metrics.scrape-ratio', 'metrics.scrape-ms'],
   run: () =>
@@ -40,10 +40,10 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
 }
 
 const scrapeEveryMs = 15_000
-/** Scrapes that follow the first look. */
+/** The number of scrapes after the initial scan. */
 const laterScrapes = 4
 
-/** The peak memory of a server that reads the simulated cluster this many times, with all of them scraped. */
+/** The peak memory of a server that connects to the simulated cluster `clusters` times, with each one scraped. */
 async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
   const further = Array.from({ length: clusters - 1 }, (_, index) => `cluster-${index + 2}`)
   const steward = await startSteward(simulator, { stored: further })
@@ -54,7 +54,7 @@ async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
         for (const cluster of ['cluster', ...further]) await scrape({ steward, simulator, cluster })
         if (look.isOver) left -= 1
       } catch (error) {
-        // During the first look, the simulator may be too busy to check the token in time.
+        // During the initial scan, the simulator may be too busy to check the token in time.
         if (look.isOver) throw error
         console.error(String(error))
       }
@@ -69,7 +69,9 @@ async function peakOf(simulator: Simulator, clusters = 1): Promise<number> {
   }
 }
 
-/** Peak memory per guest above the same 32 nodes without guests: with 20,000 guests against 2,000. */
+/**
+ * Compares peak memory per guest at 20,000 and at 2,000 guests, above a baseline of the same 32 nodes without guests.
+ */
 export const memoryGrowth: Benchmark = {
   figures: ['scale.memory-growth', 'scale.memory-mib-20000'],
   async run() {
@@ -84,7 +86,7 @@ export const memoryGrowth: Benchmark = {
   },
 }
 
-/** Both limits at once: 50 clusters of three nodes and 400 guests. */
+/** Tests both capacity limits at once: 50 clusters, each with three nodes and 400 guests. */
 export const manyClusters: Benchmark = {
   figures: ['scale.memory-mib-50-clusters'],
   run: () =>

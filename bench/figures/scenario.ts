@@ -7,7 +7,9 @@ const scenarios = ['stale-locks', 'healthy', 'three-nodes-one-dead', 'home-lab',
 /** The headlines of the overview while its lists load, and before it knows anything. */
 const unknown = /^(Overview|Connecting|Checking)/
 
-/** In the demo: from the choice of another scenario to the first headline about its cluster, in a browser. */
+/**
+ * Measures in a browser how long the demo takes from choosing another scenario to the first headline about its cluster.
+ */
 export const scenarioChange: Benchmark = {
   figures: ['demo.scenario-seconds'],
   run: () =>

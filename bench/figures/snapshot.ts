@@ -8,8 +8,8 @@ import { resourcesText, withWorld } from '../world.ts'
 
 const reply = calls.clusterResources.reply
 
-/** Parsing, checking, normalising and comparing a reading of 5,000 guests against parsing its text alone. */
-/** No findings: the figure is about the guests. */
+/** Compares parsing, validating, normalizing and diffing a list of 5,000 guests with only parsing its JSON. */
+/** Findings are left empty, because this benchmark is about the guests. */
 const shown = (picture: ClusterState) => ({ ...picture, findings: new Map<string, never>() })
 
 export const snapshotBuild: Benchmark = {
@@ -28,7 +28,10 @@ export const snapshotBuild: Benchmark = {
     }),
 }
 
-/** How large a patch is against the whole list: 50 changed guests, and all running guests after ten real seconds. */
+/**
+ * Compares the size of a patch with that of the whole list: for 50 changed guests, and for all running guests after ten
+ * real seconds.
+ */
 export const liveBytes: Benchmark = {
   figures: ['live.tick-bytes-ratio', 'live.busy-tick-bytes-ratio'],
   run: () =>
@@ -42,7 +45,7 @@ export const liveBytes: Benchmark = {
       }
       await read()
       await simulator.advance(10)
-      // Rates exist from the second reading on; settle them before anything is counted.
+      // Rates only exist from the second reading on, so read once more before counting.
       await read()
       await simulator.advance(10)
       await read()

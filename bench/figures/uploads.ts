@@ -16,7 +16,7 @@ const size = mib * piece.length
 const rounds = 3
 const place = { node: 'ash', storage: 'local', content: 'iso' }
 
-/** A file through Steward to the simulator, against the same file posted straight to it. */
+/** Compares uploading a file through Steward with posting it directly to the simulator. */
 export const uploads: Benchmark = {
   figures: ['upload.throughput-ratio', 'upload.memory-mib'],
   run: () =>
@@ -50,7 +50,7 @@ function* bytes(before: Buffer = Buffer.alloc(0), after: Buffer = Buffer.alloc(0
   yield after
 }
 
-/** Milliseconds until the answer. */
+/** Sends the body, and returns the milliseconds until the response. */
 function sent(call: ClientRequest, body: Iterable<Buffer>): Promise<number> {
   const begin = performance.now()
   return new Promise((done, fail) => {

@@ -12,7 +12,7 @@ const changes = 10
 const begin = 1_790_000_000
 const yearSec = 365 * 86_400
 
-/** The store after a year in which each of 5,000 guests was changed ten times. */
+/** Measures the version store after a year in which each of 5,000 guests was changed ten times. */
 export const versions: Benchmark = {
   figures: ['versions.size-mib', 'versions.guest-ms', 'versions.list-ms'],
   async run() {
@@ -27,7 +27,7 @@ export const versions: Benchmark = {
   },
 }
 
-/** Reading the versions of one guest, and the latest changes of all. */
+/** Times reading the versions of one guest, and the latest changes of all guests. */
 async function readingTimes(folder: string) {
   const database = await openDatabase(folder)
   const store = versionStore(database)
@@ -70,7 +70,7 @@ async function fill(folder: string) {
 const macOf = (vmid: number) =>
   `BC:24:11:${vmid.toString(16).padStart(6, '0').match(/../g)?.join(':') ?? ''}`.toUpperCase()
 
-/** A usual VM with cloud-init and notes of a few lines. */
+/** A typical VM configuration, with cloud-init and a few lines of notes. */
 const configOf = (vmid: number): Record<string, string> => ({
   agent: '1',
   boot: 'order=scsi0;ide2',
@@ -92,7 +92,7 @@ const configOf = (vmid: number): Record<string, string> => ({
   tags: 'accounts;second-floor',
 })
 
-/** In turn: memory, notes, the network card, the disk. */
+/** Changes memory, notes, the network card and the disk in turn. */
 function changeOf(vmid: number, change: number): Record<string, string> {
   const { description = '' } = configOf(vmid)
   const turns = [

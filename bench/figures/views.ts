@@ -8,7 +8,10 @@ const scenario = 'large'
 const rounds = 5
 const betweenLooksMs = 50
 
-/** From the start until each of 32 nodes has told its own view of the quorum, or is called silent: four take a connection and say nothing. */
+/**
+ * Measures the time from startup until each of 32 nodes has reported its view of the quorum or is marked silent. Four
+ * of them accept connections but never respond.
+ */
 export const views: Benchmark = {
   figures: ['views.time-ratio'],
   run: () =>

@@ -7,7 +7,7 @@ import { startSteward } from '../steward-process.ts'
 import { untilLookedAt } from '../until-looked-at.ts'
 import { withWorld } from '../world.ts'
 
-/** The bytes that are transferred before the browser shows anything, until the overview is complete, and for a board. */
+/** Measures the bytes transferred until the first paint, until the overview is complete, and for a board. */
 export const webSize: Benchmark = {
   figures: ['web.entry-gzip-kib', 'web.overview-gzip-kib', 'board.gzip-kib'],
   run: () =>
@@ -22,7 +22,7 @@ export const webSize: Benchmark = {
           await page.getByRole('heading', { level: 1 }).waitFor()
           await loaded()
         })
-        // A board loads the same whether it waits or is paired: it has no parts that come later.
+        // A board loads the same files whether or not it is paired, because it has no lazy chunks.
         const board = await pageKib(page, '/board.html', async () => {
           await page.goto(`${steward.url}/board`)
           await page.getByRole('heading').waitFor()
@@ -39,7 +39,7 @@ export const webSize: Benchmark = {
     }),
 }
 
-/** Opening the list and filtering it: 5,000 guests against 50. */
+/** Compares opening and filtering the guest list with 5,000 guests and with 50. */
 export const webList: Benchmark = {
   figures: ['web.list-5000-ratio'],
   async run() {
@@ -59,7 +59,7 @@ const pressAndWait = `new Promise((done) => {
   ;[...document.querySelectorAll('main a, main button')].find((one) => one.textContent.trim().startsWith('Edit')).click()
 })`
 
-/** From the press of "Edit" in a row of a guest's hardware to a field that accepts typing. */
+/** Measures the time from clicking "Edit" in a guest's hardware list until a field accepts input. */
 export const formOpen: Benchmark = {
   figures: ['form.open-ms'],
   run: () =>
@@ -72,9 +72,9 @@ export const formOpen: Benchmark = {
         for (let round = 0; round < 6; round += 1) {
           await page.goto(`${steward.url}/c/cluster/guests/101/hardware`)
           await page.getByRole('main').getByText('Edit', { exact: true }).first().hover()
-          // A person needs as long to press it.
+          // A user takes about this long to click.
           await page.waitForTimeout(500)
-          // Measured in the page: a press and a look from outside cost more than the form.
+          // Measured inside the page, because clicking and checking from outside take longer than opening the form.
           const opened = await page.evaluate<number>(pressAndWait)
           // The first visit warms the HTTP cache and is not counted.
           if (round > 0) times.push(opened)
@@ -92,7 +92,7 @@ const listTimes = (scenario: string, args: readonly string[]) =>
     scenario,
     async (simulator) => {
       const steward = await startSteward(simulator)
-      // The first look at 5,000 guests keeps the server and the simulator busy, and has a figure of its own.
+      // The initial scan of 5,000 guests keeps the server and the simulator busy, and has its own benchmark.
       await untilLookedAt(steward)
       const browser = await launch()
       const times: number[] = []

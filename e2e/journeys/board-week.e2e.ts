@@ -6,7 +6,7 @@ const dist = join(import.meta.dirname, '../../apps/web/dist')
 const stepMs = 3 * 3600_000
 const lookMs = 5_000
 
-/** The state at each look at the board, and the text that the board must show. */
+/** The state at each check of the board, and the text that the board must show. */
 const steps = [
   { state: 'works', says: 'Everything works' },
   { state: 'broken', says: 'Films does not work' },
@@ -37,7 +37,7 @@ async function weight(page: Page) {
   return { heap: of('JSHeapUsedSize'), nodes: of('Nodes'), listeners: of('JSEventListeners') }
 }
 
-// Its clock is its own.
+// The tablet has its own time zone.
 test.use({ timezoneId: 'Europe/Zurich' })
 
 test('a tablet shows its board for a week and each change on it, without a memory leak', async ({ page }) => {
@@ -72,6 +72,6 @@ test('a tablet shows its board for a week and each change on it, without a memor
   const after = await look(200)
   expect(after.nodes).toBeLessThanOrEqual(before.nodes)
   expect(after.listeners).toBeLessThanOrEqual(before.listeners)
-  // The browser goes on to learn the code; answers that stayed behind at each look would be twice as much.
+  // The heap grows a little as the browser optimizes code. Leaking one response per check would double this.
   expect(after.heap - before.heap).toBeLessThan(200 * 4096)
 })

@@ -13,9 +13,9 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
   await signIn(page)
   const home = new URL(page.url()).origin
   await page.getByRole('link', { name: 'Boards' }).click()
-  // It begins with running guests.
+  // The board starts with all guests running.
   await expect(page.getByRole('heading', { name: 'Everything works' })).toBeVisible()
-  // By keyboard: the space bar lifts a tile, and puts it down.
+  // Reorders by keyboard: the space bar picks a tile up and drops it.
   const names = page.getByLabel('Name for the household')
   const second = await names.nth(1).inputValue()
   await page.getByRole('button', { name: `Move ${second}` }).focus()
@@ -36,7 +36,7 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
   await tablet.goto('/board')
   await expect(tablet.getByRole('heading', { name: 'Connect this screen' })).toBeVisible()
   const code = await tablet.getByText(/^[A-Z0-9]{3} [A-Z0-9]{3}$/).textContent()
-  // A wrong code loses nothing, and makes no second board.
+  // A wrong code loses no input, and does not create a second board.
   await page.getByLabel('Code on the device').fill('AAA AAA')
   await page.getByRole('button', { name: 'Create board and pair' }).click()
   await expect(page.getByRole('alert')).toBeVisible()
@@ -68,7 +68,7 @@ test('a tablet is paired by its code, shows a service that fails, and starts it 
   await expect(films).toContainText('Starting, about a minute')
   await expect(films).toContainText('Works', { timeout: 60_000 })
 
-  // A power cut: the tablet is back before Steward, and knows its tiles but not how they are.
+  // After a power cut, the tablet is back before Steward. It knows its tiles, but not their states.
   const worker = () =>
     tablet.evaluate(async () => (await navigator.serviceWorker.getRegistration('/board'))?.active?.state)
   await expect.poll(worker).toBe('activated')
@@ -92,7 +92,9 @@ type CustomApi = {
   }
 }
 
-/** As homepage documents its `customapi`: a field is looked up in the answer, and then remapped. */
+/**
+ * Imitates the `customapi` widget of homepage, as documented: a field is looked up in the response, and then remapped.
+ */
 async function asHomepageShowsIt(text: string) {
   const { widget }: CustomApi = parse(text)
   const answer: Record<string, string | number> = await (await fetch(widget.url, { headers: widget.headers })).json()

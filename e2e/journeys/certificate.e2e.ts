@@ -32,7 +32,7 @@ test('a browser that trusts the root alone opens Steward without a warning, and 
       acceptDownloads: true,
     })
   try {
-    // A stranger to it: the browser warns. Only the way past the warning is left out here.
+    // The browser does not trust the certificate yet, and warns. The test only skips clicking through the warning.
     const before = await open()
     const stranger = await before.newPage()
     await expect(stranger.goto('/certificate')).rejects.toThrow('ERR_CERT_AUTHORITY_INVALID')
@@ -48,7 +48,7 @@ test('a browser that trusts the root alone opens Steward without a warning, and 
     await page.getByRole('link', { name: 'Download' }).first().click()
     mkdirSync(join(home, 'Downloads'))
     await (await downloading).saveAs(join(home, 'Downloads/steward-root.crt'))
-    // As the page says it for Linux.
+    // Uses the command that the page shows for Linux.
     const command = (await page.getByText('certutil -d').first().textContent()) ?? ''
     await past.close()
     const done = spawnSync('sh', ['-c', command], { env: { ...process.env, HOME: home }, encoding: 'utf8' })

@@ -9,7 +9,9 @@ const headline = (page: Page) => page.getByRole('heading', { level: 1 })
 const node = (page: Page, name: string) => page.getByRole('region', { name: new RegExp(`^${name}`) })
 const channel = '/settings/clusters/stale-locks/shell'
 
-/** Through the page, as a person does; the simulated node lets Steward's key in without being asked. */
+/**
+ * Sets up SSH access through the page, as a user would. The simulated node accepts Steward's key without installation.
+ */
 async function proveAttic(page: Page) {
   const attic = node(page, 'attic')
   await page.goto(channel)
@@ -35,7 +37,7 @@ test('a node is set up, and a left-over lock of a container goes by SSH without 
   await expect(verdict).toHaveText('Commands for this node are run manually')
   await attic.getByRole('button', { name: 'Show host key' }).click()
   await expect(verdict).toHaveText('Compare the SSH host key before Steward signs in')
-  // The button that had the focus is gone; the new verdict has it.
+  // The focused button is gone, so the focus moves to the result.
   await expect(verdict).toBeFocused()
   await expect(attic.getByText(/^SHA256:[A-Za-z0-9+/]{43}$/)).toBeVisible()
   await expect(attic.getByText('ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub')).toBeVisible()

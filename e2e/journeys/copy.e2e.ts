@@ -18,7 +18,7 @@ test('a downloaded copy of the cluster contains no names', async ({ page, signIn
   const { world } = JSON.parse(text)
   expect(world.guests.map(({ vmid }: { vmid: number }) => vmid)).toEqual([101, 102, 301, 302])
 
-  // The demo itself offers no demo.
+  // The demo does not offer to start another demo.
   await page.goto('/c/ghost-node/quorum')
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Quorate')
   await expect(page.getByText('on a copy')).toHaveCount(0)

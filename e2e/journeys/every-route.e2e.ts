@@ -3,10 +3,12 @@ import { isNotTooWide, onEveryRoute, seriousFindings } from '../every-route.ts'
 import { calm, expect, test } from '../world.ts'
 
 test.setTimeout(600_000)
-// The longest of all: the whole would wait for one after the other at its end.
+// These are the longest tests. Run serially, they would hold up the end of the suite.
 test.describe.configure({ mode: 'parallel' })
 
-/** Opening a page costs most: each is looked at in one go, in both themes or languages and at all widths. */
+/**
+ * Opening a page is the slowest step, so each is checked in one visit, in both themes or languages and at all widths.
+ */
 async function look(page: Page, route: string, themes: readonly ('light' | 'dark')[]) {
   for (const colorScheme of themes) {
     await page.emulateMedia({ colorScheme })
@@ -16,7 +18,7 @@ async function look(page: Page, route: string, themes: readonly ('light' | 'dark
   const wide = page.viewportSize() ?? { width: 1440, height: 900 }
   for (const width of [1024, 820, 320]) {
     await page.setViewportSize({ width, height: 800 })
-    // Charts follow the window a moment later.
+    // Charts resize a moment after the window.
     await expect.poll(() => isNotTooWide(page), { message: `${route} at ${width}`, timeout: 5_000 }).toBe(true)
   }
   await page.setViewportSize(wide)

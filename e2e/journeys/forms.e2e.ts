@@ -19,7 +19,7 @@ test('a form keeps what was typed, over a reload and on another device, until it
   await page.reload()
   await expect(cores).toHaveValue('3')
 
-  // The phone finds it in its own list.
+  // The phone finds the draft in its own list.
   const phone = await browser.newContext({ baseURL: baseURL ?? '', viewport: { width: 390, height: 844 } })
   const there = await phone.newPage()
   await signIn(there)
@@ -36,7 +36,7 @@ test('a form keeps what was typed, over a reload and on another device, until it
   await expect(there.getByText('Draft saved')).toBeVisible()
   await phone.close()
 
-  // Here the older version writes nothing over it.
+  // The older draft in this browser must not overwrite the newer one.
   await cores.fill('4')
   await page.getByRole('button', { name: 'Load the newer version' }).click()
   await expect(page.getByLabel('Memory', { exact: true })).toHaveValue('3072')

@@ -2,7 +2,7 @@ import { followRequests } from '../follow-requests.ts'
 import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'broken-everything' })
-// Forty-five pages, one after the other.
+// This test visits forty-five pages in sequence.
 test.setTimeout(300_000)
 
 /** Guests with markup, control characters and right-to-left marks in their names and notes do no harm anywhere. */
@@ -11,7 +11,7 @@ test('hostile names and notes stay text', async ({ page, signIn, simulator }) =>
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   const world = await simulator.ask<{ guests: { vmid: number; name?: string }[] }>('/world')
   const loaded = followRequests(page)
-  // One document for all pages, so that a script in any of them would still have left its mark at the end.
+  // All pages share one document, so that a script injected into any of them is still detected at the end.
   const visit = async (path: string) => {
     await page.evaluate((url) => history.pushState(null, '', url), `/c/broken-everything/${path}`)
     await loaded()

@@ -3,7 +3,7 @@ import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
 
-/** The beginning of a qcow2 image: of 8 GiB, empty, and leaning on no other file. */
+/** The header of an empty 8 GiB qcow2 image without a backing file. */
 function image(): Buffer {
   const file = Buffer.alloc(1_500_000)
   file.write('QFI\xfb', 'latin1')
@@ -21,7 +21,7 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
   await page.getByRole('button', { name: 'Create', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Import disk' }).click()
   await page.getByLabel('Storage for the image file').selectOption('local')
-  // The storage is not set up for it: that is a change of its own, with its plan.
+  // The storage does not accept imports yet. Enabling that is a separate change, with its own plan.
   const allow = page.getByRole('button', { name: 'Enable content type Import on local' })
   await allow.click()
   await page.getByRole('dialog').getByRole('button', { name: 'Enable content type Import on local' }).click()

@@ -14,7 +14,7 @@ function holders(context: BrowserContext): () => Page[] {
   return () => [...open.values()].filter((page) => !page.isClosed())
 }
 
-/** Returns a check that one tab holds the stream, and that none had to take the lock by force after a silence. */
+/** Returns a check that exactly one tab holds the stream, and that none had to steal the lock after a timeout. */
 async function watchHandOver(context: BrowserContext, held: () => Page[]): Promise<() => Promise<void>> {
   await context.addInitScript(() => {
     // An empty tab has no locks.
@@ -46,7 +46,7 @@ test('eight tabs share one live stream, which another tab takes over when its ow
   const guest = `${page.url()}/guests/105`
   await page.goto(guest)
   for (let count = 1; count < 8; count += 1) await (await context.newPage()).goto(guest)
-  /** Other tabs than this one show what happens now. */
+  /** Checks that all tabs but `except` show the new state. */
   const show = async (state: 'running' | 'stopped', except?: Page) => {
     await simulator.event('guest-set', { vmid: 105, state })
     for (const tab of context.pages())
@@ -71,7 +71,7 @@ test('eight tabs share one live stream, which another tab takes over when its ow
   })
   await expect.poll(() => held().some((tab) => tab !== second)).toBe(true)
   await show('stopped', second)
-  // Then it listens like the others.
+  // The tab then receives updates like the others.
   await show('running')
   expect(held()).toHaveLength(1)
   expect(held()).not.toEqual([second])
@@ -106,7 +106,7 @@ test('the stream ends for all tabs when one signs out, and no tab receives anoth
     await expect(tab.getByRole('heading', { name: 'Sign in', exact: true })).toBeVisible()
   expect(held()).toEqual([])
 
-  // A sign-in in one tab is one in all of them, and each goes on where it was.
+  // Signing in on one tab signs in all of them, and each continues where it was.
   await signInByForm(third)
   for (const tab of context.pages())
     await expect(tab.getByRole('button', { name: 'Account of root@pam' })).toBeVisible()

@@ -9,7 +9,7 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
   await simulator.event('card-plug', { node: 'birch' })
   await signIn(page)
   await page.getByRole('navigation').getByRole('link', { name: 'Nodes', exact: true }).first().click()
-  // Until the list is there, the overview's links would match.
+  // Scoped to the table, because the overview's links would match until the list has loaded.
   await page.getByRole('table').getByRole('link', { name: 'birch', exact: true }).click()
   await page.getByRole('link', { name: 'Network', exact: true }).click()
   const network = page.getByRole('region', { name: 'Network' })
@@ -36,7 +36,7 @@ test('a USB network card is added to the bridge, and the rollback is shown befor
 
 test.describe('with SSH access', () => {
   test.setTimeout(150_000)
-  // The node waits 90 s for the person.
+  // The node waits 90 s for the user's confirmation.
   test.use({ speed: 2 })
 
   test('a change of the network stays only if a user keeps it', async ({ page, signIn, simulator }) => {

@@ -65,7 +65,7 @@ test('PVE sends its own notifications to Steward after one run', async ({ page, 
 test('a browser is set up, and shows what is pushed to it', async ({ page, openSignedIn, server }) => {
   const context = page.context()
   await context.grantPermissions(['notifications'])
-  // Where this runs no push service can be reached: what it would answer is played, all else is the browser's own.
+  // No push service is reachable from the tests, so its subscription is faked. Everything else is the real browser.
   const subscription = {
     endpoint: 'https://push.example.org/send/abc',
     keys: {
@@ -86,7 +86,7 @@ test('a browser is set up, and shows what is pushed to it', async ({ page, openS
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(page.getByRole('table', { name: 'Notification targets' })).toContainText('root@pam, Linux')
 
-  // A browser without a window has nowhere to show them.
+  // A headless browser cannot display notifications.
   const [worker] = context.serviceWorkers()
   await worker?.evaluate(() => {
     ServiceWorkerRegistration.prototype.showNotification = async (title, options) =>
@@ -128,7 +128,7 @@ test.describe('a cluster that had problems before it was connected', () => {
     await expect(held).toContainText(/neglected: \d+ problems? held back until .*\d\d:\d\d/, { timeout: 60_000 })
     await expect(unsent.getByText(/^\d+ problems: less severe than selected$/)).toBeVisible()
     await unsent.getByText(/^\d+ problems?: held back until/).click()
-    // A busy machine reads the guests one after the other for a while.
+    // On a busy machine, reading the guests one by one takes a while.
     await expect(unsent.getByRole('link', { name: 'old-shop: disk cache is unsafe' })).toBeVisible({ timeout: 60_000 })
     expect(await isNotTooWide(page)).toBe(true)
     expect(await seriousFindings(page)).toEqual([])

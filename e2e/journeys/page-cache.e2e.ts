@@ -3,12 +3,12 @@ import { followRequests } from '../follow-requests.ts'
 import config from '../playwright.config.ts'
 import { calm, expect, test } from '../world.ts'
 
-// Playwright switches the back/forward cache off in the browsers that it starts; people have it.
+// Playwright disables the back/forward cache in the browsers that it starts, but real users have it.
 test.use({
   launchOptions: {
     ...config.use?.launchOptions,
     ignoreDefaultArgs: ['--disable-back-forward-cache'],
-    // The headless shell has it only with this switch.
+    // The headless shell only has the cache with this flag.
     args: [...(config.use?.launchOptions?.args ?? []), '--enable-bfcache'],
   },
 })

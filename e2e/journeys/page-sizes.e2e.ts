@@ -11,7 +11,7 @@ test('the first files, the overview and the board stay within their size bounds'
   const overview = await pageKib(page, '/index.html', async () => {
     await signIn(page)
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
-    // The words of notices are the last to load.
+    // The strings of notices are the last to load.
     await expect(
       page.getByRole('region', { name: 'Notices' }).getByRole('link', { name: 'Create backup job' }),
     ).toBeVisible()

@@ -14,7 +14,7 @@ test('a quick check on the phone: overview, a guest, back', async ({ page, signI
   await expect(page.getByRole('heading', { level: 1 })).toContainText('jellyfin')
   await page.goBack()
   await expect(page.getByRole('link', { name: 'jellyfin' }).first()).toBeVisible()
-  // The phone has ended the installed app meanwhile.
+  // Meanwhile, the phone has killed the installed app.
   await page.addInitScript(() => {
     const real = matchMedia
     globalThis.matchMedia = (query) => real(query.includes('standalone') ? 'all' : query)

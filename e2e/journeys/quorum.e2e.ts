@@ -45,7 +45,7 @@ test.describe('one of two is off', () => {
     await expect(page.getByText('south is unreachable, but may still be running')).toBeVisible()
     await expect(page.getByRole('button', { name: /expected/ })).toHaveCount(0)
     await page.getByRole('link', { name: 'Set up QDevice' }).click()
-    // Nothing that a shell would read otherwise gets into a line that is there to be copied.
+    // A command that is meant to be copied must not contain shell metacharacters from the input.
     await page.getByLabel('Address of the external host').fill('192.0.2.77; reboot')
     await page.getByRole('button', { name: 'Show plan' }).click()
     await expect(page.getByText('Enter an IP address, for example')).toBeVisible()

@@ -26,7 +26,7 @@ test.describe('a node is dead, on a phone', () => {
     const target = ((await start.textContent()) ?? '').replace('Start on ', '')
     await start.tap()
     await expect(headline(page)).toHaveText(`Start mail on ${target}`)
-    // Silence proves nothing; only a person can say that it is off.
+    // Silence proves nothing; only a user can confirm that the node is off.
     await expect(page.getByText('blue does not answer, which does not prove that it is off')).toBeVisible()
     await expect(page.getByText('blue is powered off and stays off')).toBeVisible()
     const go = page.getByRole('button', { name: `Start mail on ${target}` })

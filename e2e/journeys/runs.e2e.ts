@@ -23,7 +23,7 @@ test.describe('a hung shutdown, on a phone', () => {
     expect(box?.height).toBeGreaterThanOrEqual(44)
     expect((box?.y ?? 9999) + (box?.height ?? 0)).toBeLessThan(844)
     await force.tap()
-    // Checks and consequences are shown before the press.
+    // Checks and consequences are shown before the button is pressed.
     await expect(
       page.getByText('Task qmshutdown of lena@pve is waiting for the guest and blocks other requests'),
     ).toBeVisible()
@@ -237,7 +237,7 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Shut down jellyfin' }).click()
   await expect(progress(page)).toContainText('Shut down jellyfin Done', { timeout: 60_000 })
-  // From the list: one press starts, and the page stays.
+  // From the list, one click starts the guest without leaving the page.
   await page.goto('/c/home-lab/guests')
   await page.getByRole('button', { name: 'Start jellyfin' }).click()
   const row = page.getByRole('row').filter({ has: page.getByRole('link', { name: 'jellyfin', exact: true }) })
@@ -259,7 +259,7 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
 
 test('a plan that is not the one that was read starts nothing, and the new one is shown', async ({ page, signIn }) => {
   await signIn(page)
-  // The first plan comes with another name than the server gives it, as after a change in between.
+  // Alters the first plan's identifier, as if something had changed between planning and starting.
   await page.route(
     '**/runs/plan',
     async (route) => {

@@ -5,7 +5,7 @@ test('a save point is created and rolled back with one press each', async ({ pag
   await openSignedIn(page, '/c/home-lab/guests?tag=network')
   await page.getByRole('link', { name: 'Create save point', exact: true }).click()
   await page.getByLabel('Name', { exact: true }).fill('before the new router')
-  // All guests that the list has shown are chosen; the templates are not offered.
+  // All guests that the list showed are selected. Templates are not offered.
   await expect(page.getByRole('checkbox', { name: /^pihole/ })).toBeChecked()
   await expect(page.getByRole('checkbox', { name: /^alpine-template/ })).toHaveCount(0)
   expect(await seriousFindings(page)).toEqual([])

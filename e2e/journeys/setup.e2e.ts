@@ -3,7 +3,7 @@ import { expect, startServer, test } from '../world.ts'
 
 const codeOf = (output: string) => /[2-9A-Z]{4}-[2-9A-Z]{4}-[2-9A-Z]{4}/.exec(output)?.[0] ?? ''
 
-/** From a new installation to a cluster that Steward reads. */
+/** Goes from a fresh installation to a connected cluster. */
 test('first start: code, address, certificate, one password, overview', async ({ page, simulator }) => {
   const server = await startServer({})
   const code = codeOf(server.output())

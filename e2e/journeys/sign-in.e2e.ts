@@ -29,7 +29,7 @@ test('an OpenID realm signs in at its provider and comes back to the page that w
   await button.click()
   await page.getByRole('link', { name: 'Cancel' }).click()
   await expect(page.getByRole('alert')).toContainText('access_denied')
-  // A provider that does not know the address never leads back.
+  // A provider that does not know the redirect URL never redirects back.
   await page.goto('/c/home-lab/guests/101')
   await button.click()
   await page.getByRole('link', { name: 'lena' }).waitFor()
@@ -121,7 +121,7 @@ test('the address of a cluster that is not there keeps the bar, and a sign-out t
   await expect(page).toHaveURL(/\/c\/home-lab/)
   await page.goto('/c/nowhere/guests')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Page not found')
-  // As in a tab that was open before another one chose this scenario.
+  // Imitates a tab that was already open when another tab switched to this scenario.
   await page.goto('/c/healthy/guests')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('The demo now shows another scenario')
   await page.getByRole('button', { name: /root@pam/ }).click()
@@ -137,6 +137,6 @@ test('a session that ended because its account is signed in on too many devices 
   })
   await page.goto('/')
   await expect(page.getByText('Signed out here: this account signed in on too many other devices')).toBeVisible()
-  // The page may just be asking again.
+  // The page may be in the middle of a retry.
   await page.unrouteAll({ behavior: 'ignoreErrors' })
 })

@@ -20,7 +20,7 @@ test('security fixes come first, and all nodes are updated one after another', a
   await page.getByRole('textbox').fill('3')
   await page.getByRole('button', { name: 'Update 3 nodes, one after another' }).click()
 
-  // Without SSH access a person runs the update, and the run goes on by itself.
+  // Without SSH access the user runs the update, and the run then continues automatically.
   await page.getByRole('link', { name: 'Update alder' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Run one command on alder to continue')
   await expect(page.getByRole('region', { name: 'Manual step' })).toContainText('apt-get dist-upgrade')

@@ -25,7 +25,7 @@ test('a network card that was changed by hand is named with its versions and wit
   await expect(changes.getByRole('link', { name: 'Put back: net0' })).toBeVisible()
 
   await page.goto('/c/home-lab/guests/103/activity')
-  // PVE's long answer to the change does not widen the page.
+  // PVE's long response to the change must not widen the page.
   await page.setViewportSize({ width: 820, height: 900 })
   await expect(page.getByRole('region', { name: 'Tasks' })).toContainText('hotplug problem')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(820)

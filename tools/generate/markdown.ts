@@ -1,4 +1,4 @@
-/** The little Markdown that generated pages need. */
+/** Renders a Markdown table for a generated page. */
 export const table = (head: readonly string[], rows: readonly (readonly string[])[]) =>
   [
     `| ${head.join(' | ')} |`,

@@ -11,7 +11,7 @@ const threshold = (name: string, { unit, home, production }: Setting) =>
 const severityOf = (rule: AnyRule) =>
   rule.offIn?.length ? `${rule.severity} (off for ${rule.offIn.join(', ')})` : rule.severity
 
-/** Imported here, because the list of rules may just have been written. */
+/** Renders the page of rules. It imports them lazily, because their index may just have been regenerated. */
 export async function rulesPage(): Promise<string> {
   const { rules } = await import('@steward/diagnostics')
   const { en } = await import('@steward/diagnostics/messages/en')

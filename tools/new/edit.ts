@@ -1,17 +1,17 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
-/** The changes of a new thing to a checkout. Nothing is written until all of them have found their place. */
+/** Collects a generator's edits to the checkout. Nothing is written until every insertion point has been found. */
 export type Edit = {
   create: (file: string, text: string) => void
-  /** Puts `text` right before the one place that `mark` finds. */
+  /** Inserts `text` right before the single match of `mark`. */
   before: (file: string, mark: RegExp, text: string) => void
   after: (file: string, mark: RegExp, text: string) => void
-  /** The first group of a match. */
+  /** Returns the first capture group of `mark` in a file. */
   find: (file: string, mark: RegExp) => string
-  /** The one file of a folder that has `mark`. */
+  /** Returns the single file in a directory that matches `mark`. */
   fileWith: (folder: string, mark: RegExp) => string
-  /** Refuses a prefix that texts in this folder already have: the new ones would silently replace them. */
+  /** Throws if strings in this directory already use the prefix, because the new ones would silently replace them. */
   refuseTexts: (folder: string, prefix: string) => void
   /** Writes everything and returns the names of the files. */
   save: () => string[]
@@ -63,10 +63,10 @@ export function edit(root: string): Edit {
   }
 }
 
-/** The end of an area's texts, in both languages. */
+/** Matches the end of an area's strings, in both languages. */
 export const endOfTexts = /\}\)?( as const)?\n$/
 
-/** container-mounted-long → containerMountedLong */
+/** Converts container-mounted-long to containerMountedLong. */
 export const camel = (id: string) => id.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase())
-/** readGuestNotes → read-guest-notes */
+/** Converts readGuestNotes to read-guest-notes. */
 export const kebab = (name: string) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)

@@ -1,6 +1,6 @@
 import { kebab, NotPossible, type Edit } from './edit.ts'
 
-/** An endpoint that works: it answers with the name of a cluster, to everybody who is signed in to it. */
+/** Generates a working endpoint that returns a cluster's name to any user who is signed in to it. */
 export function newEndpoint(
   { after, fileWith, find }: Edit,
   [name = '', area = 'cluster-state']: readonly string[],
@@ -10,7 +10,7 @@ export function newEndpoint(
       'Begin with one that reads, such as readGuestNotes: npx -y pnpm@12 new:endpoint NAME [FILE OF apps/bff/src/http/routes]',
     )
   const file = `apps/bff/src/http/routes/${area}.ts`
-  // Beside the last route of the same file, so that it is in the right section.
+  // The new route goes next to the last route of the same file, so that it lands in the right section.
   const neighbour = find(file, /type Names =[^;]*?'(\w+)'\n(?!\s*\|)/)
   after(
     'packages/contracts/src/routes.ts',

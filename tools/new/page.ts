@@ -1,6 +1,6 @@
 import { camel, NotPossible, type Edit } from './edit.ts'
 
-/** A page that works: it lists the nodes of a cluster. Replace that table by the page's own content. */
+/** Generates a working page that lists a cluster's nodes, as a placeholder for the real content. */
 export function newPage({ create, before }: Edit, [id = '']: readonly string[]): void {
   if (!/^[a-z]+(-[a-z]+)*$/.test(id))
     throw new NotPossible('A page is named as in its address, such as backup-jobs: npx -y pnpm@12 new:page NAME')

@@ -1,6 +1,6 @@
 import { camel, endOfTexts, NotPossible, type Edit } from './edit.ts'
 
-/** The file of texts of each area. */
+/** The strings file for each rule area. */
 const textsOf = {
   quorum: 'quorum',
   node: 'node',
@@ -22,7 +22,7 @@ const textsOf = {
   steward: 'steward',
 } as const
 
-/** A rule that works: it finds guests by a tag. Replace that condition by the rule's own. */
+/** Generates a working rule that finds guests by a tag, as a placeholder for the real condition. */
 export function newRule({ create, before }: Edit, [id = '', area = 'guest']: readonly string[]): void {
   if (!/^[a-z0-9]+(-[a-z0-9]+)+$/.test(id))
     throw new NotPossible(

@@ -1,6 +1,8 @@
 import { camel, endOfTexts, NotPossible, type Edit } from './edit.ts'
 
-/** A runbook with a form that works: it writes the notes of a guest. Replace that one step by its own. */
+/**
+ * Generates a working runbook with a form. Its one step writes a guest's notes, as a placeholder for the real steps.
+ */
 export function newRunbook({ create, before, refuseTexts }: Edit, [id = '']: readonly string[]): void {
   if (!/^guest(-[a-z0-9]+)+$/.test(id))
     throw new NotPossible(

@@ -1,10 +1,10 @@
 const other = /[\u0080-\uFFFF]/g
 
 /**
- * The same program without other letters than ASCII: a single one makes Node keep the whole file with two bytes for each
- * letter, in a server's memory as long as it runs.
+ * Escapes all non-ASCII characters in a program. A single one makes Node keep the whole file in memory with two bytes
+ * per character, for as long as the server runs.
  *
- * @throws Error where an escape would mean something else.
+ * @throws Error where an escape would change the meaning.
  */
 export function asciiCode(code: string): string {
   const raw = /String\.raw\s*`[^`]*[\u0080-\uFFFF][^`]*`/.exec(code)?.[0]

@@ -16,8 +16,8 @@ import { makeAptFolder } from '../apt-folder.ts'
 import { makeCleanSystem, makeNewerPackage, report } from './clean-system.ts'
 
 /**
- * Offers the Debian package in a signed folder on loopback, and lets apt in a clean system install it, upgrade it, and
- * refuse a folder that was altered or that another key has signed. Needs root on Debian.
+ * Serves the Debian package from a signed apt repository on loopback. Checks that apt in a clean system installs and
+ * upgrades it, and refuses a repository that was altered or signed with another key. Needs root on Debian.
  */
 const root = join(import.meta.dirname, '../..')
 const built = execFileSync(process.execPath, [join(root, 'tools/package.ts')], { encoding: 'utf8' })
@@ -29,7 +29,7 @@ process.env['GNUPGHOME'] = join(place, 'keys')
 
 const server = createServer((request, response) => {
   const name = basename(decodeURIComponent(request.url ?? ''))
-  // Only what is in the folder, as a plain web server would.
+  // Serves only the files in the directory, as a plain web server would.
   if (!globSync('*', { cwd: to }).includes(name)) return void response.writeHead(404).end()
   response.end(readFileSync(join(to, name)))
 })
@@ -93,9 +93,9 @@ async function version(): Promise<string> {
   return system.run('dpkg-query', '--show', '--showformat=${Version}', 'steward')
 }
 
-/** Returns the message with which apt refuses the folder, or an empty text. */
+/** Returns the message with which apt refuses the repository, or an empty string. */
 async function refusal(): Promise<string> {
-  // Otherwise apt asks only whether the list is newer.
+  // Otherwise apt would only check whether the list is newer.
   rmSync(system.at('var/lib/apt/lists'), { recursive: true })
   return system.run('apt-get', 'update', '--error-on=any').then(
     () => '',

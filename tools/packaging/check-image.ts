@@ -33,7 +33,7 @@ try {
   rmSync(storage, { recursive: true, force: true })
 }
 
-/** Has what the Dockerfile uses of Node's image: node, npx and the user `node`. */
+/** Builds a base image with what the Dockerfile needs from Node's image: node, npx and the user `node`. */
 async function makeBase() {
   const npx = realpathSync(execFileSync('sh', ['-c', 'command -v npx'], { encoding: 'utf8' }).trim())
   cpSync(process.execPath, system.at('usr/local/bin/node'))

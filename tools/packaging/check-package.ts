@@ -11,7 +11,7 @@ import { makeCleanSystem, makeNewerPackage, report } from './clean-system.ts'
 const root = join(import.meta.dirname, '../..')
 const port = '18473'
 
-// The modes in the package must not depend on it.
+// The file modes in the package must not depend on the umask.
 const umask = process.umask(0o077)
 const built = execFileSync(process.execPath, [join(root, 'tools/package.ts')], { encoding: 'utf8' })
 process.umask(umask)

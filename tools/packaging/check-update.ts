@@ -9,15 +9,16 @@ import { dataSteps, programSteps } from '../testing/record-steps.ts'
 import { createSend, givenBy, startProgram } from '../testing/release-session.ts'
 
 /**
- * Installs the release before, uses it, updates in the middle of changes, and goes back: `node tools/packaging/check-update.ts
- * COMMIT`. Nothing from before the update may be lost, and what came after it must be named.
+ * Installs an earlier release, uses it, updates in the middle of changes, and downgrades again: `node
+ * tools/packaging/check-update.ts COMMIT`. Nothing from before the update may be lost, and what the downgrade discards
+ * must be reported.
  */
 const root = join(import.meta.dirname, '../..')
 const [, , commit = 'HEAD~1'] = process.argv
 const place = mkdtempSync(join(tmpdir(), 'steward-update-'))
 const before = join(place, 'before')
 const data = join(place, 'data')
-/** The recorded steps name the cluster so. */
+/** The recorded steps use this cluster ID. */
 const cluster = 'home'
 const account = { cluster, username: 'root', realm: 'pam', password: 'steward-demo' }
 

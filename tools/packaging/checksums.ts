@@ -4,7 +4,9 @@ import { join } from 'node:path'
 
 export const sha256 = (content: Buffer): string => createHash('sha256').update(content).digest('hex')
 
-/** Lists all packages, archives, templates and scripts of a folder in its SHA256SUMS, which install.sh and update.sh read. */
+/**
+ * Writes SHA256SUMS for all packages, archives, templates and scripts in a directory. install.sh and update.sh read it.
+ */
 export function writeChecksums(folder: string): void {
   const names = globSync(['steward_*.deb', 'steward-*-linux-*.tar.gz', 'steward-lxc_*.tar.zst', '*.sh'], {
     cwd: folder,

@@ -5,7 +5,10 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { aptGet } from '@steward/testing/apt-get'
 
-/** A Debian in a folder with nothing of this computer in it. It shares the network, and no systemd runs in it. */
+/**
+ * A minimal Debian in a directory, with nothing from the host in it. It shares the host's network, and does not run
+ * systemd.
+ */
 export type CleanSystem = {
   folder: string
   at: (path: string) => string
@@ -36,7 +39,7 @@ export function makeCleanSystem(): CleanSystem {
   }
 }
 
-/** Prints the result of all checks. If one fails, the program goes on and ends with an error. */
+/** Prints the results of a group of checks. If one fails, the program continues, but exits with an error. */
 export function report(what: string, checks: Readonly<Record<string, boolean>>): void {
   const failed = Object.entries(checks).flatMap(([name, isSo]) => (isSo ? [] : [`\n       not so: ${name}`]))
   console.log(`${failed.length === 0 ? 'ok    ' : 'FAILED'} ${what}${failed.join('')}`)

@@ -8,9 +8,9 @@ const root = join(import.meta.dirname, '../..')
 const read = (file: string) => readFileSync(join(root, file), 'utf8')
 const { version }: { version: string } = JSON.parse(read('package.json'))
 
-/** Lists what the schema finds wrong. */
+/** Validates a file against a JSON schema, and returns the errors. */
 function check(file: string, schemaFile: string): unknown[] {
-  // Python writes named groups in another way.
+  // Python uses a different syntax for named groups.
   const schema = JSON.parse(read(`deploy/schemas/${schemaFile}`).replaceAll('(?P<', '(?<'))
   delete schema.$schema
   const ajv = new Ajv({ strict: false, validateFormats: false, allErrors: true })

@@ -1,7 +1,9 @@
 import { chmodSync, lstatSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Makes a folder readable for all users and writable for its owner only, whatever the umask of the checkout and build. */
+/**
+ * Makes a directory readable by all users and writable only by its owner, whatever umask the checkout and build had.
+ */
 export function normalizeModes(path: string): void {
   const stats = lstatSync(path)
   if (stats.isSymbolicLink()) return

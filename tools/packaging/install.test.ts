@@ -11,11 +11,11 @@ const root = join(import.meta.dirname, '../..')
 const folder = mkdtempSync(join(tmpdir(), 'steward-install-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Nothing of the package manager that runs the tests may reach the one that is tested. */
+/** The environment of the package manager that runs the tests must not leak into the one under test. */
 const clean = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm|pnpm)_/i.test(name)))
 const env = { ...clean, HOME: join(folder, 'home'), XDG_CACHE_HOME: join(folder, 'cache') }
 
-/** Starts the installed demo in an empty folder, and reads its page with a file that the page loads. */
+/** Starts the installed demo in an empty directory, and fetches its page and one of the page's assets. */
 async function openDemo(prefix: string) {
   const cwd = join(folder, 'empty')
   mkdirSync(cwd, { recursive: true })

@@ -8,7 +8,7 @@ import { sha256 } from './checksums.ts'
 
 const root = join(import.meta.dirname, '../..')
 const folder = mkdtempSync(join(tmpdir(), 'steward-lxc-'))
-/** The node's home folder and the container's state, which each test starts without. */
+/** The node's home directory and the container's state. Both are cleared before each test. */
 const state = join(folder, 'state')
 const kept = join(state, 'steward')
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -28,7 +28,10 @@ const storages = [
   storage('away', 'zfspool', 500, { active: 0 }),
 ]
 
-/** The programs of a node: 150 is the next free number, 151 runs, and files/ is served as https://files.example. */
+/**
+ * Stubs for a node's programs: 150 is the next free VMID, 151 is running, and files/ is served as
+ * https://files.example.
+ */
 const programs = {
   id: 'echo 0',
   sleep: ':',
@@ -158,7 +161,7 @@ describe.skipIf(findProgram('dpkg-deb') === null)('on a Proxmox VE node', () => 
     run('install.sh', [template])
     const updated = run('update.sh', ['151', 'https://files.example/steward_2.deb'])
     expect(updated.stdout).toContain(`Steward 2 runs. Go back with: sh ${kept}/update.sh --back 151`)
-    // The same update again keeps the way back.
+    // Repeating the same update keeps the package for the downgrade.
     expect(run('update.sh', ['151', 'steward_2.deb']).status).toBe(0)
 
     const { status, stdout, calls } = run('update.sh', ['--back', '151'])

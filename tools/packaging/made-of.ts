@@ -17,7 +17,7 @@ function* filesIn(path: string): Generator<string> {
   }
 }
 
-/** `sources`: files and folders below `top`. Tests and build results are left out. */
+/** Lists the files in `sources`, which are files and directories under `top`. Tests and build output are omitted. */
 export const filesOf = (sources: readonly string[], top = root): string[] =>
   sources.flatMap((source) => (/\.\w+$/.test(source) ? [join(top, source)] : [...filesIn(join(top, source))]))
 
@@ -42,7 +42,10 @@ export async function rebuild(
   }
 }
 
-/** Two builds at the same time would delete each other's files. The lock also ends when the process is killed. */
+/**
+ * Takes the build lock, because concurrent builds would delete each other's files. The lock is also released if the
+ * process is killed.
+ */
 async function waitForTurn(): Promise<() => void> {
   const dist = join(root, 'dist')
   mkdirSync(dist, { recursive: true })
@@ -66,9 +69,9 @@ async function buildIfChanged(
   const mark = join(folder, '.made-of')
   const now = digest(sources)
   if (existsSync(mark) && readFileSync(mark, 'utf8') === now) return
-  // Until the new build is complete, there is no valid one.
+  // No build counts as valid until the new one is complete.
   rmSync(mark, { force: true })
-  // Started by a test, React would otherwise be built with its slow checks.
+  // When a test starts the build, React would otherwise be built with its slow development checks.
   process.env['NODE_ENV'] = 'production'
   await build(now)
   writeFileSync(mark, now)

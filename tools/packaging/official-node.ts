@@ -4,7 +4,10 @@ import { sha256 } from './checksums.ts'
 
 type Wanted = { version: string; architecture: string; to: string; mirror?: string | undefined }
 
-/** Unpacks `bin/node` and `LICENSE` of the Node project's own build into `to`, after comparing its published checksum. */
+/**
+ * Downloads the Node project's official build, verifies its published checksum, and unpacks `bin/node` and `LICENSE`
+ * into `to`.
+ */
 export async function fetchOfficialNode({
   version,
   architecture,

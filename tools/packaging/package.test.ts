@@ -24,7 +24,7 @@ test('npm can install a clone from its git address', () => {
     Object.values(manifest[kind] ?? {}),
   )
   expect(versions.filter((version) => version.includes(':'))).toEqual([])
-  // For any of these, npm first runs its own install in the clone, which spoils a global install.
+  // If any of these scripts exists, npm first runs its own install in the clone, which breaks a global install.
   const scripts = Object.keys(manifest['scripts'] ?? {})
   const harmful = ['preinstall', 'install', 'postinstall', 'build', 'prepack', 'prepare']
   expect(scripts.filter((name) => harmful.includes(name))).toEqual([])

@@ -8,13 +8,14 @@ const root = join(import.meta.dirname, '../..')
 export type Release = {
   version: string
   /**
-   * Names this build: `TIME.COUNT.HASH`. Time and number of commits sort later builds higher; a rebase gives many commits
-   * the same time. The hash is the commit's (`g…`), or that of the sources (`s…`) if they are changed or not in a clone.
+   * Identifies this build as `TIME.COUNT.HASH`. The time and the commit count sort later builds higher; both are
+   * needed, because a rebase gives many commits the same time. The hash is the commit's (`g…`), or that of the sources
+   * (`s…`) if they are modified or not in a clone.
    */
   stamp: string
   /** The time in the stamp, in seconds since 1970. */
   epoch: number
-  /** Web address of the repository; null while none is published. */
+  /** The repository's URL; null while none is published. */
   repository: string | null
   nodeVersion: string
 }
@@ -24,7 +25,7 @@ type Env = Readonly<Record<string, string | undefined>>
 
 const sources = ['apps', 'packages', 'tools', 'deploy', 'package.json', 'pnpm-lock.yaml', 'steward.mjs']
 
-/** `package.json` is the only source of the version and of the repository's address. */
+/** Reads the release information. `package.json` is the only source of the version and of the repository's URL. */
 export function readRelease(folder = root, env: Env = process.env): Release {
   const manifest: Manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
   const commit = readCommit(folder)
@@ -41,13 +42,13 @@ export function readRelease(folder = root, env: Env = process.env): Release {
   }
 }
 
-/** Until `package.json` names one, builds on GitHub use the repository that they run in. */
+/** Until `package.json` names a repository, builds on GitHub use the one that they run in. */
 function repositoryOf({ repository }: Manifest, { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name }: Env) {
   if (repository !== undefined) return repository.replace(/^git\+/, '').replace(/(\.git)?\/?$/, '')
   return server && name ? `${server}/${name}` : null
 }
 
-/** null: the folder is not a clone, or git is missing. */
+/** Reads the current commit. Returns null if the directory is not a clone, or git is missing. */
 function readCommit(cwd: string): { epoch: number; hash: string; count: string; isClean: boolean } | null {
   if (!existsSync(join(cwd, '.git'))) return null
   const git = (...args: string[]) =>

@@ -5,13 +5,13 @@ import { line, confirmed } from './testing/findings.ts'
 import { allReads, dataOf, placeOf } from './testing/recordings.ts'
 import { createWorld } from './testing/world.ts'
 
-/** Checks over all recordings of a real PVE 9.2: no unknown states, no lost fields, no false alarms. */
+/** Checks all recordings of a real PVE 9.2 for unknown states, lost fields and false alarms. */
 
 const reads = () => allReads.filter(({ status, body }) => status === 200 && body !== undefined)
 const callOf = (recording: Recording) =>
   (Object.keys(calls) as CallName[]).find((name) => calls[name].method === 'GET' && placeOf(name, recording) !== null)
 
-/** Fields of PVE's answers that Steward does not use, by call. Look at new fields before you add them here. */
+/** Fields of PVE's responses that Steward does not use, by call. Review a new field before adding it here. */
 const notWanted = [
   'clusterHaManager quorum',
   'clusterHaManager.lrm_status.NODE mode',

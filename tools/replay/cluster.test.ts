@@ -3,7 +3,10 @@ import { confirmed, line } from './testing/findings.ts'
 import { askWhyStuck } from './testing/stuck.ts'
 import { createWorld, type Moment } from './testing/world.ts'
 
-/** Quorum, nodes and QDevice of a real cluster, from its answers to the findings (docs/pve-behaviour.md §6). */
+/**
+ * Replays a real cluster's responses about quorum, nodes and the QDevice, and checks the findings
+ * (docs/pve-behaviour.md §6).
+ */
 
 const of = (prefix: string, node: string, more: Partial<Moment> = {}): Moment => ({
   resources: `${prefix}-resources`,
@@ -54,8 +57,7 @@ describe('a cluster of three', () => {
   test('in the minority, a stopped guest cannot start without quorum, but a running one could be shut down', async () => {
     const world = createWorld()
     const look = world.look(of('cl-minority-from-pve2', 'pve2'))
-    // The configuration and the active tasks of this node were not recorded, so these are a plain configuration and no
-    // tasks.
+    // This node's configuration and active tasks were not recorded, so a plain configuration and no tasks are assumed.
     const inferred = { nodeTasks: [], qemuConfig: { name: 'c', memory: '32' }, qemuStatus: {} }
     const stopped = await askWhyStuck(look, {
       vmid: '202',
@@ -164,7 +166,7 @@ describe('a cluster of two, one of which dies', () => {
     const lines = findings.map(line)
     expect(lines).toContain('warning node-ghost node/pve3')
     expect(lines.join()).not.toMatch(/quorum-lost|two-nodes|node-offline/)
-    // PVE no longer knows the names of its guests, but Steward does.
+    // PVE no longer knows the names of the node's guests, but Steward does.
     expect([...picture.guests.values()].filter((guest) => guest.node === 'pve3').every(({ name }) => name)).toBe(true)
   })
 
@@ -223,7 +225,8 @@ describe('two nodes with a QDevice', () => {
   })
 
   test('its server gone while both nodes are up: the device is the finding, and no further failure is tolerated', () => {
-    // This moment was not recorded. It combines both nodes before with the QDevice after the loss of its server.
+    // This moment was not recorded. It combines the earlier state of both nodes with the QDevice's state after its
+    // server was lost.
     const { findings, picture } = linesOf('all-back', {
       instead: { clusterConfigQdevice: 'qdevice-node-and-qnetd-down-t30-qdevice' },
     })

@@ -2,7 +2,7 @@ import { isDiskKey, isNetworkKey, parseProperty, parseUpid, printProperty, print
 import { describe, expect, test } from 'vitest'
 import { allReads, placeOf } from './testing/recordings.ts'
 
-/** Options whose values have parts; all others are texts and numbers. */
+/** Whether an option's value is a property string. All others are plain strings and numbers. */
 const hasParts = (key: string) =>
   isDiskKey(key) ||
   isNetworkKey(key) ||

@@ -3,7 +3,7 @@ import { line, confirmed } from './testing/findings.ts'
 import { askWhyStuck, type Asking } from './testing/stuck.ts'
 import { createWorld, type Look, type Moment } from './testing/world.ts'
 
-/** The states of HA-managed guests (docs/pve-behaviour.md §4.6). */
+/** Replays the states of HA-managed guests (docs/pve-behaviour.md §4.6). */
 
 const at = (step: string): Moment => ({
   resources: `${step}-resources`,

@@ -4,7 +4,7 @@ import { recordingOf, secondsOf } from './testing/recordings.ts'
 import { askWhyStuck, type Asking } from './testing/stuck.ts'
 import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
 
-/** Locks, waiting shutdowns and their owners, of virtual machines and containers (docs/pve-behaviour.md §5). */
+/** Replays locks, waiting shutdowns and their owners, for VMs and containers (docs/pve-behaviour.md §5). */
 
 /**
  * No list of resources was recorded with the locked guest, so its row is made from its `status/current`. The node, its
@@ -17,7 +17,7 @@ const locked = (status: string, lock: string): Moment => ({
   inferred: [{ ...rowOf(status), lock }],
   at: secondsOf(recordingOf(status)),
 })
-/** The same lock at two times, twelve minutes apart, as a running Steward would see it. */
+/** Observes the same lock twice, twelve minutes apart, as a running Steward would. */
 function standing(moment: Moment): Look {
   const world = createWorld()
   world.look(moment)
@@ -155,7 +155,7 @@ describe('a move', () => {
     resources: 'more-migrate-running-online-local-during-4-resources',
     series: /^more-migrate-running-online-local-during-[0-4]-/,
     node: 'pve5',
-    // The list has only guests, so the nodes are those of a minute before.
+    // The list only has guests, so the nodes are taken from a minute earlier.
     inferred: ['pve5', 'pve6', 'pve7'].map((node) => ({
       id: `node/${node}`,
       type: 'node',

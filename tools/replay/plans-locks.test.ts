@@ -3,7 +3,7 @@ import { configured, ended, planFrom, type More } from './testing/plan.ts'
 import { dataOf, recordingOf, secondsOf } from './testing/recordings.ts'
 import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
 
-/** Plans for locked guests at recorded moments, compared with what PVE then really did. */
+/** Plans changes for locked guests at recorded moments, and compares them with what PVE actually did. */
 
 /** The empty node with the locked guest; see locks.test.ts. */
 const locked = (status: string, lock: string): Moment => ({

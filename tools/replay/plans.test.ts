@@ -4,7 +4,7 @@ import { recordingOf, secondsOf } from './testing/recordings.ts'
 import type { Asking } from './testing/stuck.ts'
 import { createWorld, rowOf, type Look, type Moment } from './testing/world.ts'
 
-/** Plans at recorded moments, compared with what PVE then really did. */
+/** Plans changes at recorded moments, and compares them with what PVE actually did. */
 
 describe('a shutdown that the guest ignores', () => {
   const waiting: Moment = {

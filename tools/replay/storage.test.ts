@@ -3,7 +3,7 @@ import { line, confirmed } from './testing/findings.ts'
 import { askWhyStuck } from './testing/stuck.ts'
 import { createWorld, type Moment } from './testing/world.ts'
 
-/** Storages that hang and that are full (docs/pve-behaviour.md §8). */
+/** Replays storages that hang or are full (docs/pve-behaviour.md §8). */
 
 const hanging = (step: string): Moment => ({
   resources: `dead-storage-${step}-resources`,
@@ -23,7 +23,7 @@ describe('a storage that hangs', () => {
       const { findings } = world.look(hanging(step))
       expect(findings.filter(({ severity }) => severity !== 'notice')).toEqual([])
     }
-    // A minute without new figures is enough for this finding.
+    // A minute without new metrics is enough for this finding.
     expect(world.look(hanging('t060')).findings.map(line)).toContain(
       'warning node-statistics-stalled node/pve9/statistics',
     )

@@ -34,7 +34,7 @@ const event = (type: string, values: object): Step => ({ call: 'EVENT /event', b
 
 const account = { username: 'root', realm: 'pam', password: 'steward-demo' }
 
-/** The requests of a program that uses the API, from the first start on. */
+/** The requests of a program that uses the API, beginning with the first start. */
 export const programSteps: readonly Step[] = [
   get('/api/session'),
   { call: 'POST /api/setup/unlock', body: { code: '{code}' } },
@@ -97,7 +97,7 @@ export const programSteps: readonly Step[] = [
   get('/api/audit'),
   get('/api/audit/check'),
 
-  // Since 5c21b72.
+  // These routes exist since commit 5c21b72.
   get(`${at}/guests/101/backups`),
   get(`${at}/past/guest?id=101&days=7`),
   get(`${at}/changes?days=7`),
@@ -149,13 +149,13 @@ export const programSteps: readonly Step[] = [
   get('/api/notifications/pve'),
   get('/api/notifications'),
 
-  // Since 63b9ee19.
+  // These routes exist since commit 63b9ee19.
   get(`${at}/save-points`),
   get(`${at}/versions?days=7`),
   get(`${at}/versions/guest?id=101`),
 ]
 
-/** Steps that fill the data folder: runs in every state, and one that is interrupted. */
+/** Steps that fill the data directory with runs in every state, including an interrupted one. */
 export const dataSteps: readonly Step[] = [
   get('/api/connections', { keep: { cluster: '0.id' } }),
   get(`${at}/findings`, { until: 'rows.1', keep: { snoozed: 'rows.0.id', ignored: 'rows.1.id' } }),

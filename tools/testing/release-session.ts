@@ -4,7 +4,7 @@ import type { Send } from '../../apps/bff/src/testing/compatibility/play.ts'
 import { endWithUs } from '@steward/testing/end-with-parent'
 import type { Ready } from '@steward/testing/start-simulator'
 
-/** Starts a program and gives a way to wait for what it prints. */
+/** Starts a program, and returns a way to wait for its output. */
 export function startProgram(script: string, args: readonly string[], env: Record<string, string> = {}) {
   const child = spawn(process.execPath, [script, ...args], {
     env: { PATH: process.env['PATH'] ?? '', ...env },
@@ -27,7 +27,9 @@ export function startProgram(script: string, args: readonly string[], env: Recor
   return { found, stop }
 }
 
-/** The values in the recorded steps: the simulated cluster's address, the code for the first start and others. */
+/**
+ * The values for the placeholders in the recorded steps, such as the simulated cluster's address and the setup code.
+ */
 export function givenBy({ nodes: [node, other], readingToken }: Ready, greeting: string) {
   return {
     code: /code:\s+(\S+)/.exec(greeting)?.[1],
@@ -42,7 +44,7 @@ export function givenBy({ nodes: [node, other], readingToken }: Ready, greeting:
   }
 }
 
-/** A browser that keeps its cookies while Steward is updated. Events go to the simulated cluster. */
+/** Creates a client that keeps its cookies while Steward is updated, as a browser would. Events go to the simulator. */
 export function createSend(address: { url: string; control: string }, cookies: Map<string, string>): Send {
   const json = { 'content-type': 'application/json' }
   return async (method, path, body) => {

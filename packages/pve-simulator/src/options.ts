@@ -12,13 +12,13 @@ export interface Options {
   readonly pve: PveVersion
   /** The number of guests in the scenario `large`. */
   readonly guests?: number | undefined
-  /** The file of the forced command that each node's SSH port runs. Without it there are no SSH ports. */
+  /** The path of the dispatcher that each node's SSH port runs. Without it there are no SSH ports. */
   readonly dispatcher?: string | undefined
-  /** A world from a file, which is played first. */
+  /** A world from a file, which is loaded first. */
   readonly given?: GivenWorld | undefined
-  /** Nothing happens by itself: no backups, restarts or downloads. */
+  /** Disables background activity: no backups, restarts or downloads. */
   readonly quiet?: boolean
-  /** The home lab has the past that the demo shows. */
+  /** Gives the home lab the task and backup history that the demo shows. */
   readonly withPast?: boolean
 }
 
@@ -41,7 +41,7 @@ Scenarios: `
 
 export const isPve = (text: string): text is PveVersion => pveVersions.some((version) => version === text)
 
-/** `openWorld` is passed in, so that a simulator without a world file does not load its code. */
+/** Parses the command line. `openWorld` is passed in, so that the code for world files is only loaded when needed. */
 export async function readOptions(
   args: readonly string[],
   scenarios: readonly string[],

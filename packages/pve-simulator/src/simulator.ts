@@ -78,7 +78,9 @@ export class Simulator {
     return this.#world
   }
 
-  /** A world from a file comes first, because its user will want to return to it. */
+  /**
+   * The names of the available scenarios. A world from a file comes first, because its user will want to return to it.
+   */
   get scenarios(): string[] {
     return [...(this.#given ? [this.#given.name] : []), ...Object.keys(scenarios)]
   }
@@ -142,7 +144,7 @@ export class Simulator {
     for (const port of this.#sshPorts.values()) port.close()
   }
 
-  /** As after a new installation of that node. */
+  /** Gives a node a new SSH host key, as a reinstallation would. */
   async renewSshKey(name: string): Promise<void> {
     const port = this.#sshPorts.get(name)
     if (!port) throw new UsageError(`There is no SSH port of "${name}".`)
@@ -214,7 +216,7 @@ export class Simulator {
       return listener
     } catch (error) {
       const isTaken = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE'
-      // Another program took it while this node was off.
+      // Another program took the port while this node was off.
       if (isTaken && known && this.#firstPort === 0) return this.#openNode(world, node, { known: undefined, index })
       if (isTaken)
         throw new UsageError(
@@ -231,7 +233,7 @@ export class Simulator {
     const certificate = await (isReinstalled(node)
       ? certificateOfReinstalled(node)
       : certificateFor(world.scenario, node.name, node.certificateSerial, days))
-    // The world may have been changed for another one meanwhile, whose listeners have these ports now.
+    // The world may have been replaced meanwhile, and the new one's listeners now own these ports.
     if (world !== this.#world) return
     if (certificate.fingerprint !== listener.fingerprint) {
       // The cluster keeps the certificate of the old installation.

@@ -1,2 +1,2 @@
-/** A message for the user of the command line, not a bug. */
+/** An error caused by wrong command-line usage. Its message is meant for the user. */
 export class UsageError extends Error {}

@@ -1,6 +1,6 @@
 import type { Finding } from './world.ts'
 
-/** A short form for tests: "critical node-offline node/pve2, under quorum-lost". */
+/** Formats a finding as one line for assertions: "critical node-offline node/pve2, under quorum-lost". */
 export const line = ({ severity, rule, on, under }: Finding) =>
   `${severity} ${rule} ${on}${under === null ? '' : `, under ${under}`}`
 

@@ -15,14 +15,14 @@ export type RecordedPlan = BuiltPlan & {
   lines: string[]
   /** The checks that block the plan. */
   blockedBy: string[]
-  /** The rights that the user lacks. */
+  /** The permissions that the user lacks. */
   missing: string[]
 }
 
 type Wanted = Asking & { runbook: string; input: unknown; user?: string }
 export type More = Partial<Wanted>
 
-/** The rights of PVE's administrator. */
+/** The permissions of PVE's administrator. */
 export const administrator = {
   '/': {
     ...everything['/'],

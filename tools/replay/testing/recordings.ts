@@ -1,7 +1,7 @@
 import { calls, type CallName } from '@steward/pve-client'
 import { readStory, stories, type Recording } from '@steward/pve-recordings'
 
-/** Unix seconds at which the answer came. */
+/** The time at which a recorded response arrived, in Unix seconds. */
 export const secondsOf = ({ at, elapsed }: Recording) => Math.floor((at + elapsed) / 1000)
 
 const all = stories.flatMap(readStory).toSorted((a, b) => secondsOf(a) - secondsOf(b))
@@ -18,14 +18,14 @@ export function recordingOf(name: string): Recording {
   return recording
 }
 
-/** The answer as the client returns it, parsed by the schema of its call. */
+/** A recorded response as the client would return it, parsed with its call's schema. */
 export const dataOf = (call: CallName, recording: Recording): unknown => calls[call].reply.parse(recording.body?.data)
 
-/** The status line of a refusal, null for an answer. */
+/** The status line of a recorded error; null for a successful response. */
 export const refusalOf = ({ status, reason }: Recording) => (status === 200 ? null : `${status} ${reason}`)
 
 const patterns = new Map<CallName, RegExp>()
-/** The values of the path's parameters, or null if the recording is of another call. */
+/** The values of a call's path parameters in a recording; null if the recording is of another call. */
 export function placeOf(call: CallName, recording: Recording): string[] | null {
   const pattern = patterns.get(call) ?? new RegExp(`^${calls[call].path.replaceAll(/\{[a-z]+\}/g, '([^/]+)')}$`)
   patterns.set(call, pattern)
@@ -33,8 +33,8 @@ export function placeOf(call: CallName, recording: Recording): string[] | null {
 }
 
 /**
- * The newest answer to a call up to a moment. In a series, an answer that equals the previous one was not recorded, so an
- * older one of the same series is the answer of this moment too.
+ * The newest response to a call up to a given time. A response that equaled the previous one in its series was not
+ * recorded, so an older one from the same series also applies to this moment.
  */
 export function newest(call: CallName, { series, until }: { series: RegExp; until: number }) {
   return (

@@ -15,9 +15,9 @@ export type Asking = {
   inferred?: Partial<Record<CallName, unknown>>
   /** The HA status if the story has none. It is empty on a node without HA. */
   ha?: StuckHa
-  /** The user's rights in the form of `/access/permissions`; by default all. */
+  /** The user's permissions in the format of `/access/permissions`; by default all. */
   rights?: Record<string, Record<string, number>>
-  /** Unix seconds; by default the moment of the look. */
+  /** The current time in Unix seconds; by default the time of the observation. */
   now?: number
 }
 

@@ -32,7 +32,7 @@ export type Moment = {
    * rows of nodes.
    */
   resources: string
-  /** Unix seconds, for a later look at the same answers; by default the time of the recording. */
+  /** The time in Unix seconds, to observe the same responses later; by default the time of the recording. */
   at?: number
   /** Rows that were not recorded at this moment. The test says from which answers they are made. */
   inferred?: readonly PveResource[]
@@ -47,13 +47,13 @@ export type Moment = {
   /** The recorded views of other nodes at the same moment. */
   others?: readonly { node: string; series: RegExp }[]
   /**
-   * A series of calls takes some seconds. Answers up to this many seconds after the list (2 by default) belong to the
-   * same moment.
+   * A series of calls takes a few seconds. Responses up to this many seconds after the list (2 by default) belong to
+   * the same moment.
    */
   sweepSec?: number
 }
 
-/** Facts that Steward derives from the reply of a call. The others are the reply itself. */
+/** Readings that Steward derives from a call's response. All others are the response itself. */
 const madeFrom: Partial<Record<ReadingName, CallName>> = {
   nodeZfs: 'nodeZfs',
   nodeNetwork: 'nodeNetwork',
@@ -100,7 +100,7 @@ export function createWorld(profile: 'home' | 'production' = 'home') {
       const first = recordingOf(moment.resources)
       const now = moment.at ?? secondsOf(first)
       const fresh = readingsOf(moment, first, picture)
-      // If a part could not be read, the previous one is kept with its age.
+      // If a section could not be read, the previous one is kept with its age.
       readings = {
         ...fresh,
         status: fresh.status ?? readings?.status ?? null,
@@ -109,7 +109,7 @@ export function createWorld(profile: 'home' | 'production' = 'home') {
         configNodes: fresh.configNodes ?? readings?.configNodes ?? null,
       }
       picture = assemble(readings, picture)
-      // As in the running server, the other nodes are known only after the first picture.
+      // As in the running server, the other nodes are only known once the first cluster state has been built.
       readings.answers = answersOf(moment, now, picture)
       picture = assemble(readings, picture)
       observed = observe(observed, picture, now)
@@ -153,14 +153,14 @@ const clusterOf = (picture: ClusterState, now: number): ClusterStatus => ({
 function part<T>(call: CallName, moment: Moment, until: number): T | null {
   const instead = moment.instead?.[call]
   const recording = instead === undefined ? newest(call, { series: moment.series, until }) : recordingOf(instead)
-  // The schema of the call has checked it.
+  // The call's schema has validated the value.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return recording === null || refusalOf(recording) !== null ? null : (dataOf(call, recording) as T)
 }
 
 /**
- * Makes a guest's row of `/cluster/resources` from its `status/current`: the same figures, with QEMU's run state as
- * status.
+ * Builds a guest's row of `/cluster/resources` from its `status/current`, with the same metrics and QEMU's run state as
+ * the status.
  */
 export function rowOf(name: string): PveResource {
   const recording = recordingOf(name)
@@ -279,7 +279,7 @@ function addFact(store: ReadingStore, name: ReadingName, call: CallName, recordi
   })
 }
 
-/** Pending changes are beside the `data` of this answer. */
+/** Returns the pending network changes, which PVE sends next to `data`. */
 function changesOf({ body }: Recording): string | null {
   const changes = body?.changes
   return typeof changes === 'string' ? changes : null

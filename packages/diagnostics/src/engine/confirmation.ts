@@ -1,13 +1,14 @@
 import type { AnyRule } from './define-rule.ts'
 import type { InputName } from './rule-input.ts'
 
-/** Most disturbances are over by then. */
+/** The default time that a problem must last before it is shown. Most transient faults are over by then. */
 export const usualConfirmSec = 30
 
 /**
+ * How each rule input changes over time:
  * - `lasting`: settings and records, which stay as they are until a user acts.
- * - `passing`: states and measurements, which may be different in a moment.
- * - `context`: lists that tell a rule which objects exist, and so decide nothing by themselves.
+ * - `passing`: states and measurements, which can change at any moment.
+ * - `context`: lists that only tell a rule which objects exist.
  */
 const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
   guests: 'context',
@@ -65,7 +66,7 @@ const kinds: Readonly<Record<InputName, 'lasting' | 'passing' | 'context'>> = {
 
 type Timing = Pick<AnyRule, 'needs' | 'lasting' | 'confirmSec' | 'atOnce' | 'secondReading'>
 
-/** Whether the problem stays until a user acts; null if neither the rule nor its input says so. */
+/** Whether a rule's problem persists until a user acts; null if neither the rule nor its inputs determine that. */
 export function isLasting(rule: Timing): boolean | null {
   if (rule.lasting !== undefined) return rule.lasting
   if (rule.confirmSec !== undefined || rule.atOnce || rule.secondReading) return false

@@ -11,21 +11,21 @@ export type Subject = {
 }
 export const subjectKey = (subject: Subject) => `${subject.kind}/${subject.id}`
 
-/** One value that supports the result: its name, PVE's value, the call, and the time. Values are untrusted input. */
+/** A value that supports a finding, with its name, the API call that returned it, and when. Values are untrusted. */
 export type Evidence = { what: string; value: string; call: string; readAt: number | null }
 
 export type Params = Readonly<Record<string, string | number>>
 
 export type RuleMatch = {
   subject: Subject
-  /** For the texts `rules:<id>.*`; names and PVE's words are escaped when they are shown. */
+  /** Parameters for the strings `rules:<id>.*`. Names and PVE's messages are escaped when they are shown. */
   params?: Params
   evidence: readonly Evidence[]
   /** Overrides the severity of the rule for this problem. */
   severity?: Severity
-  /** A value that decides it was requested but has not arrived yet: the problem is recorded, but not reported. */
+  /** True while a deciding value has been requested but has not arrived. The problem is recorded, but not reported. */
   unsure?: boolean
-  /** When it began (Unix seconds), if the rule only reports it later or PVE gives the time. */
+  /** When the problem began (Unix seconds). Set it if the rule only reports it later, or if PVE gives the time. */
   began?: number
   /** Subjects whose problems are consequences of this one: they are grouped below it and remain visible there. */
   explains?: readonly Subject[]
@@ -44,7 +44,7 @@ export type Settings = Readonly<Record<string, Setting>>
 export type Context<S extends Settings> = {
   /** Unix seconds. Rules have no clock of their own. */
   now: number
-  /** Whether this many seconds have passed since then. If not, the rule runs again when they have. */
+  /** Whether `seconds` have passed since `since`. If not, the rule is run again once they have. */
   passed: (since: number, seconds: number) => boolean
   settings: { readonly [K in keyof S]: number }
   profile: Profile
@@ -53,7 +53,7 @@ export type Context<S extends Settings> = {
 /** Which plans a problem appears in: those with one of these effects on the problem's subject. */
 export type RuleEffects = {
   blocks?: readonly EffectKind[]
-  /** Only warns while the problem is not critical. */
+  /** Effects that are blocked while the problem is critical, and otherwise only get a warning. */
   blocksIfCritical?: readonly EffectKind[]
   warns?: readonly EffectKind[]
   /** `cluster`: effects on any object. `storage`: only effects on the storages that the problem is about or explains. */
@@ -65,7 +65,7 @@ export type Rule<N extends InputName = InputName, S extends Settings = Settings,
   id: string
   area: FindingArea
   severity: Severity
-  /** Required if the problem can be a warning or critical. */
+  /** The effects of a plan that this problem blocks or warns about. Required if it can be a warning or critical. */
   effects?: RuleEffects | 'none'
   /** Profiles in which the rule is off, because it would be noise there. */
   offIn?: readonly Profile[]
@@ -74,31 +74,34 @@ export type Rule<N extends InputName = InputName, S extends Settings = Settings,
   wants?: readonly W[]
   settings?: S
   /**
-   * Whether the problem stays until a user acts, and so is shown without confirmation. Only needed where the kind of
-   * input does not decide it, or decides it wrongly (`confirmation.ts`).
+   * Whether the problem persists until a user acts, and so is shown without a confirmation delay. Only needed where
+   * `confirmation.ts` cannot infer this from the inputs, or infers it wrongly.
    */
   lasting?: boolean
   /** How many seconds the problem has to last before it is reported, so that a short disturbance causes no alarm. */
   confirmSec?: number
   /**
-   * For present states that PVE itself reports (a missing node, no quorum): the problem begins with the first reading
-   * that shows it, unless `confirmSec` is set, and ends with the first that does not.
+   * Set for current states that PVE itself reports, such as a missing node or lost quorum. The problem begins with the
+   * first reading that shows it, unless `confirmSec` is set, and ends with the first that does not.
    */
   atOnce?: true
-  /** Confirmed by the next reading, whenever that comes: for rare readings, the time alone would confirm it. */
+  /**
+   * Waits for a second reading to confirm the problem. With infrequent readings, a delay alone would confirm it from
+   * the same data.
+   */
   secondReading?: true
-  /** Why no simulated world shows the problem; without this, one of them must. */
+  /** The reason why no simulated scenario can show this problem. If it is not set, a test requires such a scenario. */
   onlyInTests?: string
-  /** A guide with exact commands (`guides:<name>`), or a guided run if there is one. */
+  /**
+   * How to fix the problem: the name of a guide with exact commands (`guides:<name>`), or of a guided run if there is
+   * one.
+   */
   fix: string
   learnMore?: `https://${string}`
   check(facts: Pick<RuleInput, N> & Pick<RuleInputs, W>, context: Context<S>): readonly RuleMatch[]
 }
 
-/**
- * Any rule, whatever input it needs. Only the runner may call `check`, because it takes `needs` and `settings` into
- * account.
- */
+/** A rule with its input types erased. Only the runner may call `check`, because it honors `needs` and `settings`. */
 export type AnyRule = Omit<Rule, 'check' | 'settings' | 'needs' | 'wants'> & {
   needs: readonly InputName[]
   wants?: readonly InputName[]
@@ -106,7 +109,9 @@ export type AnyRule = Omit<Rule, 'check' | 'settings' | 'needs' | 'wants'> & {
   check(facts: never, context: never): readonly RuleMatch[]
 }
 
-/** Checks the types of a rule: it cannot read input that is not in `needs`, or a setting that does not exist. */
+/**
+ * Defines a rule. The types prevent it from reading an input that is not in `needs`, or a setting that does not exist.
+ */
 export const defineRule = <
   const N extends InputName,
   const S extends Settings = Record<never, never>,

@@ -1,7 +1,7 @@
 import type { Evidence } from './define-rule.ts'
 import type { Read } from './rule-input.ts'
 
-/** A value with the call and the time of the input that it comes from. */
+/** Builds evidence from a value, with the API call and the read time of the input that it came from. */
 export const seen = (
   part: Pick<Read<unknown>, 'call' | 'readAt'>,
   what: string,

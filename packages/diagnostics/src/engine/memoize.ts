@@ -1,14 +1,15 @@
 /**
- * Results for each object, by the number of the function that made them. One map for all functions, because each one
- * costs the garbage collector time.
+ * Cached results per object, indexed by the number of the memoized function. All functions share one WeakMap, because
+ * each map costs garbage collection time.
  */
 const made = new WeakMap<object, unknown[]>()
 let makers = 0
 const nothing: readonly never[] = Object.freeze([])
 
 /**
- * Caches a result for as long as its object exists. Readings are replaced, never changed, and many rules need the same
- * results: with thousands of guests, parsing their configurations again for each rule would take most of the time.
+ * Memoizes a function for as long as its argument object exists. Readings are replaced, never mutated, and many rules
+ * need the same results: with thousands of guests, reparsing their configurations for each rule would dominate the run
+ * time.
  */
 export function remember<Key extends object, Value>(make: (key: Key) => Value): (key: Key) => Value {
   const maker = makers
@@ -17,17 +18,20 @@ export function remember<Key extends object, Value>(make: (key: Key) => Value): 
     let held = made.get(key)
     if (held === undefined) made.set(key, (held = []))
     if (!(maker in held)) held[maker] = compact(make(key))
-    // Only this function stores values under this number.
+    // Only this function stores values at this index, so the type is known.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return held[maker] as Value
   }
 }
 
-/** A list that was filled step by step has room for 17 entries. Each guest has several lists, mostly of one or none. */
+/**
+ * Trims an array to its length. V8 reserves 17 slots for an array that grew by pushing, and each guest has several
+ * arrays, mostly with one entry or none.
+ */
 export const compact = <Value>(value: Value): Value | readonly unknown[] =>
   Array.isArray(value) ? (value.length === 0 ? nothing : value.slice()) : value
 
-/** The same for results that depend on two objects. */
+/** Memoizes a function of two objects for as long as both exist. */
 export function rememberBoth<A extends object, B extends object, Value>(
   make: (a: A, b: B) => Value,
 ): (a: A, b: B) => Value {

@@ -1,8 +1,8 @@
 /** Ids of removed rules. They are never reused, because users may have them in their list of ignored problems. */
 export const retired: readonly string[] = [
-  // A job without a schedule cannot exist: PVE requires one and drops such a section (pve-guest-common:
+  // A backup job without a schedule cannot exist: PVE requires one, and drops such a section (pve-guest-common:
   // src/PVE/VZDump/JobBase.pm).
   'backup-schedule-missing',
-  // 0 does not mean "no limit": PVE then uses 512 MiB (pve-container: src/PVE/LXC.pm).
+  // A container memory of 0 does not mean "no limit": PVE then uses 512 MiB (pve-container: src/PVE/LXC.pm).
   'container-memory-unlimited',
 ]

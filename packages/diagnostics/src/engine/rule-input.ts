@@ -32,7 +32,7 @@ import type {
   ZfsPool,
 } from '@steward/pve-format'
 
-/** The types of PVE's replies, so that rules can import them together with their input. */
+/** Re-exports the types of PVE's replies, so that rules can import them together with their inputs. */
 export type * from '@steward/pve-format'
 
 /** Why an input is missing. The runner reports the rule as "not checked", never as "fine". */
@@ -40,7 +40,7 @@ export type Missing = { reason: 'not-read-yet' | 'no-right' | 'read-failed' | 'n
 /** An input with the time of its reading (Unix seconds) and the call that returned it. */
 export type Read<T> = { value: T; readAt: number; call: string }
 
-/** Input that is read for each node or guest: each entry has its own time, or its own reason for missing. */
+/** An input that is read per node or guest. Each entry has its own read time, or its own reason for being missing. */
 export type ByKey<T> = { read: ReadonlyMap<string, Read<T>>; missing: ReadonlyMap<string, Missing> }
 
 /** A guest's configuration from PVE's file (all values are strings), with pending changes. */
@@ -50,25 +50,27 @@ export type GuestConfig = {
 }
 export type Agent = {
   answers: boolean
-  /** PVE's error message if the agent does not answer. */
+  /** PVE's error message if the guest agent does not respond. */
   message: string | null
   since: number
-  /** "6.12.48+deb13-cloud-amd64"; only read if a device of the node is passed through to the guest. */
+  /**
+   * The guest's kernel, such as "6.12.48+deb13-cloud-amd64". Only read if a host device is passed through to the guest.
+   */
   kernel?: string | null | undefined
   /** Mounted file systems that can fill up; null if the agent does not report them. */
   fileSystems?: readonly FileSystem[] | null | undefined
 }
-/** `mount` comes from the guest and is untrusted: "/", "/srv", "C:\\". */
+/** A file system inside a guest. `mount` ("/", "/srv", "C:\\") comes from the guest and is untrusted. */
 export type FileSystem = { mount: string; used: number; max: number }
 /** `/cluster/ceph/status`, which is the output of `ceph status`; only the fields that rules use. */
 export type CephStatus = {
   health: string
-  /** Ceph's failed health checks: name, severity, and Ceph's own sentence. */
+  /** Ceph's failed health checks, each with Ceph's own message. */
   checks: readonly { name: string; severity: string; message: string }[]
   osds: number | null
   osdsUp: number | null
 }
-/** The service that records a node's usage, and the shared storages that it waits for. */
+/** The state of pvestatd, which records a node's usage, and the shared storages that it is waiting for. */
 export type Pvestatd = { node: string; runs: boolean; waitsFor: readonly string[] }
 /** A backup that Proxmox Backup Server has verified and found to be damaged. */
 export type BrokenBackup = { volid: string; vmid: number | null; takenAt: number | null }
@@ -76,42 +78,42 @@ export type BrokenBackup = { volid: string; vmid: number | null; takenAt: number
 export type NewestBackups = readonly { vmid: number; takenAt: number }[]
 /** A pool with the output of `zpool status`, if that could be read. */
 export type ZfsPoolStatus = ZfsPool & {
-  /** ZFS's sentence, such as "No known data errors". */
+  /** The error summary from ZFS, such as "No known data errors". */
   errors?: string | undefined
-  /** `errors`: the sum of its read, write and checksum errors. */
+  /** The pool's devices. `errors` is the sum of a device's read, write and checksum errors. */
   devices?: readonly { name: string; state: string; errors: number }[] | undefined
 }
 export type Vnet = { vnet: string; zone?: string | undefined; vlanaware?: number | undefined }
 export type User = { userid: string; enable?: number | undefined; expire?: number | undefined }
-/** Since when a state has been unchanged, as observed by Steward (Unix seconds); saved across restarts. */
+/** When Steward first observed each current state (Unix seconds). Saved across restarts. */
 export type Observed = {
   lockSince: ReadonlyMap<string, number>
   nodeOfflineSince: ReadonlyMap<string, number>
-  /** Nodes that the cluster sees but that do not answer Steward. Not saved. */
+  /** Since when each node has not responded to Steward although the cluster sees it. Not saved. */
   silentSince?: ReadonlyMap<string, number>
-  /** By `vmid:state`. `vmid:new`: since when a guest that Steward saw appear has existed without ever running. */
+  /**
+   * Keyed by `vmid:state`. The key `vmid:new` gives the time at which a guest appeared, as long as it has never run.
+   */
   stateSince: ReadonlyMap<string, number>
   /**
-   * Guests that are off and were seen running right before. Not saved: while Steward was not running, anything may have
-   * happened.
+   * Guests that Steward saw go from running to stopped. Not saved, because anything may have happened while Steward was
+   * down.
    */
   wentOff: ReadonlySet<string>
   storageUsed: ReadonlyMap<string, readonly { at: number; used: number }[]>
 }
 
-/**
- * A notification target that rejects messages: since when, how often it was tried, and its answer (untrusted input).
- */
+/** A notification target that rejects messages: since when, the number of attempts, and its response (untrusted). */
 export type FailingTarget = {
   id: string
   name: string
   tries: number
   answer: string
-  /** A browser that has to be allowed again; Steward no longer tries to send to it. */
+  /** True for a browser whose push subscription has expired. Steward no longer tries to send to it. */
   isExpired?: boolean
 }
 
-/** A limit of one server that is exceeded. For the heap, `value` is the need in MiB. */
+/** A capacity limit that this Steward server exceeds. For the heap, `value` is the required size in MiB. */
 export type Overload = { of: 'clusters' | 'guests' | 'heap'; value: number; max: number }
 
 export type RemovedGuest = {
@@ -119,18 +121,21 @@ export type RemovedGuest = {
   vmid: number
   name: string
   node: string
-  /** The backup from which it can be restored, and whether that node is a member of the cluster. */
+  /** The backup from which the guest can be restored. `isHere` is whether `node` is a member of the cluster. */
   archive: string
   isHere: boolean
-  /** It was to be replaced by this backup, which failed. */
+  /** True if the guest was to be replaced from this backup, and the restore failed. */
   hasFailed: boolean
 }
 
-/** All input that rules may need. The first lists are the cluster's live state; the rest is read for the rules. */
+/** All inputs that a rule can request. The first lists are the live cluster state; the rest are read only for rules. */
 export type RuleInput = {
   guests: Read<readonly SteadyGuest[]>
   nodes: Read<readonly SteadyNode[]>
-  /** The same lists with all figures. A rule that needs them runs after every reading, the others after changes. */
+  /**
+   * The guest and node lists including usage metrics. A rule that needs these runs after every poll, and other rules
+   * only after a change.
+   */
   guestUsage: Read<readonly GuestRow[]>
   nodeUsage: Read<readonly NodeRow[]>
   storages: Read<readonly StorageRow[]>
@@ -144,7 +149,7 @@ export type RuleInput = {
   storageConfig: Read<readonly StorageConfig[]>
   /** Removed storages that guests still refer to. */
   goneStorages: Read<readonly string[]>
-  /** null: no Ceph is installed. */
+  /** The Ceph status; null if Ceph is not installed. */
   ceph: Read<CephStatus | null>
   clusterOptions: Read<Readonly<Record<string, unknown>>>
   vnets: Read<readonly Vnet[]>
@@ -154,15 +159,15 @@ export type RuleInput = {
   guestConfigs: ByKey<GuestConfig>
   snapshots: ByKey<readonly Snapshot[]>
   agents: ByKey<Agent>
-  /** By storage; only for Proxmox Backup Server, because only it verifies backups. */
+  /** Backups that failed verification, by storage. Only Proxmox Backup Server verifies backups. */
   brokenBackups: ByKey<readonly BrokenBackup[]>
-  /** By storage if it is shared, otherwise by `node/storage`. */
+  /** Keyed by storage name for a shared storage, and otherwise by `node/storage`. */
   newestBackups: ByKey<NewestBackups>
-  /** Whether QEMU itself answers; only checked if the guest's usage data casts doubt on it. */
+  /** Whether a VM's QEMU process responds. Only checked if the VM's usage metrics suggest that it is frozen. */
   qemuAnswers: ByKey<boolean>
-  /** The present content of the cloud-init drive, and the content that PVE would write now. */
+  /** The current content of each cloud-init drive, and the content that PVE would write now. */
   cloudInit: ByKey<readonly PendingRow[]>
-  /** Why the usage data of nodes does not change, as far as known. */
+  /** What is known about why a node's usage metrics have stopped updating. */
   pvestatd: Read<readonly Pvestatd[]>
   nodeStatus: ByKey<PveNodeStatus>
   nodeServices: ByKey<readonly Service[]>
@@ -177,28 +182,33 @@ export type RuleInput = {
   nodeTime: ByKey<NodeTime>
   nodeReplication: ByKey<readonly ReplicationJob[]>
   observed: Read<Observed>
-  /** Steward's own notification targets; they do not belong to a cluster, so only the first one has them. */
+  /** Steward's failing notification targets. They belong to no cluster, so only the first cluster gets this input. */
   failingTargets: Read<readonly FailingTarget[]>
   /** Releases of Steward that are newer than the running one; only read if the check is enabled. */
   newerVersions: Read<readonly string[]>
-  /** Shared tablets whose key was copied; like the targets, only in the first cluster. */
+  /** Shared tablets that were locked because their key was copied. Only the first cluster gets this input. */
   lockedDevices: Read<readonly { id: string; name: string }[]>
-  /** The state of Steward's own data; null where nothing is wrong. Like the targets, only in the first cluster. */
+  /** Problems with Steward's own data; a field is null if nothing is wrong. Only the first cluster gets this input. */
   ownData: Read<{ fullFolder: string | null; backupFailure: string | null; rolledBackAt: number | null }>
-  /** null within the limits. Like the targets, only in the first cluster. */
+  /** The exceeded capacity limit, or null. Only the first cluster gets this input. */
   overload: Read<Overload | null>
-  /** Scheduled changes that wait for a person or have failed. */
+  /** Scheduled changes that are waiting for a user or have failed. */
   plannedChanges: Read<readonly { id: number; state: string }[]>
-  /** Guests that a change has removed for a restore, and that are not restored yet. `run`: its number. */
+  /**
+   * Guests that a change has removed in order to restore them, and that are not restored yet. `run` is the change's
+   * number.
+   */
   removedGuests: Read<readonly RemovedGuest[]>
-  /** Nodes that a change is rebooting or shutting down. `run`: its number; `since`: Unix seconds. */
+  /**
+   * Nodes that a change is rebooting or shutting down. `run` is the change's number, and `since` is in Unix seconds.
+   */
   stoppingNodes: Read<readonly { run: number; node: string; reboots: boolean; since: number }[]>
   /** Notifications that PVE has sent to Steward, without those about problems that Steward finds itself. */
   pveMessages: Read<readonly PveMessage[]>
 }
 export type InputName = keyof RuleInput
 
-/** Input that Steward has without asking PVE. */
+/** The inputs that Steward has without querying PVE. */
 export type OwnInput = Pick<
   RuleInput,
   | 'failingTargets'
@@ -212,7 +222,7 @@ export type OwnInput = Pick<
   | 'pveMessages'
 >
 
-/** The input as it was read: a part may be missing, with its reason. */
+/** The rule inputs as they were read. Any of them may be missing, with a reason. */
 export type RuleInputs = { [N in InputName]: RuleInput[N] | Missing }
 
 export const isMissing = (part: object): part is Missing => 'reason' in part && 'message' in part

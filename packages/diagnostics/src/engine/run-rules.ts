@@ -25,7 +25,7 @@ type Looked = {
 }
 export type Unseen = { part: string; key: string; missing: Missing }
 
-/** A problem without its history: rule and subject identify it. */
+/** A problem as one run of a rule reports it, without history. It is identified by rule and subject. */
 export type Judged = {
   id: string
   rule: string
@@ -34,7 +34,7 @@ export type Judged = {
   params: Params
   evidence: readonly Evidence[]
   explains: readonly Subject[]
-  /** See `Found`. */
+  /** See `RuleMatch.unsure`. */
   unsure?: boolean
   began?: number
 }
@@ -42,17 +42,17 @@ export type Judged = {
 export type RunSettings = {
   profile: Profile
   now: number
-  /** Rule id → enabled or disabled by a user. */
+  /** Rules that a user has enabled or disabled, by rule id. */
   switches: ReadonlyMap<string, boolean>
-  /** `<rule>.<setting>` → value set by a user. */
+  /** Thresholds that a user has set, keyed by `<rule>.<setting>`. */
   thresholds: ReadonlyMap<string, number>
-  /** Patterns of subjects to leave out: `tag:lab`, `name:test-*`, `guest/105`. */
+  /** Whether a subject matches one of the user's ignore patterns, such as `tag:lab`, `name:test-*` or `guest/105`. */
   ignores(rule: string, subject: Subject): boolean
 }
 
 /**
- * Runs the rules. A rule without its input is "not checked"; one that throws becomes a problem of Steward itself and
- * does not stop the others.
+ * Runs the rules. A rule with a missing input is "not checked". A rule that throws is reported as a problem in Steward,
+ * and does not stop the others.
  */
 export function runRules(rules: readonly AnyRule[], parts: RuleInputs, settings: RunSettings): Outcome[] {
   return rules.map((rule) => runRule(rule, parts, settings))
@@ -97,8 +97,8 @@ export const isOn = (rule: AnyRule, settings: Pick<RunSettings, 'switches' | 'pr
   settings.switches.get(rule.id) ?? !(rule.offIn?.includes(settings.profile) ?? false)
 
 /**
- * A rule for nodes or guests checks those that were read, and the others are listed. If none was read, it is not
- * checked at all.
+ * Lists the nodes or guests that a rule could not check because they were not read. If none was read, the whole rule
+ * counts as not checked.
  */
 const unseenOf = (rule: AnyRule, parts: RuleInputs): Unseen[] =>
   rule.needs.flatMap((name) => unseenIn(name, parts[name]))

@@ -5,7 +5,7 @@ import { parseProperty } from '@steward/pve-format'
 
 export const jobSubject = (job: BackupJob): Subject => ({ kind: 'job', id: job.id })
 
-/** PVE returns the limits as a property string, or as an object. */
+/** Whether a retention setting limits the number of backups. PVE returns it as a property string or as an object. */
 function limits(prune: unknown): boolean {
   const options: Record<string, unknown> =
     typeof prune === 'string'
@@ -19,8 +19,8 @@ function limits(prune: unknown): boolean {
 }
 
 /**
- * Neither the job nor its storage limits the number of backups. A backup server prunes with its own jobs, which are not
- * visible here.
+ * Whether neither the job nor its storage limits the number of backups. A backup server prunes with its own jobs, which
+ * are not visible here.
  */
 export function keepsAll(job: BackupJob, storages: readonly StorageConfig[]): boolean {
   const storage = storages.find((one) => one.storage === job.storage)
@@ -37,8 +37,8 @@ export function covers(job: BackupJob, guest: SteadyGuest): boolean {
 }
 
 /**
- * A backup server that is off between backups: the job's hook script wakes it and enables its storage. That works as
- * long as the last backup has not failed.
+ * Whether the job seems to wake a backup server that is off between backups, using a hook script that also enables the
+ * storage. This is assumed to work unless the last backup failed.
  */
 export function wakesItsStorage(job: BackupJob, tasks: RuleInputs['tasks']): boolean {
   if (job.enabled === 0 || job.script === undefined || isMissing(tasks)) return false

@@ -8,7 +8,10 @@ export type BootOrder = {
   /** One of the devices may hold a system. */ boots: boolean
 }
 
-/** null if no order is set, or the old format, with which PVE boots from the first disk. */
+/**
+ * Analyzes a VM's boot order. Returns null if none is set or it has the legacy format, with which PVE boots from the
+ * first disk.
+ */
 export const bootPlanOf = remember((config: GuestConfig): BootOrder | null => {
   const order = bootOrderOf(config)
   if (order === null) return null

@@ -4,8 +4,8 @@ import type { Inspected } from './inspected-guests.ts'
 type Interfaces = { part: Read<NodeNetwork>; find(name: string): NetworkInterface | undefined }
 
 /**
- * The interfaces of a guest's node, if the list can be trusted for this guest. PVE's list already contains pending
- * changes, and lacks bridges from included files, whose existence a running guest proves.
+ * The interfaces of a guest's node, if the list can be trusted for this guest. PVE's list includes pending changes, and
+ * omits bridges from included files; a running guest proves that its bridges exist.
  */
 export function interfacesFor(item: Inspected, { nodeNetwork }: Pick<RuleInput, 'nodeNetwork'>): Interfaces | null {
   if (item.guest.state !== 'stopped') return null
@@ -14,5 +14,8 @@ export function interfacesFor(item: Inspected, { nodeNetwork }: Pick<RuleInput, 
   return { part, find: (name) => part.value.interfaces.find((row) => row.iface === name) }
 }
 
-/** Only PVE's own names are checked: others may be SDN networks, which are not in this list. */
+/**
+ * Whether a bridge has one of PVE's standard names. Other names may be SDN networks, which the node's interface list
+ * omits.
+ */
 export const isPlainBridge = (bridge: string | null): bridge is string => bridge !== null && /^vmbr\d+$/.test(bridge)

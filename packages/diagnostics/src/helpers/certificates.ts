@@ -3,7 +3,7 @@ import type { Subject } from '../engine/define-rule.ts'
 import type { ByKey, Certificate, RuleInput, Read } from '../engine/rule-input.ts'
 import { nodeSubject, readOnline } from './nodes.ts'
 
-/** The cluster's own authority is the same file on every node, so it is checked once. */
+/** Lists the certificates of the nodes. The cluster's CA is the same file on every node, so it is listed once. */
 export function certificatesOf(
   part: ByKey<readonly Certificate[]>,
   nodes: RuleInput['nodes'],

@@ -6,7 +6,7 @@ import { vmsOf, type Inspected } from './inspected-guests.ts'
 
 export type WithDrive = Inspected & { drive: Disk }
 
-/** VMs with a cloud-init drive, without which the settings have no effect. */
+/** The VMs that have a cloud-init drive. Without one, cloud-init settings have no effect. */
 export const cloudInitVmsOf = (facts: Pick<RuleInput, 'guests' | 'guestConfigs'>) => withDrive(vmsOf(facts))
 const withDrive = remember((machines: readonly Inspected[]): readonly WithDrive[] =>
   machines.flatMap((item) => {
@@ -14,12 +14,15 @@ const withDrive = remember((machines: readonly Inspected[]): readonly WithDrive[
     return drive ? [{ ...item, drive }] : []
   }),
 )
-/** The drive that carries the settings to the guest; null if there is none. */
+/** The cloud-init drive of a VM; null if there is none. */
 export const driveOf = remember(
   (config: GuestConfig): Disk | null => disksOf(config).find(({ role }) => role === 'cloudinit') ?? null,
 )
 
-/** A part in cicustom replaces the one that PVE would generate, so the settings for that part have no effect. */
+/**
+ * The custom snippets in `cicustom`, by section. Each replaces the section that PVE would generate, so the settings for
+ * that section have no effect.
+ */
 export function customPartsOf({ values }: GuestConfig): Readonly<Record<string, string>> {
   const text = values['cicustom']
   return text === undefined ? noParts : parseProperty(text).options
@@ -36,7 +39,7 @@ export type IpConfig = {
   net: Network | undefined
 }
 
-/** "ip=192.0.2.7/24,gw=192.0.2.1" of each interface, with the interface. */
+/** Parses a VM's `ipconfigN` settings, such as "ip=192.0.2.7/24,gw=192.0.2.1", and pairs each with its interface. */
 export const ipConfigsOf = remember((config: GuestConfig): readonly IpConfig[] => {
   const nets = new Map(netsOf(config).map((net) => [net.key, net]))
   return Object.entries(config.values).flatMap(([key, raw]) => {

@@ -1,12 +1,16 @@
 type Point = { at: number; used: number }
-/** Days until it is full, and the earliest and latest day; `to` is null if it may never happen. */
+/**
+ * A forecast of the days until a storage is full, with the earliest and latest estimate. `to` is null if it may never
+ * fill up.
+ */
 export type FullIn = { days: number; from: number; to: number | null }
 
 const daySec = 86_400
 
 /**
- * When it will be full if it continues to grow at the same rate: least squares, with a margin of two standard errors.
- * null without at least three days and six points of history, without growth, or if the points scatter too much.
+ * Forecasts when a storage will be full at its current growth rate, by least squares with a margin of two standard
+ * errors. Returns null with less than three days or six points of history, without growth, or if the points scatter too
+ * much.
  */
 export function fullIn(points: readonly Point[], max: number): FullIn | null {
   const first = points[0]
@@ -19,12 +23,12 @@ export function fullIn(points: readonly Point[], max: number): FullIn | null {
   const spreadAt = points.reduce((sum, point) => sum + (point.at - meanAt) ** 2, 0)
   const spreadUsed = points.reduce((sum, point) => sum + (point.used - meanUsed) ** 2, 0)
   if (spreadAt === 0 || spreadUsed === 0 || together <= 0) return null
-  // Below this value, the line explains less than half of the changes: they are the daily ups and downs of backups, not
-  // growth.
+  // R squared. If the line explains less than half of the variance, the changes are the daily ups and downs of backups,
+  // not growth.
   const explained = together ** 2 / (spreadAt * spreadUsed)
   if (explained < 0.5) return null
   const perSec = together / spreadAt
-  // Readings of one day are nearly the same, so the number of days counts.
+  // Readings from the same day are nearly identical, so the number of days is used as the sample size.
   const days = Math.min(count, (last.at - first.at) / daySec)
   const error = Math.sqrt((spreadUsed * Math.max(0, 1 - explained)) / spreadAt / days)
   const room = Math.max(0, max - last.used)

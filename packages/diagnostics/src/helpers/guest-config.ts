@@ -13,7 +13,7 @@ import {
 import { remember } from '../engine/memoize.ts'
 import type { GuestConfig } from '../engine/rule-input.ts'
 
-/** Parsed parts of a configuration, which all rules share. */
+/** The disks of a guest's configuration. Like the other parsed values here, they are cached and shared by all rules. */
 export const disksOf = remember(({ values }: GuestConfig): readonly Disk[] => parseDisks(values))
 export const dataDisksOf = remember((config: GuestConfig): readonly Disk[] => disksOf(config).filter(isDataDisk))
 export const netsOf = remember(({ values }: GuestConfig): readonly Network[] => parseNetworks(values))
@@ -21,7 +21,7 @@ export const bootOrderOf = remember(({ values }: GuestConfig) => parseBootOrder(
 
 export const agentEnabled = remember(({ values }: GuestConfig): boolean => agentIsOn(values['agent']))
 
-/** A number; a missing one has PVE's default, and an invalid one is ignored. */
+/** Parses a numeric setting. Returns PVE's default (`otherwise`) if it is missing, and null if it is invalid. */
 export function countOf(text: string | undefined, otherwise: number): number | null {
   if (text === undefined) return otherwise
   return /^\d+$/.test(text) ? Number(text) : null
@@ -31,12 +31,12 @@ export const vcpusOf = remember((config: GuestConfig): number | null => {
   const sockets = countOf(config.values['sockets'], 1)
   return cores === null || sockets === null ? null : cores * sockets
 })
-/** MiB. */
+/** The configured memory in MiB. */
 export const memoryOf = remember(({ values }: GuestConfig): number | null => countOf(memoryIn(values), 0))
-/** "host", "x86-64-v2-AES" …; null for PVE's default. */
+/** The CPU type, such as "host" or "x86-64-v2-AES"; null for PVE's default. */
 export const cpuTypeOf = remember((config: GuestConfig): string | null => parseCpuType(config.values['cpu']))
 
-/** All devices of a node that are passed through, including mapped ones. */
+/** All host devices that are passed through to the guest, including mapped ones. */
 export const passedDevicesOf = remember((config: GuestConfig): readonly string[] =>
   Object.entries(config.values).flatMap(([key, raw]) => {
     if (!/^(hostpci|usb)\d+$/.test(key)) return []
@@ -46,7 +46,10 @@ export const passedDevicesOf = remember((config: GuestConfig): readonly string[]
   }),
 )
 
-/** Devices without a mapping. A mapping names a device on each node, so it does not tie the guest to one. */
+/**
+ * Passed-through devices without a resource mapping. These tie the guest to its node, whereas a mapping names a device
+ * on each node.
+ */
 export const rawDevicesOf = remember((config: GuestConfig): readonly string[] =>
   passedDevicesOf(config).filter((key) => parseProperty(config.values[key] ?? '').options['mapping'] === undefined),
 )

@@ -7,8 +7,7 @@ export const guestSubject = (guest: SteadyGuest, within?: string): Subject => ({
 })
 
 /**
- * Parameters for texts and commands: the VMID, the name (untrusted), the node, and the terms of PVE's own tools for
- * this kind of guest.
+ * Message parameters for a guest: its VMID, name (untrusted) and node, and the terms that PVE's tools use for its type.
  */
 export const guestParams = (guest: SteadyGuest) => ({
   guest: guest.id,

@@ -13,7 +13,7 @@ export const servicesOf = (rows: readonly PveHaRow[]): HaService[] =>
       : []
   })
 
-/** Those that HA moves and restarts, without "ignored" ones and those that are being removed from HA. */
+/** The HA services that HA moves and restarts. Excludes "ignored" services and those being removed from HA. */
 export const activeOf = (rows: readonly PveHaRow[]) =>
   servicesOf(rows).filter(
     (service) => service.request_state !== 'ignored' && !['ignored', 'deleting'].includes(service.state ?? ''),
@@ -24,8 +24,9 @@ export const isDisarmed = (rows: readonly PveHaRow[]) =>
   rows.some((row) => row.type === 'fencing' && (row['armed-state'] ?? '').startsWith('disarm'))
 
 /**
- * The agent's text is such as "pve1 (active, watchdog active, …)". The master closes its own watchdog when it loses
- * quorum, and so does an agent in maintenance mode once its resources have left (docs/pve-behaviour.md §14.3).
+ * Whether an HA status row shows an armed watchdog, as in "pve1 (active, watchdog active, …)". The master closes its
+ * own watchdog when it loses quorum, and so does an agent in maintenance mode once its resources have left
+ * (docs/pve-behaviour.md §14.3).
  */
 export const hasArmedWatchdog = ({ type, status = '' }: Pick<PveHaRow, 'type' | 'status'>): boolean =>
   type === 'lrm' && /\(active\b|watchdog active/.test(status)

@@ -1,7 +1,9 @@
 import type { SteadyGuest, TaskRow } from '@steward/contracts'
 import { isPower, isShutdown, wasStopped } from './task-kinds.ts'
 
-/** The shutdown that a guest has not reacted to, if nothing has been done about it since; null if there is none. */
+/**
+ * Returns the shutdown task that a guest has ignored, unless something has been done about it since; otherwise null.
+ */
 export function ignoredShutdown(guest: SteadyGuest, tasks: readonly TaskRow[]): TaskRow | null {
   const last = tasks
     // A stop that failed, because the shutdown still blocks the guest, has changed nothing.
@@ -11,12 +13,12 @@ export function ignoredShutdown(guest: SteadyGuest, tasks: readonly TaskRow[]): 
 }
 
 /**
- * It still waits, or has timed out. A shutdown that was cancelled is no failure, nor is one after which the guest was
- * started again.
+ * Whether a shutdown is still waiting or has timed out. It does not count if it was cancelled, or if the guest was
+ * started again afterwards.
  */
 function hasFailed(task: TaskRow, guest: SteadyGuest): boolean {
   if (task.state === 'running') return true
-  // Without the lock file, PVE never sent the request to the guest.
+  // If PVE could not get the lock file, it never sent the request to the guest.
   if (task.state !== 'failed' || wasStopped(task.exit) || /can't lock file/.test(task.exit ?? '')) return false
   return guest.startedAt === null || guest.startedAt <= (task.endedAt ?? task.startedAt)
 }

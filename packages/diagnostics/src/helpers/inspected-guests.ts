@@ -9,7 +9,10 @@ import type { RuleInput, GuestConfig, Read } from '../engine/rule-input.ts'
 export type Inspected = { guest: SteadyGuest; config: GuestConfig; part: Read<GuestConfig> }
 type Given = Pick<RuleInput, 'guests' | 'guestConfigs'>
 
-/** Guests that are meant to run. A template never starts, and its clones get their own settings. */
+/**
+ * The guests whose configuration has been read, without templates: these never start, and their clones get their own
+ * settings.
+ */
 export const inspectedOf = ({ guests, guestConfigs }: Given) => inspected(guests, guestConfigs)
 const inspected = rememberBoth((guests: Given['guests'], guestConfigs: Given['guestConfigs']): readonly Inspected[] =>
   inOrder(guests.value).flatMap((guest) => {
@@ -18,13 +21,13 @@ const inspected = rememberBoth((guests: Given['guests'], guestConfigs: Given['gu
     return [{ guest, config: part.value, part }]
   }),
 )
-/** Sorted by VMID once, so that rules that look for the first of several need not sort thousands of guests again. */
+/** Sorts by VMID once, so that rules that look for the first of several guests need not sort thousands again. */
 const inOrder = (guests: readonly SteadyGuest[]) => guests.toSorted((a, b) => a.vmid - b.vmid)
 
 export const vmsOf = (facts: Given) => machines(inspectedOf(facts))
 const machines = remember((all: readonly Inspected[]) => all.filter(({ guest }) => guest.kind === 'qemu'))
 
-/** Certainly running: an outdated state says nothing about the present. */
+/** Whether the guest is known to be running. A stale state does not count. */
 export const isRunning = ({ guest }: Inspected) => guest.state === 'running' && guest.unknown === null
 
 type Configured = Pick<Inspected, 'config'>
@@ -33,7 +36,7 @@ export const isWindows = ({ config }: Configured) => /^(win|w2k|wxp|wvista)/.tes
 
 type More = { params?: Params; severity?: Severity; evidence?: readonly Evidence[] }
 
-/** A problem of a guest, with these keys of its configuration as evidence. */
+/** Builds a rule match for a guest, with the given configuration keys as evidence. */
 export const foundIn = ({ guest, part }: Inspected, keys: readonly string[], more: More = {}): RuleMatch => ({
   subject: { kind: 'guest', id: guest.id },
   params: { guest: guest.id, name: guest.name ?? guest.id, ...more.params },

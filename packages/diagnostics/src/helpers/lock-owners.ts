@@ -5,27 +5,27 @@ import { mayLock } from './task-kinds.ts'
 
 type Lock = {
   word: string
-  /** A state that lasts on purpose (hibernated, mounted), not a running task. */
+  /** True if the lock marks a deliberate long-term state (hibernated, mounted) rather than a running task. */
   lasting: boolean
-  /** The lock belongs to the creation of the guest. */
+  /** True if the lock was taken while creating the guest. */
   halfMade: boolean
 }
 export type LockOwner = {
   guest: SteadyGuest
   lock: Lock
-  /** The running task, none, or "unseen" if it cannot be known. */
+  /** The running task that owns the lock, "none", or "unseen" if that cannot be determined. */
   owner: TaskRow | 'none' | 'unseen'
   since: number | null
-  /** When the guest's last task that takes such a lock broke off: the lock is probably from then. */
+  /** When the guest's last task that takes this kind of lock was interrupted. The lock probably dates from then. */
   brokeOffAt: number | null
 }
 
 const lasting = new Set(['suspended', 'mounted'])
 const making = new Set(['create', 'clone', 'import', 'restore'])
 
-/** The lock marks a state that lasts on purpose. */
+/** Whether a lock marks a deliberate long-term state, such as hibernation. */
 const isLasting = (word: string) => lasting.has(word)
-/** The lock belongs to the creation of the guest. */
+/** Whether a lock is one that PVE takes while creating a guest. */
 export const isMaking = (word: string) => making.has(word)
 
 /** All locked guests, each with the running task that may own the lock. */

@@ -1,13 +1,13 @@
 import { portsOf } from '@steward/pve-format'
 import type { NetworkInterface } from '../engine/rule-input.ts'
 
-/** The physical cards that an interface finally uses: those of its bridge, bond or VLAN. */
+/** Resolves a bridge, bond or VLAN to the physical network cards underneath it. */
 export function cardsUnder(
   iface: string,
   interfaces: readonly NetworkInterface[],
   above: readonly string[] = [],
 ): string[] {
-  // Ends at a loop, which no valid configuration has.
+  // Guards against a cycle, which no valid configuration has.
   if (above.includes(iface)) return []
   const item = interfaces.find((one) => one.iface === iface)
   const below = item ? belowOf(item) : [iface.split(/[.:]/)[0] ?? iface].filter((name) => name !== iface)
@@ -26,8 +26,8 @@ function belowOf(item: NetworkInterface): string[] {
 const card = /^(?:(?:eth|en|ib|usb|wl)\w+|(?:nic|if)\d+)$/
 
 /**
- * A port without its card. PVE lists every card of the host; one that is only in the configuration is missing from the
- * list, or has neither `exists` nor `active` (pve-common: src/PVE/INotify.pm).
+ * Whether a port refers to a network card that does not exist. PVE lists every card of the host; one that is only in
+ * the configuration is either not listed, or has neither `exists` nor `active` (pve-common: src/PVE/INotify.pm).
  */
 export function isMissing(port: string, interfaces: readonly NetworkInterface[]): boolean {
   const found = interfaces.find((item) => item.iface === port)

@@ -1,7 +1,10 @@
 import type { Severity } from '../engine/define-rule.ts'
 import type { Service } from '../engine/rule-input.ts'
 
-/** A unit that is not installed, masked or disabled is off on purpose; one that is starting does not count as down. */
+/**
+ * Whether a systemd service is down unexpectedly. A unit that is not installed, masked or disabled is off on purpose,
+ * and one that is starting does not count.
+ */
 export function isDown(service: Service): boolean {
   const unit = service['unit-state']
   if (unit === undefined) return service.state === 'failed'
@@ -22,9 +25,12 @@ const weights: Readonly<Record<string, Severity>> = {
   chrony: 'notice',
 }
 
-/** Severity of a stopped service; null if it is running or not needed. `members`: nodes of the cluster. */
+/**
+ * The severity of a stopped service; null if it is running or not needed. `members` is the number of nodes in the
+ * cluster.
+ */
 export function missedSeverity(service: Service, members: number): Severity | null {
-  // A node that was never in a cluster does not need it.
+  // A standalone node does not need corosync.
   if (!isDown(service) || (service.service === 'corosync' && members < 2)) return null
   return weights[service.service] ?? null
 }

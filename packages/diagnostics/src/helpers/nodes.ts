@@ -3,18 +3,21 @@ import type { Context, Settings, Subject } from '../engine/define-rule.ts'
 import type { ByKey, Read } from '../engine/rule-input.ts'
 import { byName } from './numbers.ts'
 
-/** Its services start one after another, and until then the last readings date from before the boot. */
+/**
+ * Whether a node has only just booted. Its services are then still starting, and the last readings date from before the
+ * boot.
+ */
 export const hasJustBooted = ({ unknown, startedAt }: SteadyNode, passed: Context<Settings>['passed']): boolean =>
   unknown === 'starting' || !passed(startedAt ?? 0, 180)
 
-/** Nodes that are reachable now, even if only by Steward. */
+/** The nodes that are reachable now, even if only Steward can reach them. */
 export const onlineOf = <Node extends SteadyNode>(nodes: Read<readonly Node[]>) =>
   byName(
     nodes.value.filter((node) => node.state === 'online' || node.state === 'cut-off'),
     (node) => node.name,
   )
 
-/** Readings of nodes that are online now: for an offline node, the last reading describes the past. */
+/** Keeps the readings of online nodes. The last reading of an offline node is stale. */
 export function readOnline<T>(
   part: ByKey<T>,
   nodes: Read<readonly SteadyNode[]>,
@@ -25,7 +28,7 @@ export function readOnline<T>(
   })
 }
 
-/** Problems found in a node's usage: they all end when the node is offline. */
+/** The subjects of problems found in a node's usage metrics. They all end when the node goes offline. */
 export const figuresOfNode = (name: string): Subject[] =>
   ['cpu', 'iowait', 'memory', 'swap'].map((what) => nodeSubject(name, what))
 

@@ -24,7 +24,7 @@ export function storagesOnThinPool(
 ): Subject[] {
   const named = storagesOn(node, input, ({ vgname, thinpool }) => vgname === vg && thinpool === lv)
   if (named.length > 0 || isMissing(input.storages)) return named
-  // Without the settings, it is only known if the node has one of each.
+  // Without the storage configuration, the match is only certain if the node has one thin pool and one thin storage.
   const thin = input.storages.value.filter((row) => row.node === node && row.kind === 'lvmthin')
   return pools.length === 1 && thin.length === 1 ? thin.map(({ id }): Subject => ({ kind: 'storage', id })) : []
 }
@@ -33,6 +33,6 @@ export function storagesOnThinPool(
 export const storagesOnZfsPool = (node: string, name: string, input: Input): Subject[] =>
   storagesOn(node, input, ({ type, pool, path }) => {
     if (type === 'zfspool') return pool?.split('/')[0] === name
-    // The installer puts the system, and with it the storage `local`, on rpool.
+    // The installer puts the system on rpool, including the storage `local`.
     return type === 'dir' && (path?.split('/')[1] === name || (name === 'rpool' && path === '/var/lib/vz'))
   })

@@ -12,7 +12,7 @@ export type ListedJob = {
   subject: Subject
 }
 
-/** The jobs of online nodes; each node lists those of which it is the source. */
+/** The replication jobs of online nodes. Each node lists the jobs for which it is the source. */
 export function jobsOf(part: ByKey<readonly ReplicationJob[]>, nodes: RuleInput['nodes']): ListedJob[] {
   const byName = new Map(nodes.value.map((node) => [node.name, node]))
   return readOnline(part, nodes).flatMap(({ node, part: read }) =>
@@ -29,5 +29,5 @@ export function jobsOf(part: ByKey<readonly ReplicationJob[]>, nodes: RuleInput[
   )
 }
 
-/** A target that is offline is reported as such; the job only waits for it. */
+/** Whether a replication job is only waiting for an offline target, which is reported as a separate problem. */
 export const waitsForTarget = ({ target }: ListedJob) => target !== undefined && target.state === 'offline'

@@ -5,7 +5,7 @@ type Repository = Repositories['files'][number]['repositories'][number]
 export const enabledOf = (repositories: Repositories): Repository[] =>
   repositories.files.flatMap((file) => file.repositories.filter((item) => Boolean(item.Enabled)))
 
-/** PVE's own packages, from Proxmox or from a mirror. */
+/** Whether a repository provides PVE's own packages, from Proxmox or from a mirror. */
 export const isOfPve = (repository: Repository) =>
   (repository.Components ?? []).some((component) => /^(pve-(enterprise|no-subscription|test)|pvetest)$/.test(component))
 

@@ -2,7 +2,7 @@ import { compact, remember } from '../engine/memoize.ts'
 import type { RuleInput, GuestConfig } from '../engine/rule-input.ts'
 import { inspectedOf, type Inspected } from './inspected-guests.ts'
 
-/** Checks a guest's configuration on its own; null if there is nothing to report. */
+/** Checks one guest configuration in isolation, and returns null if there is nothing to report. */
 type Look<Held> = (config: GuestConfig) => Held | null
 export type Scanned<Held> = { item: Inspected; held: Held }
 
@@ -10,14 +10,13 @@ type Scan = { kind: 'qemu' | 'lxc' | null; look: Look<unknown> }
 type Caught = { scan: number; held: unknown } | { scan: number; error: unknown }
 type Kept = { found: Scanned<unknown>[]; error: { error: unknown } | null }
 
-/** The scans of all rules. Rules may be loaded in any order: each finds its results by its own number. */
+/** The scans registered by all rules. Rules may load in any order, because each finds its results by its own index. */
 const scans: Scan[] = []
 let walk: ((all: readonly Inspected[]) => readonly Kept[]) | null = null
 
 /**
- * Each configuration goes through all scans once, in a single pass over the guests for all rules. A pass for each rule
- * would be simpler, but with 5,000 guests it exceeds the bounds of `diagnose` in `bench`. A scan that throws only affects
- * its own rule.
+ * Runs all scans in a single pass over the guests. One pass per rule would be simpler, but with 5,000 guests it exceeds
+ * the limits of the `diagnose` benchmark. A scan that throws only affects its own rule.
  */
 function newWalk() {
   const caughtIn = remember((config: GuestConfig): readonly Caught[] =>
@@ -54,18 +53,20 @@ function addScan<Held>(kind: Scan['kind'], look: Look<Held>) {
     walk ??= newWalk()
     const kept = walk(inspectedOf(facts))[index]
     if (kept?.error) throw kept.error.error
-    // Only this scan stores values under its number.
+    // Only this scan stores values at its index, so the type is known.
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion
     return (kept?.found ?? []) as readonly Scanned<Held>[]
   }
 }
 
-/** Guests of any kind for which `look` returns a result, sorted by VMID. */
+/**
+ * Registers a scan of all guest configurations. It yields the guests for which `look` returns a result, sorted by VMID.
+ */
 export const scanConfigs = <Held>(look: Look<Held>) => addScan(null, look)
-/** The same for VMs. */
+/** Like `scanConfigs`, but only for VMs. */
 export const scanVms = <Held>(look: Look<Held>) => addScan('qemu', look)
-/** The same for containers. */
+/** Like `scanConfigs`, but only for containers. */
 export const scanContainers = <Held>(look: Look<Held>) => addScan('lxc', look)
 
-/** For functions that return a list: an empty one counts as nothing. */
+/** Turns an empty list into null, which a scan treats as nothing to report. */
 export const some = <T>(list: readonly T[]): readonly T[] | null => (list.length === 0 ? null : list)

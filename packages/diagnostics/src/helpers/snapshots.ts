@@ -4,7 +4,7 @@ import type { RuleInput, Read, Snapshot } from '../engine/rule-input.ts'
 
 type Listed = { guest: SteadyGuest; part: Read<readonly Snapshot[]>; snapshots: readonly Snapshot[] }
 
-/** Guests with snapshots. PVE's list also contains the present state, as "current". */
+/** The guests that have snapshots. PVE's "current" entry, which stands for the live state, is omitted. */
 export const snapshotsOf = ({ guests, snapshots }: Pick<RuleInput, 'guests' | 'snapshots'>) => listed(guests, snapshots)
 const listed = rememberBoth((guests: RuleInput['guests'], snapshots: RuleInput['snapshots']): readonly Listed[] =>
   guests.value.flatMap((guest) => {

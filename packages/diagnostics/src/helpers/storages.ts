@@ -3,7 +3,7 @@ import type { Subject } from '../engine/define-rule.ts'
 import { isMissing, type ByKey, type GuestConfig, type RuleInputs, type Read } from '../engine/rule-input.ts'
 import { dataDisksOf } from './guest-config.ts'
 
-/** A shared storage is the same on all nodes, a local one belongs to its node. */
+/** Identifies a storage across the cluster: by name if it is shared, and by node and name if it is local. */
 export const storageId = (row: StorageRow) => (row.shared ? row.storage : row.id)
 
 export const storageSubject = (row: StorageRow, within?: string): Subject => ({
@@ -12,7 +12,7 @@ export const storageSubject = (row: StorageRow, within?: string): Subject => ({
 })
 export const storageParams = (row: StorageRow) => ({ storage: row.storage, node: row.node })
 
-/** Each storage once, from the first node (by name) with usage data for it. */
+/** Keeps one row per storage: that of the first node, by name, that has usage data for it. */
 export function oncePerStorage(rows: readonly StorageRow[]): StorageRow[] {
   const chosen = new Map<string, StorageRow>()
   for (const row of rows.toSorted((a, b) => a.id.localeCompare(b.id))) {
@@ -22,7 +22,7 @@ export function oncePerStorage(rows: readonly StorageRow[]): StorageRow[] {
   return [...chosen.values()]
 }
 
-/** Guests on the storage's node whose configuration, if it was read, has a disk on it. */
+/** The guests on a storage's node that have a disk on it, as far as their configurations have been read. */
 export function usersOf(
   row: StorageRow,
   guests: Read<readonly SteadyGuest[]>,

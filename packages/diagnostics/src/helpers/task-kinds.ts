@@ -1,8 +1,8 @@
-/** Consoles: they run while a window is open, and end with an error when it is closed. */
+/** Console tasks run while a window is open, and end with an error when it is closed. */
 const consoles = new Set(['vncproxy', 'vncshell', 'termproxy', 'spiceproxy', 'spiceshell'])
 export const isConsole = (type: string) => consoles.has(type)
 
-/** Final messages of tasks that were ended by a person, or by the restart of a service (docs/pve-behaviour.md §4.3). */
+/** Whether a task's exit message shows that a user or a service restart interrupted it (docs/pve-behaviour.md §4.3). */
 export const wasStopped = (exit: string | null) =>
   /received interrupt|interrupted by signal|unexpected status|aborted/i.test(exit ?? '')
 
@@ -12,21 +12,20 @@ const shutdowns = new Set(['qmshutdown', 'qmreboot', 'vzshutdown', 'vzreboot'])
 const starts = new Set(['qmstart', 'vzstart'])
 export const isStart = (type: string) => starts.has(type)
 const ends = new Set(['qmstop', 'vzstop', 'qmreset', 'qmsuspend', 'vzsuspend', 'qmresume', 'vzresume'])
-/** Actions of a person or PVE that change the run state of one guest. */
+/** Whether a task type changes the power state of one guest. */
 export const isPower = (type: string) => isStart(type) || isShutdown(type) || ends.has(type)
 
 export const isShutdown = (type: string) => shutdowns.has(type)
 
 /**
- * The locks of a backup: the latter two only for containers, of which it takes snapshots (pve-container:
- * src/PVE/VZDump/LXC.pm).
+ * The locks that a backup takes. The snapshot locks only apply to containers (pve-container: src/PVE/VZDump/LXC.pm).
  */
 const ofBackups = new Set(['backup', 'snapshot', 'snapshot-delete'])
 
 /**
- * Whether a running task may lock a guest: the guest's own tasks; a clone (listed under its source) and a migration,
- * wherever they run; and a job for many guests, which names none of them. All of these except cluster-wide bulk actions
- * work on the guests of their own node (docs/pve-behaviour.md §5.1). A console locks nothing.
+ * Whether a running task could hold a guest's lock. Candidates are the guest's own tasks, a clone (listed under its
+ * source) or migration on any node, and a job for many guests, which names none of them. Except for cluster-wide bulk
+ * actions, tasks work on the guests of their own node (docs/pve-behaviour.md §5.1). A console locks nothing.
  */
 export function mayLock(
   task: { type: string; subject: string; node: string },

@@ -1,5 +1,5 @@
 import { help } from './en/help.ts'
 import { rules } from './en/rules.ts'
 
-/** All texts; pages load the two halves when they need them. */
+/** All English strings. Pages load `rules` and `help` separately, on demand. */
 export const en = { rules, ...help } as const

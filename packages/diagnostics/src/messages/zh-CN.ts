@@ -1,5 +1,5 @@
 import { help } from './zh-CN/help.ts'
 import { rules } from './zh-CN/rules.ts'
 
-/** All texts; pages load the two halves when they need them. */
+/** All Chinese strings. Pages load `rules` and `help` separately, on demand. */
 export const zhCN = { rules, ...help } as const

@@ -17,7 +17,9 @@ const station = (name: StationName, parts: Parts): Station => ({
 const notChecked = (name: StationName, message: string): Station =>
   station(name, { state: 'not-checked', say: 'not-checked', params: { why: message } })
 
-/** The task that works on this guest; `suspects` may do so, because they do not name their guests. */
+/**
+ * Finds the task that is working on a guest. `suspects` are tasks that might be, because they do not name their guests.
+ */
 export function tasksOn(facts: StuckInputs): { own: ActiveTask | null; suspects: ActiveTask[] } {
   if (isMissing(facts.activeTasks)) return { own: null, suspects: [] }
   const { guest } = facts
@@ -120,7 +122,7 @@ export function taskStation(facts: StuckInputs): Station {
   return station('task', { say: 'none', readAt })
 }
 
-/** Guests that react are off within seconds. */
+/** A guest that reacts to a shutdown is off within seconds. */
 const shutdownPatienceSec = 30
 export const isFreshShutdown = ({ type, startedAt }: ActiveTask, now: number): boolean =>
   isShutdown(type) && now - startedAt <= shutdownPatienceSec

@@ -5,22 +5,25 @@ import type { HaStance } from './ha-stance.ts'
 
 export type ForecastInputs = {
   guest: SteadyGuest
-  /** null: the configuration could not be read. */
+  /** null if the configuration could not be read. */
   config: Readonly<Record<string, string>> | null
-  /** null: not checked. */
+  /** null if the agent was not checked. */
   agentAnswers: boolean | null
-  /** null: not read. */
+  /** null if the HA status was not read. */
   ha: HaStance | null
-  /** "9.2.11"; null when not known. */
+  /** The PVE version, such as "9.2.11"; null if it is unknown. */
   version: string | null
-  /** How many minutes ago it ignored a shutdown, if it was not started again since; null: it did not. */
+  /** How many minutes ago the guest ignored a shutdown; null if it did not, or has been restarted since. */
   ignoredMinutesAgo?: number | null
 }
 
 /**
- * The expected result of a shutdown. `works`: the agent answers; `likely`: PVE uses ACPI, which usually works;
- * `may-hang`: nothing shows that the guest will react; `refused`: PVE would refuse it; `forced`: HA ends every shutdown
- * with a stop.
+ * The expected result of a shutdown:
+ * - `works`: the agent responds.
+ * - `likely`: PVE uses ACPI, which usually works.
+ * - `may-hang`: nothing shows that the guest will react.
+ * - `refused`: PVE would refuse it.
+ * - `forced`: HA ends every shutdown with a stop.
  */
 export type Forecast = {
   will: 'works' | 'likely' | 'may-hang' | 'refused' | 'forced' | 'unknown'
@@ -65,7 +68,10 @@ export function shutdownForecast(facts: ForecastInputs): Forecast {
     : say('may-hang', 'agent-silent-old', config['startup'] === undefined ? oldAgentWaitSec : waitOf(config))
 }
 
-/** `startup: order=3,down=600` replaces PVE's default of 60 s (qemu-server: src/PVE/QemuServer.pm). */
+/**
+ * A guest's shutdown timeout in seconds. `startup: order=3,down=600` replaces PVE's default of 60 (qemu-server:
+ * src/PVE/QemuServer.pm).
+ */
 function waitOf(config: Readonly<Record<string, string>> | null): number {
   const down = Number(parseStartup(config?.['startup']).down)
   return Number.isFinite(down) && down > 0 ? down : defaultWaitSec

@@ -3,17 +3,20 @@ import { isDead } from '../helpers/ha.ts'
 import type { StuckInputs } from './inputs.ts'
 
 /**
- * How HA would treat this guest now. `ignored` services are not managed, just like unknown ones; `frozen` is the state
- * after disarming; while the node's manager is dead, requests end with "OK" but have no effect (pve-ha-manager:
- * src/PVE/HA/Manager.pm, src/PVE/API2/HA/Status.pm).
+ * How HA would treat a guest now. Ignored and unknown services are not managed. `frozen` is the state after disarming.
+ * While the node's manager is `dead`, requests end with "OK" but have no effect (pve-ha-manager: src/PVE/HA/Manager.pm,
+ * src/PVE/API2/HA/Status.pm).
  */
 export type HaStance = 'none' | 'managed' | 'error' | 'frozen' | 'dead'
 
-/** `state` has more values than `crm_state`: "ignored", "deleting" and "clearing error flag". */
+/**
+ * A guest's HA state. `state` is used because it has more values than `crm_state`: "ignored", "deleting" and "clearing
+ * error flag".
+ */
 export const haStateOf = ({ ha, guest }: Pick<StuckInputs, 'ha' | 'guest'>): string =>
   isMissing(ha) ? '' : (ha.service?.state ?? ha.service?.crm_state ?? guest.ha ?? '')
 
-/** null if HA could not be read. */
+/** How HA would treat the guest now; null if the HA status could not be read. */
 export function haStanceOf(facts: Pick<StuckInputs, 'ha' | 'guest'>): HaStance | null {
   const { ha } = facts
   if (isMissing(ha)) return null

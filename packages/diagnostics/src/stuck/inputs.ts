@@ -10,13 +10,13 @@ export type ActiveTask = {
   startedAt: number
   lastLine: string | null
 }
-/** `status/current`. The QMP fields are missing if QEMU itself does not answer. */
+/** A guest's `status/current`. The QMP fields are missing if QEMU does not respond. */
 export type Current = { status: string; qmpstatus: string | null; qemuAnswers: boolean; lock: string | null }
 
 /** A process that has locked the guest's lock file, as reported by its node. */
 export type LockHolder = { pid: number; command: string }
 
-/** All input for the answer, read for one guest at one moment. Missing input is reported, never guessed. */
+/** The inputs for diagnosing a stuck guest, read at one moment. A missing input is reported, never guessed. */
 export type StuckInputs = {
   now: number
   guest: SteadyGuest
@@ -25,25 +25,25 @@ export type StuckInputs = {
   ha: { service: PveHaRow | null; manager: PveHaRow | null } | Missing
   activeTasks: Read<readonly ActiveTask[]> | Missing
   /**
-   * The user may see the tasks of other users on this node (Sys.Audit there). Otherwise a missing task proves nothing.
+   * Whether the user may see other users' tasks on this node (Sys.Audit there). If not, a missing task proves nothing.
    */
   seesAllTasks: boolean
   current: Read<Current> | Missing
   config: Read<Readonly<Record<string, string>>> | Missing
   agent: Read<{ answers: boolean; message: string | null }> | Missing
-  /** The storages of its disks, as its node sees them. */
+  /** The storages of the guest's disks, as its node sees them. */
   storages: readonly StorageRow[]
   /** Tasks of this guest in the cluster's list. */
   recent: readonly TaskRow[]
   /** Tasks listed as running on other nodes: a migration or clone there also holds locks. */
   elsewhere: readonly TaskRow[]
-  /** The user may see the tasks of other users on every node (Sys.Audit on the root path). */
+  /** Whether the user may see other users' tasks on every node (Sys.Audit on the root path). */
   seesElsewhere: boolean
-  /** Members that do not answer now. */
+  /** The cluster members that are not responding. */
   awayNodes: readonly string[]
   /** Since when the config lock has been observed; null without a lock. */
   lockSince: number | null
-  /** null: not known, because only a shell of the node can read it. */
+  /** The processes that hold the guest's lock file; null if unknown, because this can only be read over SSH. */
   lockHolders: Read<readonly LockHolder[]> | null
 }
 
@@ -51,7 +51,7 @@ export type StationName = 'quorum' | 'ha' | 'task' | 'lock' | 'run-state' | 'age
 export type Station = {
   name: StationName
   state: 'fine' | 'held' | 'cause' | 'not-checked' | 'not-needed' | 'not-in-use'
-  /** Key of its sentence: `stuck:<name>-<say>`. */
+  /** Selects the message, whose key is `stuck:<name>-<say>`. */
   say: string
   params: Readonly<Record<string, string | number>>
   evidence: string | null
@@ -87,8 +87,8 @@ export type StuckAnswer = {
   verdict: StuckVerdict
   params: Readonly<Record<string, string | number>>
   stations: readonly Station[]
-  /** Input that is missing, as keys `stuck:missing-<key>`; if there is any, a lock is never called left over. */
+  /** The missing inputs, for the keys `stuck:missing-<key>`. If any is missing, a lock is never declared left over. */
   missing: readonly string[]
-  /** A guide, or a guided run if there is one. */
+  /** How to fix it: the name of a guide, or of a guided run if there is one. */
   fix: string | null
 }

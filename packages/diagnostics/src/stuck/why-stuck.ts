@@ -16,9 +16,9 @@ import {
 import type { Station, StuckAnswer, StuckInputs, StuckVerdict } from './inputs.ts'
 
 /**
- * Answers "why is it stuck?": checks quorum, HA, tasks, the config lock and its owner, signs of a held lock file, run
- * state, agent and storage, and names the cause. A lock is only called left over if all conditions are proven
- * (docs/pve-behaviour.md §5.1); otherwise the answer lists the missing input. Pure.
+ * Diagnoses why a guest is stuck. Checks quorum, HA, tasks, the configuration lock and its owner, signs of a held lock
+ * file, run state, agent and storage, and names the cause. A lock is only declared left over if all conditions are
+ * proven (docs/pve-behaviour.md §5.1); otherwise the result lists the missing inputs.
  */
 export function whyStuck(facts: StuckInputs): StuckAnswer {
   const stations = [
@@ -99,7 +99,8 @@ function byLock(facts: StuckInputs, state: StateOf): Judgement | null {
   const unconfirmed = unconfirmedOn(facts)
   if (unconfirmed)
     return { verdict: 'task-unconfirmed', params: { ...params, type: unconfirmed.type, node: unconfirmed.node } }
-  // Only proven if all tasks that may own the lock are visible, none does, and HA is not active.
+  // The lock is only proven to be left over if all tasks that could own it are visible, none does, and HA is not
+  // active.
   const proven = missingOf(facts).length === 0 && facts.node?.state === 'online' && state('ha')?.state !== 'held'
   if (!proven) return { verdict: 'cannot-tell', params }
   return { verdict: isMaking(word) ? 'half-made' : 'left-over-lock', params }
@@ -149,14 +150,17 @@ function byFlock(facts: StuckInputs, state: StateOf): Judgement | null {
 
 const cleanUpSec = 40
 
-/** Only then is there anything for PVE to clean up. */
+/** Whether the guest has just been stopped. Only then does PVE have anything to clean up. */
 const hasJustStopped = ({ recent, now }: StuckInputs): boolean =>
   recent.some(
     ({ type, state, endedAt }) =>
       /^(qm|vz)(stop|shutdown|reboot)$/.test(type) && state === 'ok' && now - (endedAt ?? 0) <= cleanUpSec,
   )
 
-/** Locks whose owner may run on another node than the guest: a clone on its source's node, a migration on either. */
+/**
+ * Locks whose owner may run on a different node than the guest: a clone runs on its source's node, and a migration on
+ * either.
+ */
 const ownedElsewhere = new Set(['clone', 'migrate'])
 
 function missingOf(facts: StuckInputs): string[] {

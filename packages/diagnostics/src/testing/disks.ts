@@ -2,7 +2,7 @@ import type { NodeDisk, ThinPool, ZfsPoolStatus } from '../engine/rule-input.ts'
 import { byKey, node, read, storage } from './inputs.ts'
 
 type State = 'online' | 'offline'
-/** One node with these disks, or pools. */
+/** Rule inputs for one node with these disks. */
 export const disks = (list: readonly NodeDisk[], state: State = 'online') => ({
   nodes: read([node('alder', { state })]),
   nodeDisks: byKey({ alder: list }),

@@ -1,7 +1,7 @@
 import type { GuestRow } from '@steward/contracts'
 import { byKey, config, guest, node, read } from './inputs.ts'
 
-/** One VM (100) on alder with this configuration. */
+/** Rule inputs for one VM (100) on the node alder, with this configuration. */
 export const vm = (values: Readonly<Record<string, string>>, more: Partial<GuestRow> = {}) => ({
   guests: read([guest(100, more)]),
   guestConfigs: byKey({ 100: config(values) }),
@@ -11,7 +11,7 @@ export const ct = (values: Readonly<Record<string, string>>, more: Partial<Guest
 export const template = { template: true, state: 'stopped' } as const
 export const stopped = { state: 'stopped', startedAt: null } as const
 
-/** Two guests, 100 and 101. */
+/** Rule inputs for two guests, 100 and 101. */
 export const pair = (
   first: Readonly<Record<string, string>>,
   second: Readonly<Record<string, string>>,
@@ -23,5 +23,5 @@ export const pair = (
 
 export const alone = { nodes: read([node('alder')]) }
 export const together = { nodes: read([node('alder'), node('birch')]) }
-/** Values that PVE would not write, but a person or another version might. */
+/** Malformed values that PVE would not write, but a user or another version might. */
 export const odd = ['', ',', '=', ',=,,', 'none', '-1', 'NaN', '<b>', '\u0000']

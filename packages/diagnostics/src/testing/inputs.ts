@@ -5,7 +5,10 @@ import { runRule, type Judged, type Outcome } from '../engine/run-rules.ts'
 
 export { guestRow as guest, nodeRow as node } from '@steward/contracts/testing'
 
-/** Builders for tests: each makes an object without problems; pass only the values that should differ. */
+/**
+ * The fixed current time of rule tests. The builders below each make a healthy object; pass only the values that should
+ * differ.
+ */
 export const now = 1_800_000_000
 export const read = <T>(value: T, call = 'GET /test'): Read<T> => ({ value, readAt: now - 5, call })
 export const byKey = <T>(
@@ -68,7 +71,7 @@ export const config = (
   pending: GuestConfig['pending'] = [],
 ): GuestConfig => ({ values: { name: 'guest', cores: '2', memory: '4096', ...values }, pending })
 
-/** Input for a test: all parts that are not given are "not read yet". */
+/** Builds rule inputs for a test. Inputs that are not given count as "not read yet". */
 export function inputsOf(values: Partial<RuleInput>): RuleInputs {
   const names: (keyof RuleInput)[] = [
     'guests',

@@ -1,7 +1,7 @@
 import type { RuleInput } from '../engine/rule-input.ts'
 import { guest, node, now, read, task } from './inputs.ts'
 
-/** Guest 101 with a lock that has been observed for this many seconds, and the running tasks. */
+/** The `observed` input for guest 101 with a lock that has been there for this many seconds. */
 export const lockSince = (seconds: number, word: string): RuleInput['observed'] =>
   read({
     lockSince: new Map([[`101:${word}`, now - seconds]]),

@@ -1,7 +1,7 @@
 import type { NetworkInterface } from '../engine/rule-input.ts'
 import { byKey, node, read } from './inputs.ts'
 
-/** One node with these interfaces. */
+/** Rule inputs for one node with these interfaces. */
 export const network = (interfaces: readonly NetworkInterface[], changes: string | null = null, more = {}) => ({
   nodes: read([node('alder', more)]),
   nodeNetwork: byKey({ alder: { interfaces, changes } }),

@@ -12,7 +12,7 @@ interface Question {
 }
 
 /**
- * Throws PVE's own error unless the caller has the rights that the call needs (pve-access-control:
+ * Throws PVE's own error unless the caller has the permissions that the call needs (pve-access-control:
  * src/PVE/RPCEnvironment.pm).
  */
 export function checkPermission(row: CallRow, question: Question): void {
@@ -78,7 +78,7 @@ function refuseGroup(names: readonly string[], { authid, params, permissions, st
     : denied(`/access/groups, ${names.join('|')}`)
 }
 
-/** The right to allocate a kind of object includes the right to give others access to it. */
+/** Permission to allocate a kind of object includes permission to grant others access to it. */
 function refuseModify(path: string, { authid, params, permissions }: Question): ApiError | undefined {
   const at = filled(path, params)
   const also: Record<string, string> = { vms: 'VM.Allocate', storage: 'Datastore.Allocate', pool: 'Pool.Allocate' }

@@ -3,8 +3,8 @@ import { badParams, denied, failure } from '../protocol/errors.ts'
 import type { Config } from '../world/guest.ts'
 
 /**
- * A new guest inherits rights from the pool in which it is created (pve-access-control: src/PVE/RPCEnvironment.pm,
- * check_vm_perm).
+ * Throws unless the caller has privileges on the guest. A new guest inherits them from the pool in which it is created
+ * (pve-access-control: src/PVE/RPCEnvironment.pm, check_vm_perm).
  */
 export function needOnGuest(call: Call, ...privileges: string[]): void {
   const pool = call.text('pool')
@@ -43,7 +43,10 @@ export function needVolume(call: Call, volid: string): void {
   }
 }
 
-/** pve-guest-common: src/PVE/GuestHelpers.pm, check_vnet_access */
+/**
+ * Throws unless the caller may use a network card's bridge (pve-guest-common: src/PVE/GuestHelpers.pm,
+ * check_vnet_access).
+ */
 export function needBridge(call: Call, card: string): void {
   const bridge = /(?:^|,)bridge=([^,]+)/.exec(card)?.[1]
   if (bridge === undefined || call.authid === 'root@pam') return
@@ -88,8 +91,8 @@ const cloudInit = /^(?:cicustom|cipassword|citype|ciuser|ciupgrade|nameserver|se
 const drive = /^(?:(?:scsi|virtio|sata|ide|efidisk|tpmstate)\d+)$/
 
 /**
- * The privilege that each setting of a VM needs (qemu-server: src/PVE/API2/Qemu.pm, check_vm_modify_config_perm and
- * update_vm_api).
+ * Throws unless the caller has the privilege that each changed VM setting needs (qemu-server: src/PVE/API2/Qemu.pm,
+ * check_vm_modify_config_perm and update_vm_api).
  */
 export function needMachineRights(call: Call, set: Config, removed: readonly string[] = [], before: Config = {}): void {
   for (const key of removed) needMachineRight(call, key, String(before[key] ?? ''))
@@ -137,7 +140,10 @@ interface Container {
   readonly unprivileged: boolean
 }
 
-/** pve-container: src/PVE/LXC.pm, check_ct_modify_config_perm */
+/**
+ * Throws unless the caller has the privilege that each changed container setting needs (pve-container: src/PVE/LXC.pm,
+ * check_ct_modify_config_perm).
+ */
 export function needContainerRights(
   call: Call,
   set: Config,

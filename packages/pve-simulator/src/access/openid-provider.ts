@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 
 export type OpenIdAccount = { sub: string; preferred_username: string; email: string }
 
-/** Users of the demo, who sign in by a click on their name. */
+/** The demo's OpenID users, who sign in by clicking their name. */
 export const demoPeople: readonly OpenIdAccount[] = [
   { sub: '1001', preferred_username: 'lena', email: 'lena@home.example' },
   { sub: '1002', preferred_username: 'noah', email: 'noah@home.example' },
@@ -14,8 +14,8 @@ type Grant = { account: OpenIdAccount; client: string; redirect: string; nonce: 
 const escaped = (text: string) => text.replace(/[&<>"']/g, (mark) => `&#${mark.charCodeAt(0)};`)
 
 /**
- * An OpenID provider on loopback with the parts that PVE needs: discovery, its keys, and the authorization code flow
- * with PKCE (OpenID Connect Core 1.0, RFC 7636). The user is chosen on its page, or by `login` in the address.
+ * A minimal OpenID provider on loopback: discovery, keys, and the authorization code flow with PKCE (OpenID Connect
+ * Core 1.0, RFC 7636). The user is chosen on its page, or by the `login` parameter.
  */
 export class OpenIdProvider {
   readonly #server: Server

@@ -1,7 +1,7 @@
 import { denied } from '../protocol/errors.ts'
 import { ownerOf, tokenIdOf, type AccessStore, type Acl } from './store.ts'
 
-/** The privileges held, and whether each applies to paths below. */
+/** Maps each privilege held to whether it propagates to subpaths. */
 export type Privileges = ReadonlyMap<string, boolean>
 
 const nothing: Privileges = new Map()
@@ -96,8 +96,8 @@ export class Permissions {
   }
 
   /**
-   * From the root down: an entry closer to the path replaces those above it, and a user's own entry replaces that of a
-   * group.
+   * Resolves roles from the root down. An ACL entry closer to the path replaces those above it, and a user's own entry
+   * replaces a group's.
    */
   #rolesOf(type: 'user' | 'token', id: string, path: string): Map<string, boolean> {
     let roles = new Map<string, boolean>()

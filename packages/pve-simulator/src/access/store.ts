@@ -107,6 +107,6 @@ export class AccessStore {
   }
 }
 
-/** `lena@pve!reading` belongs to `lena@pve`. */
+/** The user who owns a token: `lena@pve` for `lena@pve!reading`. */
 export const ownerOf = (authid: string): string => authid.split('!')[0] ?? authid
 export const tokenIdOf = (authid: string): string | undefined => authid.split('!')[1]

@@ -1,12 +1,18 @@
 import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 
-/** One key for the whole process: tickets stay valid after a change of scenario, because the users are the same. */
+/**
+ * The whole process shares one signing key, so that tickets stay valid after a change of scenario, which keeps the same
+ * users.
+ */
 const processKey = randomBytes(32)
 
 const ticketLife = 2 * 3600
 const clockGrace = 300
 
-/** As long as PVE's RSA signature. A plain hash is enough and fast, because it is checked at each request. */
+/**
+ * Makes a signature of the same length as PVE's RSA signature. A plain hash is enough here, and is fast enough to check
+ * on every request.
+ */
 const sign = (text: string, realmOfKeys: string): Buffer =>
   createHash('shake256', { outputLength: 256 }).update(processKey).update(`${realmOfKeys} ${text}`).digest()
 
@@ -19,15 +25,17 @@ function isSigned(text: string, signature: string, realmOfKeys: string): boolean
 const hexTime = (seconds: number): string => seconds.toString(16).toUpperCase().padStart(8, '0')
 
 /**
- * `keys` names the cluster whose keys sign. A node that joins a cluster gets new keys, so its old tickets become
- * invalid.
+ * Issues a ticket. `keys` names the cluster whose keys sign it. A node that joins a cluster gets new keys, so its old
+ * tickets become invalid.
  */
 export function makeTicket(user: string, seconds: number, keys: string, secret = ''): string {
   const plain = `PVE:${user}:${hexTime(seconds)}`
   return `${plain}::${sign(plain + secret, keys).toString('base64')}`
 }
 
-/** The user of a valid ticket. `secret` binds a partial ticket to the user whose second factor is still missing. */
+/**
+ * Returns the user of a valid ticket. `secret` binds a partial ticket to the user whose second factor is still missing.
+ */
 export function readTicket(ticket: string, now: number, keys: string, secret = ''): string | undefined {
   const [plain, signature] = ticket.split('::')
   if (plain === undefined || signature === undefined || !isSigned(plain + secret, signature, keys)) return undefined

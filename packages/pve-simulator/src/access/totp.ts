@@ -10,7 +10,7 @@ function fromBase32(text: string): Buffer {
   return Buffer.from(bytes.map((byte) => Number.parseInt(byte, 2)))
 }
 
-/** RFC 6238 with SHA-1, six digits and steps of 30 s, as PVE's enrolment offers it. */
+/** Computes a TOTP code as PVE enrolls it: RFC 6238 with SHA-1, six digits and 30 s steps. */
 export function totpAt(secret: string, step: number): string {
   const counter = Buffer.alloc(8)
   counter.writeBigUInt64BE(BigInt(step))
@@ -19,7 +19,7 @@ export function totpAt(secret: string, step: number): string {
   return String((digest.readUInt32BE(offset) & 0x7fffffff) % 1_000_000).padStart(6, '0')
 }
 
-/** The time step of a code; the previous and the next one are accepted, too. */
+/** Finds the time step for which a TOTP code is valid. The previous and next steps are accepted too. */
 export function totpStep(secret: string, code: string, seconds: number): number | undefined {
   const now = Math.floor(seconds / 30)
   return [now, now - 1, now + 1].find((step) => totpAt(secret, step) === code)

@@ -2,9 +2,11 @@ import { failure, type ApiError } from '../protocol/errors.ts'
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
-/** Worlds in which the names of nodes are neither in DNS nor in the other nodes' /etc/hosts. */
+/** Worlds in which node names resolve neither in DNS nor through the other nodes' /etc/hosts. */
 const withoutDns = new WeakSet<World>()
-/** The members that a node has seen since its start. Absent: it has not restarted, so it has seen them all. */
+/**
+ * The members that a node has seen since it booted. A node without an entry has not rebooted, and so has seen them all.
+ */
 const seenSinceBoot = new WeakMap<Node, Set<string>>()
 
 export const removeFromDns = (world: World): void => void withoutDns.add(world)
@@ -21,8 +23,8 @@ export const lookupFailure = (name: string): ApiError =>
   )
 
 /**
- * pmxcfs only has the addresses of the nodes that it has seen; for others PVE asks the resolver (pve-cluster:
- * src/PVE/Cluster.pm, remote_node_ip).
+ * Throws if a node's address cannot be resolved. pmxcfs only has the addresses of nodes that it has seen; for others
+ * PVE asks the resolver (pve-cluster: src/PVE/Cluster.pm, remote_node_ip).
  */
 export function needAddress(world: World, viewer: Node, name: string): void {
   if (withoutDns.has(world) && seenSinceBoot.get(viewer)?.has(name) === false) throw lookupFailure(name)

@@ -17,8 +17,8 @@ export interface StartAll {
 }
 
 /**
- * Waits for quorum, clears the locks of interrupted backups, then starts one guest after the other (pve-manager:
- * PVE/API2/Nodes.pm).
+ * The `startall` task: waits for quorum, clears the locks of interrupted backups, then starts the guests one by one
+ * (pve-manager: PVE/API2/Nodes.pm).
  */
 export async function startAllBody(world: World, node: Node, worker: Worker, wish: StartAll): Promise<void> {
   if (!world.isWritable(node)) {
@@ -39,7 +39,7 @@ export async function startAllBody(world: World, node: Node, worker: Worker, wis
   }
 }
 
-/** Loss of power: guests and tasks stop at once, and the other nodes have not noticed yet. */
+/** Cuts a node's power. Its guests and tasks stop immediately, and the other nodes only notice later. */
 export function powerOff(world: World, node: Node): void {
   if (node.power === 'off') return
   node.power = 'off'
@@ -62,7 +62,10 @@ export function powerOff(world: World, node: Node): void {
   membershipChanges(world)
 }
 
-/** The API's port stays closed until there is quorum, but at most 80 s (pveproxy waits for `pvecm updatecerts`). */
+/**
+ * Boots a node. Its API port stays closed until there is quorum, for at most 80 s (pveproxy waits for `pvecm
+ * updatecerts`).
+ */
 export function powerOn(world: World, node: Node): void {
   if (node.power !== 'off') return
   node.power = 'booting'
@@ -95,7 +98,7 @@ function openWhenQuorate(world: World, node: Node, left: number): void {
   }
   node.apiOpen = true
   world.onNodeChange(node)
-  // The guests that the cluster has under its name belong to the old installation.
+  // The guests that the cluster lists under a reinstalled node's name belong to the old installation.
   if (isReinstalled(node)) return
   removeBackupLocks(world, node)
   publish(world, node)
@@ -104,7 +107,7 @@ function openWhenQuorate(world: World, node: Node, left: number): void {
   )
 }
 
-/** The only lock that PVE removes by itself, because no backup survives a reboot. */
+/** The backup lock is the only one that PVE removes by itself, because no backup survives a reboot. */
 function removeBackupLocks(world: World, node: Node): void {
   if (!world.isWritable(node)) return
   for (const guest of world.guestsOn(node.name)) if (guest.config.lock === 'backup') delete guest.config.lock

@@ -1,7 +1,7 @@
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
-/** As PVE writes it (pve-cluster: src/PVE/Corosync.pm). */
+/** Renders corosync.conf as PVE writes it (pve-cluster: src/PVE/Corosync.pm). */
 export function corosyncText(world: World): string {
   const nodes = world
     .members()
@@ -20,9 +20,9 @@ export function corosyncText(world: World): string {
   ].join('')
 }
 
-/** Corosync's parser stops at the first section that does not open or close. */
+/** Whether a node's corosync.conf has unbalanced braces, at which corosync's parser stops. */
 export const hasBrokenCorosync = ({ corosyncFile = '' }: Node): boolean =>
   corosyncFile.split('{').length !== corosyncFile.split('}').length
 
-/** A cluster that was created before corosync 3 keeps the old name of a link's number. */
+/** The corosync.conf key for a link's number. A cluster created before corosync 3 keeps the old name, `ringnumber`. */
 export const linkKeyOf = ({ cluster }: World): string => (cluster?.ringnumbers ? 'ringnumber' : 'linknumber')

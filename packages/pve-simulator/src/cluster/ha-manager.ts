@@ -8,7 +8,7 @@ import { runs, type Node } from '../world/node.ts'
 import type { HaService, World } from '../world/world.ts'
 import { powerOff, powerOn } from './boot.ts'
 
-/** The interval at which the manager and the local agents work (pve-ha-manager: src/PVE/HA/Manager.pm, LRM.pm). */
+/** Seconds between rounds of the HA manager and the local agents (pve-ha-manager: src/PVE/HA/Manager.pm, LRM.pm). */
 const managerStep = 10
 const agentStep = 5
 const fenceAfter = 60
@@ -71,7 +71,7 @@ function decide(world: World, leader: Node, service: HaService): void {
   if (service.crm === 'stopped') service.timeout = undefined
 }
 
-/** Guests that were moved away return by themselves. */
+/** Guests that were moved away for maintenance return automatically. */
 function returnFromMaintenance(world: World, service: HaService, guest: Guest): void {
   const home = service.maintenanceNode
   if (home === undefined || world.nodes.get(home)?.maintenance) return
@@ -83,7 +83,7 @@ function leaveMaintenance(world: World, node: Node, service: HaService): void {
   const other = world
     .members()
     .find((node) => node.name !== service.node && !node.maintenance && runs(node, 'corosync'))
-  // The local agent must confirm it first.
+  // The local agent must first confirm the maintenance mode.
   if (world.age(node.maintenanceSince) < 15) return
   if (!other || service.request !== 'started') return
   service.maintenanceNode = service.node
@@ -165,7 +165,7 @@ function work(world: World, service: HaService, guest: Guest, what: 'start' | 's
   service.work = world.tasks.start({ node: guest.node, type, id: String(guest.vmid), authid: 'root@pam' }, body)
 }
 
-/** HA forces the stop: after the timeout it ends the guest's process. */
+/** HA forces a stop: after the timeout it kills the guest's process. */
 const forcedShutdown: (
   world: World,
   service: HaService,
@@ -201,7 +201,7 @@ function failed(world: World, service: HaService): void {
   if (service.failures > (service.maxRestart ?? 1) + (service.maxRelocate ?? 1)) become(world, service, 'error')
 }
 
-/** Whether its agent holds a watchdog although it no longer has a service. */
+/** Whether a node's HA agent still holds its watchdog although it no longer has a service. */
 export const keepsWatchdog = (world: World, node: Node): boolean =>
   node.haServedAt !== null && world.age(node.haServedAt) < idleAfter
 

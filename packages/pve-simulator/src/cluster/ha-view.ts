@@ -2,7 +2,10 @@ import { runs, type Node } from '../world/node.ts'
 import type { Guest } from '../world/guest.ts'
 import type { HaService, World } from '../world/world.ts'
 
-/** The row's `hastate`: the state of the HA manager, which does not say whether the guest runs. */
+/**
+ * A guest's `hastate` in the resource list. It is the HA manager's state, which does not say whether the guest is
+ * running.
+ */
 export function hastateOf(world: World, guest: Guest): string | undefined {
   const service = world.haManaged(guest)
   return service && shownState(service)

@@ -3,7 +3,7 @@ import { isUp, runs, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { learnAddresses } from './addresses.ts'
 
-/** Corosync needs a token timeout and a round of messages to detect a change of members. */
+/** Seconds until corosync detects a membership change: a token timeout and a round of messages. */
 const detection = 4.5
 
 /** Call this after a change of power, network or corosync. Each node notices it later, in its own view. */
@@ -18,7 +18,7 @@ export function settleMembership(world: World): void {
 function settleNode(world: World, node: Node): void {
   if (!isUp(node)) return
   if (!world.cluster || !node.member) {
-    // A removed node keeps waiting for its former members.
+    // A removed node keeps waiting for its former peers.
     const alone = node.former === undefined
     node.members = new Set([node.name])
     node.quorate = alone || node.expected === 1
@@ -48,7 +48,7 @@ function settleNode(world: World, node: Node): void {
   if (node.quorate) node.corosyncShared = undefined
 }
 
-/** Nodes that are connected again exchange their data at once. */
+/** Nodes that reconnect exchange their data immediately. */
 function shareState(world: World, node: Node, name: string): void {
   const other = world.nodes.get(name)
   if (!other || other === node) return
@@ -57,7 +57,10 @@ function shareState(world: World, node: Node, name: string): void {
   node.heardTasks.set(name, world.tasks.broadcast(name))
 }
 
-/** Votes changed, but not the members: corosync knows at once, while /cluster/status still shows the old state. */
+/**
+ * Call this when the votes changed but the members did not. Corosync knows immediately, while /cluster/status still
+ * shows the old state.
+ */
 export function votesChange(world: World): void {
   for (const node of world.nodes.values()) {
     if (!isUp(node) || !node.member || !runs(node, 'corosync')) continue
@@ -69,7 +72,9 @@ export function votesChange(world: World): void {
   }
 }
 
-/** corosync.conf was written (delnode, join, QDevice), which also reloads the cluster information of the API. */
+/**
+ * Call this after corosync.conf was written (delnode, join, QDevice), which also reloads the API's cluster information.
+ */
 export function configurationChanges(world: World): void {
   votesChange(world)
   for (const node of world.nodes.values()) node.shownQuorate = node.quorate
@@ -96,7 +101,8 @@ function hasQuorum(world: World, node: Node, present: readonly Node[]): boolean 
 }
 
 /**
- * With an odd number of nodes, the QDevice has one vote less than there are nodes (pve-cluster: src/PVE/CLI/pvecm.pm).
+ * With an odd number of nodes, the QDevice gets one vote fewer than there are nodes (pve-cluster:
+ * src/PVE/CLI/pvecm.pm).
  */
 function qdeviceVotes(world: World): number {
   const nodes = world.members().length

@@ -10,7 +10,10 @@ export const isReinstalled = (node: Node): boolean => reinstalled.has(node)
 
 export const noteJoined = (node: Node): void => void reinstalled.delete(node)
 
-/** A new PVE with the same name and address, on a node that is off: it has neither the cluster's keys nor its guests. */
+/**
+ * Installs a fresh PVE with the same name and address on a node that is off. It has neither the cluster's keys nor its
+ * guests.
+ */
 export function reinstall(node: Node): void {
   reinstalled.add(node)
   node.former = undefined
@@ -23,7 +26,10 @@ export function reinstall(node: Node): void {
 
 const certificates = new WeakMap<Node, Promise<Certificate>>()
 
-/** Signed by the authority of the new installation, by which it can be told from a renewed certificate. */
+/**
+ * The certificate of a reinstalled node. It is signed by the new installation's CA, which distinguishes it from a
+ * renewed certificate.
+ */
 export function certificateOfReinstalled(node: Node): Promise<Certificate> {
   const made = certificates.get(node) ?? makeCertificate(node.name)
   certificates.set(node, made)

@@ -12,14 +12,17 @@ export interface Garbage {
   readonly kind: GarbageKind
   readonly path: string
   readonly node?: string | undefined
-  /** Only for `large`. */
+  /** The response size for the kind `large`. */
   readonly megabytes?: number | undefined
 }
 
 const fits = (rule: { node?: string | undefined; path?: string | undefined }, node: string, path: string): boolean =>
   (rule.node === undefined || rule.node === node) && (rule.path === undefined || path.includes(rule.path))
 
-/** Delays and invalid replies that PVE would not send, to test how a client copes. They happen on demand only. */
+/**
+ * Injects delays and invalid responses that PVE would not send, to test how a client copes. They only happen on
+ * request.
+ */
 export class Disturbances {
   latencies: Latency[] = []
   garbage: Garbage[] = []
@@ -34,7 +37,7 @@ export class Disturbances {
     return ms === 0 ? Promise.resolve() : new Promise((resolve) => setTimeout(resolve, ms))
   }
 
-  /** True if an invalid reply was sent. */
+  /** Sends an invalid response if one was requested for this call, and returns whether it did. */
   spoil(node: string, path: string, response: ServerResponse): boolean {
     const rule = this.garbage.find((one) => fits(one, node, path))
     if (!rule) return false
@@ -72,7 +75,7 @@ function huge(response: ServerResponse): void {
   more()
 }
 
-/** A very long task log in PVE's form. */
+/** Very long task logs in PVE's format, cached by size. */
 const logs = new Map<number, string>()
 function large(megabytes: number): string {
   const made = logs.get(megabytes)
@@ -84,7 +87,7 @@ function large(megabytes: number): string {
   return text
 }
 
-/** One byte per second, without end. */
+/** Sends one byte per second, forever. */
 function slow(response: ServerResponse): void {
   response.writeHead(200, { 'Content-Type': 'application/json' })
   const timer = setInterval(() => (response.destroyed ? clearInterval(timer) : response.write(' ')), 1000)

@@ -3,7 +3,7 @@ import { votesOf } from '../cluster/membership.ts'
 import { shownInterfaces } from '../world/interfaces.ts'
 import type { World } from '../world/world.ts'
 
-/** The real state of the world, which tests compare with the API's replies. */
+/** Dumps the true state of the world, which tests compare with the API's responses. */
 export function dumpWorld(world: World): object {
   return {
     scenario: world.scenario,

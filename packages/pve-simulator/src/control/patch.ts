@@ -13,7 +13,7 @@ const isUser = (value: unknown): value is UserDescription => has(value, 'userid'
 const isRealm = (value: unknown): value is OpenIdRealm => has(value, 'realm', 'clientId')
 const isAcl = (value: unknown): value is AclDescription => has(value, 'path', 'ugid', 'roleid')
 
-/** Writes parts of a description into the world. Objects with the same key are replaced. */
+/** Merges a partial description into the world. Objects with the same key are replaced. */
 export function patchWorld(world: World, body: Fields): void {
   for (const guest of listOf(body, 'guests').filter(isGuest)) addGuest(world, guest)
   for (const storage of listOf(body, 'storages').filter(isStorage))

@@ -38,7 +38,7 @@ const routes: Readonly<Record<string, Route>> = {
   'POST /world': changeWorld,
 }
 
-/** Used by the programs in a node's shell. */
+/** Runs a program on behalf of a simulated node's shell. */
 function runProgram(simulator: Simulator, body: Fields): unknown {
   const node = simulator.world.nodes.get(textOf(body, 'node') ?? '')
   const program = programs[textOf(body, 'program') ?? '']
@@ -95,7 +95,9 @@ function reply(response: ServerResponse, status: number, data: unknown): void {
   response.end(JSON.stringify(data ?? null))
 }
 
-/** Plain HTTP on loopback only, because everybody who can reach it controls the world. */
+/**
+ * Starts the control server. It uses plain HTTP on loopback only, because anyone who can reach it controls the world.
+ */
 export async function startControl(simulator: Simulator, port: number): Promise<void> {
   const server = createServer((request, response) => void serve(simulator, request, response))
   // Otherwise a busy client might send its next request into a connection that was just closed.

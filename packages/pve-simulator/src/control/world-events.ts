@@ -66,7 +66,7 @@ function recoverStorage(world: World, body: Fields): void {
   }
 }
 
-/** Without `how`, the trouble ends. */
+/** Makes a distribution's download host misbehave. Without `how`, it works normally again. */
 function vendorTrouble(world: World, body: Fields): void {
   const host = textOf(body, 'host') ?? ''
   const how = vendorTroubles.find((one) => one === textOf(body, 'how'))
@@ -139,7 +139,7 @@ function killTask(world: World, body: Fields): void {
   for (const task of chosen) world.tasks.stop(task, body.hard === true)
 }
 
-/** `pvecm expected` in that node's shell, which also applies to all nodes that it can reach. */
+/** Simulates `pvecm expected` on a node, which also applies to all nodes that it can reach. */
 function expectVotes(world: World, body: Fields): void {
   const node = nodeOf(world, body)
   const votes = numberOf(body, 'votes')
@@ -191,8 +191,8 @@ function clearAcl(world: World, body: Fields): void {
 }
 
 /**
- * A new /etc/pve/corosync.conf. Its votes and second link apply at once. Main addresses stay, because the API answers
- * there.
+ * Writes a new /etc/pve/corosync.conf. Its votes and second link apply immediately. The main addresses stay, because
+ * the API listens there.
  */
 function writeCorosync(world: World, body: Fields): void {
   const text = textOf(body, 'text') ?? ''
@@ -216,8 +216,8 @@ function writeCorosync(world: World, body: Fields): void {
 }
 
 /**
- * Repairs a cluster without quorum in the shells of its nodes: corosync first starts everywhere with a new local file,
- * then the cluster's file gets the same text.
+ * Simulates a manual repair of a cluster without quorum: corosync first starts everywhere with a new local file, then
+ * the cluster's file gets the same text.
  */
 function repairCorosync(world: World, body: Fields): void {
   const { cluster } = world
@@ -236,7 +236,7 @@ function repairCorosync(world: World, body: Fields): void {
   membershipChanges(world)
 }
 
-/** `rm -r /etc/pve/nodes/NAME` in a shell, which deletes the configurations in it. */
+/** Simulates `rm -r /etc/pve/nodes/NAME`, which also deletes the guest configurations in it. */
 function removeFolder(world: World, body: Fields): void {
   const name = textOf(body, 'node') ?? ''
   for (const guest of world.guestsOn(name)) world.guests.delete(guest.vmid)
@@ -371,7 +371,7 @@ export const worldEvents: Readonly<Record<string, WorldEvent>> = {
   },
   'corosync-write': writeCorosync,
   'corosync-write-alone': repairCorosync,
-  // Without `text`, the local file is the cluster's again.
+  // Sets a node's local corosync.conf. Without `text`, it reverts to the cluster's file.
   'corosync-file-set': (world, body) => {
     nodeOf(world, body).corosyncFile = textOf(body, 'text')
   },

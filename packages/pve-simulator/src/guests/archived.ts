@@ -2,7 +2,7 @@ import type { Config } from '../world/guest.ts'
 import type { Volume } from '../world/storage.ts'
 import type { World } from '../world/world.ts'
 
-/** The configuration in a backup. Backups that a scenario describes hold the current configuration. */
+/** The guest configuration stored in a backup. Backups that a scenario describes contain the current configuration. */
 export function archivedIn(world: World, volume: Volume): Config | undefined {
   const owner = volume.vmid ?? Number(/vzdump-(?:qemu|lxc)-(\d+)-/.exec(volume.name)?.[1])
   return volume.archived ?? world.guests.get(owner)?.config

@@ -16,16 +16,16 @@ export interface Backup {
   readonly mode: string
   readonly notes: string | undefined
   readonly command: string
-  /** The limit in KiB per second. */
+  /** The bandwidth limit in KiB per second. */
   readonly limit?: number | undefined
-  /** The ending of the archive's name: `.zst` or empty. */
+  /** The archive's file extension for compression: `.zst` or empty. */
   readonly packed?: string
   /** Bytes per second. */
   readonly speed: number
   readonly keep: Keep
   /**
-   * Whether older backups are pruned by these rules afterwards. Otherwise the backup fails if the guest already has
-   * that many.
+   * Whether older backups are pruned afterwards. If not, the backup fails when the guest has already reached its
+   * retention limit.
    */
   readonly remove: boolean
 }
@@ -83,7 +83,7 @@ function interrupted(world: World, guest: Guest, worker: Worker, text: string): 
   worker.log(`ERROR: Backup job failed - ${text}`)
 }
 
-/** pve-manager: PVE/VZDump.pm, exec_backup_task */
+/** Throws if PVE would refuse to back this guest up in stop mode (pve-manager: PVE/VZDump.pm, exec_backup_task). */
 function refuseStop(world: World, guest: Guest, { mode }: Backup): void {
   if (mode === 'stop' && world.haManaged(guest)?.request === 'started')
     throw new Error(
@@ -163,8 +163,8 @@ async function copy(world: World, guest: Guest, worker: Worker, wish: Backup): P
     worker.log(progress(size, second / seconds, second, wish.speed))
     if (isFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')
   }
-  // The archive's name contains the second. Timers may fire slightly early, and two archives must not have the same
-  // name.
+  // The archive's name contains the time in seconds. Timers may fire slightly early, and two archives must not get the
+  // same name.
   await worker.sleep(Math.max(1.1, Math.min(3, seconds)))
   worker.log(progress(size, isFull(storage, guest.node) ? 0.9 : 1, Math.ceil(seconds), wish.speed))
   if (isFull(storage, guest.node)) throw new Error('vma_queue_write: write error - No space left on device')

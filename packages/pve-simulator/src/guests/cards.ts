@@ -4,8 +4,8 @@ import type { Config } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 
 /**
- * The reason why a network card cannot be connected on a node. `isLate`: only QEMU's script finds it (pve-common:
- * src/PVE/Network.pm, tap_plug).
+ * Why a network card cannot be connected on a node. `isLate` means that only QEMU's bridge script detects it
+ * (pve-common: src/PVE/Network.pm, tap_plug).
  */
 export type CardFault = { text: string; isLate: boolean }
 

@@ -14,7 +14,10 @@ export interface ConfigChange {
   readonly revert: readonly string[]
 }
 
-/** Checks and applies the change while the lock is held, because the configuration may have changed before. */
+/**
+ * Validates and applies a configuration change under the lock, because the configuration may have changed while waiting
+ * for it.
+ */
 export function changeConfig(call: Call, guest: Guest, wish: ConfigChange, log: (line: string) => void): void {
   needDigest(call, guest)
   const hibernated = lockOf(guest) === 'suspended' && wish.remove.includes('vmstate')
@@ -56,7 +59,7 @@ const cannotPlug = (call: Call, guest: Guest, key: string, value: Config[string]
 const notPlugged = ({ vmid }: Guest): string =>
   `hotplug problem - VM ${vmid} qmp command 'netdev_add' failed - network script /usr/libexec/qemu-server/pve-bridge-hotplug failed with status 65280\n`
 
-/** A new CD drive is always the last in the boot order. Removed devices leave the order. */
+/** Updates the boot order: a new CD drive goes last, and removed devices are dropped. */
 function keepOrder(guest: Guest, added: readonly string[], removed: readonly string[]): void {
   const order = /^order=(.*)$/.exec(String(guest.config.boot ?? ''))?.[1]?.split(';')
   if (!order || added.length + removed.length === 0) return

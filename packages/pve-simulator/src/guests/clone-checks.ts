@@ -12,7 +12,7 @@ export interface CloneWish {
 }
 
 const isCloudInit = ({ volid }: Drive): boolean => isCloudInitVolume(volid)
-/** CDs are kept, and cloud-init's drive is created again. */
+/** The drives that a clone copies. CDs are only referenced, and the cloud-init drive is recreated. */
 export const copiedDrives = (guest: Guest): Drive[] =>
   drivesOf(guest.config).filter((drive) => (!drive.cdrom || isCloudInit(drive)) && !drive.key.startsWith('unused'))
 
@@ -28,7 +28,7 @@ export function checkPlace(call: Call, guest: Guest, { target, storage }: CloneW
   if (target !== guest.node && !storage.shared) throw failure(`can't clone to non-shared storage '${storage.id}'`)
 }
 
-/** qemu-server: src/PVE/API2/Qemu.pm, clone_vm with check_storage_access_clone */
+/** Validates a request to clone a VM (qemu-server: src/PVE/API2/Qemu.pm, clone_vm with check_storage_access_clone). */
 export function checkMachine(call: Call, guest: Guest, { full, target, storage }: CloneWish): void {
   const drives = drivesOf(guest.config).filter(({ key, volid }) => !key.startsWith('unused') && volid !== 'none')
   const ofNode = drives.find(({ volid }) => volid.startsWith('/'))
@@ -52,7 +52,7 @@ export function checkMachine(call: Call, guest: Guest, { full, target, storage }
   }
 }
 
-/** pve-container: src/PVE/API2/LXC.pm, clone_vm */
+/** Validates a request to clone a container (pve-container: src/PVE/API2/LXC.pm, clone_vm). */
 export function checkContainer(call: Call, guest: Guest, { full, target, storage }: CloneWish): void {
   for (const drive of copiedDrives(guest)) {
     if (drive.storage === undefined) throw failure(`unable to clone mountpoint '${drive.key}' (type bind)`)

@@ -12,7 +12,7 @@ const configFolder = (guest: Pick<Guest, 'type'>): string => (guest.type === 'lx
 
 let writer = 150
 
-/** PVE writes to a temporary file first, whose name is therefore in the error if pmxcfs is read-only. */
+/** Throws if pmxcfs is read-only. PVE writes to a temporary file first, so that file's name appears in the error. */
 export function needWritable(world: World, guest: Pick<Guest, 'type' | 'vmid' | 'node'>): void {
   const node = world.nodes.get(guest.node)
   if (node && world.isWritable(node)) return
@@ -39,7 +39,7 @@ export const goneStorage = (world: World, guest: Guest): string | undefined =>
 export const takeFlock = (worker: Worker, guest: Guest, seconds = 10, mode?: FlockMode): Promise<void> =>
   worker.lock(guest.flock, flockFile(guest), seconds, mode)
 
-/** Calls without a task wait ten seconds for the lock, then fail. */
+/** Runs `work` under a guest's lock file. Calls without a task wait ten seconds for the lock, then fail. */
 export async function withFlock<T>(world: World, guest: Guest, work: () => T, seconds = 10): Promise<T> {
   const owner = {}
   if (!(await guest.flock.take(owner, seconds, world.scheduler)))
@@ -58,7 +58,7 @@ export function missingVolume(world: World, guest: Guest): string | undefined {
   return drivesOf(guest.config).find((drive) => !exists(world, guest, drive))?.volid
 }
 
-/** Backups, snapshots and migrations read the size of each disk, but not of CD drives. */
+/** Throws if a disk is missing. Backups, snapshots and migrations read the size of each disk, but not of CD drives. */
 export function needDisks(world: World, guest: Guest): void {
   const gone = drivesOf(guest.config).find((drive) => !drive.cdrom && !exists(world, guest, drive))
   if (gone) throw new Error(`volume '${gone.volid}' does not exist`)
@@ -93,7 +93,7 @@ export function volumePath(storage: Storage, volid: string): string {
     : `/dev/${String(storage.config.vgname ?? 'pve')}/${name}`
 }
 
-/** An unused name for a new volume. */
+/** Picks an unused name for a new volume. */
 export function newVolume(storage: Storage, guest: Pick<Guest, 'vmid' | 'config' | 'type'>, format?: string): string {
   const used = Object.values(guest.config).map(String).join(' ')
   for (let index = 0; ; index += 1) {
@@ -105,10 +105,10 @@ export function newVolume(storage: Storage, guest: Pick<Guest, 'vmid' | 'config'
   }
 }
 
-/** The format by the volume's name. */
+/** Derives a volume's format from its file extension. */
 export const formatOfFile = (volume: string): string | undefined => /\.(raw|qcow2|vmdk)$/.exec(volume)?.[1]
 
-/** Whether there is no space for even a small file. */
+/** Whether a storage has no space left for even a small file. */
 export const isFull = (storage: Storage, node: string): boolean => {
   const used = storage.used.get(storage.shared ? '' : node) ?? storage.used.get('') ?? 0
   return sizeOn(storage, node) - used < 1024 ** 2

@@ -1,7 +1,7 @@
 import { drivesOf, type Guest } from '../world/guest.ts'
 import type { Node } from '../world/node.ts'
 
-/** Every other path that a guest names is assumed to exist. */
+/** The host paths that do not exist on each node. Every other path that a guest names is assumed to exist. */
 const missing = new WeakMap<Node, ReadonlySet<string>>()
 
 export const removePath = (node: Node, path: string): void =>
@@ -11,7 +11,7 @@ export const hasPath = (node: Node, path: string): boolean => !missing.get(node)
 
 export type HostPath = { key: string; path: string; isOptional?: boolean }
 
-/** Bind mounts, disks and devices of the node in a guest's configuration. */
+/** The bind mounts, host disks and host devices in a guest's configuration. */
 export function hostPathsOf({ config }: Guest): HostPath[] {
   const drives = drivesOf(config).map(({ key, volid }) => ({ key, path: volid }))
   const devices = Object.entries(config)

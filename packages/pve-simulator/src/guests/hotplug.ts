@@ -1,6 +1,6 @@
 import { isRunning, parseDrive, type Config, type Guest } from '../world/guest.ts'
 
-/** Settings that do not concern QEMU's process (qemu-server: src/PVE/QemuServer.pm, fast_plug_option). */
+/** Settings that do not affect the QEMU process (qemu-server: src/PVE/QemuServer.pm, fast_plug_option). */
 const ofFile =
   /^(?:description|hookscript|lock|migrate_downtime|migrate_speed|name|onboot|protection|shares|startup|tags|vmstatestorage|cicustom|cipassword|citype|ciuser|ciupgrade|nameserver|searchdomain|sshkeys|ipconfig\d+|unused\d+)$/
 const limits = /^(?:cpuunits|cpulimit)$/
@@ -45,7 +45,10 @@ function driveTakes(key: string, before: Config[string] | undefined, value: Conf
   return ofStart.every((name) => option(old.options, name) === option(wanted.options, name))
 }
 
-/** pve-container: src/PVE/LXC/Config.pm, vmconfig_hotplug_pending */
+/**
+ * Whether a change applies to a running container immediately (pve-container: src/PVE/LXC/Config.pm,
+ * vmconfig_hotplug_pending).
+ */
 function containerTakes(guest: Guest, key: string, value: Config[string] | null): boolean {
   if (/^(?:description|onboot|startup|protection|hostname|hookscript|cores|tags|lock)$/.test(key)) return true
   if (/^(?:swap|cpulimit|cpuunits|net\d+|unused\d+)$/.test(key)) return true

@@ -6,7 +6,7 @@ interface Booting {
   readonly files: Map<string, string>
 }
 
-/** The files that identify a system. A copy of its disk has the same. */
+/** The files that identify an operating system installation. A copied disk has identical ones. */
 const identity = ['/etc/machine-id', '/etc/ssh/ssh_host_ed25519_key.pub', '/var/lib/cloud/data/instance-id'] as const
 
 const made = (file: string, of: string): string => {
@@ -14,7 +14,7 @@ const made = (file: string, of: string): string => {
   return file.endsWith('.pub') ? `ssh-ed25519 AAAA${text} root@guest\n` : `${text}\n`
 }
 
-/** Each start creates missing identities and empties /run. */
+/** Simulates a guest's boot, which creates missing identity files and empties /run. */
 export function bootsInside({ files, vmid, startedAt }: Booting): void {
   for (const file of files.keys()) if (file.startsWith('/run/')) files.delete(file)
   for (const file of identity) if (!files.get(file)) files.set(file, made(file, `${vmid} ${startedAt}`))

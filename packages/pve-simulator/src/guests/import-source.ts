@@ -5,7 +5,7 @@ import { isFileBased, type Volume } from '../world/storage.ts'
 
 const gib = 1024 ** 3
 
-/** `local:import/x.ova/disk1.vmdk` → the file, and the disk in it. */
+/** Splits a source such as `local:import/x.ova/disk1.vmdk` into the storage, the file and the disk inside it. */
 function parse(source: string): { storage: string; file: string; member: string | undefined } {
   const [storage = '', name = ''] = source.split(/:(.*)/)
   const [, file = name, member] = /^(import\/[^/]+\.ova)\/(.+)$/.exec(name) ?? []
@@ -38,7 +38,7 @@ export function checkSource(call: Call, key: string, source: string): void {
     })
 }
 
-/** The size of the copy. Throws the error of PVE's task if the source cannot be copied. */
+/** Returns the size of an imported disk. Throws the error of PVE's task if the source cannot be copied. */
 export function openSource(call: Call, source: string, log: (line: string) => void): number {
   const owner = ownerOf(call, source)
   if (owner) {
@@ -58,11 +58,11 @@ export function openSource(call: Call, source: string, log: (line: string) => vo
   return virtualSize(volume)
 }
 
-/** The disk in an image is larger than its file. */
+/** The virtual size of a disk image, which is larger than its file. */
 export const virtualSize = (volume: Volume | undefined): number =>
   volume?.image?.virtualBytes ?? Math.ceil((volume?.size ?? gib) / 1024 ** 2) * 1024 ** 2 * 3
 
-/** The name of an appliance decides its content: `win`, `efi`, `two-disks`. */
+/** Derives an appliance's content from its name, which may contain `win`, `efi` or `two-disks`. */
 function applianceIn(name: string) {
   const stem = name.replace(/^import\//, '').replace(/\.ova$/, '')
   const isWindows = stem.includes('win')
@@ -84,7 +84,7 @@ function applianceIn(name: string) {
   }
 }
 
-/** pve-storage: src/PVE/Storage/DirPlugin.pm, get_import_metadata */
+/** Returns the import metadata of an appliance (pve-storage: src/PVE/Storage/DirPlugin.pm, get_import_metadata). */
 export function importMetadata(call: Call): Record<string, unknown> {
   const storage = call.world.storage(call.needed('storage'))
   const name = call.needed('volume')

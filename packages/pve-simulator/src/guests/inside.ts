@@ -1,7 +1,7 @@
 import type { Guest } from '../world/guest.ts'
 import type { World } from '../world/world.ts'
 
-/** Commands that have an effect here; all others do nothing. */
+/** The guest commands whose effects are simulated. All others do nothing. */
 const effects: readonly { line: RegExp; run: (files: Map<string, string>, given: string) => void }[] = [
   { line: /\btruncate -s 0 (\S+?);?(?:\s|$)/g, run: (files, file) => void files.set(file, '') },
   {
@@ -23,7 +23,8 @@ const effects: readonly { line: RegExp; run: (files: Map<string, string>, given:
 const installSec = 4
 
 /**
- * Runs a script of the guest agent. An installation ends some seconds later, and fails for packages named `no-such-…`.
+ * Runs a script sent through the guest agent. A package installation ends a few seconds later, and fails for packages
+ * named `no-such-…`.
  */
 export function runInside(world: World, guest: Guest, script: string): void {
   const install = /\bapt-get [^\n]*\binstall -y ([^\n]+)/.exec(script)?.[1]

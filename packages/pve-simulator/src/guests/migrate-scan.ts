@@ -11,7 +11,7 @@ export interface LocalVolume extends Drive {
 const isLocal = (world: World, { storage, volid }: Drive): boolean =>
   storage !== undefined && volid !== 'none' && !(world.storages.get(storage)?.shared ?? true)
 
-/** A device or file of the node as a VM's disk. PVE lists it among the local disks, unless it is marked as shared. */
+/** Whether a VM's disk is a host device or file. PVE lists it among the local disks, unless it is marked as shared. */
 const isHostPath = ({ type }: Guest, { volid, options }: Drive): boolean =>
   type === 'qemu' && volid.startsWith('/') && !/\bshared=1/.test(options)
 
@@ -28,7 +28,7 @@ export function localVolumes(world: World, guest: Guest): LocalVolume[] {
     }))
 }
 
-/** The devices that bind a VM to its node, and their mappings, which do not. */
+/** A VM's passed-through devices, each with its mapping. Only those without a mapping tie the VM to its node. */
 export const localDevices = (guest: Guest): { key: string; mapping: string | undefined }[] =>
   Object.entries(guest.config)
     .filter(

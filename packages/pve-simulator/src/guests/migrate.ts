@@ -12,14 +12,17 @@ export interface Migration {
   readonly target: string
   readonly online: boolean
   readonly withLocalDisks: boolean
-  /** The target storages of local disks; without one, the storage of the same name. */
+  /** The target storage for local disks. The default is the storage of the same name. */
   readonly storage?: string | undefined
   readonly bwlimit?: number | undefined
 }
 
 const stamp = (world: World): string => new Date(world.now()).toISOString().slice(0, 19).replace('T', ' ')
 
-/** qmigrate and vzmigrate. The configuration moves at the end and has the lock `migrate` before and after. */
+/**
+ * The `qmigrate` and `vzmigrate` tasks. The configuration moves at the end, and has the lock `migrate` both before and
+ * after.
+ */
 export async function migrateBody(world: World, guest: Guest, worker: Worker, wish: Migration): Promise<void> {
   const log = (text: string): void => worker.log(`${stamp(world)} ${text}`)
   const began = world.now()
@@ -63,7 +66,7 @@ export async function migrateBody(world: World, guest: Guest, worker: Worker, wi
   log(`migration finished successfully (duration ${duration(world.now() - began)})`)
 }
 
-/** Checks before the lock is taken. */
+/** Returns the error, if any, from the checks that run before the lock is taken. */
 function notPrepared(guest: Guest, target: Node): string | undefined {
   if (guest.type === 'lxc') {
     const mount = drivesOf(guest.config).find((drive) => drive.volid.startsWith('/') && !/shared=1/.test(drive.options))
@@ -79,7 +82,7 @@ function notPrepared(guest: Guest, target: Node): string | undefined {
   return target.refusesPeers ? "Can't connect to destination address using public key" : undefined
 }
 
-/** The guest is on the target and stopped. */
+/** Thrown when the guest has reached the target, but could not be started there. */
 class Unstarted extends Error {}
 
 const duration = (milliseconds: number): string => new Date(Math.max(0, milliseconds)).toISOString().slice(11, 19)
@@ -108,7 +111,7 @@ async function move(
   else if (disks.length > 0) await copyDisks(world, worker, { ...wish, to: world.node(wish.target), disks })
   const isConnected = () => world.hears(world.node(guest.node), world.node(wish.target))
   if (!isConnected()) {
-    // SSH notices a dead peer only when that is back, or after TCP has given up.
+    // SSH only notices a dead peer when the peer comes back, or after TCP has given up.
     await worker.until(isConnected, deadPeerSec)
     throw new Error("command 'ssh' failed: exit code 255")
   }
@@ -141,7 +144,7 @@ interface Copying extends Migration {
   readonly log: (text: string) => void
 }
 
-/** A stopped VM: volumes are copied one after the other through a pipe, with the progress of `dd` in the log. */
+/** Copies a stopped VM's volumes one by one through a pipe, and logs the progress of `dd`. */
 async function copyDisks(world: World, worker: Worker, how: Copying): Promise<void> {
   how.log('copying local disk images')
   for (const drive of how.disks) {
@@ -173,7 +176,9 @@ async function copyDisks(world: World, worker: Worker, how: Copying): Promise<vo
 const copied = (bytes: number, seconds: string, speed: number): string =>
   `${Math.floor(bytes)} bytes (${Math.floor(bytes / 1e6)} MB, ${Math.floor(bytes / 1024 ** 2)} MiB) copied, ${seconds} s, ${(speed / 1e6).toFixed(1)} MB/s`
 
-/** A running VM: a second process starts on the target and copies the disks while this one keeps running. */
+/**
+ * Mirrors a running VM's disks: a second process starts on the target and copies them while the first keeps running.
+ */
 async function mirrorDisks(guest: Guest, worker: Worker, how: Copying): Promise<void> {
   if (how.disks.length === 0) return
   how.log('starting storage migration')

@@ -3,7 +3,10 @@ import { isAgentEnabled, isBooted, isRunning, type Guest } from '../world/guest.
 import type { World } from '../world/world.ts'
 import { bootsInside } from './identity.ts'
 
-/** Call this when the process has ended for any reason. `qm cleanup` follows a second later and needs the lock, too. */
+/**
+ * Call this when a guest's process has ended for any reason. `qm cleanup` follows a second later, and also needs the
+ * lock.
+ */
 export function processEnds(world: World, guest: Guest): void {
   if (!isRunning(guest)) return
   guest.state = 'stopped'
@@ -16,13 +19,16 @@ export function processEnds(world: World, guest: Guest): void {
   world.scheduler.after(1, () => cleanUp(world, guest, stoppedAt))
 }
 
-/** If the guest runs again by then, the clean-up holds the lock for up to 30 seconds. */
+/** Simulates `qm cleanup`. If the guest is running again by then, it holds the lock for up to 30 seconds. */
 function cleanUp(world: World, guest: Guest, stoppedAt: number): void {
   if (guest.type === 'lxc' || !isRunning(guest) || guest.startedAt < stoppedAt) return
   holdFlock(world, guest, 30)
 }
 
-/** `command`: the name of the process; by default PVE's own clean-up. */
+/**
+ * Holds a guest's lock file for some seconds. `command` is the name of the holding process, by default PVE's own
+ * clean-up.
+ */
 export function holdFlock(world: World, guest: Guest, seconds: number, command = 'qm'): void {
   const owner = { command }
   void guest.flock.take(owner, 60, world.scheduler).then((got) => {
@@ -31,7 +37,8 @@ export function holdFlock(world: World, guest: Guest, seconds: number, command =
 }
 
 /**
- * The guest shuts down by itself, so there is no task. During a backup, the process waits for the end of the backup.
+ * Simulates a shutdown from inside the guest, which has no task. During a backup, the process stays until the backup
+ * ends.
  */
 export function powersItselfOff(world: World, guest: Guest): void {
   if (!isRunning(guest)) return
@@ -139,7 +146,7 @@ async function killMachine(world: World, guest: Guest, worker: Worker): Promise<
 const writesToHanging = (world: World, guest: Guest): boolean =>
   guest.behaviour === 'writes-to-dead-storage' && (world.nodes.get(guest.node)?.hanging.size ?? 0) > 0
 
-/** `quit` over QMP. If the process does not answer, it is ended by signals after a while. */
+/** Sends `quit` over QMP. If the process does not respond, it is killed by signals after a while. */
 export async function quitMachine(world: World, guest: Guest, worker: Worker, seconds = 60): Promise<void> {
   if (guest.behaviour === 'frozen-qemu' || writesToHanging(world, guest)) {
     await worker.sleep(seconds)

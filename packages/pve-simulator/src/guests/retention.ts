@@ -1,6 +1,9 @@
 import type { Volume } from '../world/storage.ts'
 
-/** `keep-last`, `keep-daily` … with the number of backups that each keeps. Without a rule, all backups are kept. */
+/**
+ * Retention rules, such as `keep-last` or `keep-daily`, with the number of backups that each keeps. Without a rule, all
+ * backups are kept.
+ */
 export type Keep = Readonly<Record<string, number>>
 
 export function readKeep(text: string): Keep {

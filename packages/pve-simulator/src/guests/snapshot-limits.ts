@@ -11,7 +11,10 @@ const storedDrives = (world: World, guest: Pick<Guest, 'config'>): { drive: Driv
 export const isZfs = ({ type }: Storage): boolean => type === 'zfspool' || type === 'zfs'
 const isChained = ({ config }: Storage): boolean => Number(config['snapshot-as-volume-chain'] ?? 0) === 1
 
-/** The refusals of storages and of QEMU (pve-storage: src/PVE/Storage/*Plugin.pm; qemu-server: qemu_volume_snapshot). */
+/**
+ * Throws if a storage or QEMU would refuse the snapshot (pve-storage: src/PVE/Storage/*Plugin.pm; qemu-server:
+ * qemu_volume_snapshot).
+ */
 export function needSnapshotPossible(world: World, guest: Guest, name: string): void {
   const version = /pc-(?:i440fx-|q35-)?(\d+)\./.exec(String(guest.config['machine'] ?? ''))?.[1]
   const taken = new Map<Storage, number>()
@@ -29,7 +32,7 @@ export function needSnapshotPossible(world: World, guest: Guest, name: string): 
   }
 }
 
-/** ZFS and chains of volumes can only roll back to the newest snapshot, also if another tool has made that. */
+/** ZFS and volume chains can only roll back to the newest snapshot, even if another tool took that one. */
 export function needNewest(world: World, guest: Guest, snapshot: Snapshot): void {
   const newest = guest.snapshots.toSorted((a, b) => b.snaptime - a.snaptime)[0]
   for (const { drive, storage } of storedDrives(world, { config: snapshot.config })) {
@@ -53,7 +56,7 @@ export function unreplicatedRollback(world: World, guest: Guest | undefined): { 
   return rollback && world.seconds() - rollback.at < replicationEverySec ? rollback : undefined
 }
 
-/** pve-guest-common: src/PVE/AbstractConfig.pm */
+/** Throws if replication still needs this snapshot as its base (pve-guest-common: src/PVE/AbstractConfig.pm). */
 export function needNotReplicationBase(world: World, guest: Guest, name: string): void {
   const job = world.replications.find((one) => one.guest === guest.vmid && !one.disable)
   if (job && unreplicatedRollback(world, guest)?.name === name)

@@ -17,10 +17,10 @@ import { goneStorage, lockedText, missingVolume, needWritable, takeFlock } from 
 import { missingPath } from './host-paths.ts'
 import { applyPending, processStarts } from './power.ts'
 
-/** Guests whose names begin like this fail at every start, so that this can be tried. */
+/** Guests whose names have this prefix fail at every start, so that start failures can be tested. */
 const neverStarts = 'fails-to-start'
 
-/** QEMU's own script connects a VM's cards, so that some faults are only in the log. */
+/** QEMU's bridge script connects a VM's network cards, so some faults only appear in the task log. */
 function connectCards(node: Node, guest: Guest, worker: Worker): void {
   for (const [, value] of cardsOf(guest.config)) {
     const isOff = guest.type === 'lxc' && /(?:^|,)link_down=1/.test(String(value))
@@ -43,7 +43,10 @@ async function activateStorages(world: World, guest: Guest, worker: Worker): Pro
   if (offline !== undefined) throw new Error(`storage '${offline}' is not online`)
 }
 
-/** Everything that a process of the VM needs, including the one that PVE starts to back up a stopped VM. */
+/**
+ * Throws unless a VM has everything that its process needs. This also applies to the process that PVE starts to back up
+ * a stopped VM.
+ */
 export async function needAll(world: World, guest: Guest, worker: Worker): Promise<void> {
   refuseScript(world, guest)
   await activateStorages(world, guest, worker)
@@ -138,7 +141,9 @@ function refusePaths(node: Node, guest: Guest): void {
   throw new Error(`stat for '${lacking.path}' failed - No such file or directory`)
 }
 
-/** qemu-server: src/PVE/QemuServer/PCI.pm, reserve_pci_usage */
+/**
+ * Throws if a PCI device is already in use by another VM (qemu-server: src/PVE/QemuServer/PCI.pm, reserve_pci_usage).
+ */
 function refuseDevices(world: World, guest: Guest): void {
   const own = new Set(devicesOf(guest))
   needDevices(world, guest)
@@ -149,7 +154,10 @@ function refuseDevices(world: World, guest: Guest): void {
   }
 }
 
-/** A node that is described without its PCI devices has all that its guests name. */
+/**
+ * Throws if a PCI device is missing. A node whose description lists no PCI devices is assumed to have all that its
+ * guests name.
+ */
 function needDevices(world: World, guest: Guest): void {
   const listed = world.node(guest.node).description.pci?.map(({ id }) => id)
   const missing = devicesOf(guest).find((device) => listed !== undefined && !listed.includes(device))
@@ -164,7 +172,7 @@ function needDevices(world: World, guest: Guest): void {
   }
 }
 
-/** The simulated nodes only have devices with one function. */
+/** The PCI addresses that a guest uses. Simulated nodes only have single-function devices. */
 const devicesOf = ({ config }: Guest): string[] =>
   Object.entries(config).flatMap(([key, value]) => {
     const address = /^(?:host=)?(?:0000:)?([\da-f]{2}:[\da-f]{2})/.exec(String(value))?.[1]

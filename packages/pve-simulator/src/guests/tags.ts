@@ -1,6 +1,6 @@
 /**
- * Removes duplicates. Tags are lower case and sorted unless the cluster's options say otherwise (pve-guest-common:
- * src/PVE/GuestHelpers.pm, get_unique_tags).
+ * Normalizes tags as PVE stores them: without duplicates, and lower-case and sorted unless the cluster's options say
+ * otherwise (pve-guest-common: src/PVE/GuestHelpers.pm, get_unique_tags).
  */
 export function storedTags(text: string, style: string): string {
   const tags = text.split(/[;,\s]+/).filter((tag) => tag !== '')

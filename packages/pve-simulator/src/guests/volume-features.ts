@@ -45,7 +45,10 @@ const abilities: Readonly<Record<Storage['type'], Able>> = {
   pbs: {},
 }
 
-/** The name of a linked clone also contains its base: `nas:900/base-900-disk-0.qcow2/113/vm-113-disk-0.qcow2`. */
+/**
+ * Whether a volume is a base image. Only the last path segment counts, because a linked clone's name also contains its
+ * base: `nas:900/base-900-disk-0.qcow2/113/vm-113-disk-0.qcow2`.
+ */
 const isBase = ({ volid }: Drive): boolean => /(?:^|[:/])base(?:vol)?-\d+-[^/]*$/.test(volid)
 
 export function formatOf(storage: Storage, { volid }: Drive): string {
@@ -63,7 +66,7 @@ export function volumeHas(storage: Storage, feature: Feature, drive: Drive, type
   return able === 'any' || (able?.includes(formatOf(storage, drive)) ?? false)
 }
 
-/** All disks need the feature. A path on the node never has it. */
+/** Whether all of a guest's disks support a storage feature. A host path never does. */
 export const guestHas = (world: World, guest: Guest, feature: Feature): boolean =>
   drivesOf(guest.config)
     .filter((drive) => !drive.cdrom && !drive.key.startsWith('unused'))

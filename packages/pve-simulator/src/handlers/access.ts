@@ -256,7 +256,7 @@ function tfaTypes(call: Call): Row {
 }
 
 /**
- * Users change their own second factor with their password, which is not simulated, so rights on the realm are not
+ * Users change their own second factor with their password, which is not simulated, so permissions on the realm are not
  * enough.
  */
 const notPlayed = (): never => {

@@ -78,7 +78,7 @@ function changelog(call: Call): string {
   return found ? changelogOf(found) : `E: Unable to locate package ${name}\nE: No packages found\nRC: 100`
 }
 
-/** Not recorded. The form is that of the published schema (pve-manager: PVE/API2/APT.pm). */
+/** This response was not recorded, and follows the published schema (pve-manager: PVE/API2/APT.pm). */
 function repositories({ node }: Call): Row {
   const files = [...node.sources].map(([path, text]) => ({
     path,
@@ -112,13 +112,13 @@ const standard = (handle: string, name: string, status: boolean | undefined): Ro
   status: status === undefined ? null : Number(status),
 })
 
-/** The result of `apt-get update`. The enterprise repository needs a subscription. */
+/** The error lines of `apt-get update`. The enterprise repository needs a subscription. */
 export const refreshError = (node: Node): readonly string[] =>
   enabledOf(node, /^pve-enterprise$/)
     ? ['Err:5 https://enterprise.proxmox.com/debian/pve trixie InRelease', '  401  Unauthorized [IP: 192.0.2.10 443]']
     : []
 
-/** Without a connection, apt warns, keeps its old lists, and ends well. */
+/** Without a connection, apt warns, keeps its old lists, and still succeeds. */
 const fetchLog = ({ isOffline }: Node): readonly string[] =>
   isOffline
     ? [

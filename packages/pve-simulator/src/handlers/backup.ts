@@ -37,7 +37,7 @@ const packed = (compress: string | undefined): string =>
   ({ zstd: '.zst', gzip: '.gz', '1': '.lzo', lzo: '.lzo' })[compress ?? '0'] ?? ''
 
 /**
- * Options that load the node need the right to change it (pve-manager: PVE/API2/Backup.pm,
+ * Options that affect the node's load need permission to modify the node (pve-manager: PVE/API2/Backup.pm,
  * assert_param_permission_common).
  */
 function needLimitRights(call: Call): void {
@@ -95,7 +95,7 @@ function vzdump(call: Call): string | null {
 
 const keepOf = (storage: Storage | undefined): string => String(storage?.config['prune-backups'] ?? 'keep-all=1')
 
-/** The configuration in an archive. */
+/** Returns the guest configuration stored in a backup archive. */
 function extractConfig(call: Call): string {
   const volid = call.needed('volume')
   const [id = '', name = ''] = volid.split(/:(.*)/)
@@ -132,7 +132,7 @@ const jobRow = (job: BackupJobDescription): Row => ({
   ...(job.more?.['exclude-path'] !== undefined && { 'exclude-path': String(job.more['exclude-path']).split('\n') }),
 })
 
-/** PVE leaves the field out if it cannot compute it, too (pve-manager: PVE/API2/Backup.pm, index). */
+/** Like PVE, omits `next-run` if it cannot be computed (pve-manager: PVE/API2/Backup.pm, index). */
 function nextRunOf({ schedule }: BackupJobDescription, now: number): Row {
   try {
     return { 'next-run': nextRun(schedule, now) }
@@ -205,7 +205,10 @@ const covers = (job: BackupJobDescription, vmid: number, pool: string | undefine
     ? !(job.exclude ?? '').split(',').includes(String(vmid))
     : (job.vmid ?? '').split(',').includes(String(vmid)) || (pool !== undefined && job.more?.pool === pool)
 
-/** Guests without any backup job. Disabled and failing jobs count as well, and templates are listed, too. */
+/**
+ * Lists the guests that no backup job covers. Disabled and failing jobs count as covering, and templates are listed
+ * too.
+ */
 const notBackedUp = (call: Call): Row[] =>
   [...call.world.guests.values()]
     .filter((guest) => !call.world.jobs.some((job) => covers(job, guest.vmid, call.world.access.poolOf(guest.vmid))))

@@ -7,7 +7,9 @@ type Row = Record<string, unknown>
 
 const placementGroups = 129
 
-/** Every call runs on the node that is asked, also those below /cluster (pve-manager: PVE/Ceph/Tools.pm). */
+/**
+ * Every Ceph call runs on the node that receives it, including those under /cluster (pve-manager: PVE/Ceph/Tools.pm).
+ */
 function connect({ world, node }: Call): [Ceph, CephView] {
   const ceph = world.cephCluster
   if (!ceph?.installedOn.includes(node.name)) throw failure('binary not installed: /usr/bin/ceph-mon')
@@ -102,7 +104,7 @@ function monitors(call: Call): Row[] {
   }))
 }
 
-/** The first one that runs serves the file system. */
+/** Lists Ceph's metadata servers. The first running one serves the file system. */
 function metadataServers(call: Call): Row[] {
   const [ceph] = connect(call)
   const running = ceph.metadataServers.filter((name) => call.world.nodes.get(name)?.power === 'on')

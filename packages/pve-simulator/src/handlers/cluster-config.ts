@@ -15,7 +15,7 @@ async function removeNode(call: Call): Promise<null> {
   return null
 }
 
-/** Used by the API and by `pvecm delnode`. */
+/** Removes a cluster member, for both the API and `pvecm delnode`. */
 export async function removeMember(
   world: World,
   node: Node,
@@ -71,7 +71,7 @@ function create(call: Call): string {
 
 type Founder = { name: string; nodeid?: number | undefined; votes?: number | undefined }
 
-/** For some seconds the new cluster has no quorum and does not list its own node. */
+/** Creates a cluster. For a few seconds it has no quorum, and does not list its own node. */
 export function found(world: World, node: Node, { name, nodeid = 1, votes = 1 }: Founder): void {
   world.cluster = { name, version: 1, qdevice: undefined }
   node.member = true
@@ -141,7 +141,8 @@ function refuseJoin(call: Call, worker: Worker): void {
 }
 
 /**
- * The node gets the cluster's keys at once, so older tickets are invalid. The new certificate follows 15 seconds later.
+ * A joining node gets the cluster's keys immediately, which invalidates older tickets. Its new certificate follows 15
+ * seconds later.
  */
 async function becomeMember(call: Call, worker: Worker, peer: Node): Promise<void> {
   const { world, node } = call
@@ -158,7 +159,7 @@ async function becomeMember(call: Call, worker: Worker, peer: Node): Promise<voi
   node.keys = `joining ${node.name}`
   node.services.set('corosync', 'running')
   node.quorate = false
-  // The member counts the vote of the new node before both are connected.
+  // The existing member counts the new node's vote before the two are connected.
   configurationChanges(world)
   world.scheduler.after(8, () => settleMembership(world))
   membershipChanges(world)

@@ -26,7 +26,10 @@ function status(call: Call): Row[] {
   ]
 }
 
-/** The view of the node that answers. It knows the addresses only of nodes that were online since it booted. */
+/**
+ * A node's status as the responding node sees it. That node only knows the addresses of nodes that have been online
+ * since it booted.
+ */
 function nodeStatus(viewer: Node, node: Node): Row {
   const online = node === viewer || isSeen(viewer, node)
   const known = online || viewer.heard.has(node.name) || viewer.bootedAt < node.lostAt
@@ -42,7 +45,7 @@ function nodeStatus(viewer: Node, node: Node): Row {
   }
 }
 
-/** A member, or a removed node that does not know it yet. */
+/** Whether the node considers itself a cluster member, which includes a removed node that does not know yet. */
 const inCluster = ({ world, node }: Call): boolean =>
   world.cluster !== undefined && (node.member || node.former !== undefined)
 
@@ -101,7 +104,7 @@ function joinInformation(call: Call): Row {
   }
 }
 
-/** The answer of the local daemon. A stopped daemon looks the same as none. */
+/** The status from the local QDevice daemon. A stopped daemon looks the same as none. */
 function qdevice({ world, node }: Call): Row {
   const device = world.cluster?.qdevice
   if (!device || device.stoppedOn.has(node.name)) return {}
@@ -156,7 +159,7 @@ function options(call: Call): Row {
   return { mac_prefix: 'BC:24:11', description: '', ...Object.fromEntries(set), ...allowed }
 }
 
-/** PVE takes these options as texts and returns them as objects (pve-cluster: src/PVE/DataCenterConfig.pm). */
+/** PVE accepts these options as strings, and returns them as objects (pve-cluster: src/PVE/DataCenterConfig.pm). */
 const ofProperties = new Set(['crs', 'ha', 'migration', 'next-id', 'notify', 'replication', 'tag-style', 'webauthn'])
 const parsed = (text: string): Row =>
   Object.fromEntries(text.split(',').map((part) => [part.split('=')[0] ?? '', part.split('=').slice(1).join('=')]))
@@ -174,7 +177,10 @@ const index =
   () =>
     names.map((name) => ({ name }))
 
-/** With `check-node`, that node looks for the devices; one that is described without its devices has them all. */
+/**
+ * Lists the PCI mappings. With `check-node`, that node verifies the devices; a node described without devices has them
+ * all.
+ */
 function pciMappings(call: Call): object[] {
   const name = call.text('check-node')
   const listed = name === undefined ? undefined : call.world.node(name).description.pci?.map(({ id }) => id)

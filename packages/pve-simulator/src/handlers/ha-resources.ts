@@ -5,7 +5,7 @@ import type { HaService } from '../world/world.ts'
 
 type Row = Record<string, unknown>
 
-/** `100` and `vm:100` are the same. */
+/** Normalizes an HA resource ID: `100` means the same as `vm:100`. */
 function sidOf(call: Call): string {
   const given = call.needed('sid')
   if (!/^\d+$/.test(given)) return given
@@ -95,7 +95,7 @@ function remove(call: Call): null {
   return null
 }
 
-/** A rule without resources is deleted. */
+/** Removes a resource from all HA rules, and deletes rules that become empty. */
 export function leaveRules(world: Call['world'], sid: string): void {
   world.haRules = world.haRules.flatMap((rule) => {
     const others = String(rule['resources'])

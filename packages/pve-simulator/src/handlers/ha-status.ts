@@ -6,7 +6,7 @@ import type { HaService, World } from '../world/world.ts'
 
 type Row = Record<string, unknown>
 
-/** `Sun Nov 22 15:57:34 2026` */
+/** Formats a time like Perl's `localtime`: `Sun Nov 22 15:57:34 2026`. */
 function perlTime(milliseconds: number): string {
   const [day = '', date = '', month = '', year = '', time = ''] = new Date(milliseconds)
     .toUTCString()
@@ -177,7 +177,7 @@ function requests(world: World): Row {
 const nodeState = (node: Node): string =>
   node.maintenance ? 'maintenance' : runs(node, 'corosync') ? 'online' : 'unknown'
 
-/** 22 random characters, which only the agents use. */
+/** An HA service's `uid`: 22 random characters, which only the agents use. */
 const uidOf = (sid: string, state: string): string =>
   Buffer.from(hex(hash(`${sid} ${state}`), 32), 'hex')
     .toString('base64')

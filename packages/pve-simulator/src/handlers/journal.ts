@@ -4,7 +4,7 @@ import type { Call, Handlers } from '../protocol/context.ts'
 import { hex } from '../sim/random.ts'
 import type { Node } from '../world/node.ts'
 
-/** The seconds that the node's time zone is ahead of UTC now. */
+/** The node's current UTC offset in seconds. */
 function offsetOf({ node, world }: Call): number {
   const timeZone = node.description.timezone ?? 'Etc/UTC'
   const now = world.seconds()
@@ -19,7 +19,9 @@ function printed({ time, source, text }: Entry, node: Node, offset: number): str
   return `${month} ${day} ${clock} ${node.name} ${source}: ${text}`
 }
 
-/** The microseconds count the entries of one second, so that a cursor stays valid when old entries are dropped. */
+/**
+ * Numbers the entries within each second as microseconds, so that a cursor stays valid when old entries are dropped.
+ */
 function microsecondsOf(entries: readonly Entry[]): number[] {
   let first = 0
   return entries.map(({ time }, index) => {
@@ -28,7 +30,7 @@ function microsecondsOf(entries: readonly Entry[]): number[] {
   })
 }
 
-/** As mini-journalreader selects and prints them; see docs/pve-behaviour.md §16.1. */
+/** Selects and prints journal entries as mini-journalreader does; see docs/pve-behaviour.md §16.1. */
 function journal(call: Call): string[] {
   const { node } = call
   const entries = journalOf(call.world, node)

@@ -46,8 +46,8 @@ function needService(call: Call): string {
 }
 
 /**
- * The requested node sends the packet, to the address in the other node's configuration (pve-manager:
- * PVE/API2/Nodes.pm).
+ * The node that receives the request sends the wake-on-LAN packet, to the MAC address in the other node's configuration
+ * (pve-manager: PVE/API2/Nodes.pm).
  */
 function wake({ world, params }: Call): string {
   const node = world.node(String(params.node))
@@ -76,7 +76,7 @@ function control(call: Call, verb: 'start' | 'stop' | 'restart' | 'reload'): str
   )
 }
 
-/** The effects of a daemon that starts or stops. A restart of pvedaemon interrupts its tasks. */
+/** Starts or stops a daemon, with its side effects. Restarting pvedaemon interrupts its tasks. */
 export function setService(world: World, node: Node, service: string, state: 'running' | 'dead' | 'failed'): void {
   node.services.set(service, state)
   logService(world, node, service)

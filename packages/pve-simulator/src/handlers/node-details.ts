@@ -8,7 +8,7 @@ import type { Node } from '../world/node.ts'
 
 type Row = Record<string, unknown>
 
-/** Newest first. Only PVE's own revisions have a description. */
+/** QEMU machine versions, newest first. Only PVE's own revisions have a description. */
 const machineVersions: readonly (readonly [version: string, changes?: string])[] = [
   ['10.0+pve1', 'Set host_mtu vNIC option even with default value for migration compat.'],
   ['10.0'],

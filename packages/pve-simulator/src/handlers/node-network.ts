@@ -19,7 +19,7 @@ import { localVnets } from './sdn.ts'
 const isBridge = ({ type }: Interface) => type === 'bridge' || type === 'OVSBridge'
 
 /**
- * Every user may send this call, but sees only bridges with the right to see or use them (pve-manager:
+ * Lists a node's interfaces. Any user may call this, but only sees bridges that they may audit or use (pve-manager:
  * PVE/API2/Network.pm, index).
  */
 function list(call: Call): Interface[] {
@@ -87,7 +87,7 @@ function merged(call: Call, before: Interface): Interface {
   return { ...row, iface: call.needed('iface'), families: row.method6 === 'static' ? ['inet', 'inet6'] : ['inet'] }
 }
 
-/** The form in which PVE reads its own file. */
+/** Normalizes an interface as PVE does when it reads its own file back. */
 function reread(row: Interface): Interface {
   if (row.type === 'bridge') {
     const { bridge_vids: vids = '2-4094', ...rest } = row
@@ -107,7 +107,10 @@ function reread(row: Interface): Interface {
     : row
 }
 
-/** The rules of the file itself (pve-common: src/PVE/Network/Interfaces.pm, __write_etc_network_interfaces). */
+/**
+ * Throws if the interfaces break a rule of the file format (pve-common: src/PVE/Network/Interfaces.pm,
+ * __write_etc_network_interfaces).
+ */
 function refuseUnsound(rows: readonly Interface[]): void {
   const find = (name: string) => rows.find(({ iface }) => iface === name)
   for (const row of rows) {
@@ -204,7 +207,10 @@ function apply(call: Call): string {
   )
 }
 
-/** A node whose address has lost its network card can only be repaired at its own screen. */
+/**
+ * Applies interfaces to a node. If its address loses its network card, the node can only be repaired at its local
+ * console.
+ */
 function setLive(
   world: World,
   node: Node,
@@ -229,7 +235,7 @@ function setLive(
   world.onNodeChange(node)
 }
 
-/** Restores the network as an administrator does at the node's own screen. */
+/** Restores the network as an administrator would at the node's local console. */
 export function restoreNetwork(world: World, node: Node): void {
   node.network = node.networkBefore ?? node.network
   node.cutOff = false
@@ -237,7 +243,10 @@ export function restoreNetwork(world: World, node: Node): void {
   world.onNodeChange(node)
 }
 
-/** The node's own timer has ended, or a person has asked for the former settings: also on a node that is cut off. */
+/**
+ * Rolls the network back, because the node's timer has fired or a user has requested it. This also works on a node that
+ * is cut off.
+ */
 export function returnNetwork(world: World, node: Node): void {
   const held = node.heldNetwork
   if (held?.state !== 'waiting') return
@@ -247,7 +256,7 @@ export function returnNetwork(world: World, node: Node): void {
   restoreNetwork(world, node)
 }
 
-/** A change that was made in PVE but not applied. `set` holds options with their names in the API. */
+/** Stages a network change as if it had been made in PVE but not applied. `set` holds options under their API names. */
 export function stageInterface(world: World, node: Node, iface: string, set: Interface): void {
   const rows = shownInterfaces(node)
   const before = rows.find((row) => row.iface === iface) ?? {

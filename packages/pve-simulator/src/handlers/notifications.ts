@@ -5,7 +5,7 @@ import { badParams, failure, noQuorum } from '../protocol/errors.ts'
 
 type Row = Record<string, unknown>
 
-/** `name=<name>,value=<base64>` for each. */
+/** Parses a list parameter whose entries have the form `name=<name>,value=<base64>`. */
 function pairs(call: Call, parameter: string): Record<string, string> | undefined {
   const value = call.params[parameter]
   if (value === undefined) return undefined
@@ -28,7 +28,7 @@ const hookRow = (hook: Webhook): Row => ({
   method: hook.method,
   body: Buffer.from(hook.body).toString('base64'),
   header: encoded(hook.headers),
-  // PVE returns only their names.
+  // PVE returns only the names of secrets.
   secret: Object.keys(hook.secrets).map((name) => `name=${name}`),
   ...(hook.comment === undefined ? {} : { comment: hook.comment }),
   ...(hook.disable ? { disable: 1 } : {}),

@@ -10,11 +10,11 @@ import { whole } from './ticket.ts'
 
 type Held = { realm: string; nonce: string; verifier: string; at: number }
 
-/** Each node keeps its own sign-ins for ten minutes (proxmox-openid: auth_state.rs). */
+/** Each node keeps its pending OpenID sign-ins for ten minutes (proxmox-openid: auth_state.rs). */
 const stateLife = 600
 const states = new WeakMap<Node, Map<string, Held>>()
 
-/** For realms without an issuer. */
+/** The built-in provider, for realms without an issuer. */
 let demoProvider: Promise<OpenIdProvider> | undefined
 
 const random = () => randomBytes(24).toString('base64url')
@@ -25,7 +25,7 @@ function realmOf(call: Call, name: string): OpenIdRealm {
   return realm
 }
 
-/** PVE's only error if the provider is unreachable or is not the expected one. */
+/** Runs OpenID discovery. PVE gives the same error whether the provider is unreachable or not the expected one. */
 async function discover({ issuer }: OpenIdRealm): Promise<Fields> {
   const base = issuer ?? (await (demoProvider ??= new OpenIdProvider().open())).issuer
   try {

@@ -38,8 +38,8 @@ async function replication(call: Call): Promise<Row[]> {
 }
 
 /**
- * After each failure a job waits longer, and it never runs while its target is offline (pve-guest-common:
- * src/PVE/ReplicationState.pm).
+ * When a replication job runs next. It waits longer after each failure, and never runs while its target is offline
+ * (pve-guest-common: src/PVE/ReplicationState.pm).
  */
 function nextSync({ world, node }: Call, job: ReplicationDescription, lastTry: number): number {
   const failures = job.fail_count ?? 0

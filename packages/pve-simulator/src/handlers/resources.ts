@@ -10,7 +10,7 @@ import { hastateOf, nodeHastate } from '../cluster/ha-view.ts'
 
 type Row = Record<string, unknown>
 
-/** The state of another node in the view of the node that answers: offline, silent for five minutes, or online. */
+/** Another node's state as the responding node sees it: offline, silent for five minutes, or online. */
 function shownNodeStatus(world: World, viewer: Node, node: Node): 'online' | 'offline' | 'unknown' {
   if (node !== viewer && !isSeen(viewer, node)) return 'offline'
   return heardOf(world, viewer, node.name) ? 'online' : 'unknown'

@@ -8,7 +8,7 @@ import { sizeOn, usedOn, type Storage } from '../world/storage.ts'
 
 type Row = Record<string, number>
 
-/** The interval in seconds and the number of points. PVE 9 has a finer resolution than PVE 8. */
+/** The step in seconds and the number of points of each time frame. PVE 9 has a finer resolution than PVE 8. */
 const frames: Readonly<Record<string, readonly [step: number, points: number]>> = {
   hour: [60, 60],
   day: [60, 1440],
@@ -87,7 +87,7 @@ function nodePoint(call: Call, node: Node, guests: readonly Guest[], time: numbe
   }
 }
 
-/** There is no data yet, or no such guest. */
+/** Throws PVE's error for a guest that has no data yet, or does not exist. */
 function noHistory(call: Call): never {
   const folder = call.world.pve === '8.4' ? 'pve2-vm' : 'pve-vm-9.0'
   const file = `/var/lib/rrdcached/db/${folder}/${call.vmid}`

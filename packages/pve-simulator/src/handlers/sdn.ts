@@ -4,7 +4,7 @@ import type { Interface } from '../world/node.ts'
 
 const pathOf = ({ zone, vnet }: VnetDescription): string => `/sdn/zones/${zone}/${vnet}`
 
-/** The rows in a node's list of interfaces (pve-network: src/PVE/Network/SDN.pm, get_local_vnets). */
+/** The VNet rows for a node's list of interfaces (pve-network: src/PVE/Network/SDN.pm, get_local_vnets). */
 export const localVnets = (call: Call): Interface[] =>
   call.node.vnets
     .filter((one) => call.may(pathOf(one), 'SDN.Audit', 'SDN.Use'))

@@ -266,7 +266,7 @@ async function volumeInfo(call: Call): Promise<Row> {
 
 const at = '/nodes/{node}/storage/{storage}'
 
-/** Uploads and downloads. */
+/** Handlers for uploads to a storage and downloads from a URL. */
 export const storageFileHandlers: Handlers = {
   [`GET ${at}/content/{volume}`]: volumeInfo,
   [`GET ${at}/import-metadata`]: importMetadata,

@@ -58,7 +58,7 @@ function figures(call: Call, storage: Storage): Row {
 }
 
 /**
- * PVE asks all storages of the node, even if only one is requested. So a hanging storage blocks the answer and a
+ * PVE queries all of a node's storages even if only one is requested, so a hanging storage blocks the response and a
  * worker.
  */
 async function askAll(call: Call, contents: readonly string[] = []) {
@@ -125,7 +125,10 @@ async function content(call: Call): Promise<Row[]> {
   )
 }
 
-/** Volumes without access are left out silently (pve-storage: src/PVE/Storage.pm, check_volume_access). */
+/**
+ * Whether the caller may see a backup. Inaccessible volumes are omitted silently (pve-storage: src/PVE/Storage.pm,
+ * check_volume_access).
+ */
 const maySeeBackup = (call: Call, { id }: Storage, vmid: number | undefined): boolean =>
   call.may(`/storage/${id}`, 'Datastore.Allocate') ||
   (vmid !== undefined && call.may(`/storage/${id}`, 'Datastore.AllocateSpace') && call.may(`/vms/${vmid}`, 'VM.Backup'))
@@ -150,7 +153,7 @@ function files(call: Call, storage: Storage): Row[] {
   }))
 }
 
-/** `local:9000/base-…/9010/vm-…`: the second volume is based on the first. */
+/** Returns a linked clone's base volume. In `local:9000/base-…/9010/vm-…`, the second volume is based on the first. */
 const parentOf = (volid: string): string | null => {
   const [folder = '', base = '', own] = volid.slice(volid.indexOf(':') + 1).split('/')
   return own === undefined ? null : `../${folder}/${base}`
@@ -195,7 +198,7 @@ async function add(call: Call): Promise<Row> {
   await needStorageFile(call, 'create storage failed')
   if (call.world.storages.has(id)) throw failure(`create storage failed: storage ID '${id}' already defined`)
   const server = call.text('server')
-  // The server is unreachable, or the folder should be a mount point but is not mounted.
+  // The server is unreachable, or the directory should be a mount point but is not mounted.
   if (server !== undefined && /\.99$|unreachable/.test(server))
     throw failure(`create storage failed: storage '${id}' is not online`)
   const mount = call.text('is_mountpoint') ?? 'no'
@@ -255,7 +258,7 @@ async function update(call: Call): Promise<Row> {
     const value = call.text(key)
     if (value !== undefined) storage.config[key] = value
   }
-  // pvestatd no longer asks a disabled storage, so it continues to work.
+  // pvestatd no longer polls a disabled storage, so it recovers from a hang.
   if (storage.disabled) for (const node of call.world.nodes.values()) node.hanging.delete(storage.id)
   call.world.touch()
   return { storage: storage.id, type: storage.type }

@@ -13,8 +13,8 @@ const tokenOf = (task: Task): Row => {
 }
 
 /**
- * All tasks with Sys.Audit on /, otherwise only the caller's own. PVE compares the full name of a token with that of
- * the owner, so a token sees none.
+ * Lists all tasks for a caller with Sys.Audit on /, and otherwise only the caller's own. PVE compares a token's full
+ * name with the task's owner, so a token sees none.
  */
 function clusterTasks(call: Call): Row[] {
   const { world, node } = call
@@ -84,7 +84,7 @@ function passes(call: Call, task: Task): boolean {
   )
 }
 
-/** Running tasks count as `unknown`. */
+/** Classifies a task for the status filter. Running tasks count as `unknown`. */
 function kindOf(task: Task): string {
   if (task.status === undefined || task.status === 'unexpected status') return 'unknown'
   if (task.status === 'OK') return 'ok'

@@ -4,7 +4,7 @@ import { pathOf } from '../world/storage.ts'
 
 const mib = 1024 ** 2
 
-/** A part of PVE's list, in the same form (pve-manager: PVE/APLInfo.pm). */
+/** A sample of PVE's list of container templates, in the same format (pve-manager: PVE/APLInfo.pm). */
 const listed = [
   { os: 'debian-13', version: '13.1-2', section: 'system', headline: 'Debian 13 Trixie (standard)', bytes: 124 * mib },
   {

@@ -11,14 +11,15 @@ type Row = Record<string, unknown>
 
 const refused = (): ApiError => new ApiError(401, 'authentication failure')
 
-/** The last time step of each secret, because a code is valid only once. */
+/** The last TOTP time step used with each secret, because a code is only valid once. */
 const usedSteps = new Map<string, number>()
 
 function login(call: Call): Row {
   const { world } = call
   const realm = call.text('realm')
   const given = call.needed('username')
-  // Also to a name with `@`, which may be a mail address (pve-access-control: src/PVE/API2/AccessControl.pm).
+  // The realm is appended even to a name with `@`, which may be an email address (pve-access-control:
+  // src/PVE/API2/AccessControl.pm).
   const userid = realm !== undefined ? `${given}@${realm}` : given
   const user = world.access.users.get(userid)
   if (!user || !isUsable(world, userid)) throw refused()

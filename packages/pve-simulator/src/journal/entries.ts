@@ -4,7 +4,7 @@ import type { World } from '../world/world.ts'
 import { bootEntries, downtimesOf, type Entry, eventsOf, firstBootOf, linkDown, serviceEntries } from './events.ts'
 
 const hour = 3600
-/** Routine entries exist for this long before now. */
+/** Routine journal entries go back this many seconds. */
 const routineSeconds = 8 * 24 * hour
 
 type Routine = Omit<Entry, 'time'> & { every: number }
@@ -85,8 +85,8 @@ const clusterLogEntries = (world: World, node: Node): Entry[] =>
     .map(({ time, tag, pid, user, msg }) => ({ time, unit: tag, source: `${tag}[${pid}]`, text: `<${user}> ${msg}` }))
 
 /**
- * A node's journal, oldest first. Not recorded: the texts resemble those of the real programs. The current second is left
- * out, because the order of its entries may still change.
+ * A node's journal, oldest first. The messages were not recorded, and only resemble those of the real programs. The
+ * current second is omitted, because the order of its entries may still change.
  */
 export function journalOf(world: World, node: Node): Entry[] {
   const boot = firstBootOf(node)
@@ -108,7 +108,7 @@ export function journalOf(world: World, node: Node): Entry[] {
 }
 
 const starts = new WeakMap<World, number>()
-/** The first time that a journal was read, for faults that a scenario has from its beginning. */
+/** When a journal was first read. Faults that a scenario starts with are logged from then on. */
 function startOf(world: World): number {
   const start = starts.get(world) ?? world.seconds()
   starts.set(world, start)

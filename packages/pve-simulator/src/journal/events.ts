@@ -1,13 +1,13 @@
 import type { Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 
-/** `time`: Unix seconds. `unit`: the systemd unit without `.service`, or `kernel`. */
+/** A journal entry. `time` is in Unix seconds, and `unit` is the systemd unit without `.service`, or `kernel`. */
 export type Entry = { readonly time: number; readonly unit: string; readonly source: string; readonly text: string }
 
 const keptEvents = 2000
 const events = new WeakMap<Node, Entry[]>()
 
-/** The entries that cannot be derived from the node's present state. */
+/** The journal entries that cannot be derived from the node's current state. */
 export const eventsOf = (node: Node): readonly Entry[] => events.get(node) ?? []
 
 const add = (node: Node, entries: readonly Entry[]): void =>
@@ -42,7 +42,7 @@ export function bootEntries(node: Node, time: number, kernel: string): Entry[] {
 export const logService = (world: World, node: Node, service: string): void =>
   add(node, serviceEntries(node, service, world.seconds()))
 
-/** Called before the node's time of boot and kernel change. */
+/** Logs a reboot. Call it before updating the node's boot time and kernel. */
 export function logBoot(world: World, node: Node): void {
   add(node, bootEntries(node, world.seconds(), node.nextKernel))
   downtimes.set(node, [...downtimesOf(node), { from: node.lostAt / 1000, to: world.seconds() }])
@@ -62,7 +62,7 @@ export const linkDown = (id: number): string => `  [KNET  ] link: host: ${id} li
 export function logMembers(world: World, node: Node, before: ReadonlySet<string>): void {
   const all = world.members()
   const left = all.filter(({ name }) => before.has(name) && !node.members.has(name))
-  // The first membership of a simulation has existed for long.
+  // The initial membership of a simulation is long established, so it is not logged.
   if (left.length === 0 && eventsOf(node).length === 0) return
   const present = all.filter(({ name }) => node.members.has(name)).map(({ id }) => id)
   const texts = [

@@ -1,4 +1,4 @@
-/** As PVE stores it. It never returns the values of `secrets`. */
+/** A webhook target as PVE stores it. PVE never returns the values of `secrets`. */
 export interface Webhook {
   readonly name: string
   readonly url: string

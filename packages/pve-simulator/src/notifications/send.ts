@@ -18,7 +18,7 @@ function valueAt(data: Data, path: string): unknown {
     : Object.entries(value).find(([name]) => name === rest.join('.'))?.[1]
 }
 
-/** The part of PVE's templates (Handlebars) that is documented for webhooks: values and three helpers. */
+/** Renders the subset of PVE's Handlebars templates that is documented for webhooks: values and three helpers. */
 export const render = (template: string, data: Data): string =>
   template.replace(/\{\{\s*(?:(json|escape|url-encode)\s+)?([\w.-]+)\s*\}\}/g, (_, helper: string, path: string) => {
     const value = valueAt(data, path)
@@ -30,7 +30,10 @@ export const render = (template: string, data: Data): string =>
 
 const isHere = (url: URL) => ['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname)
 
-/** Throws PVE's error. Requests stay on this machine: other addresses count as reached. */
+/**
+ * Sends a notification to a webhook, and throws PVE's error on failure. Requests never leave this machine: other
+ * addresses count as delivered.
+ */
 export async function sendTo(world: World, hook: Webhook, notification: Notification): Promise<void> {
   const data = { ...notification, timestamp: world.seconds(), secrets: hook.secrets }
   const url = URL.parse(render(hook.url, data))

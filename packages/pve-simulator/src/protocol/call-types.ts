@@ -10,7 +10,7 @@ export interface Param {
   readonly enum?: readonly (string | number)[]
   readonly requires?: string
   readonly format?: string
-  /** A property string (`key=value,key=value`) with its parts. */
+  /** The fields of a property string (`key=value,key=value`). */
   readonly properties?: Readonly<Record<string, Param>>
   readonly items?: Param
   readonly default_key?: number
@@ -21,14 +21,16 @@ export interface Param {
 export type Check = string | number | readonly Check[]
 
 export interface CallRow {
-  /** For each name, the index in the pool of parameters. `net[n]` means net0, net1 … */
+  /**
+   * Maps each parameter name to its index in the shared pool of parameters. `net[n]` stands for net0, net1 and so on.
+   */
   readonly params: Readonly<Record<string, number>>
   /** `all`: every user; `world`: no sign-in is needed. Without this and `check`, only root@pam's ticket is accepted. */
   readonly user?: string
   readonly check?: Check
-  /** Runs as root in pvedaemon, so it needs one of its three workers. */
+  /** Whether the call runs as root in pvedaemon, and so needs one of its three workers. */
   readonly protected?: boolean
-  /** Runs on the node named in the path. */
+  /** Whether the call is forwarded to the node named in the path. */
   readonly proxied?: boolean
   readonly ticketOnly?: boolean
   readonly open?: boolean

@@ -56,7 +56,7 @@ function problemOf(param: Param, value: Value, name: string): string | undefined
   }
   if (Array.isArray(value)) return `type check ('${param.type}') failed - got ARRAY`
   const text = typeof value === 'boolean' ? (value ? '1' : '0') : String(value)
-  // For numbers PVE checks the format first, then the limits; for texts, the length first.
+  // For numbers PVE checks the format first, then the limits; for strings, the length first.
   if (param.type === 'integer')
     return typeProblem(param, text) ?? shapeProblem(param, text, name) ?? limitProblem(param, text)
   return typeProblem(param, text) ?? limitProblem(param, text) ?? shapeProblem(param, text, name)
@@ -120,8 +120,8 @@ function perlPattern(source: string): RegExp {
 }
 
 /**
- * `key=value,key=value`, where the `default_key` may be left out. More spellings of booleans are allowed than in
- * parameters.
+ * Validates a property string (`key=value,key=value`), in which the `default_key` may be omitted. It allows more
+ * spellings of booleans than parameters do.
  */
 function propertyStringProblem(
   properties: Readonly<Record<string, Param>>,

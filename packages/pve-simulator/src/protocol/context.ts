@@ -5,16 +5,16 @@ import type { World } from '../world/world.ts'
 import { noQuorum } from './errors.ts'
 import type { Params, Value } from './check-params.ts'
 
-/** A call with checked parameters, on the node that carries it out. */
+/** An API call with validated parameters, on the node that executes it. */
 export class Call {
   readonly world: World
   readonly node: Node
   /** `user@realm` or `user@realm!token`. */
   readonly authid: string
   readonly params: Params
-  /** Fields beside `data` in the answer. */
+  /** Extra fields to put next to `data` in the response. */
   readonly beside: Record<string, unknown> = {}
-  /** A call that hangs on a storage blocks its worker for as long. */
+  /** Called when the call hangs on a storage, which blocks its worker for as long. */
   readonly onStuck: () => void
 
   constructor(given: { world: World; node: Node; authid: string; params: Params; onStuck?: () => void }) {

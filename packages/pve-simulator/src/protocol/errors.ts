@@ -1,6 +1,6 @@
 /**
- * An answer other than 200. PVE puts the first line of the error into the status line and, since pve-http-server 5.2.0,
- * the whole text into the body as `message`. Some layers answer with the status line only.
+ * An error response. PVE puts the first line of the error into the status line and, since pve-http-server 5.2.0, the
+ * whole text into the body as `message`. Some layers respond with the status line only.
  */
 export class ApiError extends Error {
   readonly status: number
@@ -15,7 +15,7 @@ export class ApiError extends Error {
   }
 }
 
-/** The answer to a plain `die` in a PVE handler. */
+/** The error response for a plain `die` in a PVE handler. */
 export const failure = (message: string): ApiError => new ApiError(500, message)
 
 export const badParams = (errors: Record<string, string>): ApiError =>

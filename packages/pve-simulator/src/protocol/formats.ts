@@ -77,7 +77,7 @@ const ofNetwork: Readonly<Record<string, (value: string) => string | undefined>>
   gw6: (v) => (ipv6.test(v) ? undefined : 'value does not look like a valid IPv6 address'),
 }
 
-/** Addresses in a container's network card and in `ipconfigN`. */
+/** Validates the addresses in a container's network card or in `ipconfigN`, and returns the error, if any. */
 export function addressProblem(value: string): string | undefined {
   const wrong = value.split(',').flatMap((part) => {
     const [key = '', text = ''] = part.split('=')

@@ -67,7 +67,7 @@ export class Listener {
       {
         key: this.#certificate.key,
         cert: this.#certificate.cert,
-        // pveproxy agrees on the same with each client.
+        // The same curves that pveproxy negotiates.
         ecdhCurve: 'X25519MLKEM768:X25519:P-256:P-384:P-521',
         keepAliveTimeout: 60_000,
         requestTimeout: 0,
@@ -91,8 +91,8 @@ export class Listener {
   }
 
   /**
-   * Takes over the same node in a new world, and closes connections with open requests. Returns false if it is another
-   * node.
+   * Hands this listener to the same node in a new world, and closes connections with open requests. Returns false if
+   * the node differs.
    */
   enter(world: World, name: string, { fingerprint }: Certificate): boolean {
     if (!this.#server || name !== this.name || fingerprint !== this.fingerprint) return false
@@ -116,7 +116,10 @@ export class Listener {
     for (const socket of this.#sockets) socket.destroy()
   }
 
-  /** A console: the call checks the ticket, and the offer at the port provides the screen. */
+  /**
+   * Upgrades a request to a console websocket: the call checks the ticket, and the console waiting at the port provides
+   * the screen.
+   */
   async #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
     const node = this.#world.nodes.get(this.name)
     if (!node || node.hung || node.frozen.has('pveproxy')) return

@@ -18,7 +18,7 @@ import { isInVersion } from './versions.ts'
 export interface Answer {
   readonly status: number
   readonly reason: string
-  /** Large data is already serialised. */
+  /** A body that is already serialized, for large responses. */
   readonly body: string | undefined
   /** JSON by default. */
   readonly contentType?: string
@@ -26,7 +26,7 @@ export interface Answer {
   readonly key: string
 }
 
-/** The steps of pveproxy for a request, in its order. */
+/** Handles a request in the same steps and order as pveproxy. */
 export async function answer(world: World, entry: Node, request: IncomingMessage): Promise<Answer> {
   const method = request.method ?? ''
   const url = request.url ?? ''
@@ -55,7 +55,7 @@ async function handle(world: World, entry: Node, asked: Asked): Promise<Answer> 
   const { request, method, path, seen } = asked
   const upload = isUpload(method, path)
   checkFraming(request, upload)
-  // Missing rights are reported before the file is read.
+  // Missing permissions are reported before the file is read.
   if (upload) authenticate(world, entry, method, request.headers)
   const given = upload ? await readUpload(request, entry.root - entry.rootUsed) : await readParams(request, asked.query)
   await needFileSystem(world, entry)

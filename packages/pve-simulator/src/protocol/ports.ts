@@ -5,15 +5,15 @@ import type { Server } from 'node:net'
 const isTaken = (error: unknown) => error instanceof Error && 'code' in error && error.code === 'EADDRINUSE'
 
 /**
- * Picks a port that stays this process's while it is closed, as it is while a node is off. It is below the range for
- * outgoing connections, and a UDP socket marks it as in use for other simulators.
+ * Reserves a port that stays this process's even while it is closed, as it is while a node is off. It is below the
+ * ephemeral range, and a UDP socket marks it as taken for other simulators.
  */
 async function reservePort(): Promise<number> {
   for (;;) {
     const port = 20_000 + Math.floor(Math.random() * 12_000)
     const marker = createSocket('udp4').unref()
     try {
-      // Not the same number, which a server with HTTP/3 needs for itself.
+      // The marker uses a different number, because a server with HTTP/3 needs the same UDP port for itself.
       await once(marker.bind(port + 20_000, '127.0.0.1'), 'listening')
       return port
     } catch (error) {

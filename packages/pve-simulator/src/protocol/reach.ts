@@ -4,7 +4,7 @@ import { isUp, runs, type Node } from '../world/node.ts'
 import type { World } from '../world/world.ts'
 import { ApiError } from './errors.ts'
 
-/** Requests between nodes: an error of AnyEvent::HTTP becomes the status line, without a body. */
+/** The error for a failed request between nodes. AnyEvent::HTTP's error becomes the status line, without a body. */
 const hop = (status: 595 | 596, text: string): ApiError => new ApiError(status, text, { emptyBody: true })
 
 const innerTimeout = 30

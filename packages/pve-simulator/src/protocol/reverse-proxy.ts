@@ -36,7 +36,7 @@ export class ReverseProxy {
     const port = ports[this.#turn % ports.length]
     this.#turn += 1
     if (port === undefined) return void client.destroy()
-    // The ports are this process's own.
+    // Verification is not needed, because the ports belong to this process.
     const node = connect({ host: '127.0.0.1', port, rejectUnauthorized: false }).setNoDelay()
     this.#clients.add(client)
     pipeline(client, node, client, () => {

@@ -36,7 +36,10 @@ function step(at: Branch, part: string): Branch {
 
 const tree = grow()
 
-/** The call of a path, if any. Otherwise PVE answers 501, also for a known path with a wrong method. */
+/**
+ * Finds the call for a method and path. If there is none, PVE responds with 501, even for a known path with the wrong
+ * method.
+ */
 export function findRoute(method: string, path: string): Route | undefined {
   const pathParams: Record<string, string> = {}
   let at = tree

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Params } from './check-params.ts'
 import { ApiError } from './errors.ts'
 
-/** The facts about an uploaded file. Its bytes are not kept. */
+/** Metadata about an uploaded file. Its content is not kept. */
 export interface Arrived {
   readonly bytes: number
   /** Only calculated if the client wants it compared. */
@@ -42,8 +42,8 @@ export function verifyImage(name: string, path: string, { head, bytes }: Arrived
 }
 
 /**
- * Reads a form with a file as PVE does: some fields, then the file; anything after it is ignored. PVE first stores the
- * file in /var/tmp, where this many bytes are free.
+ * Reads a multipart upload as PVE does: some fields, then the file; anything after it is ignored. PVE first stores the
+ * file in /var/tmp, which has `free` bytes available.
  */
 export async function readUpload(request: IncomingMessage, free: number): Promise<Params> {
   const type = String(request.headers['content-type'] ?? '')
@@ -91,7 +91,7 @@ export async function readUpload(request: IncomingMessage, free: number): Promis
 const tail = (before: Buffer, data: Buffer, length: number): Buffer =>
   Buffer.from((data.length >= length ? data : Buffer.concat([before, data])).subarray(-length))
 
-/** Everything before the first byte of the file; undefined if that has not arrived yet. */
+/** Parses everything before the first byte of the file; undefined if that has not fully arrived yet. */
 function readHead(data: Buffer, boundary: string): { params: Params; length: number } | undefined {
   const text = data.subarray(0, longestHead).toString('latin1')
   const file = text.indexOf('; filename="')

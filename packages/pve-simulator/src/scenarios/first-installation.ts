@@ -12,7 +12,7 @@ const tunnel = [
   'lxc.mount.entry: /dev/net/tun dev/net/tun none bind,create=file',
 ]
 
-/** Settings that people and scripts add to some of them. */
+/** Settings that users and scripts add to some of the containers. */
 const extras = new Map<string, Partial<GuestDescription>>([
   ['jellyfin', { config: { ...media, dev0: '/dev/dri/renderD128,gid=104' } }],
   ['frigate', { config: { mp0: '/mnt/cameras,mp=/media/frigate', dev0: '/dev/dri/renderD128,gid=104' } }],
@@ -70,7 +70,9 @@ const machines = [
   ),
 ]
 
-/** One node with the installer's defaults, twenty containers from helper scripts, and VMs with devices of the node. */
+/**
+ * One node with the installer's defaults, twenty containers from helper scripts, and VMs with passed-through devices.
+ */
 export const firstInstallation: Scenario = () => {
   const guests = [...apps.map(scripted), ...machines, container([123, 'steward', 'pve'], { disk: 4 }, { load: 0.01 })]
   const { tasks, volumes } = backupsOf(guests, 'local', 1)

@@ -2,7 +2,8 @@ import { container, day, homeNode, local, localLvm, machine, nas } from './build
 import type { Scenario } from './scenario.ts'
 
 /**
- * `walnut` was removed from the cluster, but not its folder: two guests are still listed on a node that does not exist.
+ * `walnut` was removed from the cluster, but its directory was not, so two guests are still listed on a node that does
+ * not exist.
  */
 export const ghostNode: Scenario = () => ({
   cluster: { name: 'grove', version: 6 },

@@ -1,7 +1,7 @@
 import { backupsOf, container, day, homeNode, local, localLvm, machine, nas } from './builders/common.ts'
 import type { Scenario } from './scenario.ts'
 
-/** No problems at all: a rule that finds something here is wrong. */
+/** A cluster without any problem. A rule that finds something here is wrong. */
 export const healthy: Scenario = () => {
   const guests = [
     machine([101, 'home-assistant', 'ash'], { storage: 'nas' }, { config: { tags: 'home' }, load: 0.05 }),

@@ -93,7 +93,7 @@ export const neglected: Scenario = () => ({
     local({ content: 'iso,vztmpl,backup,import,snippets' }),
     localLvm({ used: 240 * gib, growth: 9 * gib }),
     { id: 'tank', type: 'zfspool', content: 'images,rootdir', total: 460 * gib, used: 90 * gib, nodes: ['dusty'] },
-    // The folder is on a different file system on each node.
+    // The directory is on a different file system on each node.
     {
       id: 'pool',
       type: 'btrfs',

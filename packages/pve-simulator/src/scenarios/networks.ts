@@ -17,7 +17,7 @@ const withAddress = (address: string): Row => ({ method: 'static', address, netm
 const withGateway = (address: string): Row => ({ ...withAddress(address), gateway: address.replace(/\d+$/, '1') })
 const inOrder = (...rows: Row[]): Network => rows.map((row, at) => Object.assign({ priority: at + 3 }, row))
 
-/** The installer of PVE 9 pins the names of network cards. */
+/** The network as PVE 9's installer sets it up, with pinned card names. */
 export const installerNetwork = (address: string): Network =>
   inOrder(card('nic0'), { ...bridge('vmbr0', 'nic0'), ...withGateway(address) })
 

@@ -2,7 +2,7 @@ import type { Scenario } from './scenario.ts'
 import { homeLab } from './home-lab.ts'
 
 /**
- * The home lab with a reading token that is privilege-separated and has no rights: every answer is 200 with a short
+ * The home lab with a read token that is privilege-separated and has no permissions: every response is 200 with a short
  * list.
  */
 export const poorToken: Scenario = (flags) => {

@@ -9,7 +9,7 @@ const guests = [
   container([302, 'camera', 'blue'], {}, { run: 'stopped' }),
   machine([303, 'photos', 'blue'], {}, { run: 'stopped' }),
 ]
-/** Only backups from before the node died. */
+/** Keeps only the backups from before the node died. */
 const backups = backupsOf(guests, 'nas', 7).volumes.filter(({ age = 0 }) => age > 2 * day)
 
 /** One of three nodes died two days ago for good, and should be removed properly. */

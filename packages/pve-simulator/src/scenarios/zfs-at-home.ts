@@ -6,7 +6,7 @@ const tank = {
   name: 'tank',
   size: 3.6 * tib,
   alloc: 1.9 * tib,
-  // Harmless, and usual after an update.
+  // This status is harmless, and common after an update.
   status: 'Some supported and requested features are not enabled on the pool.',
 }
 

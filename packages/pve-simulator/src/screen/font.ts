@@ -1,4 +1,4 @@
-/** A font of 5 by 7 pixels in columns, with the lowest bit at the top, as in small displays. */
+/** A 5 by 7 pixel font, stored by column with the lowest bit at the top, as in small displays. */
 const columns: Readonly<Record<string, string>> = {
   A: '7e1111117e',
   B: '7f49494936',

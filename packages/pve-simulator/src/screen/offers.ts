@@ -35,7 +35,7 @@ export function offer(world: World, one: Offer): number {
 export const isOffered = (world: World, port: number, ticket: string): boolean =>
   offersIn(world).get(port)?.ticket === ticket
 
-/** Takes the offer for a connection; undefined if there is none, or if it is already taken. */
+/** Claims the console that is waiting at a port; undefined if there is none, or it has already been claimed. */
 export function withdraw(world: World, port: number): Offer | undefined {
   const all = offersIn(world)
   const one = all.get(port)

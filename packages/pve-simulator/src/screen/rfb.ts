@@ -83,7 +83,7 @@ export function showScreen(socket: WebSocket, { name, isOn }: Screen): void {
       if (message[0] === 4 && message[1] === 1) type(message.readUInt32BE(4))
       if (message[0] === 3) {
         isWaiting = true
-        // The client wants a complete picture.
+        // The client requests a full screen update.
         if (message[1] === 0) isChanged = true
         draw()
       }
@@ -111,7 +111,7 @@ function lengthOf(message: Buffer): number | null {
   return message.length < 8 ? null : 8 + message.readUInt32BE(4)
 }
 
-/** The size, 32 bits per pixel (red, green and blue with 8 bits each), and the name. */
+/** The VNC ServerInit message: the screen size, 32 bits per pixel (8 each for red, green and blue), and the name. */
 function greeting(name: string): Buffer {
   const head = Buffer.alloc(24)
   head.writeUInt16BE(width, 0)

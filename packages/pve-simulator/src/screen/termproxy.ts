@@ -2,7 +2,7 @@ import type { WebSocket } from 'ws'
 import type { Machine } from './machines.ts'
 import { type Shell, startShell } from './small-shell.ts'
 
-/** `refusal`: the error of the program behind the terminal, which then exits. */
+/** A text console. `refusal` is the error that the program behind it prints before exiting. */
 export type Terminal = { readonly user: string; readonly machine: Machine; readonly refusal: string | undefined }
 type Served = Terminal & { ticket: string; isOn: () => boolean }
 

@@ -31,25 +31,28 @@ interface FolderOptions {
   readonly hostKey: string
 }
 
-/** The dispatcher's files say whether the timer of the network runs, so the world is not asked. */
+/** The dispatcher's own files record whether the network rollback timer is running, so the world is not queried. */
 const timerUnits = 'case "$*" in daemon-reload | *steward-network.timer) exit 0 ;; esac\n'
 
 const guestFolders = { qemu: 'qemu-server', lxc: 'lxc' } as const
 
-/** The `/` of a simulated node. Its programs ask the world, and its files are written from the world before each command. */
+/**
+ * The root directory of a simulated node. Its programs query the world, and its files are regenerated from the world
+ * before each command.
+ */
 export class NodeFolder {
-  /** The forced command. */
+  /** The path of the dispatcher. */
   readonly dispatcher: string
   readonly #folder = mkdtempSync(join(tmpdir(), 'steward-simulated-node-'))
   readonly #root = join(this.#folder, 'root')
   readonly #network = new HeldNetworkFiles(this.#root)
-  /** The nodes whose folders were written into /etc/pve/nodes. */
+  /** The nodes whose directories were written into /etc/pve/nodes. */
   #written: string[] = []
 
   constructor({ node, control, text, hostKey }: FolderOptions) {
     const bin = join(this.#folder, 'bin')
     const standIn = join(import.meta.dirname, `stand-in${extname(import.meta.filename)}`)
-    // The dispatcher clears the environment.
+    // The dispatcher clears the environment, so the cache path has to be passed on explicitly.
     const cacheFolder = process.env['NODE_COMPILE_CACHE']
     const cache = cacheFolder ? `export NODE_COMPILE_CACHE='${cacheFolder}'\n` : ''
     for (const program of Object.keys(programs))
@@ -61,7 +64,7 @@ export class NodeFolder {
     write(join(bin, 'logger'), '#!/bin/sh\n', 0o755)
     write(join(bin, 'date'), `#!/bin/sh\ncat '${this.#at('now')}'\n`, 0o755)
     this.dispatcher = join(this.#folder, 'dispatch')
-    // The real one, except for the two lines with the paths of programs and files.
+    // This is the real dispatcher, except for the two lines that set the paths of programs and files.
     const withPrograms = replaceOnce(text, realPath, `PATH=${bin}:${realDirs}\n`)
     write(this.dispatcher, replaceOnce(withPrograms, '\nroot=\n', `\nroot=${this.#root}\n`), 0o755)
     write(this.#at('usr/local/sbin/steward-dispatch'), text, 0o755)
@@ -83,7 +86,7 @@ export class NodeFolder {
       if (runs(node, 'pve-cluster')) write(this.#at('etc/pve/.members'), membersText(world, node))
       write(this.#at(authorizedKeys), keysText(world))
     }
-    // Waits are shorter in a world that runs faster, so its seconds are too.
+    // The clock file runs at the world's speed, so that the dispatcher's waits get shorter too.
     write(this.#at('now'), `${Math.floor((world.now() / 1000) * world.scheduler.speed)}\n`)
     this.#fillSystem(node)
     for (const guest of world.guestsOn(node.name)) holdLock(this.#at('proc'), guest)
@@ -97,7 +100,7 @@ export class NodeFolder {
     this.#fillHostPaths(world, node)
   }
 
-  /** Those of all guests, because a guest may be about to move here. */
+  /** Creates the host paths of all guests in the cluster, because a guest may be about to move here. */
   #fillHostPaths(world: World, node: Node): void {
     for (const { path } of [...world.guests.values()].flatMap(hostPathsOf)) {
       const place = this.#at(normalize(path))
@@ -138,7 +141,7 @@ export class NodeFolder {
     }
   }
 
-  /** Applies to the world the changes that a command made to the files. */
+  /** Copies the changes that a command made to the files back into the world. */
   async takeOver(world: World, node: Node): Promise<void> {
     this.#network.takeOver(world, node)
     await this.#takeGuests(world)
@@ -200,7 +203,7 @@ function write(file: string, content: string, mode = 0o644): void {
 
 const listed = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : [])
 
-/** The owner of a guest's lock file, in the kernel's files about its process. */
+/** Writes the /proc entries that identify the process holding a guest's lock file. */
 function holdLock(proc: string, { type, vmid, flock: { owner } }: Guest): void {
   if (owner === undefined) return
   const folder = join(proc, String('task' in owner && isTask(owner.task) ? owner.task.pid : 4711))
@@ -240,7 +243,7 @@ function replaceOnce(text: string, from: string, to: string): string {
   return text.replace(from, to)
 }
 
-/** As pmxcfs writes it (pve-cluster: src/pmxcfs/status.c). */
+/** Renders /etc/pve/.members as pmxcfs writes it (pve-cluster: src/pmxcfs/status.c). */
 function membersText(world: World, node: Node): string {
   const { name, version } = world.cluster ?? { name: '', version: 0 }
   const members = world.members()

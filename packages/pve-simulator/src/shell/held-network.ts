@@ -10,19 +10,21 @@ const folder = 'var/lib/steward-network'
 const about = `${folder}/waiting/about`
 
 /**
- * The node's timer that takes an unconfirmed change of the network back. The dispatcher keeps its state in files; the
- * world plays the timer and the reload.
+ * Simulates the timer that rolls back an unconfirmed network change on a node. The dispatcher keeps its state in files;
+ * the world provides the timer and the reload.
  */
 export class HeldNetworkFiles {
   readonly #root: string
-  /** The text of the world's interfaces when it was last written: what a command adds to the file stays until then. */
+  /**
+   * The world's interfaces as last written to the file. Whatever a command adds to the file stays until they change.
+   */
   #written = ''
 
   constructor(root: string) {
     this.#root = root
   }
 
-  /** Before a command. */
+  /** Writes the network files. Call it before a command. */
   fill(node: Node): void {
     const rows = liveInterfaces(node).filter(({ priority }) => priority !== undefined)
     const text = `${fileText(rows, node.networkByPve).join('\n')}\n`
@@ -34,7 +36,7 @@ export class HeldNetworkFiles {
     this.#write(`${folder}/last`, `returned ${held.digest} 0\n`)
   }
 
-  /** After a command: it may have started the timer, or ended it. */
+  /** Reads the files back after a command, which may have started or stopped the timer. */
   takeOver(world: World, node: Node): void {
     const held = node.heldNetwork
     if (!existsSync(this.#at(about))) {
@@ -42,7 +44,7 @@ export class HeldNetworkFiles {
       return
     }
     const id = readFileSync(this.#at(about), 'utf8').trim()
-    // The timer may have ended during the command, which has not seen it.
+    // The timer may have fired during the command, without the command noticing.
     if (held?.id === id) return
     const [digest = '', , seconds] = id.split(' ')
     node.heldNetwork = { id, digest, before: [...liveInterfaces(node)], byPve: node.networkByPve, state: 'waiting' }
@@ -59,7 +61,7 @@ export class HeldNetworkFiles {
   }
 }
 
-/** Begins again with each boot. */
+/** Starts the rollback timer, which restarts at each boot. */
 function startTimer(world: World, node: Node, seconds: number): void {
   const { heldNetwork: held, bootedAt } = node
   world.scheduler.after(seconds, () => {

@@ -1,6 +1,6 @@
 import ssh2 from 'ssh2'
 
-/** The library sometimes creates a key that it cannot read (ssh2 1.17). */
+/** Generates an SSH key pair, and retries if ssh2 1.17 creates one that it cannot read itself. */
 export function makeKey(): { readonly private: string; readonly public: string } {
   for (;;) {
     const pair = ssh2.utils.generateKeyPairSync('ed25519')

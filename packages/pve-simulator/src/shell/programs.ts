@@ -30,7 +30,7 @@ const lockFile = (guest: Guest): string =>
     ? `/var/lock/qemu-server/lock-${guest.vmid}.conf`
     : `/run/lock/lxc/pve-config-${guest.vmid}.lock`
 
-/** Takes the flock first, then writes the configuration, which needs quorum. */
+/** Takes the guest's lock file first, then writes the configuration, which needs quorum. */
 async function changeConfig(world: World, node: Node, change: Change): Promise<Ran> {
   const guest = world.guests.get(change.vmid)
   const folder = change.type === 'qemu' ? 'qemu-server' : 'lxc'
@@ -61,11 +61,11 @@ interface Change {
   readonly says?: string
 }
 
-/** Without a lock it succeeds silently (qemu-server: src/PVE/CLI/qm.pm). */
+/** `qm unlock` succeeds silently if there is no lock (qemu-server: src/PVE/CLI/qm.pm). */
 const qm: Program = (world, node, [, vmid]) =>
   changeConfig(world, node, { vmid: Number(vmid), type: 'qemu', against: () => undefined })
 
-/** Without a lock it fails (pve-guest-common: src/PVE/AbstractConfig.pm, remove_lock). */
+/** `pct unlock` fails if there is no lock (pve-guest-common: src/PVE/AbstractConfig.pm, remove_lock). */
 const pct: Program = (world, node, [what, id]) => {
   const vmid = Number(id)
   if (what === 'unlock')
@@ -109,7 +109,7 @@ const systemctl: Program = (world, node, [what, service = '']) => {
 
 const isUpgrading = ({ upgrade }: Node): boolean => upgrade?.isOver === false
 
-/** Only the commands of `apt-get` that change nothing: the upgrade runs in a systemd unit. */
+/** Only the read-only commands of `apt-get` are simulated, because the upgrade runs in a systemd unit. */
 const aptGet: Program = (_, node, words) => {
   if (!words.includes('-s')) {
     const errors = refreshError(node)
@@ -179,7 +179,7 @@ const journalctl: Program = (world, node, words) => {
     lines.push(`${stampOf(world.seconds())} ${node.name} corosync[812]: parse error in config: Missing closing brace\n`)
   return ok(lines.length === 0 ? '-- No entries --\n' : lines.join(''))
 }
-/** `Thu, 17 Dec 2026 16:42:37 GMT` in the journal's form. */
+/** Formats a time as the journal prints it. */
 const stampOf = (seconds: number): string =>
   new Date(seconds * 1000).toUTCString().replace(/^\w+, (\d+) (\w+) \d+ (\S+) GMT$/, '$2 $1 $3')
 
@@ -247,8 +247,8 @@ const haManager: Program = (world, _, [, , what, name]) =>
   event('node-maintenance', world, { node: name, on: what === 'enable' })
 
 /**
- * The programs in a node's shell, which answer from the world. Each ends with the status of PVE's own program, as far
- * as known.
+ * The simulated programs in a node's shell. Each takes its output from the world, and exits with the same status as
+ * PVE's real program, as far as that is known.
  */
 export const programs: Readonly<Record<string, Program>> = {
   qm,
@@ -257,7 +257,7 @@ export const programs: Readonly<Record<string, Program>> = {
   'systemd-run': systemdRun,
   journalctl,
   'apt-get': aptGet,
-  // Only the upgrade in the systemd unit calls it, which the world simulates itself.
+  // dpkg is only called by the upgrade in the systemd unit, which the world simulates itself.
   dpkg: () => ok(),
   pvesm,
   'ha-manager': haManager,

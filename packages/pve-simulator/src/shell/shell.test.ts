@@ -124,7 +124,7 @@ describe('a simulated node’s shell', () => {
     await worldEvents['node-power-off']?.(simulator.world, { node: 'attic' })
     await worldEvents['quorum-expected']?.(simulator.world, { node: 'cellar', votes: 1 })
     expect(await move()).toEqual({ status: 0, output: 'moved to cellar\n' })
-    // Its disks have not moved.
+    // The guest's disks have not moved.
     expect([guest.node, guest.disksOn]).toEqual(['cellar', 'attic'])
   })
 

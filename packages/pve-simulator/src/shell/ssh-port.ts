@@ -11,13 +11,13 @@ interface Given {
   readonly world: () => World
   readonly name: string
   readonly control: string
-  /** The text of the forced command. */
+  /** The source of the dispatcher. */
   readonly dispatcher: string
 }
 
 /**
- * The SSH port of a node. It accepts root with any key, as if that were Steward's: each session runs the real
- * dispatcher and nothing else. So the installation commands are not needed here.
+ * The SSH port of a node. It accepts root with any key, and each session runs the real dispatcher and nothing else, so
+ * the installation commands are not needed.
  */
 export class SshPort {
   readonly name: string
@@ -62,7 +62,7 @@ export class SshPort {
     this.forget()
   }
 
-  /** The files that commands have written belong to the former world. */
+  /** Discards the files that commands have written, which belong to the previous world. */
   forget(): void {
     this.#folder?.remove()
     this.#folder = undefined
@@ -80,10 +80,10 @@ export class SshPort {
   }
 
   async #open(): Promise<void> {
-    // The protocol consists of many small messages.
+    // Disables Nagle's algorithm, because SSH sends many small messages.
     this.#listener = createServer({ noDelay: true }, (socket) => this.#server.injectSocket(socket))
     this.#port = await listen(this.#listener, this.#port).catch((error: NodeJS.ErrnoException) => {
-      // Another simulator took it while this node was off.
+      // Another simulator took the port while this node was off.
       if (error.code === 'EADDRINUSE' && this.#listener) return listen(this.#listener, 0)
       throw error
     })
@@ -129,7 +129,7 @@ export class SshPort {
   }
 }
 
-/** Accepts a key only with a signature. The question whether a key would be accepted is always answered with yes. */
+/** Accepts any key that comes with a signature. A query whether a key would be accepted always gets a yes. */
 function authenticate(context: AuthContext): void {
   if (context.method !== 'publickey' || context.username !== 'root') return context.reject(['publickey'])
   if (!context.signature || !context.blob) return context.accept()

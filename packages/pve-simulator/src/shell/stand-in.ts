@@ -2,11 +2,11 @@ import { request, type IncomingMessage } from 'node:http'
 import { json } from 'node:stream/consumers'
 
 /**
- * A program in a simulated node's shell, which asks the world for its output. A file with its name in the node's folder
- * starts it, with the control port, the node and its name before its own arguments.
+ * Stands in for a program in a simulated node's shell, and fetches its output from the world. A wrapper in the node's
+ * directory passes the control port, the node and the program's name before the program's own arguments.
  */
 const [control = '', node, program, ...words] = process.argv.slice(2)
-// It is started for each command, and loading `fetch` would take longer than everything else.
+// This script starts for every command, and loading `fetch` would take longer than everything else.
 const response = await new Promise<IncomingMessage>((resolve, reject) => {
   request(
     `${control}/shell`,

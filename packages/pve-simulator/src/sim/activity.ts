@@ -2,7 +2,7 @@ import { noise, smooth } from './random.ts'
 
 const day = 86400
 
-/** A factor from 0.4 to 2.1 for any moment: evenings are busier than nights, and minutes differ. */
+/** A load factor from 0.4 to 2.1 for any moment. Evenings are busier than nights, and it varies by the minute. */
 export function activity(seed: number, seconds: number): number {
   const jitter = 0.9 + 0.2 * noise(seed ^ 0x33, Math.floor(seconds / 10))
   const ofDay = 1 + 0.3 * Math.sin((2 * Math.PI * (seconds - 15 * 3600)) / day)

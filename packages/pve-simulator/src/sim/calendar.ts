@@ -1,8 +1,8 @@
 const days = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat']
 
 /**
- * The next time of a calendar event in Unix seconds. Its form is `02:30`, `sun 03:00`, `mon,thu 22:00` or `mon..fri
- * 22:00`.
+ * The next time that a calendar event fires, in Unix seconds. Supported forms are `02:30`, `sun 03:00`, `mon,thu 22:00`
+ * and `mon..fri 22:00`.
  */
 export function nextRun(schedule: string, after: number): number {
   const [, on = '', hour, minute] = /^(?:([a-z.,]+) )?(\d{1,2}):(\d{2})$/.exec(schedule) ?? []

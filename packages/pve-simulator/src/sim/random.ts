@@ -1,4 +1,4 @@
-/** Numbers that look random but are the same in every run. */
+/** Hashes a string to a number, to seed values that look random but are the same in every run. */
 export function hash(text: string): number {
   let value = 0x811c9dc5
   for (let index = 0; index < text.length; index += 1) {

@@ -22,10 +22,10 @@ export class Scheduler {
   #order = 0
   #wake: NodeJS.Timeout | undefined
   #stopped = false
-  /** Time passes only when it is advanced. */
+  /** If true, time only passes when it is advanced. */
   readonly #held: boolean
 
-  /** `begin`: the moment at which time stops; without it, wall time. */
+  /** With `begin`, time stands still at that moment until it is advanced. Without it, the clock follows wall time. */
   constructor(speed: number, begin?: number) {
     this.speed = speed
     this.#held = begin !== undefined
@@ -86,7 +86,7 @@ export class Scheduler {
     return Math.max(0, (this.#advancingTo - this.now()) / 1000)
   }
 
-  /** Resolves when no time is being advanced: until then, clocks show moments in between. */
+  /** Resolves once no time is being advanced. Until then, the clock shows intermediate moments. */
   arrived(): Promise<void> {
     return this.#advanced
   }
@@ -174,5 +174,5 @@ function sink(heap: Timer[], timer: Timer): void {
   heap[at] = timer
 }
 
-/** Lets all code run that waited for the last timer. */
+/** Yields to all code that was waiting for the last timer. */
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))

@@ -7,8 +7,8 @@ import type { World } from '../world/world.ts'
 import { burst, guestCpu, guestMemoryShare, nodeCpuBase } from './load.ts'
 
 /**
- * pvestatd's cycle, and the time for which pmxcfs keeps its data (pve-manager: PVE/Service/pvestatd.pm). Neither
- * depends on the speed: if only the second were shortened, a node's data would expire between two of its reports.
+ * pvestatd's cycle, and how long pmxcfs keeps its data (pve-manager: PVE/Service/pvestatd.pm). Neither depends on the
+ * simulation speed: if only the latter were shortened, a node's data would expire between two reports.
  */
 const cycle = 10
 const keptFor = 300
@@ -64,7 +64,7 @@ export function publish(world: World, node: Node): void {
   }
 }
 
-/** Task lists are sent at once, not with the cycle. */
+/** Task lists are broadcast immediately, not with pvestatd's cycle. */
 export function publishTasks(world: World, name: string, changed?: Task): void {
   const node = world.nodes.get(name)
   if (!node) return
@@ -89,7 +89,7 @@ export function nodeFigures(world: World, node: Node, now: number): Published['n
   }
 }
 
-/** Counters grow by the guest's activity since they were last read. */
+/** Advances a guest's I/O counters by its activity since they were last read. */
 export function count(guest: Guest, now: number, storageHangs: boolean): Guest['counters'] {
   const counters = guest.counters
   const seconds = (now - counters.at) / 1000

@@ -19,7 +19,7 @@ export class Flock {
   #mode: FlockMode = 'alone'
   #waiting: Waiter[] = []
 
-  /** The first holder. */
+  /** The first process that holds the lock. */
   get owner(): object | undefined {
     return [...this.#owners][0]
   }

@@ -78,7 +78,10 @@ export class Process implements Worker {
     pending?.reject(reason)
   }
 
-  /** Frees only what the kernel frees. The body never continues, so it cleans up nothing. */
+  /**
+   * Kills the process as SIGKILL does. Only what the kernel frees is released; the task body never resumes, so it
+   * cleans up nothing.
+   */
   vanish(): void {
     this.#gone = true
     if (this.#pending?.timer) this.#pending.timer.cancelled = true

@@ -8,7 +8,9 @@ export interface TaskRow {
   readonly task: Task
   readonly endtime: number | undefined
   readonly status: string | undefined
-  /** The task began or ended with this broadcast, and has not been read back from the file of active tasks yet. */
+  /**
+   * Whether the task began or ended with this broadcast, and has not yet been read back from the file of active tasks.
+   */
   readonly fresh: boolean
 }
 
@@ -55,7 +57,7 @@ export class TaskStore {
     void this.#run(worker, body)
   }
 
-  /** Ends a task. The worker cleans up, unless `hard` is set: then nothing does, and the log does not show the end. */
+  /** Stops a task. The worker cleans up unless `hard` is set, in which case the log does not show the end either. */
   stop(task: Task, hard = false, text = task.interruptText): void {
     const worker = task.worker
     if (!(worker instanceof Process)) return
@@ -82,7 +84,7 @@ export class TaskStore {
     return (this.byNode.get(node) ?? []).filter((task) => task.endtime === undefined)
   }
 
-  /** At most 25 per node: running tasks first, then the newest. */
+  /** The tasks that a node broadcasts: at most 25, running ones first, then the newest. */
   broadcast(node: string, changed?: Task): TaskRow[] {
     const all = this.byNode.get(node) ?? []
     const running = all.filter((task) => task.endtime === undefined)

@@ -1,7 +1,7 @@
 import type { Flock, FlockMode } from './flock.ts'
 import type { UpidParts } from './upid.ts'
 
-/** The signal that ended a task: after SIGTERM it cleans up, after SIGKILL it does not. */
+/** Thrown inside a task that a signal has stopped. After SIGTERM the task cleans up; after SIGKILL it does not. */
 export class Interrupt extends Error {}
 
 export interface Task extends UpidParts {
@@ -13,11 +13,13 @@ export interface Task extends UpidParts {
   worker: Worker | undefined
   /** The error after an interrupt. */
   interruptText: string
-  /** Killed with its node: the task has no end until the node boots. */
+  /** Whether the task died with its node. It has no end time until the node boots. */
   orphaned: boolean
 }
 
-/** The tools for the body of a task. Everything that takes time uses them, so that it can be interrupted. */
+/**
+ * The operations available to a task's body. Everything that takes time must use them, so that it can be interrupted.
+ */
 export interface Worker {
   readonly task: Task
   log(line: string): void

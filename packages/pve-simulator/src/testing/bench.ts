@@ -19,7 +19,7 @@ export interface Question {
   readonly form?: Readonly<Record<string, string | number>> | string
   readonly json?: unknown
   readonly headers?: Readonly<Record<string, string>>
-  /** `token`: the reading token; `root`, `lena@pve` …: a ticket of that user; `none`. */
+  /** Who sends the request: `token` for the read token, a user such as `root` or `lena@pve` for a ticket, or `none`. */
   readonly as?: string
 }
 

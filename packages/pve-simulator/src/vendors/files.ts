@@ -4,9 +4,9 @@ import type { VendorTrouble } from './troubles.ts'
 
 /** An image that a distribution publishes. */
 export interface VendorFile {
-  /** The address of this build. */
+  /** The URL of this build. */
   readonly url: string
-  /** The address that always has the newest build. */
+  /** The URL that always points to the newest build. */
   readonly moving?: string
   readonly bytes: number
   /** The size of the disk in the image. */
@@ -138,7 +138,7 @@ export const versionTexts: Readonly<Record<string, string>> = {
 }
 
 const addressesOf = ({ url, moving }: VendorFile): string[] => (moving === undefined ? [url] : [url, moving])
-/** Mirrors have each vendor's tree in a different folder, so files are found by the end of the address. */
+/** Mirrors keep each vendor's tree in a different directory, so files are matched by the end of the URL. */
 const tail = (url: string): string => url.split('/').slice(-2).join('/')
 const isMirror = (url: string): boolean => /^https:\/\/mirrors?\./.test(url)
 
@@ -147,7 +147,7 @@ export const findFile = (url: string): VendorFile | undefined =>
     isMirror(url) ? tail(one.url) === tail(url) : addressesOf(one).some((address) => address === url),
   )
 
-/** All names in a folder, without subfolders. */
+/** Lists the file names in a directory, without subdirectories. */
 export function listFolder(folder: string): string[] {
   const below = files.flatMap(addressesOf).flatMap((url) => (url.startsWith(folder) ? [url.slice(folder.length)] : []))
   return [...new Set(below.map((name) => (name.includes('/') ? `${name.split('/')[0] ?? ''}/` : name)))]
@@ -159,7 +159,9 @@ export const troubleAt = (world: World, url: string): VendorTrouble | undefined 
 type Algorithm = 'sha256' | 'sha512'
 const digest = (algorithm: string, text: string): string => createHash(algorithm).update(text).digest('hex')
 
-/** The checksum in the vendor's list, and that of the download. They only differ if there is trouble. */
+/**
+ * The checksum in the vendor's list. It only differs from that of the download if a vendor fault is being simulated.
+ */
 export function sumOf(world: World, { url }: VendorFile, algorithm: Algorithm): string {
   return digest(algorithm, `${url} ${world.published.has(url) ? 'new' : ''}`)
 }

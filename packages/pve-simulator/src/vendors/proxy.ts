@@ -5,12 +5,13 @@ import type { World } from '../world/world.ts'
 import { answerWeb } from './web.ts'
 
 /**
- * The control port is also an HTTP proxy to the simulated internet. Requests to the proxy contain a complete address.
+ * Whether a request is for the simulated internet, for which the control port acts as an HTTP proxy. Proxy requests
+ * contain an absolute URL.
  */
 export const isOutside = ({ url }: IncomingMessage): boolean => /^https?:\/\//.test(url ?? '')
 
 export function serveOutside(world: World, request: IncomingMessage, response: ServerResponse): void {
-  // Services that receive messages; here they are ignored.
+  // Accepts and discards messages to notification services.
   if (request.method === 'POST') return void response.writeHead(200).end('ok')
   const answer = answerWeb(world, request.url ?? '')
   if (answer === 'slow') return

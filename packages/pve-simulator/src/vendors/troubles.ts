@@ -1,6 +1,6 @@
 /**
- * Trouble at a vendor's host. `other-file`: the download does not match the checksum. `published`: a new build with the
- * same name is published after the checksum was read and before the download.
+ * A simulated fault at a vendor's host. With `other-file`, the download does not match the checksum. With `published`,
+ * a new build appears under the same name between reading the checksum and downloading.
  */
 export type VendorTrouble = 'away' | 'slow' | 'broken' | 'other-file' | 'published'
 export const vendorTroubles: readonly VendorTrouble[] = ['away', 'slow', 'broken', 'other-file', 'published']

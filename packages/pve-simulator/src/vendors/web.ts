@@ -34,7 +34,7 @@ const magics: readonly (readonly [RegExp, string])[] = [
 /** A sign-in page, which some hosts return instead of a file. */
 const signIn = Buffer.from('<html><body>Please sign in</body></html>\n')
 
-/** Files with another ending are qcow2 images, like most disks of distributions. */
+/** The first bytes of a file. Unknown extensions are treated as qcow2, like most distribution images. */
 function startOf(url: string): Buffer {
   const { pathname } = new URL(url)
   if (pathname.endsWith('.iso')) return Buffer.concat([Buffer.alloc(32_769), Buffer.from('CD001')])
@@ -45,9 +45,8 @@ function startOf(url: string): Buffer {
 }
 
 /**
- * The answer of an address in the simulated internet: the distributions' hosts, and all others. Addresses with
- * `redirect` redirect, those with `nope` are not found, and those with `sign-in` return a page, whatever the file is
- * called.
+ * Responds to a URL in the simulated internet. URLs that contain `redirect` redirect, those with `nope` are not found,
+ * and those with `sign-in` return a web page whatever the file is called.
  */
 export function answerWeb(world: World, url: string): Page | 'broken' | 'slow' {
   const trouble = troubleAt(world, url)

@@ -1,6 +1,6 @@
 import type { AclDescription, UserDescription } from './description.ts'
 
-/** The users of every scenario. Their passwords are public on purpose, because they protect nothing. */
+/** The password of every scenario's users. It is public on purpose, because it protects nothing. */
 export const demoPassword = 'steward-demo'
 export const ottoSecret = 'JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP'
 export const ottoCodes = ['c0de-0000-1111-2222', 'c0de-3333-4444-5555', 'c0de-6666-7777-8888']
@@ -38,7 +38,7 @@ export const demoUsers = (poorToken: boolean): UserDescription[] => [
 export function demoAcl(mayUse: readonly number[]): AclDescription[] {
   const admin = (ugid: string): AclDescription[] => [
     { path: '/', ugid, roleid: 'PVEAuditor' },
-    // An entry closer to a path replaces the one above, so the right to read must be repeated.
+    // An ACL entry closer to a path replaces the one above, so read permission must be repeated.
     { path: '/vms', ugid, roleid: 'PVEVMAdmin' },
     { path: '/vms', ugid, roleid: 'PVEAuditor' },
   ]

@@ -105,7 +105,7 @@ function addAccess(world: World, description: WorldDescription): void {
 
 function addHa(world: World, description: WorldDescription): void {
   const { masterGoneFor = 0 } = description.ha ?? {}
-  // PVE 8 does not support this.
+  // PVE 8 cannot disarm HA.
   const disarmed = world.pve !== '8.4' && (description.ha?.disarmed ?? false)
   world.haArmed = disarmed ? 'disarmed' : 'armed'
   const first = world.members()[0]
@@ -163,7 +163,7 @@ function addTask(world: World, given: TaskDescription): void {
   })
 }
 
-/** All nodes have been up for a while and know each other's data before the troubles of the scenario begin. */
+/** Lets all nodes run for a while and exchange their data before the scenario's faults begin. */
 function settleFirst(world: World, description: WorldDescription): void {
   description.cut?.forEach((group, index) => {
     for (const name of group) world.networkGroup.set(name, index + 1)
@@ -200,7 +200,7 @@ function hangStorage(world: World, nodes: readonly string[], id: string, since: 
   }
 }
 
-/** The last figures of an offline node are kept for five minutes. */
+/** The last metrics of an offline node are kept for five minutes. */
 function rememberLost(world: World): void {
   for (const lost of world.nodes.values()) {
     if (lost.power !== 'off') continue

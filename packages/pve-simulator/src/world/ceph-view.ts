@@ -2,7 +2,7 @@ import type { Ceph, Osd } from './ceph.ts'
 import type { Node } from './node.ts'
 import type { World } from './world.ts'
 
-/** The state as the monitors that a node reaches know it. */
+/** Ceph's state according to the monitors that a node can reach. */
 export interface CephView {
   readonly quorum: readonly string[]
   readonly down: readonly Osd[]

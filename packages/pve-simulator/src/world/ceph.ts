@@ -3,11 +3,11 @@ import type { CephDescription } from './description.ts'
 export interface Osd {
   readonly id: number
   readonly node: string
-  /** The daemon is down although its node runs. */
+  /** Whether the daemon is down although its node is running. */
   readonly stopped: boolean
 }
 
-/** One pool with three copies, each on another host, of which two are needed. */
+/** A simulated Ceph cluster: one pool with three replicas on different hosts, of which two are required. */
 export interface Ceph {
   readonly installedOn: readonly string[]
   readonly osds: readonly Osd[]

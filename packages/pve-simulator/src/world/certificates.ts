@@ -10,8 +10,8 @@ export interface Certificate {
 const known = new Map<string, Promise<Certificate>>()
 
 /**
- * Certificates are kept until the process ends, so that a trusted fingerprint stays valid after a change of scenario
- * and back.
+ * Returns a node's certificate. Certificates are cached until the process ends, so that a trusted fingerprint stays
+ * valid after switching scenarios and back.
  */
 export function certificateFor(scenario: string, node: string, serial: number, days: number): Promise<Certificate> {
   const id = `${scenario} ${node} ${serial} ${days}`

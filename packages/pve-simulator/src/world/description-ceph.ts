@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { amount, type Given } from './description-node.ts'
 
 export const Ceph = z.strictObject({
-  /** The health apart from what follows from stopped nodes, stopped OSDs and flags. */
+  /** The base health, before stopped nodes, stopped OSDs and flags are taken into account. */
   health: z.enum(['HEALTH_OK', 'HEALTH_WARN', 'HEALTH_ERR']),
   /** Ceph's names of the failing checks, such as OSD_DOWN. */
   checks: z.array(z.string()).exactOptional(),
@@ -23,7 +23,7 @@ export const Ceph = z.strictObject({
       }),
     )
     .exactOptional(),
-  /** Such as `noout`. */
+  /** OSD flags, such as `noout`. */
   flags: z.array(z.string()).exactOptional(),
   /** Seconds for which placement groups stay degraded after a node with OSDs has booted. The default is 90. */
   recovery: amount.exactOptional(),

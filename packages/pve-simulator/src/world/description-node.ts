@@ -10,10 +10,10 @@ type Frozen<T> = T extends readonly (infer One)[]
 
 export const amount = z.number().min(0)
 
-/** In PVE's form: `onboot: 1`, `memory: "2048"`. */
+/** Option values in PVE's format, such as `onboot: 1` or `memory: "2048"`. */
 export const values = z.record(z.string(), z.union([z.string(), z.number()]))
 
-/** PVE's own repositories: true is enabled, false is disabled, left out means that there is none. */
+/** PVE's own repositories: true if enabled, false if disabled, and omitted if not configured. */
 const Repositories = z.strictObject({
   enterprise: z.boolean().exactOptional(),
   noSubscription: z.boolean().exactOptional(),
@@ -52,7 +52,7 @@ const Zfs = z.strictObject({
   name: z.string(),
   size: amount,
   alloc: amount,
-  /** Percent. */
+  /** Fragmentation in percent. */
   frag: amount.exactOptional(),
   health: z.string().exactOptional(),
   status: z.string().exactOptional(),
@@ -86,7 +86,7 @@ const ThinPool = z.strictObject({
 const Package = z.strictObject({
   Package: z.string(),
   Version: z.string(),
-  /** Left out if the package is not installed yet. */
+  /** Omitted if the package is not installed yet. */
   OldVersion: z.string().exactOptional(),
   Title: z.string().exactOptional(),
   Origin: z.string().exactOptional(),
@@ -97,7 +97,7 @@ const Package = z.strictObject({
 })
 export type PackageDescription = Given<typeof Package>
 
-/** The name is also used in certificates and addresses. */
+/** A node's name, which is also used in certificates and addresses. */
 const nodeName = z.string().regex(/^[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?$/, 'a host name without dots')
 
 export const Node = z.strictObject({
@@ -113,14 +113,17 @@ export const Node = z.strictObject({
   uptime: amount.exactOptional(),
   /** Seconds since the loss of power. */
   offFor: amount.exactOptional(),
-  /** Not a member: removed from corosync.conf (a ghost if guests are still listed on it), or waiting to join. */
+  /**
+   * False for a node that was removed from corosync.conf (a ghost if guests are still listed on it), or that has yet to
+   * join.
+   */
   member: z.boolean().exactOptional(),
   cpus: amount.exactOptional(),
   model: z.string().exactOptional(),
-  /** As in /proc/cpuinfo. */
+  /** The CPU flags, as in /proc/cpuinfo. */
   cpuFlags: z.string().exactOptional(),
   memory: amount.exactOptional(),
-  /** The memory that is used without the guests. */
+  /** The memory that the node uses apart from its guests. */
   ownMemory: amount.exactOptional(),
   /** The size of ZFS's cache, which Linux counts as used memory. */
   arc: amount.exactOptional(),
@@ -129,8 +132,7 @@ export const Node = z.strictObject({
   root: amount.exactOptional(),
   rootUsed: amount.exactOptional(),
   /**
-   * The share of the processors that is used without the guests: the mean of a day, or `cpu`, the value at the
-   * beginning.
+   * The node's CPU usage apart from its guests, as a fraction: `load` is the daily mean, and `cpu` the initial value.
    */
   load: amount.exactOptional(),
   cpu: amount.exactOptional(),

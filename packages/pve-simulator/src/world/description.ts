@@ -4,9 +4,9 @@ import { amount, Node, values, type Given } from './description-node.ts'
 import type { pveVersions } from './pve-versions.ts'
 
 /**
- * A world as plain data, used by scenarios, world files and the conformance test. Optional fields have defaults that
- * fit a home lab. These schemas are the only list of the fields: types come from them, and docs/world-file.md describes
- * the file.
+ * This file describes a world as plain data, for scenarios, world files and the conformance test. Optional fields
+ * default to values that fit a home lab. The types are inferred from these schemas, and docs/world-file.md documents
+ * the file format.
  */
 export type PveVersion = (typeof pveVersions)[number]
 export type * from './description-ceph.ts'
@@ -45,7 +45,7 @@ const Cluster = z.strictObject({
   expected: amount.exactOptional(),
 })
 
-/** A VNet of the SDN, which has been applied. */
+/** An SDN VNet that has been applied. */
 const Vnet = z.strictObject({
   vnet: z.string(),
   zone: z.string(),
@@ -76,7 +76,7 @@ const Volume = z.strictObject({
   size: amount,
   used: amount.exactOptional(),
   vmid: vmid.exactOptional(),
-  /** Seconds since the creation. */
+  /** Seconds since the volume was created. */
   age: amount.exactOptional(),
   parent: z.string().exactOptional(),
   notes: z.string().exactOptional(),
@@ -104,9 +104,9 @@ const Storage = z.strictObject({
   nodes: z.array(z.string()).exactOptional(),
   disabled: z.boolean().exactOptional(),
   total: amount,
-  /** In total for a shared storage, otherwise on each node. */
+  /** The bytes used: in total for a shared storage, and otherwise on each node. */
   used: amount.exactOptional(),
-  /** By node, if a local storage differs between nodes. */
+  /** The size by node, if a local storage differs between nodes. */
   totalOn: z.record(z.string(), amount).exactOptional(),
   usedOn: z.record(z.string(), amount).exactOptional(),
   /** Bytes by which the used space grows per day. */
@@ -141,9 +141,12 @@ export type RunState = Given<typeof RunState>
 export const runStates: readonly RunState[] = RunState.options
 
 /**
- * `obedient`: shuts down in a few seconds. `ignores-acpi`: the power button does nothing. `frozen-qemu`: the process is
- * stopped and answers nothing. `writes-to-dead-storage`: only SIGKILL ends it. `powers-off`: shuts itself down soon
- * after every start.
+ * How a guest reacts to power actions:
+ * - `obedient`: shuts down in a few seconds.
+ * - `ignores-acpi`: the power button does nothing.
+ * - `frozen-qemu`: the process is stopped and never responds.
+ * - `writes-to-dead-storage`: only SIGKILL ends it.
+ * - `powers-off`: shuts itself down soon after every start.
  */
 const Behaviour = z.enum(['obedient', 'ignores-acpi', 'frozen-qemu', 'writes-to-dead-storage', 'powers-off'])
 export type Behaviour = Given<typeof Behaviour>
@@ -167,9 +170,9 @@ const Guest = z.strictObject({
   config: values.exactOptional(),
   /** A container's raw lines, such as `lxc.cgroup2.devices.allow: c 10:200 rwm`. */
   lxc: z.array(z.string().regex(/^lxc\.[\w.-]+\s*[:=].*$/, 'a line such as "lxc.cap.drop: sys_time"')).exactOptional(),
-  /** `config` is complete: the usual options of new guests are not added. */
+  /** If true, `config` is complete, and the default options of new guests are not added. */
   complete: z.boolean().exactOptional(),
-  /** Usual options of new guests that this guest does not have. */
+  /** Default options of new guests that this guest does not have. */
   without: z.array(z.string()).exactOptional(),
   pending: values.exactOptional(),
   /** Options that are removed at the next start. */
@@ -181,9 +184,9 @@ const Guest = z.strictObject({
   behaviour: Behaviour.exactOptional(),
   /** Seconds from the start until the guest reacts to the power button and the agent answers. */
   bootTime: amount.exactOptional(),
-  /** The guest agent: it answers, answers but runs no commands, or is not there. */
+  /** Whether the guest agent responds, responds but runs no commands, or is absent. */
   agent: z.enum(['alive', 'refuses', 'dead']).exactOptional(),
-  /** The share of the processors that is used: the mean of a day, or `cpu`, the value at the beginning. */
+  /** The guest's CPU usage as a fraction: `load` is the daily mean, and `cpu` the initial value. */
   load: amount.exactOptional(),
   cpu: amount.exactOptional(),
   memoryUse: amount.exactOptional(),
@@ -239,14 +242,14 @@ const Acl = z.strictObject({
 export type AclDescription = Given<typeof Acl>
 
 const Access = z.strictObject({
-  /** Only these accounts and root@pam, without the demo accounts and the reading token. */
+  /** If true, only these accounts and root@pam exist, without the demo accounts and the read token. */
   bare: z.boolean().exactOptional(),
   users: z.array(User).exactOptional(),
   roles: z.record(z.string(), z.array(z.string())).exactOptional(),
   groups: z.record(z.string(), z.string()).exactOptional(),
   acl: z.array(Acl).exactOptional(),
   pools: z.array(Pool).exactOptional(),
-  /** OpenID. Without an issuer, users sign in at a simulated provider. */
+  /** OpenID realms. Without an issuer, users sign in at a simulated provider. */
   realms: z
     .array(
       z.strictObject({
@@ -259,7 +262,7 @@ const Access = z.strictObject({
       }),
     )
     .exactOptional(),
-  /** LDAP and Active Directory. Their users are in `users`, such as `anna@example.org@office`. */
+  /** LDAP and Active Directory realms. Their users are listed in `users`, such as `anna@example.org@office`. */
   directories: z
     .array(
       z.strictObject({
@@ -270,7 +273,7 @@ const Access = z.strictObject({
       }),
     )
     .exactOptional(),
-  /** The reading token is privilege-separated and has no rights of its own. */
+  /** If true, the read token is privilege-separated and has no permissions of its own. */
   poorReadingToken: z.boolean().exactOptional(),
 })
 
@@ -339,14 +342,17 @@ const Task = z.strictObject({
   /** Seconds until a running task ends; by default it never does. */
   remaining: amount.exactOptional(),
   endsAs: z.string().exactOptional(),
-  /** A running task that holds the guest's lock, like a waiting shutdown. */
+  /** Whether the running task holds the guest's lock, as a waiting shutdown does. */
   holdsLock: z.boolean().exactOptional(),
 })
 export type TaskDescription = Given<typeof Task>
 
 /**
- * `backup`: a vzdump of one guest after the other; `restart`: a reboot of a guest; `update`: a package refresh;
- * `chore`: in turn an open console, a download of an image and a package refresh, 30 seconds each.
+ * Background activity in a world:
+ * - `backup`: a vzdump of one guest after another.
+ * - `restart`: a reboot of a guest.
+ * - `update`: a package refresh.
+ * - `chore`: an open console, an image download and a package refresh in turn, for 30 seconds each.
  */
 const Life = z.strictObject({
   kind: z.enum(['backup', 'restart', 'update', 'chore']),
@@ -359,7 +365,7 @@ const Life = z.strictObject({
 export type LifeDescription = Given<typeof Life>
 
 export const World = z.strictObject({
-  /** Left out if the nodes are not a cluster (normally there is only one then). */
+  /** Omitted if the nodes are not a cluster, which normally means that there is only one. */
   cluster: Cluster.exactOptional(),
   nodes: z.array(Node).min(1),
   storages: z.array(Storage).exactOptional(),
@@ -381,7 +387,7 @@ export const World = z.strictObject({
   /** The name of a reverse proxy in front of all nodes. */
   proxy: z.string().exactOptional(),
   vnets: z.array(Vnet).exactOptional(),
-  /** Left out if Ceph is not installed. */
+  /** Omitted if Ceph is not installed. */
   ceph: Ceph.exactOptional(),
   options: z.record(z.string(), z.string()).exactOptional(),
   /** Past tasks, and tasks that are running at the beginning. */

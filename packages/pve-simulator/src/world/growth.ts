@@ -6,7 +6,7 @@ import type { World } from './world.ts'
 const step = 600
 const day = 86_400
 
-/** Storages that fill up. The speed of the simulator does not matter here, as for statistics. */
+/** Starts filling the storages that grow. Like the statistics, this ignores the simulation speed. */
 export function startGrowth(world: World, storages: readonly StorageDescription[]): void {
   for (const { id, growth } of storages)
     if (growth !== undefined) world.scheduler.every(step * world.scheduler.speed, () => grow(world, id, growth))

@@ -57,9 +57,9 @@ export interface Guest {
   execs: Map<number, { until: number; output: string }>
   /** Files in the guest that tests or Steward read. */
   files: Map<string, string>
-  /** The process is saving or loading memory and does not answer. */
+  /** Whether the process is saving or loading memory, and so does not respond. */
   busy: boolean
-  /** File systems are frozen by `fsfreeze-freeze`. */
+  /** Whether the file systems are frozen by `fsfreeze-freeze`. */
   frozen: boolean
 }
 
@@ -216,13 +216,13 @@ export const isBooted = (guest: Guest, now: number, speed: number): boolean =>
 
 const units: Record<string, number> = { K: 1024, M: 1024 ** 2, G: 1024 ** 3, T: 1024 ** 4 }
 
-/** `32G` → bytes. */
+/** Parses a size such as `32G` into bytes. */
 export function bytesOf(size: string): number {
   const [, number, unit] = /^(\d+(?:\.\d+)?)([KMGT]?)$/.exec(size) ?? []
   return number === undefined ? 0 : Math.round(Number(number) * (units[unit ?? ''] ?? 1))
 }
 
-/** bytes → `32G`: the largest unit that divides it, as PVE writes it. */
+/** Formats bytes as PVE does, such as `32G`, with the largest unit that divides evenly. */
 export function sizeText(bytes: number): string {
   const unit = ['T', 'G', 'M', 'K'].find((one) => bytes >= (units[one] ?? 1) && bytes % (units[one] ?? 1) === 0)
   return unit === undefined ? String(bytes) : `${bytes / (units[unit] ?? 1)}${unit}`
@@ -253,7 +253,7 @@ export function parseDrive(key: string, value: ConfigValue): Drive {
   }
 }
 
-/** An ISO image may also have the word in its name. */
+/** Whether a volume is a cloud-init drive. An ISO image that merely has the word in its name does not count. */
 export const isCloudInitVolume = (volid: string): boolean =>
   /(?::|vm-\d+-)cloudinit(?:\.(?:raw|qcow2|vmdk))?$/.test(volid)
 
@@ -262,7 +262,7 @@ export const drivesOf = (config: Config): Drive[] =>
     .filter(([key]) => driveKey.test(key))
     .map(([key, value]) => parseDrive(key, value))
 
-/** The volume of a pending disk is allocated at once. */
+/** A guest's drives including pending ones, whose volumes are allocated immediately. */
 export const allocatedDrives = ({ config, pending }: Guest): Drive[] => {
   const present = drivesOf(config)
   return [...present, ...drivesOf(pending).filter(({ volid }) => !present.some((one) => one.volid === volid))]

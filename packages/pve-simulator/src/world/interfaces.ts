@@ -36,7 +36,9 @@ export function liveInterfaces(node: Node): Interface[] {
   return node.network
 }
 
-/** PVE reads interfaces.new if it exists (pve-common: src/PVE/INotify.pm, read_file). */
+/**
+ * The interfaces that the API shows: those in interfaces.new if it exists (pve-common: src/PVE/INotify.pm, read_file).
+ */
 export const shownInterfaces = (node: Node): Interface[] =>
   node.stagedNetwork.length > 0 ? node.stagedNetwork : liveInterfaces(node)
 
@@ -101,7 +103,7 @@ function stanza(row: Interface): string[] {
           ...own('mtu', 'mtu'),
         ]
       : written.flatMap(([name, key]) => own(name, key))
-  // The name of a usual VLAN contains its device and tag.
+  // A conventionally named VLAN has its device and tag in its name.
   const vlan = type === 'vlan' && !/\.\d+$/.test(String(iface)) ? own('vlan-raw-device', 'vlan-raw-device') : []
   const comments = String(row.comments ?? '')
     .split('\n')
@@ -120,7 +122,7 @@ function stanza(row: Interface): string[] {
   ]
 }
 
-/** The installer writes no notice, but all files that PVE writes begin with it. */
+/** Renders the interfaces file. PVE begins it with a notice, which the installer does not. */
 export const fileText = (rows: readonly Interface[], byPve: boolean): string[] => [
   ...(byPve ? notice.split('\n') : []),
   'auto lo',
@@ -183,7 +185,7 @@ function compare(a: readonly string[], b: readonly string[]): Line[] {
   return lines
 }
 
-/** The network cards below the interface with the node's own address. */
+/** The physical network cards under the interface that has the node's own address. */
 export function cardsToNode(node: Node): string[] {
   const rows = liveInterfaces(node)
   const below = (name: string, above: readonly string[]): string[] => {

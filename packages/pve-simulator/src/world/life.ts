@@ -9,7 +9,7 @@ import { isRunning, lockOf } from './guest.ts'
 import { isUp, type Node } from './node.ts'
 import type { World } from './world.ts'
 
-/** The default activity of a world: guests are backed up in turn, and nodes look for updates. */
+/** The default background activity of a world: guests are backed up in turn, and nodes check for updates. */
 export function usualLife({ nodes, storages = [], guests = [] }: WorldDescription): LifeDescription[] {
   const minute = 60
   const backups = storages.find(({ content, disabled }) => disabled !== true && content.split(',').includes('backup'))
@@ -27,7 +27,7 @@ export function usualLife({ nodes, storages = [], guests = [] }: WorldDescriptio
   ]
 }
 
-/** Tasks that start by themselves, as on any cluster in use. */
+/** Starts the background tasks that any cluster in use has. */
 export function startLife(world: World, life: readonly LifeDescription[]): void {
   for (const one of life) {
     let turn = 0

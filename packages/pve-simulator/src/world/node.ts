@@ -4,7 +4,7 @@ import type { TaskRow } from '../tasks/store.ts'
 import { sourcesOf } from './apt-sources.ts'
 import type { NodeDescription, PackageDescription, PveVersion, VnetDescription } from './description.ts'
 
-/** A row as `/nodes/{node}/network` has it, but not whether it is up. */
+/** An interface as `/nodes/{node}/network` lists it, without its up state. */
 export type Interface = Record<string, string | number | (string | null)[]>
 
 type ServiceState = 'running' | 'dead' | 'failed'
@@ -49,24 +49,24 @@ export interface Node {
   readonly name: string
   readonly description: NodeDescription
   readonly seed: number
-  /** /etc/pve/nodes/…/config: notes, and the delay before guests start. */
+  /** The content of /etc/pve/nodes/…/config: notes, and the delay before guests start. */
   config: Readonly<Record<string, string>>
   id: number
   readonly ip: string
   /** The address on the cluster's second link, if there is one. */
   secondIp: string | undefined
-  /** How often it has lost its power, which ends a reboot or a boot that is under way. */
+  /** How often the node has lost power. A change aborts a reboot or boot in progress. */
   powerCuts: number
-  /** The `config_version` that its corosync keeps until a restart, after it has refused a newer file. */
+  /** The `config_version` that the node's corosync keeps until a restart, after refusing a newer file. */
   corosyncVersion?: number | undefined
   votes: number
   /** The node's own /etc/pve/corosync.conf since it lost the others; undefined if it is the same as theirs. */
   corosyncShared?: string | undefined
-  /** Listed in corosync.conf. */
+  /** Whether the node is listed in corosync.conf. */
   member: boolean
   /** For a removed node: the former members, which it still considers its cluster. */
   former: readonly string[] | undefined
-  /** For a removed node: the folders of nodes that had been removed before. */
+  /** For a removed node: the directories of nodes that had been removed before it. */
   formerGhosts: readonly string[]
   power: 'on' | 'off' | 'booting'
   hung: boolean
@@ -86,11 +86,11 @@ export interface Node {
   /** Set by `pvecm expected`, and reset when nodes join. */
   expected: number | undefined
   readonly hanging: Set<string>
-  /** Its SSH server accepts no key of the other nodes, as after a new installation. */
+  /** Whether the node's SSH server rejects the other nodes' keys, as after a reinstallation. */
   refusesPeers: boolean
-  /** `virt-fw-vars`, which writes keys into an EFI disk, is not installed. */
+  /** Whether `virt-fw-vars`, which writes keys into an EFI disk, is missing. */
   lacksFirmwareTool: boolean
-  /** pvestatd waits for a hanging storage. */
+  /** Whether pvestatd is waiting for a hanging storage. */
   statisticsStuck: boolean
   /** Daemons that run but do nothing, as after SIGSTOP. */
   readonly frozen: Set<string>
@@ -111,11 +111,11 @@ export interface Node {
   stagedNetwork: Interface[]
   /** Whether PVE has written /etc/network/interfaces since the installation. */
   networkByPve: boolean
-  /** The next reload of the network fails after PVE has applied the changes to the file. */
+  /** If true, the next network reload fails after PVE has written the changes to the file. */
   networkReloadFails: boolean
   /** The interfaces before a change that disconnected the node. */
   networkBefore: Interface[] | undefined
-  /** The settings to which a timer on the node returns, unless a person confirms the new ones. */
+  /** The network settings to which a timer on the node rolls back, unless a user confirms the new ones. */
   heldNetwork:
     | {
         readonly id: string
@@ -125,7 +125,7 @@ export interface Node {
         state: 'waiting' | 'returned'
       }
     | undefined
-  /** The node's address no longer has a network card. */
+  /** Whether the node's address has lost its network card. */
   cutOff: boolean
   maintenance: boolean
   maintenanceSince: number
@@ -133,7 +133,7 @@ export interface Node {
   maintenanceAsked: boolean
   /** The last state that the local HA agent carried out, by service. */
   readonly haResults: Map<string, string>
-  /** When the local HA agent last had a service to look after; null: not since the node was started. */
+  /** When the local HA agent last had a service to manage; null if it has had none since the node booted. */
   haServedAt: number | null
   cpus: number
   memory: number
@@ -149,7 +149,7 @@ export interface Node {
   upgrade: { readonly log: string[]; status: number | undefined; isOver: boolean } | undefined
   /** The error of the next upgrade. */
   upgradeFails: string | undefined
-  /** No package repository can be reached from it. */
+  /** Whether the node is unable to reach any package repository. */
   isOffline: boolean
   kernel: string
   /** The kernel of the next boot. */

@@ -1,7 +1,7 @@
 import type { PackageDescription } from './description.ts'
 import type { Node } from './node.ts'
 
-/** The effect and the output of `apt-get dist-upgrade`. A new kernel waits for the next boot. */
+/** Simulates `apt-get dist-upgrade`, and returns its output. A new kernel waits for the next boot. */
 export function installUpdates(node: Node): string[] {
   const log = node.updates.flatMap(({ Package, Version, changed }) => [
     `Setting up ${Package} (${Version}) ...`,
@@ -15,7 +15,7 @@ export function installUpdates(node: Node): string[] {
   return log
 }
 
-/** dpkg (src/main/configure.c) with the option to keep changed configuration files. */
+/** dpkg's output when it keeps a modified configuration file (src/main/configure.c). */
 const keepsOld = (file: string): string[] => [
   `Configuration file '${file}'`,
   ' ==> Modified (by you or by a script) since installation.',
@@ -23,7 +23,7 @@ const keepsOld = (file: string): string[] => [
   ' ==> Keeping old config file as default.',
 ]
 
-/** The form on Debian's and Proxmox' servers: all entries, the newest first. */
+/** A package's changelog as Debian's and Proxmox's servers provide it: all entries, newest first. */
 export function changelogOf({ Package, Version, OldVersion, changes = ['new build'] }: PackageDescription): string {
   const entry = (version: string, lines: readonly string[], day: string) =>
     [

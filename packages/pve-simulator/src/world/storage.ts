@@ -2,7 +2,7 @@ import type { StorageDescription, StorageKind, VolumeDescription } from './descr
 
 export interface Volume extends VolumeDescription {
   readonly ctime: number
-  /** The facts about a downloaded image. */
+  /** Metadata of a downloaded image. */
   readonly image?: { readonly virtualBytes: number; readonly agent: boolean }
   /** The checksum of an uploaded or downloaded file. */
   readonly sum?: string
@@ -19,14 +19,17 @@ export interface Storage {
   total: number
   /** The total by node, where it differs from `total`. */
   readonly totalOn: ReadonlyMap<string, number>
-  /** By node; a shared storage has the key ''. */
+  /** The bytes used, by node. A shared storage has the key ''. */
   readonly used: Map<string, number>
   readonly offlineOn: Set<string>
   readonly foreignSnapshotsEvery: number | undefined
   volumes: Volume[]
 }
 
-/** Always shared, even without the option `shared` (pve-storage: src/PVE/Storage/Plugin.pm, parse_config). */
+/**
+ * These storage types are shared even without the option `shared` (pve-storage: src/PVE/Storage/Plugin.pm,
+ * parse_config).
+ */
 const alwaysShared = new Set<StorageKind>(['nfs', 'cifs', 'cephfs', 'rbd', 'zfs', 'iscsi', 'pbs'])
 
 export function makeStorage(given: StorageDescription, now: number): Storage {
@@ -61,8 +64,8 @@ export const usedOn = (storage: Storage, node: string): number =>
   storage.used.get(storage.shared ? '' : node) ?? storage.used.get('') ?? 0
 
 /**
- * A folder is on a file system that reserves 5 % of its blocks for root (`mkfs.ext4`), so less is available than is
- * free.
+ * The bytes available on a storage. A directory's file system reserves 5 % of its blocks for root (`mkfs.ext4`), so
+ * less is available than is free.
  */
 export const availOn = (storage: Storage, node: string): number =>
   Math.max(
@@ -80,7 +83,7 @@ export function addUsed(storage: Storage, node: string, bytes: number): void {
 export const volumesOn = (storage: Storage, node: string): Volume[] =>
   storage.volumes.filter((volume) => storage.shared || volume.node === undefined || volume.node === node)
 
-/** Only these are folders with ordinary files. */
+/** Whether a storage is a directory with ordinary files. */
 export const isFileBased = (storage: Storage): boolean =>
   ['dir', 'nfs', 'cifs', 'cephfs', 'btrfs'].includes(storage.type)
 

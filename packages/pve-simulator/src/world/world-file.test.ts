@@ -21,7 +21,7 @@ function read(content: unknown, { name = 'My World.json', taken = ['healthy'] } 
   return { world, warnings }
 }
 
-/** The lines without the name of the file. */
+/** The error lines for a world file with this content, without the file name. */
 function complaints(content: unknown): string[] {
   try {
     read(content)

@@ -6,7 +6,7 @@ import { World, type PveVersion, type WorldDescription } from './description.ts'
 import { pveVersions } from './pve-versions.ts'
 import { fromIssue, harmless, quoted, sayProblem, wrongReferences, type Problem } from './world-problems.ts'
 
-/** A world from a file, which can be chosen like a built-in scenario by this name. */
+/** A world loaded from a file. It can be chosen by name, like a built-in scenario. */
 export interface GivenWorld {
   readonly name: string
   readonly pve: PveVersion
@@ -23,14 +23,14 @@ const Envelope = z.strictObject({
   format: z.literal(format.name),
   version: z.string().regex(/^\d+\.\d+$/, 'a version such as "1.0"'),
   pve: z.string().regex(/^\d+\.\d+(?:\.\d+)?$/, 'a version of Proxmox VE such as "9.2"'),
-  /** The parts that could not be read when the file was written, for information only. */
+  /** The sections that could not be read when the file was written. For information only. */
   leftOut: z.array(z.strictObject({ part: z.string(), why: z.string() })).exactOptional(),
   world: z.record(z.string(), z.unknown()),
 })
 
 /**
- * Reads a world file. `pve` replaces the version in the file, `taken` are names that are in use. Throws a UsageError
- * with all errors and their places.
+ * Reads a world file. `pve` overrides the version in the file, and `taken` lists the scenario names already in use.
+ * Throws a UsageError with all errors and their locations.
  */
 export function readWorldFile(
   path: string,
@@ -56,7 +56,7 @@ export function readWorldFile(
   return { name: nameOf(path, taken), pve: played, description }
 }
 
-/** Throws a UsageError with all errors. */
+/** Validates a world, and throws a UsageError that lists all errors. */
 export function checkWorld(world: unknown, file: string, tell: (problem: Problem) => void): WorldDescription {
   const description = check(World, world, file, tell)
   complain(file, wrongReferences(description))
@@ -79,7 +79,7 @@ function parse(text: string, file: string): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
-    // The error names the place by its line or content.
+    // The parser's error gives the location by line or content.
     const why = error instanceof Error ? harmless(error.message) : ''
     throw new UsageError(`${file} is no valid JSON: ${why}`)
   }
@@ -127,7 +127,7 @@ function complaint(file: string, problems: readonly Problem[]): UsageError {
   return new UsageError([`${file} cannot be played:`, ...lines, ...(more > 0 ? [`  and ${more} more`] : [])].join('\n'))
 }
 
-/** The closest version with the same major release. */
+/** The closest simulated PVE version with the same major release. */
 function nearest(version: string): PveVersion | undefined {
   const [major, minor] = version.split('.').map(Number)
   const distance = (one: string) => Math.abs(Number(one.split('.')[1]) - (minor ?? 0))
@@ -136,7 +136,7 @@ function nearest(version: string): PveVersion | undefined {
     .toSorted((a, b) => distance(a) - distance(b))[0]
 }
 
-/** The name is used in addresses and in the list of scenarios. */
+/** Derives a scenario name from a file's path. It is used in URLs and in the list of scenarios. */
 function nameOf(path: string, taken: readonly string[]): string {
   const name = basename(path)
     .replace(/\.json$/i, '')

@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import type { WorldDescription } from './description.ts'
 import { drivesOf } from './guest.ts'
 
-/** An error in a world file and its place, such as `guests[3].node`. */
+/** An error in a world file and its location, such as `guests[3].node`. */
 export interface Problem {
   readonly path: readonly PropertyKey[]
   readonly text: string
@@ -77,7 +77,7 @@ function valueAt(whole: unknown, path: readonly PropertyKey[]): unknown {
   return at
 }
 
-/** References to missing objects, and duplicates. */
+/** Finds references to missing objects, and duplicates. */
 export function wrongReferences(world: WorldDescription): Problem[] {
   const found: Problem[] = []
   const { nodes, guests = [], storages = [], jobs = [], replications = [], tasks = [], life = [] } = world
@@ -104,7 +104,7 @@ export function wrongReferences(world: WorldDescription): Problem[] {
     if (!here.has(node)) found.push({ path: ['guests', index, 'node'], text: `there is no node ${quoted(node)}` })
     need('node', disksOn, 'guests', index, 'disksOn')
     for (const { key, storage } of drivesOf(config))
-      // A device of the node, whose name may contain a colon.
+      // A path is a host device, whose name may contain a colon.
       if (storage !== undefined && !storage.startsWith('/')) need('storage', storage, 'guests', index, 'config', key)
   })
   storages.forEach((storage, index) => {

@@ -53,7 +53,7 @@ export interface HaService {
   comment: string | undefined
   maxRestart: number | undefined
   maxRelocate: number | undefined
-  /** The beginning of the current state in milliseconds. */
+  /** When the current state began, in milliseconds. */
   since: number
   /** The timeout of a stop request. */
   timeout: number | undefined
@@ -63,13 +63,13 @@ export interface HaService {
   failures: number
   /** The node to which the guest returns after the maintenance. */
   maintenanceNode?: string
-  /** The local agent has reported the guest as running. */
+  /** Whether the local agent has reported the guest as running. */
   running: boolean
-  /** Removed from the configuration, which the manager has not noticed yet. */
+  /** Whether the service was removed from the configuration without the manager having noticed yet. */
   deleted: boolean
 }
 
-/** The real state of the cluster. Each node has its own view of it in addition. */
+/** The true state of the simulated cluster. Each node also has its own view of it. */
 export class World {
   readonly scenario: string
   readonly pve: PveVersion
@@ -105,7 +105,7 @@ export class World {
   /** The network group of each node. Nodes in different groups cannot reach each other. */
   readonly networkGroup = new Map<string, number>()
   readonly log: LogEntry[] = []
-  /** Folders in /etc/pve/nodes of nodes that are no longer members. */
+  /** The directories in /etc/pve/nodes of nodes that are no longer members. */
   readonly ghosts = new Set<string>()
   /** Nodes whose SSH key was removed from the cluster's list. */
   readonly keysRemoved = new Set<string>()
@@ -113,11 +113,11 @@ export class World {
   readonly heldLocks = new Set<string>()
   /** Undefined if Ceph is installed on no node. */
   cephCluster: Ceph | undefined
-  /** Trouble at the hosts of distributions, by a part of their addresses. */
+  /** Simulated faults at distributions' hosts, keyed by a substring of the URL. */
   readonly vendorTroubles = new Map<string, VendorTrouble>()
   /** Images with a new build under the same name. */
   readonly published = new Set<string>()
-  /** Grows with each change in the cluster file system. Caches depend on it. */
+  /** Increases with each change in the cluster file system. Caches use it for invalidation. */
   configVersion = 0
   /** Called when a node's ports must open or close, or when its certificate changes. */
   onNodeChange: (node: Node) => void = () => {}
@@ -140,7 +140,7 @@ export class World {
     return this.scheduler.seconds()
   }
 
-  /** The time since then in simulated seconds. */
+  /** Simulated seconds since a timestamp. */
   age(since: number): number {
     return ((this.now() - since) / 1000) * this.scheduler.speed
   }
@@ -166,7 +166,7 @@ export class World {
     return node
   }
 
-  /** Throws PVE's error if the configuration is not on that node, also if the guest does not exist. */
+  /** Returns a guest. Throws PVE's error if its configuration is not on that node, including when it does not exist. */
   guest(node: string, vmid: number, type: Guest['type']): Guest {
     const guest = this.guests.get(vmid)
     if (guest?.node !== node || guest.type !== type) {
@@ -195,19 +195,19 @@ export class World {
     return [...this.nodes.values()].filter((node) => node === viewer || former.has(node.name))
   }
 
-  /** The folders in /etc/pve/nodes on this node. */
+  /** The directories in /etc/pve/nodes on this node. */
   foldersOf(viewer: Node): Set<string> {
     const known = this.knownTo(viewer).map((node) => node.name)
     return new Set([...known, ...(viewer.member && this.cluster ? this.ghosts : viewer.formerGhosts)])
   }
 
-  /** Both nodes are on and can reach each other. */
+  /** Whether both nodes are on and can reach each other. */
   linked(a: Node, b: Node): boolean {
     if (!isUp(a) || !isUp(b) || a.cutOff || b.cutOff) return false
     return (this.networkGroup.get(a.name) ?? 0) === (this.networkGroup.get(b.name) ?? 0)
   }
 
-  /** Broadcasts of one node reach the other. */
+  /** Whether one node's broadcasts reach the other. */
   hears(a: Node, b: Node): boolean {
     if (a === b) return isUp(a)
     return this.linked(a, b) && a.member && b.member && runs(a, 'corosync') && runs(b, 'corosync')

@@ -1,4 +1,4 @@
-/** Backup jobs and guests without backups. */
+/** Strings for problems with backup jobs, and for guests without backups. */
 export const backup = {
   'backup-job-disabled.title': 'Backup job disabled',
   'backup-job-disabled.says': 'Backup job {{job}} is disabled',

@@ -1,4 +1,4 @@
-/** Cloud-init settings that are wrong or have no effect. */
+/** Strings for cloud-init settings that are wrong or have no effect. */
 export const cloudInit = {
   'cloud-init-disk-tiny.title': 'Small disk of a cloud image',
   'cloud-init-disk-tiny.says': '{{name}}: disk {{disk}} is only {{size}} GiB',

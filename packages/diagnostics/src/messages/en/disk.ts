@@ -1,4 +1,4 @@
-/** Disks and their pools. */
+/** Strings for problems with disks and their pools. */
 export const disk = {
   'disk-health-failed.title': 'Disk failure predicted by SMART',
   'disk-health-failed.says': '{{disk}} on {{node}}: SMART {{health}}',

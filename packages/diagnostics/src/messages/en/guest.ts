@@ -1,4 +1,4 @@
-/** Problems in a guest's configuration that can be found before they do harm. */
+/** Strings for problems in a guest's configuration that can be found before they do harm. */
 export const guest = {
   'guest-agent-off.title': 'Guest agent disabled',
   'guest-agent-off.says': '{{name}}: guest agent disabled',

@@ -1,6 +1,6 @@
 /**
- * Instructions, step by step. Lines that start with "$ " are commands for a node's shell; they only contain names whose
- * format PVE itself restricts (nodes, storages, VMIDs), never a guest's own text.
+ * Step-by-step guides. Lines that start with "$ " are commands for a node's shell. They may only contain names whose
+ * format PVE restricts (nodes, storages, VMIDs), and never free text from a guest.
  */
 export const guides = {
   'restore-quorum.title': 'Restore quorum',

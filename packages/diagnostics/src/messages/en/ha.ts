@@ -1,4 +1,4 @@
-/** High availability. */
+/** Strings for problems with high availability. */
 export const ha = {
   'ha-service-error.title': 'HA resource in error state',
   'ha-service-error.says': '{{name}}: HA resource in error state',

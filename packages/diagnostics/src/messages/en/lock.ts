@@ -1,4 +1,4 @@
-/** Config locks and their owners. */
+/** Strings for problems with configuration locks and their owners. */
 export const lock = {
   'lock-left-over.title': 'Stale lock',
   'lock-left-over.says': '{{name}}: stale lock ({{lock}})',

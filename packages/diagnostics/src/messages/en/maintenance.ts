@@ -1,4 +1,4 @@
-/** Certificates, package repositories and subscriptions. */
+/** Strings for problems with certificates, package repositories and subscriptions. */
 export const maintenance = {
   'certificate-expired.title': 'Certificate expired',
   'certificate-expired.says': '{{node}}: certificate {{file}} expired',

@@ -1,4 +1,4 @@
-/** Nodes: availability, load, versions, clocks and networks. */
+/** Strings for problems with nodes: availability, load, versions, clocks and networks. */
 export const node = {
   'node-offline.title': 'Node is offline',
   'node-offline.says': '{{node}} is offline',

@@ -1,4 +1,4 @@
-/** Guests that hang, or are not running as they should. */
+/** Strings for guests that hang, or are not running as they should. */
 export const power = {
   'shutdown-stuck.title': 'Shutdown hangs',
   'shutdown-stuck.says': '{{name}}: shutdown hangs',

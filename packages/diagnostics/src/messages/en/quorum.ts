@@ -1,6 +1,6 @@
 /**
- * Each rule has four texts: its name, a sentence for users at home, the details for administrators, and the
- * consequences of waiting.
+ * Strings for quorum problems. Each rule has four: its title, a sentence for home users, details for administrators,
+ * and the consequences of waiting.
  */
 export const quorum = {
   'quorum-lost.title': 'No quorum',

@@ -1,4 +1,4 @@
-/** Storages: availability, free space and settings. */
+/** Strings for problems with storages: availability, free space and settings. */
 export const storage = {
   'storage-unavailable.title': 'Storage unavailable',
   'storage-unavailable.says': 'Storage {{storage}} unavailable on {{nodes}}',

@@ -1,5 +1,5 @@
 /**
- * The answer to "why is it stuck?": a sentence and its explanation for each verdict, the names of the stages, the
+ * Strings for "Why is it stuck?": a sentence and explanation per verdict, the names of the checks, and the shutdown
  * forecast.
  */
 export const stuck = {

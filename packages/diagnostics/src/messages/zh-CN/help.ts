@@ -5,7 +5,7 @@ import { guidesGuest } from './guides-guest.ts'
 import { guidesStuck } from './guides-stuck.ts'
 import { stuck } from './stuck.ts'
 
-/** Instructions, and why a guest is stuck: `guides:<guide>.steps`, `stuck:verdict-<verdict>`. */
+/** The guides (`guides:<guide>.steps`) and the explanations of why a guest is stuck (`stuck:verdict-<verdict>`). */
 export const help = {
   guides: { ...guides, ...guidesCluster, ...guidesSettings, ...guidesGuest, ...guidesStuck },
   stuck,

@@ -15,7 +15,7 @@ import { storage } from './storage.ts'
 import { task } from './task.ts'
 import { thresholds } from './thresholds.ts'
 
-/** The problems that rules find: `rules:<rule>.says`. */
+/** The strings of all rules, with keys such as `rules:<rule>.says`. */
 export const rules = {
   ...quorum,
   ...node,

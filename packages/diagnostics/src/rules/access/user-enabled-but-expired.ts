@@ -11,7 +11,7 @@ export const userEnabledButExpired = defineRule({
   check: ({ users }, { now }) =>
     users.value.flatMap((user) => {
       const expire = user.expire ?? 0
-      // PVE writes 0 for "never".
+      // An expiry of 0 means "never".
       if (!user.enable || expire <= 0 || expire > now) return []
       return [
         {

@@ -28,7 +28,7 @@ export const backupFailed = defineRule({
         {
           subject: nodeSubject(key, 'vzdump'),
           began: task.endedAt ?? task.startedAt,
-          // A job for several guests names none of them; its final message says more.
+          // A job for several guests names none of them, so its error message is more informative.
           params: { node: task.node, about: task.subject || error, error, ...(task.subject && { context: 'guest' }) },
           evidence: [seen(tasks, task.id, task.exit)],
         },

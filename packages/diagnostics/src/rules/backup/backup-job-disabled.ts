@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { jobSubject } from '../../helpers/backup-jobs.ts'
 
-/** A disabled job looks like a backup in the list. */
+/** A disabled job is easily mistaken for a working one in the list of backup jobs. */
 export const backupJobDisabled = defineRule({
   id: 'backup-job-disabled',
   area: 'backup',

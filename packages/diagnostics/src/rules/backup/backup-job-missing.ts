@@ -1,7 +1,10 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** Without any job, all data is lost after a failure. Other backups (by scripts, inside guests) are not visible. */
+/**
+ * Without any backup job, a failure loses all data. Backups made by scripts or inside guests are not visible to this
+ * rule.
+ */
 export const backupJobMissing = defineRule({
   id: 'backup-job-missing',
   area: 'backup',

@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { jobSubject, wakesItsStorage } from '../../helpers/backup-jobs.ts'
 
-/** The job will fail every time. */
+/** A backup job whose storage does not exist fails every time. */
 export const backupStorageMissing = defineRule({
   id: 'backup-storage-missing',
   area: 'backup',

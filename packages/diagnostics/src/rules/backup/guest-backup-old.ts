@@ -5,7 +5,7 @@ import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 const daySec = 86_400
 
-/** The days between two runs of a schedule that is rarer than weekly; otherwise 0. */
+/** The days between two runs of a schedule that fires less than weekly; otherwise 0. */
 function pauseOf(schedule = ''): number {
   if (/yearly|annually|(?:^|\s)(?:\*-)?\d[\d,./]*-[\d*]/.test(schedule)) return 366
   if (schedule.includes('quarterly')) return 92
@@ -32,12 +32,12 @@ export const guestBackupOld = defineRule({
       const [newest] = (byGuest.get(guest.vmid) ?? []).toSorted((a, b) => b.takenAt - a.takenAt)
       if (!newest || guest.template) return []
       const jobs = backupJobs.value.filter((job) => covers(job, guest))
-      // A storage that could not be read, such as a backup server that sleeps, may have a newer one.
+      // A storage that could not be read, such as a sleeping backup server, may have a newer backup.
       const readAt = jobs.map(
         ({ storage = 'local' }) =>
           (newestBackups.read.get(storage) ?? newestBackups.read.get(`${guest.node}/${storage}`))?.readAt ?? 0,
       )
-      // Backups can only be listed while a person is signed in, so their age counts at the time of the list.
+      // Backups can only be listed while a user is signed in, so their age is measured at the time of the listing.
       const days = Math.floor((Math.min(...readAt) - newest.takenAt) / daySec)
       if (jobs.length === 0 || days < settings.age + Math.min(...jobs.map(({ schedule }) => pauseOf(schedule))))
         return []

@@ -2,8 +2,8 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
 /**
- * PVE removes a guest before it restores its backup. The backup that could not be unpacked is the last one to try
- * again.
+ * PVE removes a guest before restoring it from a backup, so a failed restore loses the guest. The backup that could not
+ * be unpacked should be the last choice for another attempt.
  */
 export const guestLostInRestore = defineRule({
   id: 'guest-lost-in-restore',

@@ -1,7 +1,9 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** A node can only join without guests, so a guest that was not restored afterwards only exists as a backup. */
+/**
+ * A node can only join a cluster without guests, so a guest that was not restored afterwards exists only as a backup.
+ */
 export const guestNotRestored = defineRule({
   id: 'guest-not-restored',
   area: 'backup',

@@ -28,7 +28,7 @@ export const guestsNotBackedUp = defineRule({
           count: left.length,
           guests: listed(left.slice(0, 10).map(String)),
           names: listed(left.slice(0, 10).map(nameOf)),
-          // Stored findings of earlier releases have no names.
+          // Findings stored by earlier releases have no guest names, and use the string without this context.
           context: 'named',
         },
         evidence: left.slice(0, 20).map((vmid) => seen(notBackedUp, 'in no backup job', vmid)),

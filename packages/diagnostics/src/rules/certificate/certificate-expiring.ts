@@ -4,8 +4,8 @@ import type { Certificate } from '../../engine/rule-input.ts'
 import { certificatesOf } from '../../helpers/certificates.ts'
 
 /**
- * PVE checks once a day, and renews its own certificates two weeks before they end, and those from ACME a month before
- * (pve-manager: bin/pveupdate). Only a certificate with less time left was not renewed.
+ * The days before expiry by which a certificate should have been renewed. PVE checks daily, and renews its own
+ * certificates two weeks before they expire and ACME certificates a month before (pve-manager: bin/pveupdate).
  */
 const renewedBefore = ({ filename, notafter = 0, notbefore }: Certificate): number => {
   if (filename === 'pve-ssl.pem') return 13

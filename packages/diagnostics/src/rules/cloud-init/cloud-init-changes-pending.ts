@@ -6,7 +6,7 @@ import { foundIn, isRunning } from '../../helpers/inspected-guests.ts'
 import { listed } from '../../helpers/numbers.ts'
 
 /**
- * PVE writes the drive at each start, so only a running guest can have an outdated one (qemu-server:
+ * PVE regenerates the cloud-init drive at each start, so only a running guest can have an outdated one (qemu-server:
  * src/PVE/QemuServer/Cloudinit.pm).
  */
 export const cloudInitChangesPending = defineRule({
@@ -35,6 +35,6 @@ export const cloudInitChangesPending = defineRule({
 })
 
 const isOther = ({ value, pending }: PendingRow) => pending !== undefined && pending !== value
-/** Hides passwords and keys, because the page of problems must not show them. */
+/** Hides passwords and keys, which must not appear on the problems page. */
 const said = ({ key, value, pending }: PendingRow) =>
   key === 'cipassword' || key === 'sshkeys' ? 'another one' : `${value ?? 'absent'} → ${pending ?? 'absent'}`

@@ -8,8 +8,8 @@ import { gib } from '../../helpers/numbers.ts'
 const enough = 4 * 1024 ** 3
 
 /**
- * Cloud images have a size of two or three gigabytes and grow with the disk at boot; a disk that was never enlarged is
- * full within days.
+ * Cloud images are two or three gigabytes and grow with the disk at boot. A disk that was never enlarged is full within
+ * days.
  */
 export const cloudInitDiskTiny = defineRule({
   id: 'cloud-init-disk-tiny',
@@ -23,7 +23,7 @@ export const cloudInitDiskTiny = defineRule({
       const disks = dataDisksOf(item.config).filter((disk) => disk.storage !== null)
       const order = bootDevices(item.config.values)
       const first = order.flatMap((key) => disks.filter((disk) => disk.key === key))[0]
-      // Without an order, the system's disk is only known if there is a single disk.
+      // Without a boot order, the system disk is only known if there is a single disk.
       const system = first ?? (disks.length === 1 ? disks[0] : undefined)
       if (!system || system.size === null || system.size === 0 || system.size >= enough) return []
       return [foundIn(item, [system.key], { params: { disk: system.key, size: gib(system.size) } })]

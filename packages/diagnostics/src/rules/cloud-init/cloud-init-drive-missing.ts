@@ -8,7 +8,7 @@ import { scanVms, some } from '../../helpers/scan-configs.ts'
 
 const setting = /^(ciuser|cipassword|sshkeys|cicustom|ipconfig\d+)$/
 
-/** The names of its settings, if it has neither a drive nor a pending one. */
+/** Finds the cloud-init keys of VMs that have no cloud-init drive, not even a pending one. */
 const settingsWithoutDrive = scanVms((config) => {
   const { values, pending } = config
   const keys = Object.keys(values).filter((key) => setting.test(key) && values[key] !== '')
@@ -16,7 +16,10 @@ const settingsWithoutDrive = scanVms((config) => {
   return driveOf(config) === null ? some(keys) : null
 })
 
-/** The settings only reach the guest through the drive, which some users remove on purpose after the first boot. */
+/**
+ * Cloud-init settings only reach the guest through the cloud-init drive, which some users remove on purpose after the
+ * first boot.
+ */
 export const cloudInitDriveMissing = defineRule({
   id: 'cloud-init-drive-missing',
   area: 'cloud-init',

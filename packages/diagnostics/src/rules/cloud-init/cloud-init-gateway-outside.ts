@@ -5,7 +5,8 @@ import { foundIn } from '../../helpers/inspected-guests.ts'
 import { listed } from '../../helpers/numbers.ts'
 
 /**
- * Usually the prefix length is wrong. Some hosting providers assign a /32 address with a gateway in another network.
+ * A gateway outside the guest's subnet usually means a wrong prefix length. Some hosting providers do assign a /32
+ * address with a gateway in another network.
  */
 export const cloudInitGatewayOutside = defineRule({
   id: 'cloud-init-gateway-outside',

@@ -14,7 +14,7 @@ const contradicting = scanVms((config) =>
     : null,
 )
 
-/** PVE accepts this combination with just a warning, but generates an invalid network configuration. */
+/** PVE accepts a gateway together with DHCP with just a warning, but generates an invalid network configuration. */
 export const cloudInitGatewayWithDhcp = defineRule({
   id: 'cloud-init-gateway-with-dhcp',
   area: 'cloud-init',
@@ -25,7 +25,7 @@ export const cloudInitGatewayWithDhcp = defineRule({
   check: (facts) => {
     const driven = new Set(cloudInitVmsOf(facts).map(({ guest }) => guest.id))
     return contradicting(facts).map(({ item, held: keys }) => {
-      // Without a drive, the problem only takes effect when one is added.
+      // Without a cloud-init drive, the problem only takes effect once one is added.
       const severity = driven.has(item.guest.id) ? 'warning' : 'notice'
       return foundIn(item, keys, { params: { keys: listed(keys) }, severity })
     })

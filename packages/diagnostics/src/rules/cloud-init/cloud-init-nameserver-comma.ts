@@ -4,7 +4,7 @@ import { scanVms } from '../../helpers/scan-configs.ts'
 
 const joined = scanVms(({ values }) => (/[^\s,],+[^\s,]/.test(values['nameserver'] ?? '') ? true : null))
 
-/** PVE accepts a comma but then writes both as one invalid address; they have to be separated by spaces. */
+/** Name servers must be separated by spaces. PVE accepts a comma, but then writes both as one invalid address. */
 export const cloudInitNameserverComma = defineRule({
   id: 'cloud-init-nameserver-comma',
   area: 'cloud-init',

@@ -4,7 +4,10 @@ import { netsOf } from '../../helpers/guest-config.ts'
 import { foundIn } from '../../helpers/inspected-guests.ts'
 import { listed } from '../../helpers/numbers.ts'
 
-/** According to PVE's manual, such an interface uses DHCP; in fact, cloud-init gets no configuration for it. */
+/**
+ * According to PVE's manual, an interface without `ipconfig` uses DHCP. In fact, cloud-init gets no configuration for
+ * it.
+ */
 export const cloudInitNicUnconfigured = defineRule({
   id: 'cloud-init-nic-unconfigured',
   area: 'cloud-init',

@@ -6,7 +6,7 @@ import { listed } from '../../helpers/numbers.ts'
 
 const storageOf = (volume: string) => (volume.includes(':') ? (volume.split(':')[0] ?? null) : null)
 
-/** PVE reads the file at every start, so the guest only starts on a node that has it. */
+/** PVE reads a cloud-init snippet at every start, so the guest only starts on a node that has the file. */
 export const cloudInitSnippetLocal = defineRule({
   id: 'cloud-init-snippet-local',
   area: 'cloud-init',

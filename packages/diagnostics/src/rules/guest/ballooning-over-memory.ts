@@ -9,7 +9,9 @@ const overfull = scanVms((config) => {
   return balloon === null || memory === null || memory === 0 || balloon <= memory ? null : { balloon, memory }
 })
 
-/** PVE refuses this value ("balloon value too large"), but a file that was edited by hand can have it. */
+/**
+ * PVE refuses a balloon target above the memory size ("balloon value too large"), but a hand-edited file can have one.
+ */
 export const ballooningOverMemory = defineRule({
   id: 'ballooning-over-memory',
   area: 'guest',

@@ -9,7 +9,8 @@ import { scanConfigs, some } from '../../helpers/scan-configs.ts'
 const bridged = scanConfigs((config) => some(netsOf(config).filter((net) => isPlainBridge(net.bridge))))
 
 /**
- * The start fails with "bridge 'vmbr1' does not exist", for example after a migration to a node with another set-up.
+ * A guest fails to start with "bridge 'vmbr1' does not exist", for example after a migration to a node that is
+ * configured differently.
  */
 export const bridgeMissingOnNode = defineRule({
   id: 'bridge-missing-on-node',

@@ -11,7 +11,7 @@ const templates = scanVms(
       .find((vmid) => vmid !== null) ?? null,
 )
 
-/** A linked clone has its template's system, which may not find its disk on other hardware. */
+/** A linked clone runs its template's operating system, which may not find its disk on different virtual hardware. */
 export const cloneUnlikeTemplate = defineRule({
   id: 'clone-unlike-template',
   area: 'guest',

@@ -5,7 +5,7 @@ import { scanContainers } from '../../helpers/scan-configs.ts'
 
 const unshifted = scanContainers(({ values }) => (isOn(values['unprivileged']) ? null : true))
 
-/** Without the mapping of user ids, root in the container is root on the node if a process ever escapes. */
+/** A privileged container has no user ID mapping, so a root process that escapes from it is root on the node. */
 export const containerPrivileged = defineRule({
   id: 'container-privileged',
   area: 'guest',

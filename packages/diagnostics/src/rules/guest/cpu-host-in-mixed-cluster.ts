@@ -5,7 +5,8 @@ import { foundIn, vmsOf } from '../../helpers/inspected-guests.ts'
 import { onlineOf } from '../../helpers/nodes.ts'
 
 /**
- * "host" gives the guest every feature of this CPU; a live migration to a CPU with other features crashes the guest.
+ * The CPU type "host" gives a guest every feature of the node's CPU, so a live migration to a CPU with other features
+ * crashes it.
  */
 export const cpuHostInMixedCluster = defineRule({
   id: 'cpu-host-in-mixed-cluster',

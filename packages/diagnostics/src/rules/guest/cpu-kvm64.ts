@@ -7,12 +7,14 @@ import { scanVms } from '../../helpers/scan-configs.ts'
 const onDefault = scanVms((config) => {
   const { values } = config
   if ((values['arch'] ?? 'x86_64') !== 'x86_64' || !isEnabled(values, 'kvm')) return null
-  // A CPU type in QEMU's own arguments overrides this one.
+  // A CPU type in the raw QEMU arguments overrides the configured one.
   if ((values['args'] ?? '').includes('-cpu')) return null
   return (cpuTypeOf(config) ?? 'kvm64') === 'kvm64' ? true : null
 })
 
-/** This is PVE's default, so the API and old versions create VMs with it. It lacks AES and all newer features. */
+/**
+ * kvm64 is PVE's default CPU type, so the API and old versions create VMs with it. It lacks AES and all newer features.
+ */
 export const cpuKvm64 = defineRule({
   id: 'cpu-kvm64',
   area: 'guest',

@@ -5,7 +5,7 @@ import { scanVms } from '../../helpers/scan-configs.ts'
 
 const withoutAgent = scanVms((config) => {
   if (agentEnabled(config) || !(isLinux({ config }) || isWindows({ config }))) return null
-  // Enabled but waiting for the next start: that is reported as a pending change.
+  // An agent that is enabled but waiting for the next start is reported as a pending change instead.
   return config.pending.some((row) => row.key === 'agent' && row.pending !== undefined) ? null : true
 })
 
@@ -15,7 +15,7 @@ export const guestAgentOff = defineRule({
   area: 'guest',
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
-  // It ends as soon as the guest stops.
+  // The problem ends as soon as the guest stops.
   atOnce: true,
   fix: 'install-guest-agent',
   learnMore: 'https://pve.proxmox.com/wiki/Qemu-guest-agent',

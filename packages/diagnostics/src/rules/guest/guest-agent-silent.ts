@@ -23,8 +23,8 @@ const silentOf = remember(
 )
 
 /**
- * PVE first sends a shutdown to the agent, and waits for its answer. Only a ping some time after the start counts,
- * because a guest that is still booting does not answer either.
+ * If the agent is enabled, PVE sends a shutdown to it first and waits for its response. Only a ping some time after the
+ * start counts, because a booting guest does not respond either.
  */
 export const guestAgentSilent = defineRule({
   id: 'guest-agent-silent',
@@ -42,9 +42,9 @@ export const guestAgentSilent = defineRule({
       const { startedAt } = item.guest
       if (!agent || !isRunning(item) || now < held.installingUntil) return []
       if (startedAt === null || agent.readAt - startedAt <= startUpSec) return []
-      // The guest was shut down at that moment, which says nothing about its agent.
+      // The guest was not running at the time of the ping, which says nothing about its agent.
       if (/VM \d+ (is )?not running/.test(agent.value.message ?? '')) return []
-      // A guest ends its agent early in a shutdown, even if the shutdown then hangs.
+      // A guest stops its agent early in a shutdown, even if the shutdown then hangs.
       const shutdown = ignoredShutdown(item.guest, facts.tasks.value)
       if (shutdown && agent.value.since >= shutdown.startedAt) return []
       return [foundIn(item, ['agent'], { evidence: [seen(agent, 'agent ping', agent.value.message)] })]

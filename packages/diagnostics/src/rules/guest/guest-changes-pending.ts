@@ -13,7 +13,10 @@ const waiting = scanConfigs(({ pending }) =>
   some(pending.filter((row) => Boolean(row.delete) || (row.pending !== undefined && row.pending !== row.value))),
 )
 
-/** A restart from inside the guest keeps the same QEMU process and does not apply them; PVE's own reboot does. */
+/**
+ * Rebooting from inside the guest keeps the same QEMU process, and so does not apply pending changes. A reboot through
+ * PVE does.
+ */
 export const guestChangesPending = defineRule({
   id: 'guest-changes-pending',
   area: 'guest',

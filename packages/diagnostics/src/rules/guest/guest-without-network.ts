@@ -8,7 +8,7 @@ const unconnected = scanConfigs(({ values, pending }) => {
   return pending.some((row) => /^net\d+$/.test(row.key)) ? null : true
 })
 
-/** A passed-through card, or one in custom QEMU arguments, may be a network that is not visible here. */
+/** A passed-through device or custom QEMU arguments may provide a network that this rule cannot see. */
 export const guestWithoutNetwork = defineRule({
   id: 'guest-without-network',
   area: 'guest',

@@ -14,7 +14,7 @@ const ports = scanConfigs((config) =>
   some(netsOf(config).flatMap((net): Port[] => (isMac(net.mac) ? [{ net, mac: net.mac, place: placeOf(net) }] : []))),
 )
 
-/** Each guest with the first other guest that has one of its MAC addresses. */
+/** Pairs each guest with the first other guest that shares one of its MAC addresses. */
 const twins = remember((all: readonly Scanned<readonly Port[]>[]) => {
   const first = new Map<string, { item: Inspected; net: Network }>()
   return all.flatMap(({ item, held }) => {

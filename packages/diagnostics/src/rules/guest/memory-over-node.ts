@@ -26,7 +26,8 @@ export const memoryOverNode = defineRule({
       if (!node || node.memoryMax === null || node.memoryMax <= 0 || memory <= node.memoryMax) return []
       return [
         foundIn(item, ['memory', 'balloon'], {
-          // In MiB, like PVE's own field: in GiB, a VM of 16 would be called too large for a node of 16.
+          // Sizes are in MiB, like PVE's own field. Rounded to GiB, a 16 GiB VM would be called too large for a 16 GiB
+          // node.
           params: { node: node.name, memory: memory / mib, total: Math.floor(node.memoryMax / mib) },
           evidence: [seen(facts.nodes, `${node.name} maxmem`, node.memoryMax)],
         }),

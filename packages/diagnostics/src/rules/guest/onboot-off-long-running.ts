@@ -6,7 +6,8 @@ import { scanConfigs } from '../../helpers/scan-configs.ts'
 const unset = scanConfigs(({ values }) => (values['onboot'] === undefined ? true : null))
 
 /**
- * An explicit 0 is a choice, and HA starts its guests without the setting. The others were started once and are in use.
+ * Finds guests that have been running for a long time but would not start at boot. An explicit `onboot: 0` is a choice,
+ * and HA starts its guests without the setting.
  */
 export const onbootOffLongRunning = defineRule({
   id: 'onboot-off-long-running',
@@ -14,7 +15,7 @@ export const onbootOffLongRunning = defineRule({
   severity: 'notice',
   needs: ['guests', 'guestConfigs'],
   settings: { running: { unit: 'days', home: 7, production: 7, min: 1, max: 365 } },
-  // It ends as soon as the guest stops.
+  // The problem ends as soon as the guest stops.
   atOnce: true,
   fix: 'start-with-node',
   check: (facts, { now, settings }) =>

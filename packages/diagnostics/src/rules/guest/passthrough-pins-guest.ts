@@ -7,8 +7,8 @@ import { scanVms, some } from '../../helpers/scan-configs.ts'
 const withDevices = scanVms((config) => some(rawDevicesOf(config)))
 
 /**
- * PVE refuses to migrate it: "can't migrate VM which uses local devices". A mapping names a device on each node, so it
- * does not prevent migration.
+ * PVE refuses to migrate a guest with a passed-through device: "can't migrate VM which uses local devices". A resource
+ * mapping names a device on each node, so it does not prevent migration.
  */
 export const passthroughPinsGuest = defineRule({
   id: 'passthrough-pins-guest',

@@ -4,10 +4,16 @@ import { passedDevicesOf } from '../../helpers/guest-config.ts'
 import { foundIn, isRunning, vmsOf } from '../../helpers/inspected-guests.ts'
 import { listed } from '../../helpers/numbers.ts'
 
-/** Ubuntu's "6.8.0-1012-kvm", Debian's "6.12.38+deb13-cloud-amd64", Alpine's "6.12.8-0-virt": built without most drivers. */
+/**
+ * Matches cloud kernels, which are built without most drivers: Ubuntu's "6.8.0-1012-kvm", Debian's
+ * "6.12.38+deb13-cloud-amd64" and Alpine's "6.12.8-0-virt".
+ */
 const withoutDrivers = /-(kvm|virt)$|-cloud-\w+$/
 
-/** Needs the kernel from the agent, because the configuration does not contain it. */
+/**
+ * Cloud kernels lack the drivers for passed-through devices. The kernel version comes from the guest agent, because the
+ * configuration does not contain it.
+ */
 export const passthroughWithCloudKernel = defineRule({
   id: 'passthrough-with-cloud-kernel',
   area: 'guest',

@@ -6,7 +6,10 @@ import { scanVms } from '../../helpers/scan-configs.ts'
 
 const processors = scanVms(vcpusOf)
 
-/** PVE refuses the start: "MAX <n> vcpus allowed per VM on this node". A container just gets fewer. */
+/**
+ * PVE refuses to start a VM with more vCPUs than its node has: "MAX <n> vcpus allowed per VM on this node". A container
+ * just gets fewer.
+ */
 export const vcpusOverNode = defineRule({
   id: 'vcpus-over-node',
   area: 'guest',

@@ -2,14 +2,17 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { activeOf, isDisarmed } from '../../helpers/ha.ts'
 
-/** "standby" only means that there are no guests to protect yet. */
+/**
+ * Reports HA that was left disarmed. The state "standby" is fine: it only means that there are no guests to protect
+ * yet.
+ */
 export const haDisarmed = defineRule({
   id: 'ha-disarmed',
   area: 'ha',
   severity: 'warning',
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['ha'],
-  // HA is disarmed for maintenance, and then forgotten.
+  // HA is disarmed on purpose for maintenance, so this is only a problem once it seems forgotten.
   confirmSec: 3600,
   fix: 'arm-ha',
   check: ({ ha }) => {

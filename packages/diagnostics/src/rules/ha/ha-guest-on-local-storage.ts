@@ -4,7 +4,10 @@ import { dataDisksOf } from '../../helpers/guest-config.ts'
 import { activeOf } from '../../helpers/ha.ts'
 import { listed } from '../../helpers/numbers.ts'
 
-/** HA would start the guest on a node without its disk. For a replicated guest, the other node has a copy. */
+/**
+ * HA would start a guest with local disks on a node that does not have them. A replicated guest is fine, because the
+ * other node has a copy.
+ */
 export const haGuestOnLocalStorage = defineRule({
   id: 'ha-guest-on-local-storage',
   area: 'ha',

@@ -3,7 +3,7 @@ import { seen } from '../../engine/evidence.ts'
 import { activeOf, isDead } from '../../helpers/ha.ts'
 import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
 
-/** The row of a removed node may remain, but no longer stands for a manager. */
+/** Reports a node whose HA manager is dead. A removed node's row may remain in the status, and is ignored. */
 export const haManagerOfNodeDead = defineRule({
   id: 'ha-manager-of-node-dead',
   area: 'ha',

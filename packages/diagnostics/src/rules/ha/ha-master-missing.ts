@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { activeOf, isDead } from '../../helpers/ha.ts'
 
-/** Without quorum there is no master either, which has its own rule. */
+/** Reports HA without a master. Without quorum there is never a master, and another rule reports that. */
 export const haMasterMissing = defineRule({
   id: 'ha-master-missing',
   area: 'ha',

@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { servicesOf } from '../../helpers/ha.ts'
 
-/** HA has stopped managing the guest: it neither starts, stops nor moves it until a person sets it to disabled. */
+/** In the error state, HA neither starts, stops nor moves a guest until a user sets it to disabled. */
 export const haServiceError = defineRule({
   id: 'ha-service-error',
   area: 'ha',

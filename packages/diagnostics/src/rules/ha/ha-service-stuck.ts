@@ -4,7 +4,10 @@ import { servicesOf } from '../../helpers/ha.ts'
 
 const passing = new Set(['fence', 'recovery', 'migrate', 'relocate'])
 
-/** Fencing takes about two minutes; a migration takes as long as its task is running. */
+/**
+ * Reports an HA service that stays in a transitional state. Fencing takes about two minutes, and a migration as long as
+ * its task runs.
+ */
 export const haServiceStuck = defineRule({
   id: 'ha-service-stuck',
   area: 'ha',

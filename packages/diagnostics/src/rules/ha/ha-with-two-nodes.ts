@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { activeOf, isDisarmed } from '../../helpers/ha.ts'
 
-/** The remaining node has no quorum, so its watchdog resets it again and again. */
+/** If one of two nodes fails, the remaining one has no quorum, so its HA watchdog resets it repeatedly. */
 export const haWithTwoNodes = defineRule({
   id: 'ha-with-two-nodes',
   area: 'ha',

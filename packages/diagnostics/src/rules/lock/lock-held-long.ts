@@ -4,7 +4,8 @@ import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
 
 /**
- * The task is still running, so the lock is valid; but for a long time the guest cannot be changed, moved or backed up.
+ * Reports a lock whose task is still running. The lock is valid, but the guest cannot be changed, moved or backed up
+ * for a long time.
  */
 export const lockHeldLong = defineRule({
   id: 'lock-held-long',

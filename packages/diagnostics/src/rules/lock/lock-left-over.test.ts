@@ -19,7 +19,7 @@ test('reports a lock after 20 s if the task that took it broke off long ago', ()
     running({ type: 'vzdump', subject: '101', state: 'unknown', endedAt: 1000, ...more })
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 19, [task({})]))).toEqual([])
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 20, [task({})]))).toEqual(['guest/101/lock'])
-  // A task that takes another lock, or that ended well, explains nothing.
+  // A task that takes a different lock, or that succeeded, does not explain this lock.
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 20, [task({ type: 'qmigrate' })]))).toEqual([])
   expect(subjectsOf(lockLeftOver, lockInputs('backup', 20, [task({ state: 'ok' })]))).toEqual([])
 })

@@ -3,7 +3,7 @@ import { seen } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { lockOwners } from '../../helpers/lock-owners.ts'
 
-/** Until then the list of tasks may be older than the lock. */
+/** For this long, the task list may be older than the lock. */
 const newTaskSec = 20
 
 /**
@@ -31,7 +31,7 @@ export const lockLeftOver = defineRule({
           began: since,
           params: { ...guestParams(guest), lock: lock.word, minutes: Math.floor((now - since) / 60) },
           evidence: [seen(facts.guests, 'lock', lock.word), seen(facts.tasks, 'tasks that could own it', 0)],
-          // The lock was left by a snapshot that never finished.
+          // The same interrupted snapshot task leaves both the lock and an unfinished snapshot.
           explains: [guestSubject(guest, 'snapshots')],
         },
       ]

@@ -31,7 +31,7 @@ export const bridgePortMissing = defineRule({
                 seen(part, `${item.iface} bridge_ports`, item.bridge_ports),
                 seen(part, 'not there', listed(missing)),
               ],
-              // The bridge is also down because of this.
+              // The missing port also explains why the bridge is down.
               explains: [nodeSubject(node.name, item.iface)],
             },
           ]

@@ -4,8 +4,9 @@ import type { NetworkInterface } from '../../engine/rule-input.ts'
 import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
 
 /**
- * Configured to start at boot, but not up. Cards are left out: without a cable they are down. PVE lists interfaces with
- * their pending changes, so those are not checked (pve-common: src/PVE/INotify.pm).
+ * Reports interfaces that should start at boot but are not up. Network cards are skipped, because they are down without
+ * a cable. So are interfaces with pending changes, because PVE lists them with those changes applied (pve-common:
+ * src/PVE/INotify.pm).
  */
 export const interfaceInactive = defineRule({
   id: 'interface-inactive',
@@ -30,7 +31,10 @@ export const interfaceInactive = defineRule({
     ),
 })
 
-/** An alias shares its card's state, and types that PVE does not know have none. */
+/**
+ * Only these types have a state of their own. An alias shares its card's state, and types that PVE does not know have
+ * none.
+ */
 const judged = new Set(['bridge', 'bond', 'vlan', 'OVSBridge', 'OVSBond', 'OVSIntPort'])
 const isDown = (item: NetworkInterface) => Boolean(item.autostart) && !item.active && judged.has(item.type)
 

@@ -7,7 +7,7 @@ export const networkChangesPending = defineRule({
   area: 'network',
   severity: 'notice',
   needs: ['nodes', 'nodeNetwork'],
-  // The settings may still be being edited.
+  // Someone may still be editing the settings.
   confirmSec: 900,
   atOnce: true,
   fix: 'apply-network',

@@ -3,15 +3,15 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
-/** The dead service, derived from the answer of the node's API. */
+/** Maps the way a node's API fails to the service that must be dead. */
 const services: Partial<Record<NonNullable<QuorumView['notAsked']>, string>> = {
   'no-file-system': 'pve-cluster',
   'no-daemon': 'pvedaemon',
 }
 
 /**
- * The node is on and its guests are running, but without this service nothing on it can be changed. The answer itself
- * shows the problem, because the list of services comes from the daemon that may be dead.
+ * Reports a node that is on and runs its guests, but cannot be managed because an API service is dead. The problem is
+ * detected from the error response, because the list of services comes from the daemon that may be dead.
  */
 export const nodeApiDown = defineRule({
   id: 'node-api-down',

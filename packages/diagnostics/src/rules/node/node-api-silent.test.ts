@@ -37,7 +37,7 @@ test('excludes pmxcfs after a refused connection, once the cluster would have no
     return findingsOf(nodeApiSilent, found)[0]?.params
   }
   expect(look(25, { refused: true })).toEqual({ node: 'alder', service: 'pveproxy' })
-  // It is not known yet whether its guests are running.
+  // It is not known yet whether the node's guests are running.
   expect(look(5, { refused: true })).toMatchObject({ context: 'unclear' })
   expect(look(5, { unreachable: true })).toMatchObject({ context: 'unclear' })
 })

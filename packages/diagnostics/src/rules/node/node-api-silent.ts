@@ -2,11 +2,11 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { hasJustBooted, nodeSubject } from '../../helpers/nodes.ts'
 
-/** Unchanged usage data is noticed after 30 s, and may be ten seconds old when it arrives. */
+/** Stalled usage metrics are noticed after 30 s, and may be ten seconds old when they arrive. */
 const figuresTellSec = 45
 /**
- * By then the cluster has noticed a node that is off. Before that it still sees the node, and a refused connection may
- * come from a router.
+ * By this time the cluster has noticed that a node is off. Before that it still sees the node, and a refused connection
+ * may come from a router.
  */
 const clusterTellsSec = 20
 
@@ -21,7 +21,7 @@ export const nodeApiSilent = defineRule({
   effects: 'none',
   needs: ['quorum', 'nodes', 'observed'],
   atOnce: true,
-  // An update restarts it, which takes a few seconds.
+  // An update restarts pveproxy, which takes a few seconds.
   confirmSec: 4,
   fix: 'repair-service',
   check: ({ quorum, nodes, observed }, { now, passed }) =>
@@ -45,7 +45,7 @@ export const nodeApiSilent = defineRule({
               explains: [],
             }
           : {
-              // All changes there depend on it, and HA restarts a node that does not report to it.
+              // Every change on the node depends on pmxcfs, and HA resets a node that stops reporting through it.
               severity: 'critical' as const,
               params: { node, service: 'pve-cluster', context: 'pmxcfs' },
               evidence: [seen(nodes, 'figures stand still since', standing)],

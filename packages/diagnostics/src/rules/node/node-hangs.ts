@@ -3,8 +3,8 @@ import { seen } from '../../engine/evidence.ts'
 import { figuresOfNode, guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
 
 /**
- * It accepts connections without answering, and the cluster has lost it: either the whole node hangs, or only its
- * cluster file system, while its guests are running. These cases cannot be told apart from outside.
+ * Reports a node that accepts connections but never responds, and that the cluster has lost. Either the whole node
+ * hangs, or only its cluster file system while its guests keep running; the two cannot be told apart from outside.
  */
 export const nodeHangs = defineRule({
   id: 'node-hangs',
@@ -13,7 +13,7 @@ export const nodeHangs = defineRule({
   effects: 'none',
   needs: ['quorum', 'nodes', 'guests', 'storages'],
   atOnce: true,
-  // A node that is off also looks like this until a connection has failed.
+  // A node that is off looks the same until a connection attempt has failed.
   confirmSec: 2,
   fix: 'repair-service',
   onlyInTests: 'reading once beside a node that hangs waits for minutes',

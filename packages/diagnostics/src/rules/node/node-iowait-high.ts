@@ -9,7 +9,7 @@ export const nodeIowaitHigh = defineRule({
   effects: 'none',
   needs: ['nodeUsage'],
   settings: { high: { unit: 'percent', home: 30, production: 20, min: 5, max: 100 } },
-  // Backups and scrubs keep disks busy, so only a lasting value is a problem.
+  // Backups and scrubs keep disks busy, so only a sustained value is a problem.
   confirmSec: 600,
   fix: 'relieve-disks',
   check: ({ nodeUsage }, { settings }) =>

@@ -45,7 +45,7 @@ export const nodeMemoryHigh = defineRule({
     }),
 })
 
-/** Leaves out the cache, which the kernel frees when memory is needed. */
+/** The memory in use, excluding the cache, which the kernel frees on demand. */
 function inUse(memory: PveNodeStatus['memory']): number | null {
   if (memory?.total !== undefined && memory.available !== undefined) return memory.total - memory.available
   return memory?.used ?? null

@@ -8,7 +8,10 @@ import { gib, percentOf } from '../../helpers/numbers.ts'
 
 const mib = 1024 ** 2
 
-/** The maximum memory of all running guests; a guest with ballooning can be reduced to its minimum. */
+/**
+ * Compares a node's memory with the maximum memory of its running guests. A guest with ballooning can be reduced to its
+ * minimum.
+ */
 export const nodeMemoryOvercommitted = defineRule({
   id: 'node-memory-overcommitted',
   area: 'node',

@@ -6,7 +6,10 @@ import { dataDisksOf } from '../../helpers/guest-config.ts'
 import { figuresOfNode, guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
 import { listed } from '../../helpers/numbers.ts'
 
-/** Its guests are unknown, never "ok": PVE still calls them running for five minutes. */
+/**
+ * The guests of an offline node count as unknown, never as fine, although PVE still calls them running for five
+ * minutes.
+ */
 export const nodeOffline = defineRule({
   id: 'node-offline',
   area: 'node',
@@ -59,7 +62,10 @@ export const nodeOffline = defineRule({
 
 type Disks = { storages: RuleInput['storages']; guestConfigs: RuleInputs['guestConfigs'] }
 
-/** All its disks are on shared storage: once the node is certainly off, the guest can be started on another one. */
+/**
+ * Whether all of a guest's disks are on shared storage, so that it can be started elsewhere once its node is known to
+ * be off.
+ */
 function isOnShared({ id, node }: SteadyGuest, { storages, guestConfigs }: Disks): boolean {
   const config = isMissing(guestConfigs) ? undefined : guestConfigs.read.get(id)
   const isShared = (name: string | null) =>
@@ -74,13 +80,16 @@ const isRead = (guests: readonly SteadyGuest[], configs: RuleInputs['guestConfig
 const viewOf = (name: string, quorum: RuleInputs['quorum']) =>
   isMissing(quorum) ? undefined : quorum.value.views.find((view) => view.node === name)
 
-/** Steward waits for its answer, or it answers Steward but not the others: the next reading will show a split. */
+/**
+ * Whether a node may still be alive: Steward is waiting for its response, or it responds to Steward but not to its
+ * peers, in which case the next reading shows a split.
+ */
 const mayLive = (name: string, quorum: RuleInputs['quorum']): boolean => {
   const view = viewOf(name, quorum)
   return view !== undefined && (view.notAsked === 'not-yet' || view.online !== null)
 }
 
-/** A node that is disconnected, or whose services have stopped, is on, and has its own rules. */
+/** Whether another rule covers the node, because it is on but disconnected, or its services have stopped. */
 const isToldOtherwise = (name: string, quorum: RuleInputs['quorum']): boolean => {
   const view = viewOf(name, quorum)
   const isSplit = !isMissing(quorum) && quorum.value.state === 'split' && view?.quorate === false

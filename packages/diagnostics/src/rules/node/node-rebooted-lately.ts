@@ -3,8 +3,8 @@ import { seen } from '../../engine/evidence.ts'
 import { nodeSubject, onlineOf } from '../../helpers/nodes.ts'
 
 /**
- * At a regular shutdown, a node first stops its guests, with a task "stopall". Without one, it lost power, crashed or
- * was reset by its watchdog. The list of tasks is short: if it does not reach back to the boot, nothing is reported.
+ * In a clean shutdown, a node first stops its guests with a "stopall" task. A boot without one means that it lost
+ * power, crashed or was reset by its watchdog. Nothing is reported if the task list does not reach back to the boot.
  */
 export const nodeRebootedLately = defineRule({
   id: 'node-rebooted-lately',

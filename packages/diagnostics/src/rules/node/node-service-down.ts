@@ -11,9 +11,9 @@ export const nodeServiceDown = defineRule({
   effects: 'none',
   needs: ['nodes', 'nodeServices'],
   wants: ['tasks'],
-  // While a node boots, a single reading may show any of them as stopped.
+  // While a node boots, a single reading may show any service as stopped.
   secondReading: true,
-  // A service that is running is up, so the problem ends at once.
+  // The problem ends as soon as a reading shows the service running.
   atOnce: true,
   fix: 'repair-service',
   check: ({ nodes, nodeServices, tasks }, { passed }) => {
@@ -48,7 +48,7 @@ const startsGuests = (node: string, tasks: RuleInputs['tasks']): boolean =>
   tasks.value.some((task) => task.node === node && task.type === 'startall' && task.state === 'running')
 
 function consequences(node: string, service: string): Subject[] {
-  // This is the reason why the others have lost the node.
+  // A stopped corosync explains why the other nodes have lost this one.
   if (service === 'corosync') return [{ kind: 'cluster', id: 'quorum' }, nodeSubject(node)]
   if (service === 'pvestatd') return [nodeSubject(node, 'statistics')]
   return service === 'pve-ha-lrm' ? [nodeSubject(node, 'lrm')] : []

@@ -5,12 +5,15 @@ import { guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
 import { hungIn } from '../../helpers/storages.ts'
 
 /**
- * PVE drops figures after 300 s, and `node-statistics-unknown` is confirmed 30 s later. Until then this problem stays, or
- * none would be shown.
+ * PVE drops stale metrics after 300 s, and `node-statistics-unknown` is confirmed 30 s later. This problem stays until
+ * then, so that there is no gap.
  */
 const handoverSec = 345
 
-/** pvestatd updates the usage data every 10 s; a storage that hangs blocks it, and PVE shows old data for 5 minutes. */
+/**
+ * pvestatd updates the usage metrics every 10 s. A hanging storage blocks it, and PVE then shows stale metrics for 5
+ * minutes.
+ */
 export const nodeStatisticsStalled = defineRule({
   id: 'node-statistics-stalled',
   area: 'node',
@@ -30,7 +33,7 @@ export const nodeStatisticsStalled = defineRule({
       const hasStopped = !isMissing(pvestatd) && pvestatd.value.some((one) => one.node === name && !one.runs)
       const isDropped = state === 'unknown' && stalledSince !== null && !passed(stalledSince, handoverSec)
       if ((state !== 'online' && !isDropped) || (!isLong && !hasStopped)) return []
-      // If its API does not respond either, the cause is not a storage but pmxcfs (see node-api-silent).
+      // If the node's API does not respond either, the cause is pmxcfs rather than a storage (see node-api-silent).
       if (!isMissing(quorum) && quorum.value.views.some((view) => view.node === name && view.notAsked === 'silent'))
         return []
       return [

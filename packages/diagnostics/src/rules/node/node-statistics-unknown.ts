@@ -2,7 +2,10 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
 
-/** PVE discards data that is older than 300 s: the node is online, but nothing on it is known. */
+/**
+ * PVE discards metrics that are older than 300 s. The node is then online, but the state of everything on it is
+ * unknown.
+ */
 export const nodeStatisticsUnknown = defineRule({
   id: 'node-statistics-unknown',
   area: 'node',

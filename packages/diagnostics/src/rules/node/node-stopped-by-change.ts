@@ -2,10 +2,16 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { guestsOf, nodeSubject, storagesOf } from '../../helpers/nodes.ts'
 
-/** Allows for guests that shut down, and for a slow boot. After that, a node that is missing is a problem. */
+/**
+ * How long a rebooting node may be away, allowing for guest shutdowns and a slow boot. After that, its absence is a
+ * problem.
+ */
 const expectedSec = 600
 
-/** The services of a node that shuts down end one after another, and each would look like a failure of its own. */
+/**
+ * Reports a node that a change is shutting down. Its services stop one after another, and each would otherwise look
+ * like a separate failure.
+ */
 export const nodeStoppedByChange = defineRule({
   id: 'node-stopped-by-change',
   area: 'node',

@@ -13,7 +13,7 @@ export const pveMessageReceived = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['pveMessages'],
-  // These are single events, without a message when the problem is solved.
+  // PVE sends no message when such a problem is resolved, so each is shown for a fixed time.
   settings: { told: { unit: 'hours', home: 24, production: 24, min: 1, max: 720 } },
   atOnce: true,
   onlyInTests: 'nothing in a simulated world sends such notifications by itself',

@@ -3,8 +3,8 @@ import { seen } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /**
- * It still has its old configuration, with guests that may have been started on other nodes since, on the same shared
- * disks.
+ * A removed node that is still running has its old configuration. Its guests may have been started on other nodes
+ * since, on the same shared disks.
  */
 export const removedNodeRunning = defineRule({
   id: 'removed-node-running',

@@ -5,7 +5,7 @@ import { guestDownUnexpectedly } from './guest-down-unexpectedly.ts'
 
 type More = {
   offFor?: number
-  /** It was seen running right before. */
+  /** Whether the guest was seen running just before. */
   ran?: boolean
   tasks?: Partial<TaskRow>[]
   bootedFor?: number
@@ -53,7 +53,7 @@ test('waits ten minutes if it may still be started: it was not seen running, its
     const tasks = more.tasks && [{ ...restored, startedAt: ago(700), endedAt: ago(690) }]
     expect(isSure({ ...more, ...older, ...(tasks && { tasks }) })).toEqual([true])
   }
-  // Opening its console or making a backup does not mean that a person is working on it.
+  // Opening a console or making a backup does not mean that a user is working on the guest.
   const idle = ['vncproxy', 'vzdump'].map((type) => ({ type, startedAt: ago(90) }))
   expect(isSure({ tasks: idle })).toEqual([true])
 })

@@ -7,13 +7,14 @@ import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { isConsole, mayLock } from '../../helpers/task-kinds.ts'
 
 /**
- * Unless it was seen to stop by itself, it may still be started: by its node, which starts guests one after another, or
- * by a person.
+ * The grace period for a guest that was not seen stopping by itself. Its node, which starts guests one after another,
+ * or a user may still start it.
  */
 const slowSec = 600
 
 /**
- * It should start with its node, and no person has stopped it: either it stopped by itself, or it was never started.
+ * Reports a guest that should start with its node and that no user has stopped. It either stopped by itself or was
+ * never started.
  */
 export const guestDownUnexpectedly = defineRule({
   id: 'guest-down-unexpectedly',
@@ -21,13 +22,13 @@ export const guestDownUnexpectedly = defineRule({
   severity: 'warning',
   effects: 'none',
   needs: ['guests', 'guestConfigs', 'nodes', 'tasks', 'observed'],
-  // During a restart, it is off for a few seconds after the task has ended.
+  // During a restart, the guest is off for a few seconds after the task has ended.
   confirmSec: 120,
   fix: 'look-at-start',
   check: ({ guests, guestConfigs, nodes, tasks, observed }, { passed }) => {
     const bootedAt = new Map(nodes.value.map(({ name, startedAt }) => [name, startedAt]))
     return guests.value.flatMap((guest) => {
-      // HA decides itself which guests run, and has its own rules here.
+      // HA decides for itself which guests run, and the HA rules cover those.
       if (guest.state !== 'stopped' || guest.offOnPurpose !== null || guest.ha !== null) return []
       const config = guestConfigs.read.get(guest.id)
       const wanted = config !== undefined && isOn(config.value.values['onboot'])
@@ -59,7 +60,7 @@ export const guestDownUnexpectedly = defineRule({
 
 type Work = Pick<RuleInput, 'tasks' | 'observed'> & { offSince: number }
 
-/** A task has stopped it for a while, or is about to start it. Left-over locks have their own rules. */
+/** Whether a task has stopped the guest temporarily, or is about to start it. Leftover locks have their own rules. */
 function hasTask(guest: SteadyGuest, { tasks, observed, offSince }: Work): boolean {
   // A backup of a guest that was off before does not change its state.
   if (guest.lock === 'backup') return (observed.value.lockSince.get(`${guest.id}:backup`) ?? offSince) <= offSince
@@ -67,7 +68,7 @@ function hasTask(guest: SteadyGuest, { tasks, observed, offSince }: Work): boole
   return tasks.value.some((task) => task.state === 'running' && !task.unconfirmed && mayLock(task, guest))
 }
 
-/** Its newest task is a migration that failed, or whose node was lost. */
+/** Whether the guest's newest task is a migration that failed, or whose node was lost. */
 function hasBrokenMigration({ id }: SteadyGuest, tasks: RuleInput['tasks']): boolean {
   const [last] = tasks.value
     .filter(({ subject, type }) => subject === id && !isIdle(type))
@@ -75,7 +76,7 @@ function hasBrokenMigration({ id }: SteadyGuest, tasks: RuleInput['tasks']): boo
   return last !== undefined && last.type.endsWith('migrate') && (last.unconfirmed || last.state === 'failed')
 }
 
-/** The time of the last action on it since it went off, such as a restore (Unix seconds); 0: none. */
+/** The time of the last task on the guest since it stopped, such as a restore (Unix seconds); 0 if there was none. */
 const lastWorkOn = ({ id }: SteadyGuest, tasks: RuleInput['tasks'], offSince: number): number =>
   Math.max(
     0,

@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
-/** PVE still calls it running, because its process exists. */
+/** PVE reports a frozen VM as running, because its QEMU process still exists. */
 export const guestFrozen = defineRule({
   id: 'guest-frozen',
   area: 'power',
@@ -15,7 +15,7 @@ export const guestFrozen = defineRule({
     guests.value.flatMap((guest) => {
       const answer = qemuAnswers.read.get(guest.id)
       if (guest.state !== 'running' || guest.unknown !== null || answer?.value !== false) return []
-      // A check from before its start was about another process.
+      // A check from before the guest started was about a different process.
       if (guest.startedAt !== null && answer.readAt < guest.startedAt) return []
       return [
         {

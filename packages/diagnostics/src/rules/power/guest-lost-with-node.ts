@@ -3,7 +3,10 @@ import { seen } from '../../engine/evidence.ts'
 import { isOn } from '@steward/pve-format'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
-/** It ran when its node failed, and will not be started again: it neither starts at boot nor is managed by HA. */
+/**
+ * Reports a guest that was running when its node failed, and that will not be restarted because it neither starts at
+ * boot nor is managed by HA.
+ */
 export const guestLostWithNode = defineRule({
   id: 'guest-lost-with-node',
   area: 'power',

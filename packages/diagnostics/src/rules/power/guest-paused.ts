@@ -3,8 +3,8 @@ import { seen } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
 /**
- * A guest without a lock was paused on purpose, or by an incomplete migration. Backups pause stopped guests for a
- * moment, so the rule waits.
+ * A paused guest without a lock was paused on purpose, or by an incomplete migration. Backups briefly pause stopped
+ * guests, so the rule waits.
  */
 export const guestPaused = defineRule({
   id: 'guest-paused',

@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 
-/** Backups start a stopped guest in this state; it only lasts if a start has failed. */
+/** Backups start a stopped VM in the "prelaunch" state. The state only persists if a start has failed. */
 export const guestPrelaunch = defineRule({
   id: 'guest-prelaunch',
   area: 'power',

@@ -5,8 +5,8 @@ import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { isShutdown, isStart } from '../../helpers/task-kinds.ts'
 
 /**
- * A guest that is started again and again keeps crashing. PVE also records a start when a guest arrives by live
- * migration, or when HA or a boot of its node starts it: those, and starts after a stop by a person, do not count.
+ * A guest that is started repeatedly is probably crashing. Starts do not count if they follow a stop by a user, or come
+ * from a live migration, HA or a node boot.
  */
 export const guestRestartsOften = defineRule({
   id: 'guest-restarts-often',
@@ -39,7 +39,7 @@ export const guestRestartsOften = defineRule({
   },
 })
 
-/** Tasks that stop, move or restore a guest; the next start is part of them. */
+/** Whether a task stops, moves or restores a guest, and so accounts for the next start. */
 const explains = (type: string): boolean =>
   isShutdown(type) ||
   /^(qmstop|vzstop|qmsuspend|vzsuspend|qmigrate|vzmigrate|qmrollback|vzrollback|qmrestore|vzrestore|ha)/.test(type)
@@ -48,7 +48,7 @@ function unexplained(own: readonly TaskRow[], boots: readonly TaskRow[]): TaskRo
   const starts = own.filter((task) => isStart(task.type) && task.state !== 'failed')
   return starts.filter((start, index) => {
     const before = starts[index - 1]
-    // HA starts it on another node after its own has failed.
+    // HA starts a guest on another node after its own node has failed.
     if (before && before.node !== start.node) return false
     const from = before?.startedAt ?? 0
     const isBetween = (task: TaskRow) => task.startedAt >= from && task.startedAt <= start.startedAt

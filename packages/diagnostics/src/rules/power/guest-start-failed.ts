@@ -3,10 +3,10 @@ import { seen } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { isPower, isStart, wasStopped } from '../../helpers/task-kinds.ts'
 
-/** The guest was already running, or is on another node: neither means that it cannot start. */
+/** Whether a start only failed because the guest was already running or is on another node. */
 const isNoFailure = (exit: string | null) => /already running|configuration file .* does not exist/i.test(exit ?? '')
 
-/** The last attempt to start it has failed and it is still off: it will not start by itself. */
+/** Reports a guest that is still off after its last start failed. It will not start by itself. */
 export const guestStartFailed = defineRule({
   id: 'guest-start-failed',
   area: 'power',
@@ -22,7 +22,7 @@ export const guestStartFailed = defineRule({
       const own = tasks.value.filter(
         (task) => task.subject === guest.id && isPower(task.type) && !isNoFailure(task.exit),
       )
-      // A later successful stop or shutdown proves that it was running.
+      // A later successful stop or shutdown proves that the guest was running.
       const last = own
         .toSorted((a, b) => b.startedAt - a.startedAt)
         .find(({ type, state }) => isStart(type) || state === 'ok')

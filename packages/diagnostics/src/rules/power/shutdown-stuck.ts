@@ -5,8 +5,8 @@ import { guestParams, guestSubject } from '../../helpers/guests.ts'
 import { ignoredShutdown } from '../../helpers/ignored-shutdown.ts'
 
 /**
- * After 60 s PVE stops waiting, and only its task list shows that, so the problem remains until the guest was stopped,
- * started again or shut down.
+ * PVE gives up on a shutdown after 60 s, and only its task list shows that. The problem therefore remains until the
+ * guest has been stopped, restarted or shut down.
  */
 export const shutdownStuck = defineRule({
   id: 'shutdown-stuck',

@@ -6,8 +6,8 @@ import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
 import { listed } from '../../helpers/numbers.ts'
 
 /**
- * Two links over one card fail together. The API returns the configured addresses of the links but not their state,
- * which only `corosync-cfgtool` shows, in a shell.
+ * Two corosync links over one network card fail together. The API returns the links' configured addresses, but not
+ * their state, which only `corosync-cfgtool` shows.
  */
 export const clusterLinksShareCard = defineRule({
   id: 'cluster-links-share-card',
@@ -21,7 +21,7 @@ export const clusterLinksShareCard = defineRule({
       const member = clusterNodes.value.find((one) => one.node === node.name)
       const links = member ? linksOf(member, part.value.interfaces) : []
       const [first] = links
-      // A link with an unknown card may use another one.
+      // A link whose card is unknown may be using a different one.
       if (!first || links.length < 2 || links.some(({ card }) => card === null || card !== first.card)) return []
       return [
         {

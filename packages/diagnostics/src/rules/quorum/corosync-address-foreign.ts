@@ -4,13 +4,13 @@ import { seen } from '../../engine/evidence.ts'
 import type { NodeNetwork, PveConfigNode } from '../../engine/rule-input.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
-/** Names are resolved by the nodes themselves. */
+/** Host names are skipped, because only the nodes can resolve them. */
 const addressesOf = (member: PveConfigNode): string[] =>
   Object.entries(member).flatMap(([key, value]) =>
     /^ring\d_addr$/.test(key) && typeof value === 'string' && /^[\d.]+$|:/.test(value) ? [value] : [],
   )
 
-/** null if they are not all in the file: some come from DHCP, or changes are pending. */
+/** A node's configured addresses; null if the list may be incomplete, because DHCP is used or changes are pending. */
 function ownAddresses({ interfaces, changes }: NodeNetwork): Set<string | null> | null {
   const all = interfaces.map(readInterface)
   if (changes || all.some(({ automatic, automatic6 }) => automatic || automatic6)) return null

@@ -2,8 +2,8 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
 /**
- * For four nodes and more: if the cluster splits in half, both halves stop. Two nodes are worse, and have their own
- * rule.
+ * If a cluster with an even number of votes splits in half, both halves stop. This rule covers four nodes and more; two
+ * nodes have their own.
  */
 export const evenVotesWithoutQdevice = defineRule({
   id: 'even-votes-without-qdevice',

@@ -8,7 +8,7 @@ export const expectedVotesLowered = defineRule({
   severity: 'warning',
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
-  // The votes themselves only change after two readings.
+  // The votes are already debounced: they only change after two readings.
   atOnce: true,
   fix: 'raise-expected-votes',
   check: ({ quorum }) => {

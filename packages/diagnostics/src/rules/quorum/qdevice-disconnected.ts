@@ -1,7 +1,10 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** Nothing else shows it: with all nodes online the cluster keeps quorum, but the next failure stops changes. */
+/**
+ * A disconnected QDevice goes unnoticed: with all nodes online the cluster keeps quorum, but the next failure blocks
+ * all changes.
+ */
 export const qdeviceDisconnected = defineRule({
   id: 'qdevice-disconnected',
   area: 'quorum',

@@ -2,7 +2,8 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
 /**
- * With an odd number of nodes, the QDevice has one vote less than there are nodes (pve-cluster: src/PVE/CLI/pvecm.pm).
+ * With an odd number of nodes, the QDevice gets one vote fewer than there are nodes (pve-cluster:
+ * src/PVE/CLI/pvecm.pm).
  */
 export const qdeviceWithOddNodes = defineRule({
   id: 'qdevice-with-odd-nodes',

@@ -6,7 +6,7 @@ import { activeOf, hasArmedWatchdog, isDisarmed } from '../../helpers/ha.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 
 /**
- * Uses the views of all nodes and the HA manager: `/cluster/status` alone is unreliable in both directions
+ * Detects lost quorum from the views of all nodes and the HA manager. `/cluster/status` alone can be wrong either way
  * (docs/pve-behaviour.md §6.4).
  */
 export const quorumLost = defineRule({
@@ -47,14 +47,14 @@ export const quorumLost = defineRule({
               ),
             ),
         ],
-        // From the side that is cut off, each absent node would look like a problem of its own.
+        // Seen from the isolated side, each absent node would otherwise look like a separate problem.
         explains: votes.filter((vote) => vote.present === false).map((vote) => nodeSubject(vote.node)),
       },
     ]
   },
 })
 
-/** The watchdog's 60 s, and the time until the node is gone. */
+/** The watchdog's 60 s, plus the time until the node is gone. */
 const resetAfterSec = 80
 
 /**

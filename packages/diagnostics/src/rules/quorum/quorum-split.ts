@@ -3,7 +3,10 @@ import { seen } from '../../engine/evidence.ts'
 import { nodeSubject } from '../../helpers/nodes.ts'
 import { byName, listed } from '../../helpers/numbers.ts'
 
-/** One side has quorum and the other does not: this takes the views of all nodes, because each only reports its own. */
+/**
+ * Reports a split in which one side has quorum and the other does not. This needs the views of all nodes, because each
+ * only reports its own.
+ */
 export const quorumSplit = defineRule({
   id: 'quorum-split',
   area: 'quorum',
@@ -11,7 +14,7 @@ export const quorumSplit = defineRule({
   effects: { warns: ['stops-node'], scope: 'cluster' },
   needs: ['quorum'],
   atOnce: true,
-  // A node that has just failed may have answered a moment before: each is asked again within three seconds.
+  // A node that has just failed may have responded a moment before. Each node is polled again within three seconds.
   confirmSec: 3,
   fix: 'heal-split',
   check: ({ quorum }) => {

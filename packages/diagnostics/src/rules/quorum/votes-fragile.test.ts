@@ -26,7 +26,7 @@ test('reports two nodes whose QDevice is disconnected', () => {
   const qdevice = { state: 'Connect failed', host: null, votes: 1 }
   const two = quorum({ votes: votes(true, true), expected: 3, needed: 2, present: 2, mayFail: 0, qdevice })
   expect(subjectsOf(votesFragile, { quorum: read(two) })).toEqual(['cluster/votes'])
-  // None has failed, so the next failure would be the first.
+  // No node has failed, so the next failure would be the first.
   expect(paramsOf(votesFragile, { quorum: read(two) })).toMatchObject({ context: 'whole' })
 })
 

@@ -2,7 +2,10 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { listed } from '../../helpers/numbers.ts'
 
-/** The next failure stops changes. For two nodes without a QDevice that is always the case, and has its own rule. */
+/**
+ * Reports a cluster that loses quorum with the next failure. That is always true of two nodes without a QDevice, which
+ * have their own rule.
+ */
 export const votesFragile = defineRule({
   id: 'votes-fragile',
   area: 'quorum',

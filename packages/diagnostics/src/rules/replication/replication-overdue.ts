@@ -3,7 +3,8 @@ import { seen } from '../../engine/evidence.ts'
 import { jobsOf, waitsForTarget } from '../../helpers/replication.ts'
 
 /**
- * Measured at the time of the reading, so that an old reading does not make a job late. A failing job has its own rule.
+ * Lateness is measured at the time of the reading, so that an old reading does not make a job look late. A failing job
+ * has its own rule.
  */
 export const replicationOverdue = defineRule({
   id: 'replication-overdue',

@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { jobsOf } from '../../helpers/replication.ts'
 
-/** The target was removed from the cluster while the job existed: PVE cannot even delete the job in the usual way. */
+/** If a replication job's target has been removed from the cluster, PVE cannot even delete the job in the usual way. */
 export const replicationTargetGone = defineRule({
   id: 'replication-target-gone',
   area: 'replication',

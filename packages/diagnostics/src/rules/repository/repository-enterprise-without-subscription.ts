@@ -27,7 +27,7 @@ export const repositoryEnterpriseWithoutSubscription = defineRule({
             seen(part, 'enabled', listed(enterprise)),
             seen(subscription, 'subscription', subscription.value.status),
           ],
-          // This is why updating the package lists fails.
+          // The missing subscription explains why updating the package lists fails.
           explains: [nodeSubject(node.name, 'aptupdate')],
         },
       ]

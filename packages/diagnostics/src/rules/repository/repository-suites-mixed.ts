@@ -6,7 +6,7 @@ import { enabledOf, isOfPve } from '../../helpers/repositories.ts'
 
 const releases = ['buster', 'bullseye', 'bookworm', 'trixie', 'forky', 'duke']
 
-/** Only for Debian and PVE: other vendors often use one suite for all releases. */
+/** Only Debian's and PVE's repositories are compared, because other vendors often use one suite for all releases. */
 export const repositorySuitesMixed = defineRule({
   id: 'repository-suites-mixed',
   area: 'repository',

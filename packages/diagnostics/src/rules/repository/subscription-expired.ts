@@ -2,7 +2,7 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
 
-/** Only for an earlier subscription: having none is fine. */
+/** Only reports a subscription that has lapsed. Having none is fine. */
 export const subscriptionExpired = defineRule({
   id: 'subscription-expired',
   area: 'repository',

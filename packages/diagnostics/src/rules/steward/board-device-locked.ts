@@ -2,8 +2,8 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
 /**
- * A tablet's key changes at each visit: if an old one is used again, it is a copy, or the browser was restored from a
- * backup.
+ * A tablet's key is rotated at each visit. If an old key is used again, it was copied, or the browser was restored from
+ * a backup.
  */
 export const boardDeviceLocked = defineRule({
   id: 'board-device-locked',

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** The push service reports the subscription as permanently invalid: only the person can renew it, in that browser. */
+/** The push service has reported a subscription as permanently invalid. Only the user can renew it, in that browser. */
 export const browserNotificationsExpired = defineRule({
   id: 'browser-notifications-expired',
   area: 'steward',

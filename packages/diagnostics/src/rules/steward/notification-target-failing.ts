@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** Users who rely on it get no notifications; this problem is sent to the other targets. */
+/** Users who rely on a failing target get no notifications, so this problem is sent to the other targets. */
 export const notificationTargetFailing = defineRule({
   id: 'notification-target-failing',
   area: 'steward',

@@ -1,7 +1,9 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** The last attempt failed. Steward keeps the earlier copies and retries every hour. */
+/**
+ * Reports that the last backup of Steward's own data failed. Steward keeps the earlier backups, and retries every hour.
+ */
 export const stewardBackupFailed = defineRule({
   id: 'steward-backup-failed',
   area: 'steward',

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** Usually intended, but the history and the audit log now have a gap. */
+/** Restoring Steward's data is usually intended, but leaves a gap in the history and the audit log. */
 export const stewardDataRolledBack = defineRule({
   id: 'steward-data-rolled-back',
   area: 'steward',

@@ -1,7 +1,7 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** Steward keeps reading, but refuses changes and stores no history. */
+/** With a full disk, Steward keeps polling, but refuses changes and stores no history. */
 export const stewardDiskFull = defineRule({
   id: 'steward-disk-full',
   area: 'steward',

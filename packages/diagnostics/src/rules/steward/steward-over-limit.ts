@@ -1,7 +1,10 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** Connected clusters grow. Steward goes on reading all of them, but may become slow or run out of memory. */
+/**
+ * Connected clusters can outgrow Steward's limits. It keeps polling all of them, but may become slow or run out of
+ * memory.
+ */
 export const stewardOverLimit = defineRule({
   id: 'steward-over-limit',
   area: 'steward',

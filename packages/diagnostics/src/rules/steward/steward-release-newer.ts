@@ -1,7 +1,10 @@
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
-/** This is information for users who have enabled the check, not a problem, so it sends no notifications. */
+/**
+ * Announces a newer Steward release to users who have enabled the check. It is not a problem, so it sends no
+ * notifications.
+ */
 export const stewardReleaseNewer = defineRule({
   id: 'steward-release-newer',
   area: 'steward',

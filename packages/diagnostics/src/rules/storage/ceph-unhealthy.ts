@@ -19,7 +19,7 @@ export const cephUnhealthy = defineRule({
     const status = ceph.value
     if (status === null || status.health === 'HEALTH_OK') return []
     const isGrave = status.health === 'HEALTH_ERR' || status.checks.some(({ name }) => full.test(name))
-    // Set on purpose for maintenance, also by a rolling update.
+    // `noout` is set on purpose for maintenance, including by a rolling update.
     const isOnlyNoout =
       status.checks.length > 0 && status.checks.every(({ message }) => message === 'noout flag(s) set')
     return [

@@ -37,7 +37,10 @@ export const diskWorn = defineRule({
     ),
 })
 
-/** PVE returns the remaining life, which is negative for an NVMe disk beyond its rating; "N/A" and hard disks have none. */
+/**
+ * How worn a disk is. PVE returns the remaining life, which is negative for an NVMe disk beyond its rating, and "N/A"
+ * or nothing for hard disks.
+ */
 function wornOf({ wearout, type }: NodeDisk): number | null {
   if (wearout === undefined || wearout === '' || type === 'hdd') return null
   const left = Number(wearout)

@@ -8,11 +8,15 @@ import { gib, percentOf } from '../../helpers/numbers.ts'
 import { oncePerStorage, storageParams, storageSubject, usersOf } from '../../helpers/storages.ts'
 
 /**
- * Writes already fail at this usage: a few kilobytes always remain (PVE reports 57344 free bytes for a full storage).
+ * The usage in percent at which writes already fail. A few kilobytes always remain: PVE reports 57344 free bytes for a
+ * full storage.
  */
 const full = 99.5
 
-/** QEMU pauses a guest if a write fails. PVE does not say which disk it was, so it must be one on a full storage. */
+/**
+ * The guests that QEMU paused after a failed write. PVE does not say which disk failed, so a disk on a full storage is
+ * assumed.
+ */
 function pausedBy(row: StorageRow, { guests, guestConfigs }: Pick<RuleInputs, 'guests' | 'guestConfigs'>): Subject[] {
   if (isMissing(guests) || isMissing(guestConfigs)) return []
   const there = { ...guests, value: guests.value.filter((guest) => guest.state === 'io-error') }
@@ -22,7 +26,7 @@ function pausedBy(row: StorageRow, { guests, guestConfigs }: Pick<RuleInputs, 'g
   )
 }
 
-/** Reports a shared storage once, whichever node has read it. */
+/** Reports a storage that is nearly full. A shared storage is reported once, whichever node has read it. */
 export const storageFilling = defineRule({
   id: 'storage-filling',
   area: 'storage',

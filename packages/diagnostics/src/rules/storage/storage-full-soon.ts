@@ -4,7 +4,9 @@ import { seen } from '../../engine/evidence.ts'
 import { fullIn } from '../../helpers/growth.ts'
 import { oncePerStorage, storageParams, storageSubject } from '../../helpers/storages.ts'
 
-/** A linear forecast from at least three days of history; only until the storage is full enough for the other rule. */
+/**
+ * Forecasts linearly from at least three days of history. `storage-filling` takes over once the storage is full enough.
+ */
 export const storageFullSoon = defineRule({
   id: 'storage-full-soon',
   area: 'storage',
@@ -26,7 +28,7 @@ export const storageFullSoon = defineRule({
             ...storageParams(row),
             days: Math.max(1, Math.floor(days)),
             from: Math.max(1, Math.floor(from)),
-            // The forecast says when to act: more than a year ahead, a date is of no use.
+            // The forecast is capped at a year, because a later date is of no use for planning.
             to: Math.max(Math.floor(from) + 1, Math.ceil(Math.min(to ?? 365, 365))),
           },
           evidence: [

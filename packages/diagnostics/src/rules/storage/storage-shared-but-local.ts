@@ -2,10 +2,9 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 
 /**
- * `shared 1` promises that every node sees the same files; PVE relies on it and does not copy disks when it moves a
- * guest. Of the storage types that are always local, only Btrfs accepts the option (pve-storage:
- * src/PVE/Storage/BTRFSPlugin.pm; the others do not list it among their options). A plain directory may be a mounted
- * network file system.
+ * `shared 1` promises that every node sees the same files, so PVE does not copy disks when it migrates a guest. Among
+ * the storage types that are always local, only Btrfs accepts the option (pve-storage: src/PVE/Storage/BTRFSPlugin.pm;
+ * the others do not list it). A plain directory may be a mounted network file system.
  */
 export const storageSharedButLocal = defineRule({
   id: 'storage-shared-but-local',

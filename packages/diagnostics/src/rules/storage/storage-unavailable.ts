@@ -53,8 +53,8 @@ export const storageUnavailable = defineRule({
           evidence: rows.map((row) =>
             seen(storages, `status of ${row.id}`, hangs(row) ? 'no answer' : (row.unknown ?? row.state)),
           ),
-          // pvestatd waits for it, and then reports nothing about the other storages either. The nodes are checked one
-          // by one.
+          // pvestatd waits for a hanging storage, and then reports nothing about the node's other storages either. Each
+          // node is checked separately.
           explains: (rows.some(hangs) ? storages.value.filter((row) => storageId(row) === id) : rows).map(({ node }) =>
             nodeSubject(node, 'statistics'),
           ),

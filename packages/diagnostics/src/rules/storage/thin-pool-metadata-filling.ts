@@ -5,8 +5,8 @@ import { percentOf } from '../../helpers/numbers.ts'
 import { storagesOnThinPool } from '../../helpers/pool-storages.ts'
 
 /**
- * No other page shows it: a pool with full metadata becomes read-only, and may need repair, even with half of its space
- * free.
+ * PVE does not show it prominently, but a thin pool with full metadata becomes read-only and may need repair, even with
+ * half of its space free.
  */
 export const thinPoolMetadataFilling = defineRule({
   id: 'thin-pool-metadata-filling',

@@ -3,7 +3,7 @@ import { defineRule, type Subject } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { isConsole, isOfGuest, wasStopped } from '../../helpers/task-kinds.ts'
 
-/** The same task fails again and again, without a success since. Backups have their own rules. */
+/** Reports a task that keeps failing, with no success since. Backups have their own rules. */
 export const taskFailedRepeatedly = defineRule({
   id: 'task-failed-repeatedly',
   area: 'task',
@@ -46,7 +46,7 @@ function grouped(tasks: readonly TaskRow[]): Map<string, TaskRow[]> {
   const groups = new Map<string, TaskRow[]>()
   for (const task of tasks) {
     if (isConsole(task.type) || task.type === 'vzdump') continue
-    // A guest may have moved; all other tasks belong to their node.
+    // Guest tasks are grouped across nodes, because the guest may have moved. Other tasks are grouped by node.
     const key = isOfGuest(task.type, task.subject)
       ? `${task.subject}/${task.type}`
       : [task.node, task.type, ...(task.subject === '' ? [] : [task.subject])].join('/')

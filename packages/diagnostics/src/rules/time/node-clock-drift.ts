@@ -3,7 +3,8 @@ import { seen } from '../../engine/evidence.ts'
 import { readOnline } from '../../helpers/nodes.ts'
 
 /**
- * Nodes are read one after another: each answer is compared with Steward's clock at that moment, then with the others.
+ * Nodes are polled one after another, so each node's time is first compared with Steward's clock at that moment, and
+ * then with the other nodes.
  */
 export const nodeClockDrift = defineRule({
   id: 'node-clock-drift',

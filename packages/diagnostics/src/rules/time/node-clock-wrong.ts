@@ -2,7 +2,9 @@ import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { nodeSubject, readOnline } from '../../helpers/nodes.ts'
 
-/** Compares with Steward's own clock, which is the wrong one if several nodes agree with each other. */
+/**
+ * Compares each node's clock with Steward's. If several nodes agree with each other, Steward's clock is the wrong one.
+ */
 export const nodeClockWrong = defineRule({
   id: 'node-clock-wrong',
   area: 'time',

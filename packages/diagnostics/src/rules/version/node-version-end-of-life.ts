@@ -4,7 +4,7 @@ import { onlineOf } from '../../helpers/nodes.ts'
 import { listed } from '../../helpers/numbers.ts'
 import { pveReleases } from '../../helpers/pve-releases.ts'
 
-/** One problem for each release instead of each node, because all nodes are upgraded together. */
+/** Reports one problem per PVE release rather than per node, because all nodes are upgraded together. */
 export const nodeVersionEndOfLife = defineRule({
   id: 'node-version-end-of-life',
   area: 'version',

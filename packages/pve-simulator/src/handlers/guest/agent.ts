@@ -126,7 +126,7 @@ const frozenCount = (guest: Guest, frozen: boolean): number => {
   return 1
 }
 
-/** If the guest's own list forbids a command, PVE answers 200 with the agent's error in the data. */
+/** If the guest's agent configuration forbids a command, PVE responds with 200 and the agent's error in the data. */
 const disabled = (command: string): Row => ({
   error: { class: 'CommandNotFound', desc: `Command ${command} has been disabled` },
 })

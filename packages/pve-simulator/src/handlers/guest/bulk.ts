@@ -12,7 +12,7 @@ import { shutdownBody } from './power-qemu.ts'
 
 const kindOf = (guest: Guest): string => (guest.type === 'lxc' ? 'CT' : 'VM')
 
-/** Starts a task for one of many guests. */
+/** Starts the task for one guest of a bulk action. */
 function begin(world: World, guest: Guest, given: { verb: string; authid: string; body: TaskBody }): Task | undefined {
   const type = (guest.type === 'lxc' ? 'vz' : 'qm') + given.verb
   const upid = world.tasks.start(
@@ -132,7 +132,7 @@ const mover =
 interface Bulk {
   readonly type: string
   readonly title: (ids: string) => string
-  /** The reason to skip a guest. The task then ends with warnings. */
+  /** Returns the reason to skip a guest, if any. The task then ends with warnings. */
   readonly skip: (guest: Guest) => string | undefined
   readonly line: (guest: Guest) => string
   readonly verb: string

@@ -33,7 +33,7 @@ import { guestTask } from './power-qemu.ts'
 
 interface Plan extends CloneWish {
   readonly newid: number
-  /** A running source changes its disks while they are copied. */
+  /** Whether the source is running, and so changes its disks while they are copied. */
   readonly running?: boolean
 }
 
@@ -71,8 +71,8 @@ function clone(call: Call, guest: Guest): string {
 }
 
 /**
- * The new guest exists at once and is locked. The source's lock is tried for one second only, and is shared with other
- * clones if the source is a stopped VM (qemu-server: src/PVE/API2/Qemu.pm, clone_vm).
+ * The clone task. The new guest exists immediately and is locked. The source's lock is only tried for one second, and
+ * is shared with other clones if the source is a stopped VM (qemu-server: src/PVE/API2/Qemu.pm, clone_vm).
  */
 async function cloneBody(call: Call, source: Guest, worker: Worker, wish: Plan): Promise<void> {
   const { world } = call

@@ -84,7 +84,7 @@ function prepare(call: Call): ConfigChange {
   return change
 }
 
-/** Checks a line as `ssh-keygen -l` does. ssh2 does not know keys of security devices. */
+/** Validates an SSH public key as `ssh-keygen -l` does. ssh2 does not know security key types. */
 function isKey(line: string): boolean {
   const key = /(?:^|\s)((?:ssh|ecdsa|sk)-\S+\s+[A-Za-z0-9+/=]+)/.exec(line)?.[1] ?? ''
   return key.startsWith('sk-') || !(ssh2.utils.parseKey(key) instanceof Error)
@@ -99,7 +99,10 @@ function checkValues(call: Call, set: Config): void {
       throw badParams({ delete: `Cannot use '-${key}' and '-delete ${key}' at the same time` })
 }
 
-/** Also without a task, PVE notes a change in the cluster's log, and hides the password (qemu-server: src/PVE/API2/Qemu.pm). */
+/**
+ * PVE logs a configuration change in the cluster log even without a task, with the password hidden (qemu-server:
+ * src/PVE/API2/Qemu.pm).
+ */
 function logged(call: Call, vmid: number, wish: ReturnType<typeof prepare>): string {
   const options = [
     ...Object.entries(wish.set).map(([key, value]) => `-${key} ${key === 'cipassword' ? '<hidden>' : value}`),
@@ -135,7 +138,7 @@ function post(call: Call): string {
   })
 }
 
-/** The error of a task is one text with a line for each parameter. */
+/** Converts a parameter error to a task's error, which is one string with a line per parameter. */
 function asWords(error: unknown): unknown {
   if (!(error instanceof ApiError) || !error.errors) return error
   const lines = Object.entries(error.errors).map(([key, words]) => `${key}: ${words}`)

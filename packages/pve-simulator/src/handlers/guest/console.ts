@@ -8,7 +8,7 @@ import { isRunning, type Guest } from '../../world/guest.ts'
 
 type Row = Record<string, unknown>
 
-/** A console is available for ten seconds, on the requested node, to the holder of its ticket. */
+/** Opens a console. It is available for ten seconds, on the requested node, to the holder of its ticket. */
 function vncProxy(call: Call, screen: Screen): Row {
   const password = randomBytes(6).toString('base64').slice(0, 8)
   const ticket = `${screen.terminal ? '' : `${password}:`}PVEVNC:${call.world.seconds().toString(16).toUpperCase()}::${randomBytes(48).toString('base64')}`
@@ -28,7 +28,7 @@ function vncProxy(call: Call, screen: Screen): Row {
   }
 }
 
-/** The requested node answers and connects to the guest's node by SSH. */
+/** The node that receives the request responds, and connects to the guest's node over SSH. */
 function ofGuest(call: Call, type: Guest['type'], isText = false): Row {
   const node = call.needed('node')
   const guest = call.world.guests.get(call.vmid)
@@ -43,7 +43,7 @@ function ofGuest(call: Call, type: Guest['type'], isText = false): Row {
   return vncProxy(call, { ...screen, terminal: { user: call.authid, machine, refusal: refusalOf(call, guest) } })
 }
 
-/** PVE offers the terminal in any case: the program behind it prints the error and exits. */
+/** PVE always opens the terminal. On a failure, the program behind it prints the error and exits. */
 function refusalOf(call: Call, guest: Guest): string | undefined {
   const { config, vmid } = guest
   if (guest.type === 'lxc') return isRunning(guest) ? undefined : `lxc-console: ${vmid}: ${vmid} is not running`

@@ -98,8 +98,8 @@ function needRootStorage(call: Call, { rootfs }: Config): void {
 }
 
 /**
- * Checks the rights on the source, the target and the actions that follow at once (qemu-server: src/PVE/API2/Qemu.pm,
- * create_vm; pve-container: src/PVE/API2/LXC.pm, create_vm).
+ * Checks the permissions for the source, the target and the actions that follow immediately (qemu-server:
+ * src/PVE/API2/Qemu.pm, create_vm; pve-container: src/PVE/API2/LXC.pm, create_vm).
  */
 function needSources(call: Call): void {
   const storage = call.text('storage')
@@ -114,7 +114,7 @@ async function createBody(call: Call, type: Guest['type'], config: Config, worke
   const { world, node, vmid } = call
   const kind = type === 'lxc' ? 'CT' : 'VM'
   const backup = backupOf(call)
-  // The backup may be of the guest that is replaced here.
+  // The backup may belong to the guest that is being replaced.
   const saved = backup && archivedIn(world, backup)
   const held = saved && allowedOf(call, type === 'qemu' ? withoutHostDisks(saved) : saved, worker)
   const guest = makeGuest({ vmid, type, node: node.name, run: 'stopped', age: 0 }, world.now())
@@ -154,7 +154,10 @@ async function createBody(call: Call, type: Guest['type'], config: Config, worke
     )
 }
 
-/** After this failure, PVE removes the guest but leaves its EFI disk on the storage (seen with qemu-server 9.2.6). */
+/**
+ * If enrolling EFI keys fails, PVE removes the guest but leaves its EFI disk on the storage (seen with qemu-server
+ * 9.2.6).
+ */
 function enrolKeys({ node, world, vmid }: Call, { efidisk0 }: Config): void {
   if (!node.lacksFirmwareTool || !String(efidisk0 ?? '').includes('pre-enrolled-keys=1')) return
   const [volid = ''] = String(efidisk0).split(',')
@@ -199,11 +202,14 @@ function backupOf(call: Call) {
   return call.world.storages.get(storage)?.volumes.find((one) => one.name === name)
 }
 
-/** PVE turns the lines of such disks into comments (qemu-server: src/PVE/QemuServer.pm, restore_update_config_line). */
+/**
+ * On restore, PVE comments out disks that are host devices or files (qemu-server: src/PVE/QemuServer.pm,
+ * restore_update_config_line).
+ */
 const withoutHostDisks = (saved: Config): Config =>
   Object.fromEntries(Object.entries(saved).filter(([, line]) => !/^\/dev\/.*\bbackup=0/.test(String(line))))
 
-/** Only root@pam gets the devices and raw lines in a backup back (seen on 9.2). */
+/** Devices and raw LXC lines in a backup are only restored for root@pam (seen on 9.2). */
 function allowedOf(call: Call, saved: Config, worker: Worker): Config {
   if (call.authid === 'root@pam') return saved
   for (const [key, value] of Object.entries(saved)) {
@@ -241,7 +247,10 @@ function archivedConfig(call: Call, type: Guest['type'], { config, held }: Resto
 const placeOf = (type: Guest['type'], storage: string | undefined): string =>
   type === 'lxc' ? 'local' : (storage ?? 'local')
 
-/** The task checks this (qemu-server: src/PVE/QemuServer.pm, parse_backup_hints). */
+/**
+ * Throws unless the storage accepts disk images. PVE only checks this in the task (qemu-server: src/PVE/QemuServer.pm,
+ * parse_backup_hints).
+ */
 function needImages(call: Call, id: string): void {
   if (!call.world.storage(id).content.split(',').includes('images'))
     throw new Error(`Content type 'images' is not available on storage '${id}'`)

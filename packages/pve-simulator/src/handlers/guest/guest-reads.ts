@@ -49,7 +49,9 @@ const pressures = [
   'pressurememoryfull',
 ]
 
-/** Numbers for VMs, and texts from the kernel's file for containers. PVE 8 has neither. */
+/**
+ * A guest's pressure metrics: numbers for VMs, and strings from the kernel's file for containers. PVE 8 has neither.
+ */
 function pressureOf(call: Call, guest: Guest): Row {
   if (!isRunning(guest) || call.world.pve === '8.4') return {}
   return Object.fromEntries(pressures.map((name) => [name, guest.type === 'lxc' ? '0.00' : 0]))
@@ -177,7 +179,7 @@ async function qemuCurrent(call: Call): Promise<Row> {
 const serialOf = (guest: Guest): Row =>
   Object.keys(guest.config).some((key) => /^serial\d+$/.test(key)) ? { serial: 1 } : {}
 
-/** Only `full` asks QEMU's processes. */
+/** Lists a node's VMs. The QEMU processes are only queried with `full`. */
 function qemuList(call: Call): Row[] {
   return visible(call, 'qemu').map((guest) => {
     const row = { ...common(call, guest), ...pressureOf(call, guest), ...serialOf(guest) }

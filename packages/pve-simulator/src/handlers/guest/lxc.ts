@@ -18,7 +18,7 @@ import { guestTask, overrule, refuseRootOnly, shutdownSeconds } from './power-qe
 
 type Row = Record<string, unknown>
 
-/** For a stopped container the call fails at once, while it starts a task for a VM. */
+/** For a stopped container the call fails immediately, whereas for a VM it starts a task. */
 const needProcess = (guest: Guest, kind = 'CT'): void => {
   if (!isRunning(guest)) throw failure(`${kind} ${guest.vmid} not running`)
 }
@@ -114,7 +114,7 @@ function config(call: Call): Row {
   return { ...merged, digest: digestOf(guest) }
 }
 
-/** pve-container: src/PVE/LXC/Config.pm, netconf_desc */
+/** Validates a container's network card settings (pve-container: src/PVE/LXC/Config.pm, netconf_desc). */
 export function checkCards(set: Row): void {
   for (const [key, value] of Object.entries(set)) {
     const problem = /^net\d+$/.test(key) ? addressProblem(String(value)) : undefined
@@ -123,7 +123,7 @@ export function checkCards(set: Row): void {
 }
 
 const needed = ['memory', 'rootfs', 'ostype']
-/** pve-container: src/PVE/LXC/Config.pm, update_pct_config */
+/** Validates a change to a container's configuration (pve-container: src/PVE/LXC/Config.pm, update_pct_config). */
 function checkChange(guest: Guest, set: Row, remove: readonly string[]): void {
   const required = remove.find((key) => guest.config[key] !== undefined && needed.includes(key))
   if (required !== undefined) throw failure(`unable to delete required option '${required}'`)
@@ -159,7 +159,7 @@ async function put(call: Call): Promise<null> {
     needDigest(call, guest)
     needWritable(call.world, guest)
     checkChange(guest, set, remove)
-    // Unlike a VM, a container keeps nothing of a change whose card could not be connected.
+    // Unlike for a VM, the whole change is discarded if a container's network card cannot be connected.
     for (const [key, value] of isRunning(guest) ? cardsOf(set) : []) {
       const fault = /link_down=1/.test(String(value)) ? undefined : cardFault(call.world.node(guest.node), value)
       if (fault) throw badParams({ [key]: `unable to hotplug ${key}: ${fault.text}` })
@@ -199,7 +199,7 @@ function resize(call: Call): string {
     if (drive.storage === undefined) throw new Error(`unable to parse volume ID '${drive.volid}'`)
     if (!call.may(`/storage/${drive.storage}`, 'Datastore.AllocateSpace'))
       throw new Error(`Permission check failed (/storage/${drive.storage}, Datastore.AllocateSpace)`)
-    // A folder has no size that can grow, but a ZFS dataset has.
+    // A plain directory has no size to grow, whereas a ZFS dataset does.
     if (drive.volid.endsWith('.subvol')) throw new Error("can't resize this image format")
     const size = newSize(call.needed('size'), drive.size)
     if (size < drive.size) throw new Error('unable to shrink disk size')

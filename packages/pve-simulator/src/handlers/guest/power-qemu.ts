@@ -21,7 +21,7 @@ const rootOnly = [
   'nocheck',
 ]
 
-/** These parameters are only for root's ticket, not for a token of root. */
+/** Throws if one of these parameters is used without a ticket of root. A token of root is not enough. */
 export function refuseRootOnly(call: Call, names: readonly string[]): void {
   const given = names.find((name) => call.params[name] !== undefined)
   if (given !== undefined && call.authid !== 'root@pam') throw badParams({ [given]: 'Only root may use this option.' })
@@ -148,7 +148,7 @@ function reset(call: Call): string {
         `VM ${guest.vmid} qmp command 'system_reset' failed - unable to connect to VM ${guest.vmid} qmp socket - timeout after 51 retries`,
       )
     }
-    // A VM that was paused stays paused after the reset, at the very beginning.
+    // A paused VM stays paused after a reset, before its first instruction.
     if (guest.state === 'io-error' || guest.state === 'paused') guest.state = 'prelaunch'
   })
 }
@@ -186,7 +186,7 @@ function suspend(call: Call): string {
   return guestTask(call, 'qmsuspend', (worker, one) => hibernate(call, one, worker))
 }
 
-/** qemu-server: src/PVE/QemuConfig.pm, find_vmstate_storage */
+/** Chooses the storage for a VM's saved memory (qemu-server: src/PVE/QemuConfig.pm, find_vmstate_storage). */
 function stateStorage(call: Call, guest: Guest): string {
   const named = call.text('statestorage') ?? guest.config.vmstatestorage
   if (named !== undefined) return String(named)

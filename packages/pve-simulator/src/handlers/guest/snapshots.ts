@@ -58,13 +58,16 @@ const create =
     return guestTask(call, `${prefix(kind)}snapshot`, (worker, guest) => makeSnapshot(call, guest, worker, name))
   }
 
-/** Not part of a snapshot (pve-guest-common: src/PVE/AbstractConfig.pm, __snapshot_apply_config). */
+/**
+ * Whether a setting is not part of snapshots, and so survives a rollback (pve-guest-common: src/PVE/AbstractConfig.pm,
+ * __snapshot_apply_config).
+ */
 const isKeptAtRollback = (key: string): boolean => key === 'description' || /^unused\d+$/.test(key)
 
-/** Snapshots of guests with such a name fail at the last disk. */
+/** Snapshots of guests with this name fail at the last disk, so that failures can be tested. */
 const neverSaved = 'fails-to-snapshot'
 
-/** PVE saves these beside a VM's memory, in order to start the same machine for it. */
+/** PVE saves these settings with a VM's memory, so that it can resume on an identical machine. */
 const runningState = {
   runningmachine: 'pc-i440fx-10.0+pve1',
   runningcpu: 'qemu64',
@@ -204,7 +207,7 @@ const rollback =
       worker.log("netdev net0: using 'host_mtu=1500' for migration compat")
       processStarts(call.world, guest)
       worker.unlock(guest.flock)
-      // The clean-up after the old process waits, because the new process runs.
+      // The old process's clean-up waits, because the new process is running.
       holdFlock(call.world, guest, 30)
     })
   }

@@ -241,7 +241,7 @@ function backupVolume(
   }
 }
 
-/** Backups of a VM on Proxmox Backup Server: encrypted, and verified once a day. */
+/** A backup of a VM on Proxmox Backup Server: encrypted, and verified once a day. */
 export function verifiedBackup(
   vmid: number,
   { age, state }: { age: number; state: 'ok' | 'failed' },

@@ -20,7 +20,7 @@ const notes: Readonly<Record<number, string>> = {
   106: 'Installed with a script from https://github.com/example/scripts\n\nController: https://unifi.home.arpa:8443',
 }
 
-/** The guest with the notes of a lab that has been in use for a while. */
+/** Adds the notes that a guest would have in a lab that has been in use for a while. */
 export function withNotes(guest: GuestDescription): GuestDescription {
   const link = webPages[guest.vmid]
   const description = [notes[guest.vmid], link && `Web page: <${link}>`].filter(Boolean).join('\n\n')

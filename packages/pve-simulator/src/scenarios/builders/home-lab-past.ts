@@ -4,10 +4,10 @@ import { backupsOf, day, hour, minute } from './common.ts'
 
 const nights = 14
 const keptDaily = 7
-/** A night's backups have ended by then. */
+/** How long a night's backups take. */
 const backupSec = 10 * minute
 
-/** apps/cli/src/demo/history.ts has the same stops. */
+/** These tasks match the downtimes in apps/cli/src/demo/history.ts. */
 const tasks: readonly TaskDescription[] = [
   { node: 'alder', type: 'qmreboot', id: '101', user: 'lena@pve', age: 23 * day, duration: 40 },
   { node: 'birch', type: 'qmsnapshot', id: '110', user: 'lena@pve', age: 20 * day, duration: 3 },
@@ -23,7 +23,7 @@ const tasks: readonly TaskDescription[] = [
   })),
 ]
 
-/** With a key and a disk of the usual size, its clones need no further input. */
+/** The template gets an SSH key and a normal-sized disk, so that its clones need no further input. */
 const usableTemplate = {
   scsi0: 'nas:900/base-900-disk-0.qcow2,discard=on,size=8G,ssd=1',
   sshkeys: encodeURIComponent(
@@ -31,7 +31,10 @@ const usableTemplate = {
   ),
 }
 
-/** The home lab as the demo shows it. Its backups depend on the time of day, so tests use the plain one. */
+/**
+ * Adds the history that the demo shows to the home lab. Its backups depend on the time of day, so tests use the plain
+ * lab.
+ */
 export function withPast(lab: WorldDescription, now: number): WorldDescription {
   const [job] = lab.jobs ?? []
   const excluded = new Set(job?.exclude?.split(','))
@@ -54,7 +57,7 @@ export function withPast(lab: WorldDescription, now: number): WorldDescription {
   }
   return {
     ...lab,
-    // So that a visitor can bring back the node that they have unplugged.
+    // Wake-on-LAN lets a visitor restart a node that they have unplugged.
     nodes: lab.nodes.map((node, index) => ({ ...node, wakeOnLan: `BC:24:11:00:00:1${index + 1}` })),
     guests: guests.map((guest) => ({
       ...guest,

@@ -1,10 +1,10 @@
 import type { GuestDescription } from '../../world/description.ts'
 import { container, day, hour, machine } from './common.ts'
 
-/** Stopped on purpose. */
+/** Settings for a guest that is stopped on purpose. */
 const atRest = { run: 'stopped', config: { onboot: 0 } } as const
 
-/** Outdated settings of processors, disks and boot order. */
+/** VMs with outdated CPU, disk and boot order settings. */
 const machines: readonly GuestDescription[] = [
   machine(
     [101, 'accounting', 'dusty'],
@@ -34,7 +34,7 @@ const machines: readonly GuestDescription[] = [
   machine([109, 'crashes', 'dusty'], {}, { uptime: 1 * hour }),
 ]
 
-/** Missing networks and duplicate numbers. */
+/** Guests with missing networks and duplicate addresses. */
 const networks: readonly GuestDescription[] = [
   machine(
     [111, 'came-from-elsewhere', 'dusty'],

@@ -6,7 +6,7 @@ import type { HaService, World } from '../../world/world.ts'
 import type { ImpliedFact } from './implied.ts'
 import type { RecordedState, GuestFact, ServiceFact, StorageFact } from './recorded-state.ts'
 
-/** Makes the world agree with the facts in a recording. Returns the number of changes. */
+/** Updates the world to match the state that a recording shows. Returns the number of changes. */
 export async function applyRecordedState(
   simulator: Simulator,
   facts: RecordedState & { readonly implied?: ImpliedFact | undefined },
@@ -44,7 +44,7 @@ async function applyImplied(simulator: Simulator, fact: ImpliedFact): Promise<nu
   return 1
 }
 
-/** Lets the guest have run for a while, so that the clean-up after an earlier process does not wait for it. */
+/** Backdates a guest's start, so that the clean-up after an earlier process does not wait for it. */
 function settled({ world }: Simulator, vmid: number): void {
   const guest = world.guests.get(vmid)
   if (guest && guest.startedAt === world.now()) guest.startedAt -= 60_000

@@ -11,9 +11,12 @@ export interface Asking {
   readonly method: string
   readonly path: string
   readonly params: Fields
-  /** As `auth` in the recordings: `root@pam (ticket)`, `root@pam!full (API token) via pve2`, `anonymous`. */
+  /**
+   * The caller, in the format of `auth` in the recordings: `root@pam (ticket)`, `root@pam!full (API token) via pve2` or
+   * `anonymous`.
+   */
   readonly as: string
-  /** `csrf`: without a CSRF token; `good csrf`: with a wrong one. */
+  /** `csrf` omits the CSRF token, and `good csrf` sends a wrong one. */
   readonly without?: string | undefined
   readonly again?: boolean
 }
@@ -59,7 +62,7 @@ export class Client {
           resolve({ status, reason, headers: response.headers, body: json(Buffer.concat(chunks).toString('utf8')) })
         })
       })
-      // A restart of the daemon may have closed a kept connection, so the request is sent once more.
+      // A daemon restart may have closed a keep-alive connection, so the request is retried once.
       outgoing.on('error', (error) => {
         if (outgoing.reusedSocket && !asking.again) this.ask({ ...asking, again: true }).then(resolve, reject)
         else reject(error)

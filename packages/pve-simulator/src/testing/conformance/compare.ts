@@ -1,10 +1,13 @@
 /**
- * Compares two answers. These must be equal: status, reason phrase, content type, whether the connection is kept, the
- * keys beside `data`, the keys of every object, the JSON type of every value, error messages, and the result and log of
- * a task. Placeholders replace the parts of texts that differ between any two clusters. Rows are compared by id, or
- * else by kind (tasks, lines of a log, packages), and each kind must exist on both sides. Guests, nodes and storages
- * must be the same. Values such as loads, sizes, names and digests may differ, and so may the order of keys and rows,
- * which is random in Perl.
+ * Compares a recorded response with the simulator's.
+ *
+ * These must be equal: status, reason phrase, content type, keep-alive, the keys next to `data`, the keys of every
+ * object, the JSON type of every value, error messages, and a task's result and log. Placeholders replace text that
+ * differs between any two clusters.
+ *
+ * Rows are matched by ID, or else by kind (tasks, log lines, packages), and each kind must exist on both sides. Guests,
+ * nodes and storages must be the same. Values such as loads, sizes, names and digests may differ, and so may the order
+ * of keys and rows, which is random in Perl.
  */
 import { fieldsOf, type Fields } from '../../control/input.ts'
 
@@ -73,7 +76,7 @@ function inOrder(text: string): string {
 }
 
 function textDifference(what: string, recorded: string, replayed: string): string | undefined {
-  // Texts in fields named like a password are masked, too.
+  // The recordings mask every field that is named like a password.
   if (recorded === '<password>') return undefined
   const [a, b] = [withPlaceholders(recorded), withPlaceholders(replayed)]
   return a === b ? undefined : `${what} ${show(a)} ≠ ${show(b)}`
@@ -282,7 +285,7 @@ function likeDifference(where: string, a: readonly Row[], b: readonly Row[]): st
   return undefined
 }
 
-/** `saved` becomes a text when pvestatd writes the list again, at some time within ten seconds. */
+/** `saved` turns into a string when pvestatd rewrites the list, at some point within ten seconds. */
 function sameToken(row: Row, other: Row): Row {
   if (!isTask(row)) return row
   const { tokenid: _, saved: __, ...rest } = row

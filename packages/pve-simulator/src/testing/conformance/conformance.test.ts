@@ -6,17 +6,19 @@ import type { Outcome } from './requests.ts'
 import { floors, settingOf } from './story.ts'
 
 /**
- * Sends the recorded requests of a real PVE 9.2 to the simulator, in their order, and compares the answers.
+ * Replays the recorded requests of a real PVE 9.2 against the simulator, in order, and compares the responses.
  *
- * Every recording whose method and path are in the table of calls counts; one that cannot be sent counts as differing.
- * The rules of comparison are in `compare.ts`.
+ * Every recording whose method and path are in the call table counts; one that cannot be sent counts as a difference.
+ * The comparison rules are in `compare.ts`.
  *
- * The recordings also say which guests, storages, users and tasks there were and in what state (`facts.ts`), what the
- * outcome of an action says about its guest, such as a lock or an ignored power button (`implied.ts`), and which requests
- * were sent without being recorded (`unrecorded.ts`). `stories/` adds by hand what was done outside the API: power, network,
- * daemons, `pvecm`, storages that hang. This is not circular: it describes the cluster as a scenario would, and never the
- * form of an answer. A missing field, a number as text, another error message or a rule that PVE does not have still shows
- * as a difference, because no refusal, log line or result of a task is taken from the recordings.
+ * The recordings also show which guests, storages, users and tasks existed and in what state (`recorded-state.ts`),
+ * what an action's outcome implies about its guest, such as a lock or an ignored power button (`implied.ts`), and which
+ * requests were sent without being recorded (`unrecorded.ts`). `stories/` adds by hand what was done outside the API:
+ * power, network, daemons, `pvecm` and hanging storages.
+ *
+ * This is not circular: it describes the cluster as a scenario would, and never the shape of a response. No refusal,
+ * log line or task result is taken from the recordings, so a missing field, a number sent as a string, a different
+ * error message or a rule that PVE does not have still shows as a difference.
  */
 const print = (line: string): void => void process.stdout.write(`${line}\n`)
 const verbose = process.env.CONFORMANCE_VERBOSE === '1'

@@ -16,7 +16,7 @@ export class StoryGuests {
   readonly #setting: Setting
   readonly #recordings: readonly Recording[]
   readonly #known: ReadonlyMap<number, GuestFact>
-  /** Made by a recorded request, so the simulator makes them by itself. */
+  /** Guests that a recorded request creates, so the simulator creates them itself. */
   readonly #created: ReadonlySet<number>
 
   constructor(simulator: Simulator, setting: Setting, recordings: readonly Recording[]) {
@@ -31,7 +31,7 @@ export class StoryGuests {
     )
   }
 
-  /** Those that existed before the first request. */
+  /** The guests that existed before the first request. */
   atBeginning(tasks: readonly SeenTask[], begin: number): GuestFact[] {
     const later = new Map(
       tasks
@@ -49,7 +49,7 @@ export class StoryGuests {
       .map((fact) => ({ ...states.get(fact.vmid), ...fact, config: this.#configOf(fact) }))
   }
 
-  /** The simulator gives a described guest the usual options; these guests have only the recorded ones. */
+  /** Removes the default options that the simulator adds to a guest, leaving only the recorded ones. */
   async trim(guests: readonly GuestFact[]): Promise<void> {
     for (const fact of guests) {
       const guest = this.#simulator.world.guests.get(fact.vmid)
@@ -78,7 +78,7 @@ export class StoryGuests {
       await applyEvent(this.#simulator, { type: 'guest-set', vmid, behaviour })
   }
 
-  /** The time of the first recording about it, in seconds. */
+  /** The time of the first recording about a guest, in seconds. */
   #firstSeen(vmid: number): number {
     const about = new RegExp(`/(?:qemu|lxc)/${vmid}(?:/|$)`)
     const first = this.#recordings.find(

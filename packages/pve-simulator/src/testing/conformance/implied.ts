@@ -1,6 +1,6 @@
 /**
- * The facts about a guest that follow from the result of an action: that it ran, was locked, or ignores its power
- * button. Only facts that a scenario could also describe; error messages are read, but never copied.
+ * Infers a guest's state from the result of an action: that it was running, was locked, or ignores its power button. It
+ * only infers what a scenario could also describe; error messages are read, but never copied.
  */
 import type { Recording } from '@steward/pve-recordings'
 import { fieldsOf, textOf } from '../../control/input.ts'
@@ -11,16 +11,16 @@ export interface ImpliedFact {
   readonly vmid: number
   readonly running?: boolean
   readonly state?: RunState
-  /** null: not locked. */
+  /** null if the guest is not locked. */
   readonly lock?: string | null
   readonly behaviour?: Behaviour
   readonly disksMissing?: boolean
-  /** HA manages the guest. */
+  /** Whether HA manages the guest. */
   readonly managed?: boolean
 }
 
 export interface TaskEnd {
-  /** `OK`, or why it failed. */
+  /** `OK`, or why the task failed. */
   readonly status: string
   readonly log: string
 }
@@ -63,7 +63,7 @@ export function impliedBy(recording: Recording, ends: ReadonlyMap<string, TaskEn
   return implied ? { vmid, ...implied } : undefined
 }
 
-/** The same for a task whose start was not recorded. */
+/** Infers a guest's state from a task whose start was not recorded. */
 export function impliedByTask(upid: string, ends: ReadonlyMap<string, TaskEnd>): ImpliedFact | undefined {
   const [, , , , , type = '', id] = upid.split(':')
   const implied = type.startsWith('ha') ? { managed: true } : outcome(type, ends.get(upid), true)

@@ -1,9 +1,10 @@
 /**
- * The facts about the cluster in a recorded answer: its guests with their states, configurations, locks and snapshots,
- * its storages, and the services of HA. Many were caused outside the API (`qm set`, `kill -9`, a guest that shuts
- * itself down), so a replay of the requests could not produce them. A fact describes the world, such as "guest 104
- * runs", and never the form of an answer, such as "status/current has these keys". The simulator has to find that form
- * itself, and the test compares it.
+ * Extracts the cluster state from a recorded response: guests with their states, configurations, locks and snapshots,
+ * storages, and HA services. Much of it was caused outside the API (`qm set`, `kill -9`, a guest that shuts itself
+ * down), so replaying the requests could not produce it.
+ *
+ * Only facts about the world are extracted, such as "guest 104 is running", and never the shape of a response, such as
+ * "status/current has these keys". The simulator has to produce that shape itself, and the test compares it.
  */
 import type { Recording } from '@steward/pve-recordings'
 import { fieldsOf, textOf, type Fields } from '../../control/input.ts'
@@ -16,7 +17,7 @@ export interface GuestFact {
   readonly type?: 'qemu' | 'lxc'
   readonly name?: string
   readonly state?: RunState
-  /** null: there is none. */
+  /** null if the guest has no lock. */
   readonly lock?: string | null
   readonly template?: boolean
   readonly tags?: string | undefined
@@ -31,7 +32,7 @@ export interface GuestFact {
   readonly config?: Readonly<Record<string, string | number>>
   readonly pending?: Readonly<Record<string, string | number | null>>
   readonly snapshots?: readonly { readonly name: string; readonly vmstate: boolean; readonly parent?: string }[]
-  /** The state may be up to ten seconds old. */
+  /** Whether the state may be up to ten seconds old. */
   readonly stale?: boolean
 }
 
@@ -56,19 +57,22 @@ export interface StorageFact {
 
 export interface RecordedState {
   readonly guests: readonly GuestFact[]
-  /** These are all the guests of this node, or of the whole cluster. */
+  /** Set if the recording lists all guests of this node, or of the whole cluster. */
   readonly complete?: { readonly node?: string; readonly type?: 'qemu' | 'lxc' }
   readonly storages?: readonly StorageFact[]
   readonly services?: readonly ServiceFact[]
-  /** HA manages these and no others. */
+  /** Whether the listed services are all that HA manages. */
   readonly allServices?: boolean
-  /** The manager knows of these and no others; what was taken out of the configuration may be among them. */
+  /**
+   * Whether the listed services are all that the manager knows. They may include some that were removed from the
+   * configuration.
+   */
   readonly allKnown?: boolean
-  /** The manager has taken up these and no others. */
+  /** Whether the listed services are all that the manager has picked up. */
   readonly allManaged?: boolean
-  /** Services that were just taken out. */
+  /** Services that were just removed from HA. */
   readonly deleted?: readonly string[]
-  /** These are not managed. */
+  /** Services that HA does not manage. */
   readonly unmanaged?: readonly string[]
   readonly pools?: readonly string[]
 }
@@ -171,7 +175,7 @@ const storageFact = (row: Fields): StorageFact => ({
   ),
 })
 
-/** Only files: the images of guests follow from their configurations. */
+/** Extracts only the files on a storage, because guest images follow from the guests' configurations. */
 const volumesOf = (rows: readonly Fields[]): VolumeDescription[] =>
   rows
     .filter((row) => row.content !== 'images' && row.content !== 'rootdir')

@@ -127,9 +127,9 @@ class Player {
     return event.type === 'guest-set' && !this.#world.guests.has(Number(event.vmid))
   }
 
-  /** Sends a request again whose answer was not recorded, but whose task was seen. */
+  /** Sends a request that was not recorded, but whose task was seen. */
   async #repeat(task: SeenTask): Promise<void> {
-    // A recorded task may have started it, as one of many.
+    // A recorded bulk task may have started this one.
     if (this.#requests.tasks.match(task.upid, 5)) return
     const call = this.#given(task.upid) ?? callFor(task)
     await this.#guests.need(Number(task.id))
@@ -171,7 +171,10 @@ class Player {
     if (upid !== undefined) await this.#awaitTask(recording, upid)
   }
 
-  /** pvestatd publishes the figures of guests every ten seconds, but not in the same second here as there. */
+  /**
+   * pvestatd publishes guest metrics every ten seconds, but not in the same second in the simulator as in the
+   * recording.
+   */
   #applyFigures(viewer: Node | undefined, guests: readonly GuestFact[]): void {
     this.#withdrawFigures(viewer, guests)
     const late = new Set(
@@ -186,7 +189,7 @@ class Player {
     }
   }
 
-  /** A guest without figures is too new for pvestatd, if other guests of its node have some. */
+  /** If other guests on its node have metrics, a guest without any is too new for pvestatd. */
   #withdrawFigures(viewer: Node | undefined, guests: readonly GuestFact[]): void {
     const fresh = guests.filter((fact) => fact.stale === true && fact.state === undefined)
     for (const fact of fresh) {
@@ -207,7 +210,7 @@ class Player {
     }
   }
 
-  /** Tasks may take a little longer here than they took there. */
+  /** Tasks may take a little longer in the simulator than they did in the recording. */
   async #awaitTask(recording: Recording, upid: string): Promise<void> {
     const task = this.#requests.tasks.match(upid)
     const text = JSON.stringify(dataOf(recording))
@@ -217,7 +220,7 @@ class Player {
   }
 }
 
-/** `HH:MM:SS` on the day of the story, in seconds since the epoch. */
+/** Converts `HH:MM:SS` on the day of the story to Unix seconds. */
 function timeOf(one: Happening, sameDay: number): number {
   const day = Math.floor(sameDay / 86_400) * 86_400
   const [hours = 0, minutes = 0, seconds = 0] = (one.at ?? '').split(':').map(Number)

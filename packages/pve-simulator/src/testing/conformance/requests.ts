@@ -14,7 +14,7 @@ export interface Outcome {
   readonly name: string
   readonly call: string
   readonly difference: string | undefined
-  /** There was an answer to compare with. */
+  /** Whether there was a response to compare with. */
   readonly reached: boolean
 }
 
@@ -109,7 +109,7 @@ export class Requests {
     this.#settle(true)
   }
 
-  /** The node that answered: as recorded, as the setting says, or as the answer shows. */
+  /** The node that responded, taken from the recording, the story's setting or the response itself. */
   nodeOf(recording: Recording): string {
     const recorded = / via (\S+)/.exec(recording.auth)?.[1]
     if (recorded !== undefined) return recorded
@@ -137,7 +137,7 @@ export class Requests {
     return wrong === 'fingerprint' ? params : this.#translated(params)
   }
 
-  /** The simulator's nodes have other certificates: replaces a right fingerprint by the one that is right here. */
+  /** Replaces a correct recorded fingerprint with the simulator's, because its nodes have different certificates. */
   #translated(params: Fields): Fields {
     const peer = [...this.#world.nodes.values()].find((node) => node.ip === params.hostname)
     const fingerprint = peer && this.#world.fingerprints.get(peer.name)

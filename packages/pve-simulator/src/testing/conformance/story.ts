@@ -5,12 +5,12 @@ import { World, type WorldDescription } from '../../world/description.ts'
 
 /** A change of the world without a recorded request: an event of the control port, or an unrecorded call. */
 export interface Happening {
-  /** Just before this recording … */
+  /** The name of the recording just before which this happens. */
   readonly before?: string | undefined
-  /** … or at this time of the day. */
+  /** The time of day at which this happens, as an alternative to `before`. */
   readonly at?: string | undefined
   readonly event?: Fields | undefined
-  /** Facts for the control port's `POST /world`. */
+  /** The body for the control port's `POST /world`. */
   readonly patch?: Fields | undefined
   readonly call?:
     | {
@@ -34,20 +34,20 @@ export interface StartedTask {
 
 /** The cluster of a recorded story before the first request, and what the recordings do not say. Read from `stories/`. */
 export interface Setting {
-  /** The node that was asked, by name of the recording; the first match counts. */
+  /** Maps recording names to the node that was queried. The first match wins. */
   readonly via: readonly (readonly [names: RegExp, node: string])[]
   readonly world: WorldDescription
   readonly happenings: readonly Happening[]
   readonly calls: readonly StartedTask[]
-  /** By type of guest: the configuration if no recording shows it. `{vmid}` is replaced by the id. */
+  /** The default configuration per guest type, used if no recording shows one. `{vmid}` is replaced with the ID. */
   readonly usualConfig: Fields
   /** By guest id: the differences from the usual configuration; null for a missing option. */
   readonly configs: Fields
   /** Guests that do not react as usual, by id. */
   readonly behaviours: Fields
-  /** Wrong passwords that were sent, by name of the recording. */
+  /** The wrong passwords that were sent, by recording name. */
   readonly passwords: Fields
-  /** Requests without a part of the credentials, by name of the recording. */
+  /** The credentials that a request omitted, by recording name. */
   readonly without: Fields
 }
 
@@ -99,7 +99,7 @@ function happeningOf(given: Fields): Happening {
   }
 }
 
-/** The share of answers that must agree in each story and in all together. */
+/** The minimum share of responses that must match, per story and overall. */
 export const floors: Readonly<Record<string, number>> = Object.fromEntries(
   Object.entries(read('floors')).map(([story, share]) => [story, Number(share)]),
 )

@@ -1,7 +1,7 @@
 import type { Simulator } from '../../simulator.ts'
 import type { Task } from '../../tasks/task.ts'
 
-/** The simulator's task for each recorded task id. */
+/** Maps each recorded task ID to the simulator's task. */
 export class TaskIds {
   readonly #simulator: Simulator
   readonly #ids = new Map<string, string>()
@@ -18,7 +18,7 @@ export class TaskIds {
     this.#ids.set(recorded, own)
   }
 
-  /** Finds the task that PVE started by itself, at most so many seconds earlier or later. */
+  /** Finds a task that PVE started by itself, within `tolerance` seconds of the recorded one. */
   match(recorded: string, tolerance = 30): Task | undefined {
     const { world } = this.#simulator
     const known = this.#ids.get(recorded)

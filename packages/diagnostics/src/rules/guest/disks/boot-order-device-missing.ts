@@ -10,7 +10,7 @@ const gone = scanVms((config) => {
   return plan && missing.length > 0 ? { missing, boots: plan.boots } : null
 })
 
-/** PVE skips missing devices, so this matters most if no other device can boot. */
+/** PVE skips boot devices that do not exist, so a missing one matters most if no other device can boot. */
 export const bootOrderDeviceMissing = defineRule({
   id: 'boot-order-device-missing',
   area: 'guest',

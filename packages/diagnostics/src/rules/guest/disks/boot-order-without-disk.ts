@@ -7,7 +7,7 @@ import { scanVms, some } from '../../../helpers/scan-configs.ts'
 
 const disksPassedOver = scanVms((config) => {
   const plan = bootPlanOf(config)
-  // In this case the missing device is the cause, and has its own rule.
+  // If a boot device is missing, that is the cause, and another rule reports it.
   if (!plan || plan.boots || plan.missing.length > 0) return null
   return some(dataDisksOf(config).flatMap((disk) => (disk.storage === null ? [] : [disk.key])))
 })

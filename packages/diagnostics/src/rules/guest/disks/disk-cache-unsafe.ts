@@ -8,7 +8,7 @@ const unsafe = scanVms((config) =>
   some(dataDisksOf(config).flatMap((disk) => (disk.options['cache'] === 'unsafe' ? [disk.key] : []))),
 )
 
-/** QEMU then ignores all flush requests of the guest, so its journal protects nothing. */
+/** With `cache=unsafe`, QEMU ignores the guest's flush requests, so its file system journal protects nothing. */
 export const diskCacheUnsafe = defineRule({
   id: 'disk-cache-unsafe',
   area: 'guest',

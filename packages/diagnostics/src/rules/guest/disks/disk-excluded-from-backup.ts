@@ -6,8 +6,8 @@ import { foundIn } from '../../../helpers/inspected-guests.ts'
 import { scanConfigs, some } from '../../../helpers/scan-configs.ts'
 
 /**
- * Backups include a VM's disk unless that is disabled, and a container's mount point only if that is enabled. They
- * always include a container's root disk, and never directories of the node.
+ * Backups include a VM's disks by default, but a container's mount points only if enabled. They always include a
+ * container's root disk, and never bind mounts.
  */
 const isLeftOut = ({ bus, storage, options }: Disk) => {
   if (storage === null || bus === 'rootfs') return false

@@ -16,8 +16,7 @@ const sharing = scanVms((config) =>
 )
 
 /**
- * An I/O thread for each disk requires a controller for each disk. Otherwise PVE ignores the option, and warns at each
- * start.
+ * One I/O thread per disk requires one controller per disk. Otherwise PVE ignores the option, and warns at each start.
  */
 export const diskIothreadIneffective = defineRule({
   id: 'disk-iothread-ineffective',

@@ -10,7 +10,10 @@ const emulated = scanVms((config) =>
     : null,
 )
 
-/** Every Linux has drivers for VirtIO, while an IDE disk is emulated command by command. Other systems may need it. */
+/**
+ * Every Linux has VirtIO drivers, whereas an IDE disk is emulated command by command. Other operating systems may need
+ * IDE.
+ */
 export const diskOnIde = defineRule({
   id: 'disk-on-ide',
   area: 'guest',

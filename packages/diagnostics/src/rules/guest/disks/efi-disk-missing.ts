@@ -4,7 +4,10 @@ import { scanVms } from '../../../helpers/scan-configs.ts'
 
 const without = scanVms(({ values }) => (values['bios'] === 'ovmf' && values['efidisk0'] === undefined ? true : null))
 
-/** "no efidisk configured! Using temporary efivars disk.": boot entries are lost with every stop. */
+/**
+ * A UEFI guest without an EFI disk loses its boot entries at every stop. PVE warns: "no efidisk configured! Using
+ * temporary efivars disk."
+ */
 export const efiDiskMissing = defineRule({
   id: 'efi-disk-missing',
   area: 'guest',

@@ -5,7 +5,7 @@ import type { Agent, RuleInput, Read } from '../../../engine/rule-input.ts'
 import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 import { gib, percentOf } from '../../../helpers/numbers.ts'
 
-/** The lowest possible threshold: emptier file systems are filtered out once for each reading of the agents. */
+/** The lowest threshold that a user can set. Emptier file systems are filtered out once per reading of the agents. */
 const least = 50
 
 const fillingOf = remember((agents: RuleInput['agents']) =>
@@ -35,7 +35,7 @@ export const guestFilesystemFull = defineRule({
     const byId = new Map(guests.value.map((guest) => [guest.id, guest]))
     return filling.flatMap(({ id, agent, mount, used, max, percent }) => {
       const guest = byId.get(id)
-      // A reading from before it was stopped or rolled back says nothing about the next start.
+      // A reading from before the guest was stopped or rolled back says nothing about its next start.
       if (guest?.state !== 'running' || (guest.startedAt ?? 0) > agent.readAt) return []
       return [
         {

@@ -9,7 +9,10 @@ const discs = scanVms((config) =>
   some(disksOf(config).filter((disk) => disk.role === 'cdrom' && disk.storage !== null)),
 )
 
-/** PVE refuses to migrate ("local cdrom image"), even if the other node has the same file. */
+/**
+ * PVE refuses to migrate a guest with a local ISO in its drive ("local cdrom image"), even if the other node has the
+ * same file.
+ */
 export const isoLeftInDrive = defineRule({
   id: 'iso-left-in-drive',
   area: 'guest',

@@ -5,11 +5,14 @@ import { foundIn, hasSeveralNodes, isLocal } from '../../../helpers/inspected-gu
 import { listed } from '../../../helpers/numbers.ts'
 import { scanConfigs, some } from '../../../helpers/scan-configs.ts'
 
-/** "base-900-disk-0/vm-101-disk-0", with directories in between on file-based storages. */
+/**
+ * Matches a linked clone's volume, such as "base-900-disk-0/vm-101-disk-0". File-based storages add directories in
+ * between.
+ */
 const linked = /(?:base|basevol)-\d+-[^/]+\/(?:\d+\/)?(?:vm|subvol)-\d+-/
 const clones = scanConfigs((config) => some(dataDisksOf(config).filter((disk) => linked.test(disk.volume))))
 
-/** PVE refuses to migrate it: "can't migrate '<volume>' as it's a clone of '<base>'". */
+/** PVE refuses to migrate a linked clone on local storage: "can't migrate '<volume>' as it's a clone of '<base>'". */
 export const linkedClonePinned = defineRule({
   id: 'linked-clone-pinned',
   area: 'guest',

@@ -10,7 +10,7 @@ const onLsi = scanVms((config) => {
   return some(dataDisksOf(config).flatMap((disk) => (disk.bus === 'scsi' && disk.storage ? [disk.key] : [])))
 })
 
-/** PVE's default is an emulated controller from the nineties. Unknown systems may need it. */
+/** PVE's default SCSI controller emulates an LSI model from the nineties. Unknown operating systems may need it. */
 export const scsiControllerLsi = defineRule({
   id: 'scsi-controller-lsi',
   area: 'guest',

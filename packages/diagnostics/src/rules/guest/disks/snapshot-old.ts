@@ -3,8 +3,8 @@ import { seen } from '../../../engine/evidence.ts'
 import { snapshotsOf } from '../../../helpers/snapshots.ts'
 
 /**
- * A snapshot keeps every block that was overwritten since: the older it is, the more space it takes and the less use it
- * has.
+ * A snapshot keeps every block that has been overwritten since, so with age it takes more space and becomes less
+ * useful.
  */
 export const snapshotOld = defineRule({
   id: 'snapshot-old',
@@ -15,7 +15,7 @@ export const snapshotOld = defineRule({
   fix: 'tidy-snapshots',
   check: (facts, { now, settings }) =>
     snapshotsOf(facts).flatMap(({ guest, part, snapshots }) => {
-      // PVE returns 0 if the configuration has no time.
+      // PVE returns a `snaptime` of 0 if the configuration has none.
       const old = snapshots.flatMap(({ name, snaptime }) =>
         snaptime && now - snaptime > settings.age * 86_400
           ? [{ name, days: Math.floor((now - snaptime) / 86_400) }]

@@ -5,7 +5,7 @@ import { guestParams, guestSubject } from '../../../helpers/guests.ts'
 import { listed } from '../../../helpers/numbers.ts'
 import { snapshotsOf } from '../../../helpers/snapshots.ts'
 
-/** The interval of readings: a snapshot that is incomplete in two of them is not just being created. */
+/** The polling interval for snapshots. One that is incomplete in two readings is not merely being created. */
 const readEverySec = 7200
 
 /**
@@ -34,7 +34,10 @@ export const snapshotUnfinished = defineRule({
     }),
 })
 
-/** A snapshot task of this guest was running at the reading, so an incomplete one was normal. */
+/**
+ * Whether a snapshot task was running for this guest at the time of the reading, in which case an incomplete snapshot
+ * is normal.
+ */
 const wasBusy = (guest: string, { readAt }: Read<readonly Snapshot[]>, tasks: RuleInput['tasks']) =>
   tasks.value.some(
     (task) =>

@@ -2,7 +2,7 @@ import { defineRule } from '../../../engine/define-rule.ts'
 import { seen } from '../../../engine/evidence.ts'
 import { snapshotsOf } from '../../../helpers/snapshots.ts'
 
-/** The memory is saved in a separate volume, which is larger than the guest's memory. */
+/** A snapshot with RAM saves it in a separate volume, which is larger than the guest's memory. */
 export const snapshotWithMemory = defineRule({
   id: 'snapshot-with-memory',
   area: 'guest',
