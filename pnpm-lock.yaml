@@ -639,6 +639,9 @@ importers:
       '@steward/runbooks':
         specifier: workspace:*
         version: link:../packages/runbooks
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
     devDependencies:
       '@steward/testing':
         specifier: workspace:*

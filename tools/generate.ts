@@ -5,6 +5,7 @@ import { calls, innerChecks, versionDifferences } from '@steward/pve-client'
 import { joinDispatcher } from './generate/dispatcher.ts'
 import { code, page, table } from './generate/markdown.ts'
 import { rulesPage } from './generate/rules-page.ts'
+import { runbookInputs } from './generate/runbook-inputs.ts'
 
 /**
  * Writes docs/generated, the list of rules, the dispatcher, and the version in the deployment files. With `--check`, it
@@ -84,6 +85,7 @@ function ruleIndex(): string {
   ].join('\n')
 }
 put(join(root, 'packages/diagnostics/src/rules/index.ts'), ruleIndex())
+put(join(root, 'packages/contracts/src/generated/runbooks.ts'), runbookInputs())
 
 const channel = join(root, 'apps/bff/src/changes/channel')
 put(join(channel, 'steward-dispatch.sh'), joinDispatcher(join(channel, 'dispatcher')))

@@ -40,13 +40,13 @@ export { pveServices } from './channel/services.ts'
 export {
   defineRunbook,
   type Batch,
-  type Json,
   type Permission,
   type NextRun,
   type ChildRun,
   type Runbook,
-  type Step,
 } from './define-runbook.ts'
+export type { Json } from './text.ts'
+export type { Step } from './step.ts'
 export { advance, effectOfCancelling } from './engine/advance.ts'
 export { ReadRefused, Overtaken, PveAway, TicketGone, type LogLine, type Ports, type Sent } from './engine/ports.ts'
 export type * from './pve-reader.ts'

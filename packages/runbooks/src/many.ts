@@ -1,4 +1,4 @@
-import type { Said } from '@steward/contracts'
+import { uncheckedRequest, type Said } from '@steward/contracts'
 import * as z from 'zod'
 import { defineRunbook } from './define-runbook.ts'
 import { say } from './say.ts'
@@ -27,7 +27,7 @@ export const many = defineRunbook<ManyInput, null>({
   checks: () => [],
   steps: () => [],
   // Backups on one node wait for each other's lock, also across different users (PVE/VZDump.pm getlock).
-  parts: ({ runs, perNode }) => ({ runs, atOnce: runs.every(isBackup) ? 1 : perNode }),
+  batch: ({ runs, perNode }) => ({ runs: runs.map(uncheckedRequest), atOnce: runs.every(isBackup) ? 1 : perNode }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   needs: () => [],
 })

@@ -11,7 +11,7 @@ export function notRestoredOf(run: RunRecord, book: Runbook): NotRestored[] {
   if (isActive(run)) return []
   const recordOf = (id: string) => run.steps.find((step) => step.id === id)
   const known = knownTo(run)
-  return book.steps(run.input, run.facts, known).flatMap(({ id, bringsBack }) => {
+  return book.steps(run.input, run.facts, known).flatMap(({ id, restoresGuest: bringsBack }) => {
     const removed = bringsBack && recordOf(bringsBack.removedBy)
     const isGone = removed !== undefined && mayHaveChanged(removed) && removed.state !== 'undone'
     if (!bringsBack || !isGone || recordOf(id)?.proven) return []

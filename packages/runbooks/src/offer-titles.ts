@@ -1,5 +1,4 @@
-import type { Said } from '@steward/contracts'
-import type { Json } from './define-runbook.ts'
+import type { RunbookId, Said } from '@steward/contracts'
 import { fixes } from './guest/config/fixes.ts'
 import { powerActions, type PowerAction } from './guest/power/power.ts'
 import { say } from './say.ts'
@@ -29,16 +28,14 @@ const titles = {
   'node-start-service': (_, textOf) => say('service.title', { node: textOf('node'), service: textOf('service') }),
   'network-apply': (_, textOf) => say('network.apply-title', { node: textOf('node') }),
   'network-discard': (_, textOf) => say('network.discard-title', { node: textOf('node') }),
-} satisfies Record<string, Title>
+} satisfies Partial<Record<RunbookId, Title>>
 
 export type OfferedRunbook = keyof typeof titles
 
 /** The label of an offer before it is planned: the title of its future plan, with the guest's name. */
-export function offerTitle({ runbook, input }: { runbook: OfferedRunbook; input: Json }, name: string): Said {
+export function offerTitle({ runbook, input }: { runbook: OfferedRunbook; input: object }, name: string): Said {
   const title: Title = titles[runbook]
-  const values = new Map(
-    typeof input === 'object' && input !== null && !Array.isArray(input) ? Object.entries(input) : [],
-  )
+  const values = new Map<string, unknown>(Object.entries(input))
   return title({ name }, (key) => {
     const value = values.get(key)
     return typeof value === 'string' ? value : ''

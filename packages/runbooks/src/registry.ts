@@ -3,7 +3,7 @@ import { corosyncEdit } from './cluster/corosync.ts'
 import { clusterCreate, membershipLock } from './cluster/create.ts'
 import { clusterJoin } from './cluster/join.ts'
 import { qdeviceRemove, qdeviceSetup } from './cluster/qdevice.ts'
-import type { Json, Runbook } from './define-runbook.ts'
+import type { Runbook } from './define-runbook.ts'
 import { guestDesiredState } from './desired-state/guest.ts'
 import { guestsDesiredState } from './desired-state/guests.ts'
 import { diskImport } from './disk-import/import.ts'
@@ -84,6 +84,7 @@ import { storageDownload } from './storage/download.ts'
 import { templateCreate } from './template/create.ts'
 import { templateFromGuest } from './template/from-guest.ts'
 import { templateTest } from './template/test-clone.ts'
+import type { Json } from './text.ts'
 import { clusterUpdate } from './updates/cluster.ts'
 import { nodeUpdate } from './updates/node.ts'
 import { packagesRefresh } from './updates/refresh.ts'
@@ -189,7 +190,7 @@ export const runbooks: readonly Runbook[] = [
   qdeviceRemove,
 ]
 
-const byId = new Map([...runbooks, many].map((book) => [book.id, book]))
+const byId = new Map<string, Runbook>([...runbooks, many].map((book) => [book.id, book]))
 export const findRunbook = (id: string): Runbook | null => byId.get(id) ?? null
 
 /** Votes and members are rarely polled, so they are read again after these runs. */

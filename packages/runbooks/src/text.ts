@@ -132,3 +132,5 @@ export const shellText = (words: readonly Text[]): Text =>
         : word.map((part) => (typeof part === 'string' ? shellWord(part) : part))),
     ]),
   )
+
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }

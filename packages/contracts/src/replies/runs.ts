@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import type { RunbookId } from '../run-request.ts'
 import { EffectKind } from './effects.ts'
 
 export const Said = z
@@ -8,6 +9,10 @@ export const Said = z
       'contain untrusted text, such as guest names.',
   )
 export type Said = z.infer<typeof Said>
+
+/** Any string in the API, because later releases add runbooks. Steward's own code sees the ids that exist now. */
+// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- replies only name runbooks from the registry
+export const RunbookName = z.string().describe('The ID of a runbook.') as unknown as z.ZodType<RunbookId>
 
 export const RunSubject = z
   .object({ kind: z.enum(['guest', 'node', 'storage', 'cluster', 'bulk']), id: z.string() })
@@ -114,7 +119,7 @@ export const RunCheck = z.object({
   says: Said,
   command: z.string().exactOptional().describe('A shell command that fixes the problem.'),
   instead: z
-    .object({ runbook: z.string(), input: z.unknown() })
+    .object({ runbook: RunbookName, input: z.unknown() })
     .exactOptional()
     .describe('An alternative run that achieves the same result.'),
   passes: z
@@ -208,7 +213,7 @@ export type RunImpact = z.infer<typeof RunImpact>
 
 export const RunPlan = z
   .object({
-    runbook: z.string(),
+    runbook: RunbookName,
     input: z
       .unknown()
       .describe(
@@ -227,6 +232,7 @@ export const RunPlan = z
       'What the user declares by typing `confirm`, where Steward cannot verify it: for example, that a node is ' +
         'powered off.',
     ),
+    rollback: Said.exactOptional().describe('When the run undoes itself without asking, and what that loses.'),
     needsRoot: z.boolean(),
     missing: z
       .array(z.object({ path: z.string(), privilege: z.string(), command: z.string(), on: z.string().exactOptional() }))
@@ -289,7 +295,7 @@ export type Cancelling = z.infer<typeof Cancelling>
 
 export const RunRow = z.object({
   id: z.int(),
-  runbook: z.string(),
+  runbook: RunbookName,
   subject: RunSubject,
   title: Said,
   state: RunState,
@@ -416,7 +422,7 @@ export const RunReply = RunRow.extend({
   next: z
     .array(
       z.object({
-        runbook: z.string(),
+        runbook: RunbookName,
         input: z.unknown(),
         title: Said,
         ask: z.boolean().exactOptional().describe('Its form has to be filled in first.'),
@@ -443,7 +449,7 @@ export const Freeze = z
 export type Freeze = z.infer<typeof Freeze>
 
 export const RunOffer = z
-  .object({ runbook: z.string(), input: z.unknown(), title: Said })
+  .object({ runbook: RunbookName, input: z.unknown(), title: Said })
   .describe(
     'A run that can fix a problem or the reason why a guest is stuck. It is planned and shown before anything ' +
       'is sent.',

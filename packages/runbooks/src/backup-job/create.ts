@@ -105,13 +105,13 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
         id: 'create',
         title: say('job.step', { storage: input.storage }),
         act: call('POST', path`/cluster/backup`, { node: null, parameters: { id, ...settingsOf(input) } }),
-        already: isMade,
+        isAlreadyDone: isMade,
         verify: async (pve) => ((await isMade(pve)) ? null : say('job.missing')),
         undo: {
           says: say('job.undo'),
           act: () => call('DELETE', path`/cluster/backup/${id}`, { node: null }),
           verify: async (pve) => ((await found(pve)) ? say('job.still') : null),
-          over: {
+          overwrites: {
             now: async (pve) => ({ ...(await found(pve))?.settings }),
             wrote: settingsOf(input),
             back: () => ({}),

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import * as z from 'zod'
-import { defineRunbook, type Step } from '../define-runbook.ts'
+import { defineRunbook } from '../define-runbook.ts'
 import { makePlan } from '../engine/plan.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { riskOf, type ShellCommand } from './commands.ts'
 
 // These runbooks read nothing.

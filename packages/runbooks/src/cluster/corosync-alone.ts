@@ -1,9 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import type { ManualAct } from '../acts.ts'
-import { block, type Step, warn } from '../define-runbook.ts'
+import { block, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { isGone } from '../repair/off.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
 
 /**
@@ -113,7 +114,7 @@ export const localStep = ({ node, digest }: { node: string; digest: string }, te
   id: `write-${node}`,
   title: say('corosync-alone.write', { node }),
   act: { kind: 'shell', node, command: { name: 'corosync-replace-local', digest, content: text } },
-  already: (pve) => hasCorosyncText(pve, node, text),
+  isAlreadyDone: (pve) => hasCorosyncText(pve, node, text),
   verify: async (pve) => ((await hasCorosyncText(pve, node, text)) ? null : say('corosync.not-yet')),
   undo: { notPossible: say('corosync-alone.undo') },
 })
@@ -122,7 +123,7 @@ export const restartStep = (node: string, wanted: Pick<Alone, 'version'>): Step 
   id: `restart-${node}`,
   title: say('corosync-alone.restart', { node }),
   act: { kind: 'shell', node, command: { name: 'service-restart', service: 'corosync' } },
-  already: (pve) => runsIt(pve, node, wanted),
+  isAlreadyDone: (pve) => runsIt(pve, node, wanted),
   verify: async (pve) => ((await runsIt(pve, node, wanted)) ? null : say('corosync-alone.not-running', { node })),
   waitSec: 60,
   undo: 'nothing-to-undo',
@@ -159,7 +160,7 @@ const shareStep = (act: Step['act'], { version }: Alone): Step => {
     id: 'share',
     title: say('corosync-alone.share'),
     act,
-    already: isShared,
+    isAlreadyDone: isShared,
     guard: async (pve) => ((await pve.cluster.membership())?.quorate ? null : say('check.quorum-lost')),
     verify: async (pve) => ((await isShared(pve)) ? null : say('corosync.not-yet')),
     undo: 'nothing-to-undo',

@@ -1,7 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
-import { block, type Step, warn } from '../define-runbook.ts'
+import { block, warn } from '../define-runbook.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import {
   editsFor,
   hasCorosyncText,

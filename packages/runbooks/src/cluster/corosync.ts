@@ -1,11 +1,12 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import type { Act } from '../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { type Alone, aloneChecks, aloneSteps, readAlone } from './corosync-alone.ts'
 import { movesAddress, readRestart, restartChecks, restartSteps, type Restart } from './corosync-restart.ts'
 import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
@@ -80,7 +81,7 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
         ],
   impact: () => ({ downtime: 'none', data: 'none', says: say('corosync.costs') }),
   // No node can return by itself: all need the former text with a higher version, even without quorum.
-  wayBack: (_, { members }) =>
+  revertRun: (_, { members }) =>
     members && {
       runbook: 'corosync-edit',
       input: { members: members.map(({ name, votes, links }) => ({ name, votes, links })) },
@@ -180,7 +181,7 @@ function writeStep(input: Wanted, readings: Readings): Step {
     title: say('corosync.step'),
     act: actFor(wanted, file, next),
     change: changeOf(input, readings, next),
-    already: isAsRequested,
+    isAlreadyDone: isAsRequested,
     guard: (pve) => unchanged(pve, file),
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('corosync.not-yet')),
     undo: { notPossible: say('corosync.undo') },

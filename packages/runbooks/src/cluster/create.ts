@@ -1,10 +1,11 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { ownAddress, text, type About } from '../form/fields.ts'
 import type { AddressNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { isBeside } from './links.ts'
 
 const own = ({ nodes }: About) => nodes[0]?.name ?? null
@@ -97,7 +98,7 @@ const createStep = ({ name, link0, link1 }: Wanted, node: string): Step => ({
     asRoot: true,
     task: { types: ['clustercreate'], id: name },
   }),
-  already: async (pve) => (await isMade(pve, name)) === null,
+  isAlreadyDone: async (pve) => (await isMade(pve, name)) === null,
   guard: async (pve) => {
     const now = await pve.cluster.membership()
     return now === null ? null : say('cluster.member', { node, cluster: now.name })

@@ -1,7 +1,6 @@
 import type { Said } from '@steward/contracts'
 import { isSameGuest } from '@steward/pve-format'
 import type { Target } from '../acts.ts'
-import type { Step, Undo } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { backupAct, newBackup, newestBackup } from '../guest/backup/backup.ts'
 import { restoreStep } from '../guest/backup/restore.ts'
@@ -9,6 +8,7 @@ import { destroyStep } from '../guest/delete.ts'
 import { powerStep } from '../guest/power/power.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step, Undo } from '../step.ts'
 import { type Known, output, text } from '../text.ts'
 import { backupMode, type GuestsToMove, type MovingGuest, refusedBy, usableOn } from './guests-to-move.ts'
 
@@ -34,7 +34,7 @@ export function moveOutSteps({ passengers, storage }: GuestsToMove, moveOut: Mov
           ...remove,
           guard: async (pve: PveReader) => (await refusedNow(pve, moving, node)) ?? (await remove.guard?.(pve)) ?? null,
           undo,
-          leaves: {
+          leavesGuest: {
             how: 'gone' as const,
             name: moving.guest.name,
             is: async (pve: PveReader) => (await undo.verify(pve, null)) !== null,
@@ -49,20 +49,20 @@ const shutdownStep = (guest: GuestNow): Step => ({ ...powerStep('shutdown', gues
 /** Done on the node itself, which has its own list of guests until it joins. Has nothing to do afterwards. */
 function beforeJoining(step: Step, { node, at }: MoveOut): Step {
   const there = elsewhere(step, at)
-  const { leaves } = there
+  const { leavesGuest: leaves } = there
   const isMember = async (pve: PveReader) =>
     (await pve.cluster.membership())?.members.some(({ name }) => name === node) ?? false
   return {
     ...there,
     // A missing backup cannot be made any later.
     ...(step.outputs === undefined && {
-      already: async (pve: PveReader) => (await isMember(pve)) || ((await there.already?.(pve)) ?? false),
+      isAlreadyDone: async (pve: PveReader) => (await isMember(pve)) || ((await there.isAlreadyDone?.(pve)) ?? false),
     }),
     guard: async (pve) =>
       (await isMember(pve)) ? say('bring.joined', { node }) : ((await there.guard?.(pve)) ?? null),
     verify: async (pve, before) => ((await isMember(pve)) ? null : there.verify(pve, before)),
     // By then it has left that node, or is back.
-    ...(leaves && { leaves: { ...leaves, is: async (pve) => !(await isMember(pve)) && leaves.is(pve) } }),
+    ...(leaves && { leavesGuest: { ...leaves, is: async (pve) => !(await isMember(pve)) && leaves.is(pve) } }),
   }
 }
 
@@ -88,14 +88,14 @@ export const moveInSteps = ({ passengers, storage }: GuestsToMove): Step[] =>
         id: idOf('restore', guest),
         title: say('bring.restore', { name: guest.name }),
         branch,
-        failure: ({ words }) =>
+        explainFailure: ({ words }) =>
           refusesDisks.test(words)
             ? say('bring.not-back-refused', { name: guest.name, storages: moving.storages.join(', ') })
             : say('bring.not-back', { name: guest.name, storage: storage ?? '' }),
         // The original no longer exists, so the restored guest must not be removed.
         undo: 'nothing-to-undo' as const,
-        bringsBack: { guest: placed(moving), archive: archiveOf(guest), removedBy: idOf('remove', guest) },
-        already: (pve: PveReader) => isBack(pve, moving),
+        restoresGuest: { guest: placed(moving), archive: archiveOf(guest), removedBy: idOf('remove', guest) },
+        isAlreadyDone: (pve: PveReader) => isBack(pve, moving),
       },
       ...(guest.status === 'stopped'
         ? []
@@ -215,18 +215,18 @@ const moved = (act: Step['act'], at: Target): Step['act'] => (act?.kind === 'pve
 
 /** Redirects a step to another PVE, with everything that it reads and sends. */
 function elsewhere(step: Step, at: Target): Step {
-  const { outputs, undo, stake, leaves } = step
+  const { outputs, undo, targetState: stake, leavesGuest: leaves } = step
   return {
     ...step,
     act: moved(step.act, at),
-    already: async (pve) => (await step.already?.(await pve.at(at))) ?? false,
+    isAlreadyDone: async (pve) => (await step.isAlreadyDone?.(await pve.at(at))) ?? false,
     guard: async (pve) => (await step.guard?.(await pve.at(at))) ?? null,
     capture: async (pve) => (await step.capture?.(await pve.at(at))) ?? null,
-    ...(leaves && { leaves: { ...leaves, is: async (pve) => leaves.is(await pve.at(at)) } }),
-    ...(stake && { stake: { ...stake, now: async (pve) => stake.now(await pve.at(at)) } }),
-    again: async (end, pve, before) => (await step.again?.(end, await pve.at(at), before)) ?? null,
+    ...(leaves && { leavesGuest: { ...leaves, is: async (pve) => leaves.is(await pve.at(at)) } }),
+    ...(stake && { targetState: { ...stake, now: async (pve) => stake.now(await pve.at(at)) } }),
+    retry: async (end, pve, before) => (await step.retry?.(end, await pve.at(at), before)) ?? null,
     // Otherwise the check of its undo decides.
-    ...('unchanged' in step && { unchanged: async (pve) => (await step.unchanged?.(await pve.at(at))) ?? false }),
+    ...('isUnchanged' in step && { isUnchanged: async (pve) => (await step.isUnchanged?.(await pve.at(at))) ?? false }),
     verify: async (pve, before) => step.verify(await pve.at(at), before),
     ...(outputs?.volume && {
       outputs: { volume: async (pve, upid) => (await outputs.volume?.(await pve.at(at), upid)) ?? '' },

@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunRequest, RunCheck } from '@steward/contracts'
 import { ownValue } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
@@ -23,7 +23,7 @@ export function clusterChecks({ cluster, quorate, peer, qdevice, password, membe
       : [
           {
             ...block('qdevice', say('join.qdevice', { host: qdevice })),
-            instead: { runbook: 'qdevice-remove', input: {} },
+            instead: { runbook: 'qdevice-remove', input: {} } satisfies RunRequest,
           },
         ]),
   ]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Json } from '../define-runbook.ts'
+import type { Json } from '../text.ts'
 import { clusterJoin } from './join.ts'
 import { lostSettings, lostStorages } from './join-readings.ts'
 

@@ -1,10 +1,11 @@
 import type { Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { defineRunbook, type NextRun, type Step } from '../define-runbook.ts'
+import { defineRunbook, type NextRun } from '../define-runbook.ts'
 import { PveAway } from '../engine/ports.ts'
 import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { isKnown, type Known, output, text as filled } from '../text.ts'
 import { membershipLock } from './create.ts'
 import { moveInSteps, moveOutSteps } from './guests-to-move-steps.ts'
@@ -44,10 +45,10 @@ const backupsAfter = (joining: Joining | null): NextRun[] =>
   (joining?.luggage?.passengers ?? [])
     .filter(({ guest, vmid }) => guest.vmid !== vmid)
     .map(({ guest: { name }, vmid }) => ({
-      runbook: 'guest-backup',
+      runbook: 'guest-backup' as const,
       input: { vmid },
       title: say('backup.title', { name }),
-      ask: true,
+      ask: true as const,
     }))
 
 /** Joins standalone nodes to the cluster, one after the other. */
@@ -64,7 +65,7 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   },
   subject: () => membershipLock,
   // The VMIDs that its guests will have in the cluster.
-  holds: (_, readings) =>
+  locks: (_, readings) =>
     [readings, ...readings.others].flatMap(({ joining }) =>
       (joining?.luggage?.passengers ?? []).map(({ vmid }) => ({ kind: 'guest' as const, id: String(vmid) })),
     ),
@@ -97,9 +98,9 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   first: () => [{ path: '/', privilege: 'Sys.Modify' }],
   next: (_, { members, others, joining }) => [
     ...[joining, ...others.map((other) => other.joining)].flatMap(backupsAfter),
-    { runbook: 'cluster-join', input: {}, title: say('join.next'), ask: true },
+    { runbook: 'cluster-join' as const, input: {}, title: say('join.next'), ask: true as const },
     ...((members.length + others.length) % 2 === 1
-      ? [{ runbook: 'qdevice-setup', input: {}, title: say('qdevice.setup-form'), ask: true }]
+      ? [{ runbook: 'qdevice-setup' as const, input: {}, title: say('qdevice.setup-form'), ask: true as const }]
       : []),
   ],
 })
@@ -160,14 +161,14 @@ function joinSteps(input: JoinInput, readings: JoinReadings, known: Known): Step
         ],
         task: { types: ['clusterjoin'], id: '' },
       }),
-      already: async (pve) => (await isMember(pve, node)) === null,
+      isAlreadyDone: async (pve) => (await isMember(pve, node)) === null,
       // Once it is listed, it has the cluster's certificate and cannot be asked to join again.
       guard: async (pve) =>
         (await pve.cluster.membership())?.members.some(({ name }) => name === node) ? isMember(pve, node) : null,
       verify: (pve) => isMember(pve, node),
       outputs: { name: () => Promise.resolve(node) },
-      failure: ({ words }) => (/may join a cluster failed/.test(words) ? say('join.refused', { node }) : null),
-      unchanged: async (pve) => !(await pve.cluster.membership())?.members.some(({ name }) => name === node),
+      explainFailure: ({ words }) => (/may join a cluster failed/.test(words) ? say('join.refused', { node }) : null),
+      isUnchanged: async (pve) => !(await pve.cluster.membership())?.members.some(({ name }) => name === node),
       // Its services restart, and the members count its vote before they see it online.
       waitSec: 240,
       undo: { notPossible: say('join.undo', { node }) },

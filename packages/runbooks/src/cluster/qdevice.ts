@@ -1,9 +1,10 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { address } from '../form/fields.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { membershipLock } from './create.ts'
 
 const Input = z.object({
@@ -73,7 +74,7 @@ export const qdeviceSetup = defineRunbook<Wanted, Readings>({
   impact: () => ({ downtime: 'none', data: 'none', says: say('qdevice.setup-costs') }),
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
   first: () => [{ path: '/', privilege: 'Sys.Modify' }],
-  declares: (_, { members }) => say('qdevice.declares', { names: namesOf(members) }),
+  declaration: (_, { members }) => say('qdevice.declares', { names: namesOf(members) }),
 })
 
 /** Removes the outside vote: before the number of nodes changes, or when it does more harm than good. */
@@ -150,7 +151,7 @@ function setupSteps({ address }: Wanted, { members }: Readings): Step[] {
       id: 'setup',
       title: say('qdevice.setup-step', { address }),
       act: { kind: 'shell', node: runner, command: { name: 'qdevice-setup', address } },
-      already: async (pve) => (await votesOnAll(pve, names)) === null,
+      isAlreadyDone: async (pve) => (await votesOnAll(pve, names)) === null,
       guard: stillWhole,
       verify: (pve) => votesOnAll(pve, names),
       waitSec: 60,
@@ -188,7 +189,7 @@ function removeStep({ members, version }: Readings): Step {
     id: 'remove',
     title: say('qdevice.remove-step'),
     act: { kind: 'shell', node: runner?.name ?? '', command: { name: 'qdevice-remove' } },
-    already: isGone,
+    isAlreadyDone: isGone,
     guard: stillWhole,
     verify: async (pve) => ((await isGone(pve)) ? null : say('qdevice.still-there')),
     waitSec: 60,

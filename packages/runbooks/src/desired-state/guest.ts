@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { isOn, type ConfigValues } from '@steward/pve-format'
 import type * as z from 'zod'
-import { block, defineRunbook, warn, type Permission, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, warn, type Permission } from '../define-runbook.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { orderStep } from '../guest/config/boot-order.ts'
 import { configBook, configChecks, readChange, type ConfigReadings } from '../guest/config/config.ts'
@@ -14,6 +14,7 @@ import { present, titleParams } from '../guest/shared/read-guest.ts'
 import { spaceForDisk, storageChecks } from '../hardware/add-disk.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { differenceOf, needsRestart, type Difference, type NewDisk } from './difference.ts'
 import { WantedGuest } from './schema.ts'
 import { stateOf } from './state.ts'
@@ -44,7 +45,7 @@ export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
   steps: (_, readings) => stepsOf(readings),
   effects: (_, readings) => readings.add.map((one) => spaceForDisk(present(readings), one)),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  saves: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
+  savePointGuests: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
   needs: (input, readings) => [...book.needs(input, readings), ...placesNeeded(input, readings)],
 })
 

@@ -28,7 +28,7 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
         ? [ok('same', say('wanted.left', { count: count - different.length }))]
         : [],
   steps: () => [],
-  parts: ({ guests }, { different }) => ({
+  batch: ({ guests }, { different }) => ({
     runs: different.map(({ vmid }) => ({ runbook: 'guest-wanted', input: { ...guests[String(vmid)], vmid } })),
     atOnce: 2,
   }),

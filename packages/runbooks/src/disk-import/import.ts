@@ -1,4 +1,4 @@
-import { defineRunbook, type Permission, type NextRun, type Step } from '../define-runbook.ts'
+import { defineRunbook, type Permission, type NextRun } from '../define-runbook.ts'
 import { createGuest, growDisk, made } from '../guest/clone/new-guest.ts'
 import { allocate, atVmid, vmidLocks } from '../guest/clone/vmid.ts'
 import { attachStep } from '../guest/config/attach.ts'
@@ -6,6 +6,7 @@ import { present, titleParams } from '../guest/shared/read-guest.ts'
 import { createVmPrivileges } from '../guest/shared/vm-privileges.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { allowContent } from '../storage/content.ts'
 import { fetchNeeds } from '../storage/fetch-right.ts'
 import { download, fetchedVolume, placeOf } from '../storage/files.ts'
@@ -39,7 +40,7 @@ export const diskImport = defineRunbook<Input, ImportReadings>({
   },
   subject: ({ to, vmid, node = '' }) =>
     to === 'existing' ? { kind: 'guest', id: String(vmid) } : { kind: 'node', id: node },
-  holds: (input, { node, from, owner }) => [
+  locks: (input, { node, from, owner }) => [
     { kind: 'node', id: node, shared: true },
     ...vmidLocks(input.to === 'new' ? input.newid : undefined),
     ...(from ? [{ kind: 'storage' as const, id: from.storage, shared: true }] : []),
@@ -47,7 +48,7 @@ export const diskImport = defineRunbook<Input, ImportReadings>({
     ...(owner && owner.vmid !== input.vmid ? [{ kind: 'guest' as const, id: String(owner.vmid) }] : []),
   ],
   read: readImport,
-  settled: (input, { unpackOn }) => ({ ...input, ...(unpackOn !== null && { unpackOn }) }),
+  resolveInput: (input, { unpackOn }) => ({ ...input, ...(unpackOn !== null && { unpackOn }) }),
   title: (input, readings) =>
     input.to === 'existing'
       ? say('import.title-add', titleParams(input.vmid ?? 0, readings.guest))
@@ -70,16 +71,16 @@ export const diskImport = defineRunbook<Input, ImportReadings>({
     ...(input.to === 'new'
       ? [
           {
-            runbook: 'guest-power',
-            input: { vmid: made, action: 'start' },
+            runbook: 'guest-power' as const,
+            input: { vmid: made, action: 'start' as const },
             title: say('import.start', { name: input.name ?? '' }),
           },
         ]
       : []),
     ...cleanUp(input, readings),
   ],
-  otherwise: (input, readings) => [
-    { runbook: 'disk-import', input, title: say('template.again') },
+  alternatives: (input, readings) => [
+    { runbook: 'disk-import' as const, input, title: say('template.again') },
     ...cleanUp(input, readings),
   ],
 })
@@ -92,7 +93,7 @@ function cleanUp(input: Input, { node, fetched }: ImportReadings): NextRun[] {
     ? []
     : [
         {
-          runbook: 'storage-file-delete',
+          runbook: 'storage-file-delete' as const,
           input: { node, volid: fetched ? fetchedVolume(place) : file },
           title: say('storage.remove', { file: place.file }),
         },

@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import type { RunRequest, RunCheck } from '@steward/contracts'
 import { parseVolume, type Disk } from '@steward/pve-format'
 import { ok, warn } from '../define-runbook.ts'
 import { diskName, isUnsaved } from '../guest/backup/backup-contents.ts'
@@ -47,6 +47,9 @@ export async function checkBackup({ node, volid, replaces }: ReliesOnBackup, { p
   const result = { storages: [storage], replaces: rules }
   if (!isDamaged) return { ...result, checks: [] }
   if (replaces === undefined) return { ...result, checks: [{ ...warn('verified', say('safety.damaged')), rules }] }
-  const instead = { runbook: 'guest-restore', input: { vmid: replaces, archive: volid, from: node, over: false } }
+  const instead: RunRequest = {
+    runbook: 'guest-restore',
+    input: { vmid: replaces, archive: volid, from: node, over: false },
+  }
   return { ...result, checks: [{ ...overridable('verified', volid, say('safety.damaged-replaces'), rules), instead }] }
 }

@@ -1,7 +1,7 @@
 import type { EffectKind, Said } from '@steward/contracts'
-import type { Step } from '../define-runbook.ts'
 import type { RunRecord } from '../engine/record.ts'
 import type { PveReader } from '../pve-reader.ts'
+import type { Step } from '../step.ts'
 import { checkEffect, withOverrides } from './check.ts'
 import type { Effect } from './effect.ts'
 import { createContext } from './result.ts'

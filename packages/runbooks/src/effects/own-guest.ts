@@ -1,9 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import { toPlanned, type Act } from '../acts.ts'
-import { block, warn, type Step } from '../define-runbook.ts'
+import { block, warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
 import { optionWords, shellLine } from '../shell-words.ts'
+import type { Step } from '../step.ts'
 import type { Effect, EffectGuest, RollsBackSnapshot, StopsGuest } from './effect.ts'
 
 type Part = Pick<Step, 'act' | 'effects'>

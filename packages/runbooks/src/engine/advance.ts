@@ -1,7 +1,8 @@
 import type { Cancelling } from '@steward/contracts'
-import type { Runbook, Step } from '../define-runbook.ts'
+import type { Runbook } from '../define-runbook.ts'
 import { withSafetyChecks } from '../effects/guards.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { noteLeft } from './affected-guests.ts'
 import { stopIfOffline } from './node-offline.ts'
 import { ReadRefused, Overtaken, PveAway, TicketGone, type Ports } from './ports.ts'
@@ -113,7 +114,7 @@ async function endCancelled(run: RunRecord, steps: readonly Step[], ports: Ports
     await ports.save(run)
     return undoRun(run, steps, ports)
   }
-  const name = made.find(({ makes }) => makes)?.makes?.name
+  const name = made.find(({ createsGuest: makes }) => makes)?.createsGuest?.name
   run.problem = name === undefined ? say('engine.cancelled-half') : say('engine.cancelled-made', { name })
   await enter(run, 'needs-attention', ports)
 }
@@ -127,7 +128,7 @@ export function effectOfCancelling(run: RunRecord, steps: readonly Step[]): Canc
   const undos = made.flatMap(({ undo }) => removes(undo) ?? [])
   const isLeft = undos.length === 0 || isWhole
   return {
-    ends: !now ? null : now.act === null ? 'waiting' : now.stop ? 'task' : null,
+    ends: !now ? null : now.act === null ? 'waiting' : now.stopTask ? 'task' : null,
     made: isLeft ? 'keeps' : undos.every(({ harmless }) => harmless) ? 'removes' : 'asks',
     says: isLeft ? null : (undos[0]?.says ?? null),
   }

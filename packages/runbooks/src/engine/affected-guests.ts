@@ -1,6 +1,6 @@
 import type { Said } from '@steward/contracts'
-import type { Leaves, Step } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import type { InterimState, Step } from '../step.ts'
 import { PveAway, ReadRefused, TicketGone, type Ports } from './ports.ts'
 import { isOver, mayHaveChanged, type RunRecord } from './record.ts'
 import { recordOf } from './states.ts'
@@ -23,12 +23,12 @@ export async function noteLeft(run: RunRecord, steps: readonly Step[], ports: Po
 
 async function readLeft(run: RunRecord, steps: readonly Step[], { proof }: Ports): Promise<Said | null> {
   const names = { gone: new Set<string>(), off: new Set<string>() }
-  for (const { id, leaves } of steps) {
+  for (const { id, leavesGuest: leaves } of steps) {
     const record = recordOf(run, id)
     const isDone = mayHaveChanged(record) && record.state !== 'undone'
     if (leaves && isDone && (await leaves.is(proof).catch(asDone))) names[leaves.how].add(leaves.name)
   }
-  const how: Leaves['how'] = names.gone.size > 0 ? 'gone' : 'off'
+  const how: InterimState['how'] = names.gone.size > 0 ? 'gone' : 'off'
   const count = names[how].size
   return count === 0 ? null : say(`engine.left-${how}`, { names: [...names[how]].join(', '), count })
 }
@@ -39,8 +39,11 @@ async function readLitter(run: RunRecord, steps: readonly Step[], { proof }: Por
   for (const step of steps) {
     const { id, act } = step
     const { state, intent, startedAt } = recordOf(run, id)
-    if (!step.litter || act?.kind !== 'pve' || act.node === null || state !== 'failed' || intent === null) continue
-    const volids = await step.litter(proof, startedAt ?? intent.at).catch((error: unknown) => asDone(error) && [])
+    if (!step.leftoverVolumes || act?.kind !== 'pve' || act.node === null || state !== 'failed' || intent === null)
+      continue
+    const volids = await step
+      .leftoverVolumes(proof, startedAt ?? intent.at)
+      .catch((error: unknown) => asDone(error) && [])
     for (const volid of volids) found.push({ node: act.node, volid })
   }
   return found

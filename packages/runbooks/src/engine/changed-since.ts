@@ -1,5 +1,5 @@
 import type { ChangedSince } from '@steward/contracts'
-import type { Step, Undo } from '../define-runbook.ts'
+import type { Step, Undo } from '../step.ts'
 import { ReadRefused, type Ports } from './ports.ts'
 import { mayHaveChanged, type RunRecord, type StepRecord } from './record.ts'
 import { recordOf } from './states.ts'
@@ -19,7 +19,7 @@ export async function changedSince(run: RunRecord, steps: readonly Step[], ports
   let isFirst = true
   for (const left of toTakeBack(run, steps)) {
     if ((await left.undo.verify(ports.proof, left.record.before)) === null) continue
-    if (left.undo.over) found.push(...(await settingsChanged(left, left.undo.over, { ahead, ports })))
+    if (left.undo.overwrites) found.push(...(await settingsChanged(left, left.undo.overwrites, { ahead, ports })))
     // A later step may have changed the same setting; it is compared once that one was undone.
     else if (isFirst) found.push(...(await otherThanLeft(left, ports)))
     isFirst = false
@@ -40,7 +40,7 @@ const toTakeBack = (run: RunRecord, steps: readonly Step[]): Left[] =>
     return isProved && typeof undo === 'object' && 'act' in undo ? [{ step, record, undo }] : []
   })
 
-type Over = NonNullable<Back['over']>
+type Over = NonNullable<Back['overwrites']>
 
 async function settingsChanged(
   { step, record }: Pick<Left, 'step' | 'record'>,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Confirmation, Step } from '../define-runbook.ts'
+import type { Confirmation, Step } from '../step.ts'
 import { chooseConfirm, chooseRetry, isActive } from './record.ts'
 import { openToy, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
 
@@ -12,7 +12,7 @@ function openAsking(more: Partial<Step> = {}) {
   over = null
   toy = openToy([
     toyStep(world, 1, toyUndo(world, true)),
-    toyStep(world, 2, { asks, undo: 'nothing-to-undo', ...more }),
+    toyStep(world, 2, { confirmation: asks, undo: 'nothing-to-undo', ...more }),
   ])
 }
 const waits = { state: 'paused', pausedFor: 'confirmation' }
@@ -47,7 +47,7 @@ test('if the end is not known, a user decides, and is asked again after a retry'
 })
 
 test('no confirmation is asked if the step is already done or the run was scheduled', async () => {
-  openAsking({ already: async () => true })
+  openAsking({ isAlreadyDone: async () => true })
   expect(await toy.go()).toMatchObject({ state: 'succeeded', steps: [{}, { state: 'skipped' }] })
   openAsking()
   toy.run.planned = { from: 0, until: 2000, at: 0, hash: '', hasBegun: true }

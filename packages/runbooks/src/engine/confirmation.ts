@@ -1,4 +1,4 @@
-import type { Confirmation } from '../define-runbook.ts'
+import type { Confirmation } from '../step.ts'
 import { PveAway } from './ports.ts'
 import { isCancelled, type RunRecord } from './record.ts'
 import { type Doing, fail, type StepResult } from './step-end.ts'
@@ -18,13 +18,13 @@ const isUnattended = ({ planned }: RunRecord): boolean => planned !== undefined 
 /** Null once a person has confirmed it, or if that is not needed. */
 export async function askFirst(doing: Doing): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
-  if (!step.asks || record.confirmed || isUnattended(run)) return null
+  if (!step.confirmation || record.confirmed || isUnattended(run)) return null
   if (isCancelled(run)) return { kind: 'cancelled' }
-  const { unreachable } = step.asks
-  const overdueSec = ports.now() - askedUntil(step.asks, run)
+  const { unreachable } = step.confirmation
+  const overdueSec = ports.now() - askedUntil(step.confirmation, run)
   try {
-    if (await step.already?.(ports.proof)) return null
-    const over = await step.asks.over(ports.proof, overdueSec > lateSec)
+    if (await step.isAlreadyDone?.(ports.proof)) return null
+    const over = await step.confirmation.over(ports.proof, overdueSec > lateSec)
     return over ? await fail(doing, { ...over, words: null }) : { kind: 'paused', pausedFor: 'confirmation' }
   } catch (error) {
     if (!(error instanceof PveAway) || !unreachable || overdueSec <= unreachableSec) throw error

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { pveAct } from '../acts.ts'
-import type { Step } from '../define-runbook.ts'
+import type { Step } from '../step.ts'
 import { output, text } from '../text.ts'
 import { effectOfCancelling } from './advance.ts'
 import { PveAway, TicketGone, ReadRefused } from './ports.ts'
@@ -27,7 +27,7 @@ describe('one step after another', () => {
   })
 
   test('a step whose state already exists is skipped, and a guard stops before the write', async () => {
-    open(step(1, { already: async () => true }), step(2, { guard: async () => toySays('against') }))
+    open(step(1, { isAlreadyDone: async () => true }), step(2, { guard: async () => toySays('against') }))
     expect(await toy.go()).toMatchObject({
       state: 'failed',
       problem: toySays('against'),
@@ -65,7 +65,7 @@ describe('one step after another', () => {
     const failure = () => toySays('not-back')
     open(
       step(1),
-      step(5, { branch: 'a', failure }),
+      step(5, { branch: 'a', explainFailure: failure }),
       step(6, { branch: 'a' }),
       step(2, { branch: 'b' }),
       step(3, { branch: 'c' }),
@@ -102,7 +102,7 @@ describe('one step after another', () => {
 
 describe('cancelling a run that creates something', () => {
   const undo = { says: toySays('gone'), act: () => setTo(0), verify: async () => null, untilDone: true }
-  const making = (more = {}) => step(1, { undo: { ...undo, ...more }, makes: { vmid: 1, name: 'web' } })
+  const making = (more = {}) => step(1, { undo: { ...undo, ...more }, createsGuest: { vmid: 1, name: 'web' } })
 
   test('leaves an incomplete result to a user, who completes or removes it', async () => {
     const cut = step(2, { guard: async () => ((toy.run.cancelling = true), null) })
@@ -193,7 +193,7 @@ describe('the last moment before a write', () => {
     ['pve', new PveAway('away')],
     ['sign-in', new TicketGone('gone')],
   ])('a write that could not be sent does not count as a try: it waits for %s', async (pausedFor, error) => {
-    open(step(1, { once: toySays('once') }))
+    open(step(1, { neverRepeat: toySays('once') }))
     toy.answers = [
       () => {
         throw error
@@ -283,7 +283,7 @@ describe('a write without an answer', () => {
   })
 
   test('needs a user if it must not be sent twice, and resuming the run sends nothing', async () => {
-    open(step(1, { once: toySays('once') }))
+    open(step(1, { neverRepeat: toySays('once') }))
     toy.answers = [() => lost]
     expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: toySays('once') })
     await toy.go()
@@ -366,11 +366,11 @@ describe('a task', () => {
       toy.ends = [taskFailed]
       return toy.go()
     }
-    expect(await failing({ unchanged: async () => true })).toMatchObject({
+    expect(await failing({ isUnchanged: async () => true })).toMatchObject({
       state: 'failed',
       steps: [{ untouched: true }],
     })
-    expect((await failing({ unchanged: async () => false })).state).toBe('needs-attention')
+    expect((await failing({ isUnchanged: async () => false })).state).toBe('needs-attention')
     // With an undo, the undo’s check decides this too.
     expect((await failing(toyUndo(world))).state).toBe('failed')
   })
@@ -387,7 +387,7 @@ describe('a task', () => {
     // Others were faster: the state exists now, and did not before.
     expect((await failing({}, () => (toy.value = 1))).state).toBe('succeeded')
     // The check sees less than what was requested.
-    expect((await failing({ byTask: true }, () => (toy.value = 1))).state).toBe('needs-attention')
+    expect((await failing({ provenByTask: true }, () => (toy.value = 1))).state).toBe('needs-attention')
   })
 
   test('that failed may be sent with other values, which later steps use', async () => {
@@ -402,7 +402,7 @@ describe('a task', () => {
       step(1, {
         id: 'first',
         act: named(1, true),
-        again: async () => ({ says: toySays('other'), afterSec: 0, found }),
+        retry: async () => ({ says: toySays('other'), afterSec: 0, found }),
       }),
       step(2, { act: named(2, false) }),
     )
@@ -413,7 +413,7 @@ describe('a task', () => {
   })
 
   test('that failed may be repeated if the runbook has a reason', async () => {
-    open(step(1, { ...task, again: async () => ({ says: toySays('again'), afterSec: 5 }) }))
+    open(step(1, { ...task, retry: async () => ({ says: toySays('again'), afterSec: 5 }) }))
     toy.answers = [() => ({ kind: 'task', upid: 'a' }), asTask('b')]
     toy.ends = [taskFailed, taskOk]
     expect(await toy.go()).toMatchObject({ state: 'succeeded', steps: [{ tries: 2, upid: 'b' }] })
@@ -423,7 +423,7 @@ describe('a task', () => {
 
   test('is ended by cancelling if possible, but not during a freeze', async () => {
     const stop = () => setTo(-1)
-    open(step(1, { ...task, stop, undo: 'nothing-to-undo' }))
+    open(step(1, { ...task, stopTask: stop, undo: 'nothing-to-undo' }))
     toy.answers = [() => ({ kind: 'task', upid: 'a' })]
     toy.onTask = () => (toy.run.cancelling = true)
     toy.ends = [taskFailed]
@@ -432,7 +432,7 @@ describe('a task', () => {
       steps: [{ state: 'failed', problem: { key: 'engine.cancelled-task' } }],
     })
     expect(toy.sent.map(valueOf)).toEqual([1, -1])
-    open(step(1, { ...task, stop }))
+    open(step(1, { ...task, stopTask: stop }))
     toy.answers = [asTask('a')]
     toy.onTask = () => void ((toy.run.cancelling = true), (toy.shut = 'freeze'))
     await toy.go()
@@ -508,7 +508,7 @@ describe('undoing', () => {
     if (typeof back !== 'object' || !('act' in back)) throw new Error('the toy has no way back')
     const verify = async () => (toy.value === 5 ? null : toySays('otherwise'))
     for (const isOld of [false, true]) {
-      open(undoable(5, { verify, undo: { ...back, over } }))
+      open(undoable(5, { verify, undo: { ...back, overwrites: over } }))
       expect((await toy.go()).state).toBe('succeeded')
       if (isOld) for (const record of toy.run.steps) delete record.left
       toy.value = 7
@@ -617,7 +617,7 @@ describe('trying again', () => {
   })
 
   test('does not repeat steps that were done and cannot be undone', async () => {
-    open(step(1, { once: toySays('once') }), undoable(2), step(9, { guard: async () => toySays('against') }))
+    open(step(1, { neverRepeat: toySays('once') }), undoable(2), step(9, { guard: async () => toySays('against') }))
     await toy.go()
     chooseUndo(toy.run)
     await toy.go()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Step } from '../define-runbook.ts'
 import type { NodeLife } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
+import type { Step } from '../step.ts'
 import { PveAway } from './ports.ts'
 import { chooseRetry, isActive } from './record.ts'
 import { openToy, setTo, toyStep, type Toy } from './testing/toy.ts'

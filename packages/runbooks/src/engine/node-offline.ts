@@ -1,6 +1,6 @@
 import { targetOf } from '../acts.ts'
-import type { Step } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { PveAway, wasNeverSent, type Ports } from './ports.ts'
 import { mayHaveChanged, type RunRecord } from './record.ts'
 import { end, enter, recordOf } from './states.ts'
@@ -19,7 +19,8 @@ export async function stopIfOffline(
 ): Promise<boolean> {
   const step = steps.find(({ id }) => !['done', 'skipped'].includes(recordOf(run, id).state))
   // These steps expect an outage, and have their own time limits.
-  if (step?.cutsOff || step?.asks || (run.undoing && steps.some(({ cutsOff }) => cutsOff))) return false
+  if (step?.mayDisconnect || step?.confirmation || (run.undoing && steps.some(({ mayDisconnect: cutsOff }) => cutsOff)))
+    return false
   if (!(await isOffline(node, step, ports))) return false
   run.problem = say('engine.node-offline', { node })
   if (!(await releaseTemporary(run, steps, ports))) return true

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { pveAct, toPlanned } from '../acts.ts'
-import type { Step } from '../define-runbook.ts'
+import type { Step } from '../step.ts'
 import { output, path, text } from '../text.ts'
 import { makePlan } from './plan.ts'
 import { chooseRetry } from './record.ts'
@@ -75,7 +75,7 @@ describe('a plan', () => {
   const plan = (...steps: Step[]) =>
     makePlan(
       {
-        id: 'toy',
+        id: 'guest-power',
         input: { parse: (value: unknown) => value } as never,
         subject: () => ({ kind: 'guest', id: '1' }),
         read: async () => null,

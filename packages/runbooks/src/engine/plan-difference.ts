@@ -1,6 +1,8 @@
 import type { Said } from '@steward/contracts'
-import type { Json, Runbook, Step } from '../define-runbook.ts'
+import type { Runbook } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import type { Json } from '../text.ts'
 import { comparableSteps, identityOf } from './plan.ts'
 
 type Planning = { input: unknown; facts: Json }

@@ -1,7 +1,7 @@
 import type { PlannedStep, RunLock, RunPlan, RunSubject } from '@steward/contracts'
 import { isRisky, byHand, refsOf, toPlanned, type WayOf } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
-import type { Json, Permission, Runbook, Step } from '../define-runbook.ts'
+import type { Permission, Runbook } from '../define-runbook.ts'
 import { checkEffects, type Safety } from '../effects/check.ts'
 import { toPlannedEffect, type Effect } from '../effects/effect.ts'
 import { worstImpact } from '../effects/impact.ts'
@@ -9,7 +9,8 @@ import { ownGuestChecks } from '../effects/own-guest.ts'
 import { isSecretValue } from '../form/fields.ts'
 import { offersFor } from '../offers.ts'
 import type { GuestNow, ProblemNow, PveReader } from '../pve-reader.ts'
-import { isSecret } from '../text.ts'
+import type { Step } from '../step.ts'
+import { isSecret, type Json } from '../text.ts'
 import { knownTo } from './record.ts'
 
 export type BuiltPlan = Omit<RunPlan, 'hash' | 'busyWith' | 'missing' | 'input'> & {
@@ -97,7 +98,7 @@ export function planOf(
   { wayOf = byHand, parts = [], isBlocked = false }: Making = {},
 ): BuiltPlan {
   const checks = book.checks(input, readings)
-  const settled = book.settled?.(input, readings) ?? input
+  const settled = book.resolveInput?.(input, readings) ?? input
   const blocked = isBlocked || checks.some((check) => check.level === 'block')
   const steps = blocked ? [] : book.steps(input, readings, knownTo({ steps: [] }))
   refuseUnknown(steps, parts)
@@ -105,7 +106,7 @@ export function planOf(
   const planned = toSteps(steps)
   const lasting = blocked || !isDated(readings) ? planned : toSteps(comparableSteps(book, input, readings))
   const impact = book.impact(input, readings)
-  const saves = blocked ? [] : [...(book.saves?.(input, readings) ?? [])]
+  const saves = blocked ? [] : [...(book.savePointGuests?.(input, readings) ?? [])]
   return {
     runbook: book.id,
     subject: book.subject(input),
@@ -114,13 +115,13 @@ export function planOf(
     steps: planned,
     impact,
     confirm: book.confirm?.(input, readings) ?? riskyConfirm(steps),
-    declares: book.declares?.(input, readings) ?? null,
+    declares: book.declaration?.(input, readings) ?? null,
     needsRoot: steps.some((step) => step.act?.kind === 'pve' && step.act.asRoot),
     blocked,
     ...(saves.length > 0 && { saves }),
     ...listed(blocked ? [] : effectsOf(book, { input, facts: readings }, steps)),
     facts: readings,
-    holds: withSubject(book.subject(input), blocked ? [] : (book.holds?.(input, readings) ?? [])),
+    holds: withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
     needs: book.needs(input, readings),
     settled,
     identity: identityOf([book.id, settled, lasting.map(({ id, act }) => [id, act]), deletedBy(steps)]),
@@ -215,8 +216,8 @@ export function toPlannedSteps(
     act: toPlanned(step.act, { wayOf: wayOf(step), numberOf }),
     change: [...(step.change ?? [])],
     undo: undoOf(step, stays),
-    ...(step.cutsOff && { wayBack: step.cutsOff.back }),
-    ...(step.asks && { confirmWithinSec: step.asks.withinSec }),
+    ...(step.mayDisconnect && { wayBack: step.mayDisconnect.back }),
+    ...(step.confirmation && { confirmWithinSec: step.confirmation.withinSec }),
     ...(step.act === null && (step.waitSec ?? 0) >= 60 && { waitsSec: step.waitSec }),
   }))
 }

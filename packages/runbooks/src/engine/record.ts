@@ -1,8 +1,8 @@
-import type { ChangedSince, PausedFor, RunState, Said, StartWindow, StepState } from '@steward/contracts'
+import type { ChangedSince, PausedFor, RunbookId, RunState, Said, StartWindow, StepState } from '@steward/contracts'
 import { fillAct, targetOf, type Act } from '../acts.ts'
-import type { Json, Settings } from '../define-runbook.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
-import { isSecret, type Known, type OutputName, type StepOutputs } from '../text.ts'
+import type { Settings } from '../step.ts'
+import { isSecret, type Known, type OutputName, type StepOutputs, type Json } from '../text.ts'
 
 /**
  * The write that is about to be sent. It is saved first, so that the task can be found after a crash instead of being
@@ -57,7 +57,7 @@ export type StepRecord = {
 export type RunRecord = {
   id: number
   cluster: string
-  runbook: string
+  runbook: RunbookId
   input: Json
   facts: Json
   /** The user whose ticket sends the writes. */

@@ -1,7 +1,7 @@
 import type { PausedFor, Said } from '@steward/contracts'
-import type { Step } from '../define-runbook.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { type StepOutputs, Outputs } from '../text.ts'
 import { type Ports, ReadRefused } from './ports.ts'
 import type { RunRecord, StepRecord } from './record.ts'
@@ -18,7 +18,7 @@ export type Doing = { run: RunRecord; step: Step; record: StepRecord; ports: Por
 
 export async function close({ run, step, record, ports }: Doing, state: 'done' | 'skipped'): Promise<StepResult> {
   record.outputs = { ...record.outputs, ...(await readOutputs(step, record, ports)) }
-  const over = state === 'done' ? undoOf(step)?.over : undefined
+  const over = state === 'done' ? undoOf(step)?.overwrites : undefined
   if (over) record.left = await over.now(ports.proof)
   if (record.end?.outcome === 'warnings') tellWarnings(record, record.end)
   record.problem ??= (await step.remark?.(ports.proof, record.upid).catch(whenRefused)) ?? null

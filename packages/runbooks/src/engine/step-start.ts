@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
 import type { Act } from '../acts.ts'
-import type { Step } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { type Ports, ReadRefused } from './ports.ts'
 import { isCancelled, mayHaveChanged, type RunRecord, wasSent } from './record.ts'
 import { close, type Doing, fail, type StepResult, undoOf } from './step-end.ts'
@@ -23,7 +23,7 @@ export async function prepare(doing: Doing, act: Act): Promise<StepResult | null
   const shut = ports.gate(run, act)
   if (shut) return { kind: 'paused', pausedFor: shut }
   // For a guest that it creates, its guard checks whether the VMID is free.
-  const other = step.makes ? null : await otherStake(doing)
+  const other = step.createsGuest ? null : await otherStake(doing)
   const against = other ?? (await guardOf(step, ports)) ?? tooOld(run, ports.now())
   if (against) return fail(doing, { says: against, words: null, doubtful: false })
   // The incomplete result of an earlier try is not the state to return to.
@@ -34,7 +34,7 @@ export async function prepare(doing: Doing, act: Act): Promise<StepResult | null
 }
 
 async function standsAlready({ step, record, ports }: Doing): Promise<boolean> {
-  if (step.byTask) return false
+  if (step.provenByTask) return false
   try {
     return (await step.verify(ports.pve, record.before)) === null
   } catch (error) {
@@ -57,8 +57,8 @@ export function checkBeforeSending({ run, ports }: Doing, act: Act): StepResult 
 
 /** An outdated list may still show the former state; to skip the step because of it would leave the work undone. */
 async function isAlready(step: Step, { pve, proof }: Ports): Promise<boolean> {
-  if (!(await step.already?.(pve))) return false
-  return pve === proof || ((await step.already?.(proof)) ?? false)
+  if (!(await step.isAlreadyDone?.(pve))) return false
+  return pve === proof || ((await step.isAlreadyDone?.(proof)) ?? false)
 }
 
 /** An outdated list may also lack what an earlier step has just done, which must not fail this one. */

@@ -45,8 +45,8 @@ async function unlessCutOff<Result>(doing: Doing, work: Promise<Result>): Promis
   } catch (error) {
     const sentAt = record.intent?.at
     const isOver = sentAt !== undefined && ports.now() - sentAt >= (step.waitSec ?? verifySec)
-    if (!step.cutsOff || !isOver || !(error instanceof PveAway)) throw error
-    return fail(doing, { says: step.cutsOff.says, words: error.message, doubtful: true })
+    if (!step.mayDisconnect || !isOver || !(error instanceof PveAway)) throw error
+    return fail(doing, { says: step.mayDisconnect.says, words: error.message, doubtful: true })
   }
 }
 
@@ -101,7 +101,7 @@ async function sendOnce(doing: Doing, act: Act): Promise<StepResult | null> {
       return refused(doing, sent.words)
     case 'doubt':
       record.words = sent.words
-      return settleDoubt(doing, { act, once: step.once })
+      return settleDoubt(doing, { act, once: step.neverRepeat })
   }
 }
 
@@ -111,7 +111,7 @@ async function sendOnce(doing: Doing, act: Act): Promise<StepResult | null> {
  * than what was requested.
  */
 const isAsRequested = async ({ step, record, ports }: Doing) =>
-  !step.byTask && record.stood !== true && (await step.verify(ports.proof, record.before)) === null
+  !step.provenByTask && record.stood !== true && (await step.verify(ports.proof, record.before)) === null
 
 /** If nothing could be sent, the step stays as it was. */
 async function trySend({ run, record, ports }: Doing, act: Act, before: StepRecord): Promise<Sent> {
@@ -143,7 +143,7 @@ async function refused(doing: Doing, words: string): Promise<StepResult> {
   const end: TaskEndNow = { outcome: 'failed', words, warnings: 0 }
   return (
     (await sendAgain(doing, end)) ??
-    fail(doing, { says: step.failure?.(end) ?? plainReason(words, 'engine.refused'), words, doubtful: false })
+    fail(doing, { says: step.explainFailure?.(end) ?? plainReason(words, 'engine.refused'), words, doubtful: false })
   )
 }
 
@@ -151,7 +151,7 @@ async function refused(doing: Doing, words: string): Promise<StepResult> {
 async function sendAgain(doing: Doing, end: TaskEndNow): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
   if (run.cancelling) return null
-  const again = await step.again?.(end, ports.pve, record.before)
+  const again = await step.retry?.(end, ports.pve, record.before)
   if (!again || record.tries > (again.times ?? 1)) return null
   record.problem = again.says
   record.state = 'waiting'
@@ -175,7 +175,7 @@ async function pickUp(doing: Doing, act: Act): Promise<StepResult | null> {
   if (record.byHand) return waitForPerson(doing)
   // A run that waits for PVE comes here at each check; that is not worth a line.
   if (run.state === 'running') await ports.note(run, { step: record.id, kind: 'state', text: 'picked-up' })
-  return settleDoubt(doing, { act, once: step.once })
+  return settleDoubt(doing, { act, once: step.neverRepeat })
 }
 
 /** A person runs the command; the step continues when its effect shows. */
@@ -240,7 +240,7 @@ async function followTask(doing: Doing): Promise<StepResult> {
   if (run.state === 'paused') await step.verify(ports.proof, record.before)
   await enter(run, 'running', ports)
   if (record.upid !== null && record.end === null) {
-    const stop = step.stop?.(record.upid) ?? null
+    const stop = step.stopTask?.(record.upid) ?? null
     const mayStop = () => stop !== null && run.cancelling && ports.gate(run, stop) === null
     const end = await waitTask(doing, record.upid, mayStop)
     if (end === 'proven') return close(doing, 'done')
@@ -327,7 +327,7 @@ async function afterFailure(doing: Doing, end: TaskEndNow): Promise<StepResult> 
   const at = targetOf(step.act)
   const words = await whyItFailed(at ? await ports.proof.at(at) : ports.proof, record.upid, end)
   record.words = words
-  if (!step.refuted?.(words) && (await isAsRequested(doing))) return close(doing, 'done')
+  if (!step.isFinalFailure?.(words) && (await isAsRequested(doing))) return close(doing, 'done')
   await noteFailed(doing)
   const again = await sendAgain(doing, end)
   if (again) return again
@@ -335,13 +335,13 @@ async function afterFailure(doing: Doing, end: TaskEndNow): Promise<StepResult> 
   record.untouched = !lost && (step.atomic === true || (await isAsBefore(doing)))
   const says = lost
     ? say('engine.task-lost')
-    : (step.failure?.({ ...end, words }) ?? plainReason(words, 'engine.task-failed'))
+    : (step.explainFailure?.({ ...end, words }) ?? plainReason(words, 'engine.task-failed'))
   return fail(doing, { says, words, doubtful: lost })
 }
 
 /** Reads whether a failure has changed anything: if all is as before, a person need not decide. */
 async function isAsBefore({ step, record, ports }: Doing): Promise<boolean> {
-  if (step.unchanged) return step.unchanged(ports.proof)
+  if (step.isUnchanged) return step.isUnchanged(ports.proof)
   const back = undoOf(step)
   return back !== null && (await back.verify(ports.proof, record.before)) === null
 }

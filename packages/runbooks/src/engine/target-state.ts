@@ -1,5 +1,5 @@
 import type { Said } from '@steward/contracts'
-import type { TargetState, Step } from '../define-runbook.ts'
+import type { TargetState, Step } from '../step.ts'
 import { ReadRefused, type Ports } from './ports.ts'
 import type { StepRecord } from './record.ts'
 
@@ -10,14 +10,14 @@ const textOf = (now: Now): string | null => now && `${now.is} ${now.by ?? ''}`.t
 
 /** Saved with the intent: a difference after a restart was not made by this run. */
 export async function noteStake({ step, record, ports }: Of): Promise<void> {
-  if (step.stake) record.stake = textOf(await step.stake.now(ports.proof))
+  if (step.targetState) record.stake = textOf(await step.targetState.now(ports.proof))
 }
 
 /** After a failure the object may be incomplete, and stays so. */
 export async function noteFailed({ step, record, ports }: Of): Promise<void> {
-  if (!step.stake) return
+  if (!step.targetState) return
   delete record.stake
-  const now = await step.stake.now(ports.proof).catch(whenRefused)
+  const now = await step.targetState.now(ports.proof).catch(whenRefused)
   if (now === undefined) return
   // The failure may be discovered hours later, after a restart: by then the object may belong to others.
   const isOthers = now !== null && now.by !== null && record.upid !== null && now.by !== record.upid
@@ -26,9 +26,9 @@ export async function noteFailed({ step, record, ports }: Of): Promise<void> {
 
 /** Why it is neither repeated nor undone: the object is no longer the one that this run has left. */
 export async function otherStake({ step, record, ports }: Of): Promise<Said | null> {
-  if (!step.stake || record.intent === null) return null
-  const now = textOf(await step.stake.now(ports.proof))
-  return now === null || now === record.stake ? null : step.stake.says
+  if (!step.targetState || record.intent === null) return null
+  const now = textOf(await step.targetState.now(ports.proof))
+  return now === null || now === record.stake ? null : step.targetState.says
 }
 
 function whenRefused(error: unknown): undefined {

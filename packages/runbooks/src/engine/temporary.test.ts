@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Step } from '../define-runbook.ts'
+import type { Step } from '../step.ts'
 import { PveAway } from './ports.ts'
 import { chooseRetry } from './record.ts'
 import { openToy, setTo, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
@@ -63,7 +63,7 @@ test('a failed undo is reported', async () => {
 })
 
 test('what was set before the run stays', async () => {
-  const toy = openHeld({}, { already: async () => true })
+  const toy = openHeld({}, { isAlreadyDone: async () => true })
   toy.value = 1
   expect((await toy.go()).state).toBe('succeeded')
   expect([toy.value, toy.sent]).toEqual([1, []])

@@ -1,4 +1,4 @@
-import type { Step } from '../define-runbook.ts'
+import type { Step } from '../step.ts'
 import type { Ports } from './ports.ts'
 import { mayHaveChanged, type RunRecord } from './record.ts'
 import { recordOf } from './states.ts'

@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
 import { targetOf, type Act } from '../acts.ts'
-import type { Step, Undo } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import type { Step, Undo } from '../step.ts'
 import { changedSince } from './changed-since.ts'
 import { plainReason } from './plain-reason.ts'
 import { taskAppearsMs, wasNeverSent, type Ports, type Sent } from './ports.ts'
@@ -24,7 +24,7 @@ export async function undoRun(run: RunRecord, steps: readonly Step[], ports: Por
   for (const step of steps.toReversed()) {
     const record = recordOf(run, step.id)
     if (!mayHaveChanged(record) || step.undo === 'nothing-to-undo' || record.state === 'undone') continue
-    if (record.state === 'failed' && (await step.unchanged?.(ports.proof))) {
+    if (record.state === 'failed' && (await step.isUnchanged?.(ports.proof))) {
       Object.assign(record, { untouched: true, changed: false })
       await ports.save(run)
       continue
@@ -59,7 +59,7 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
   const isBack = async () => (await undo.verify(ports.proof, record.before)) === null
   if (undo.act(record.before) !== null && !(await isBack())) {
     // Read first: PVE then refuses the undo after any later change.
-    const digest = record.back ? null : ((await undo.over?.digest?.(ports.proof)) ?? null)
+    const digest = record.back ? null : ((await undo.overwrites?.digest?.(ports.proof)) ?? null)
     const since = record.back ? [] : await changedSince(run, steps, ports)
     if (since.length > 0) {
       run.since = since
@@ -67,7 +67,7 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
       return false
     }
     // For a step that was verified, `changedSince` has already compared it.
-    const other = record.back || record.proven || !step.makes ? null : await otherStake({ step, record, ports })
+    const other = record.back || record.proven || !step.createsGuest ? null : await otherStake({ step, record, ports })
     const forbidden = record.back ? null : (other ?? (await undo.guard?.(ports.proof)) ?? null)
     if (forbidden) return failUndo(taking, forbidden)
     const act = undo.act(record.before, digest)

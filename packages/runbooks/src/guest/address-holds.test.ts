@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Json } from '../define-runbook.ts'
 import { findRunbook } from '../registry.ts'
+import type { Json } from '../text.ts'
 
 test('an address that a run assigns is reserved until the run has ended', () => {
   const ip = '10.0.0.5/24'
@@ -14,7 +14,7 @@ test('an address that a run assigns is reserved until the run has ended', () => 
   ]
   for (const [id, input, readings] of asked) {
     const addresses = findRunbook(id)
-      ?.holds?.(input, readings)
+      ?.locks?.(input, readings)
       .filter(({ kind }) => kind === 'address')
     expect(addresses, id).toEqual([{ kind: 'address', id: '10.0.0.5' }])
   }

@@ -2,10 +2,11 @@ import type { RunCheck } from '@steward/contracts'
 import { baseOf, isDataDisk, isEnabled, ownerOfVolume, parseDisks } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { path } from '../text.ts'
 import { clearStep, creationLocks, readLock, type LockReadings } from './power/clear-lock.ts'
 import { exists, lockFileChecks, unlocked } from './shared/checks.ts'
@@ -145,8 +146,8 @@ export function destroyStep(guest: GuestNow, doomed?: BeforeRemoval): Step {
     }),
     effects: [{ kind: 'deletes-disks', guest, by: 'removal' }],
     ...(doomed && { deletes: [doomed.digest] }),
-    already: async (pve) => (await pve.guest.find(vmid)) === null,
-    stake: guestStake(guest),
+    isAlreadyDone: async (pve) => (await pve.guest.find(vmid)) === null,
+    targetState: guestStake(guest),
     async guard(pve) {
       const now = await pve.guest.find(vmid)
       // The VMID may belong to another guest since the run began to wait: the confirmed name decides.

@@ -1,13 +1,14 @@
 import type { RunCheck } from '@steward/contracts'
 import type { Device } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { device as deviceField, guest as guestField } from '../form/fields.ts'
 import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
 import { freeDevice } from '../guest/config/slots.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 
 const ofVm = guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template })
 const Input = z.object({

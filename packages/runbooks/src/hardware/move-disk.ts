@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isHostPath, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../acts.ts'
-import { block, defineRunbook, type Step } from '../define-runbook.ts'
+import { block, defineRunbook } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { disk as diskField, guest as guestField, storage as storageField } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
@@ -12,6 +12,7 @@ import { exists, quorum, responsive, unlocked } from '../guest/shared/checks.ts'
 import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { path } from '../text.ts'
 import { snapshotsWith } from './remove-disk.ts'
 
@@ -47,7 +48,7 @@ export const guestDiskMove = defineRunbook<Wanted, Readings>({
   input: Input,
   form: { title: 'hardware.move-disk' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: (_, { from, to }) =>
+  locks: (_, { from, to }) =>
     [from, to?.storage ?? null].flatMap((id) => (id === null ? [] : [{ kind: 'storage' as const, id, shared: true }])),
   async read({ vmid, disk, storage }, pve) {
     const readings = await readGuest(vmid, pve)
@@ -114,12 +115,12 @@ function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
     act: moveAct(guest, { disk, storage, format: formatFor(disk, readings.to?.kind ?? null), digest: readings.digest }),
     effects: [{ ...takesSpace({ node: guest.node, storage }, 'disk', readings.size), diskOf: guest }],
     change: [{ what: disk, from: readings.from, to: storage }],
-    already: async (pve) => (await lies(pve)) === storage,
+    isAlreadyDone: async (pve) => (await lies(pve)) === storage,
     guard: async (pve) => ((await pve.guest.config(guest)).digest === readings.digest ? null : say('config.changed')),
     capture: lies,
-    stop: (upid) => endAct(guest.node, upid),
-    unchanged: async (pve) => (await lies(pve)) === readings.from,
-    failure: ({ words }) =>
+    stopTask: (upid) => endAct(guest.node, upid),
+    isUnchanged: async (pve) => (await lies(pve)) === readings.from,
+    explainFailure: ({ words }) =>
       /No space left|out of space|insufficient free space/i.test(words) ? say('storage.ran-full', { storage }) : null,
     verify: async (pve) => ((await lies(pve)) === storage ? null : say('hardware.not-moved', { disk })),
     undo: {
@@ -129,7 +130,7 @@ function moveStep({ disk, storage }: Wanted, readings: Readings): Step {
         typeof before === 'string'
           ? moveAct(guest, { disk, storage: before, format: readings.format, ...(digest !== null && { digest }) })
           : null,
-      over: {
+      overwrites: {
         now: async (pve) => ({ [disk]: await lies(pve) }),
         wrote: { [disk]: storage },
         back: (before) => ({ [disk]: typeof before === 'string' ? before : null }),

@@ -1,6 +1,6 @@
 import { bootDevices, isOn, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../form/fields.ts'
 import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
 import { noChange, writeLines } from '../guest/config/config-change.ts'
@@ -10,6 +10,7 @@ import { exists, quorum, unlocked, unprotected } from '../guest/shared/checks.ts
 import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../guest/shared/read-guest.ts'
 import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 
 const DetachInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), disk: diskField() })
 type Detaching = z.infer<typeof DetachInput>
@@ -146,7 +147,7 @@ function deleteStep(disk: string, readings: DeleteReadings): Step {
     title: say('hardware.delete-step', { volume }),
     act: writeLines(guest, { [disk]: null }, digest),
     effects: [{ kind: 'deletes-disks', guest, by: 'unused', keys: [disk] }],
-    already: async (pve) => !(await isThere(pve)),
+    isAlreadyDone: async (pve) => !(await isThere(pve)),
     guard: async (pve) => ((await pve.guest.config(guest)).digest === digest ? null : say('config.changed')),
     verify: async (pve) => ((await isThere(pve)) ? say('hardware.still-there', { volume }) : null),
     undo: { notPossible: say('hardware.delete-undo') },

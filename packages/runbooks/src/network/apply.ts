@@ -1,10 +1,11 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import { ownValue, readNetworkChanges, type Interface, type InterfaceChange } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { call } from '../template/calls.ts'
 import { path } from '../text.ts'
 import { someOf } from './change.ts'
@@ -196,7 +197,7 @@ function applyStep(node: string, readings: Readings): Step {
     act: call('PUT', path`/nodes/${node}/network`, { node, task: { types: ['srvreload'], id: 'networking' } }),
     change: shown(readings),
     // PVE saves the changes before it reloads the network: only the task shows whether they are active.
-    byTask: true,
+    provenByTask: true,
     guard: async (pve) => {
       const isSame = (await pve.node.network(node)).changes === readings.changes
       return isSame || (await isApplied(node, readings, pve)) ? null : say('network.changed-since', { node })
@@ -204,7 +205,7 @@ function applyStep(node: string, readings: Readings): Step {
     verify: async (pve) =>
       (await isApplied(node, readings, pve)) ? checkActive(node, readings, pve) : say('network.not-applied', { node }),
     waitSec: 60,
-    cutsOff: {
+    mayDisconnect: {
       says: say('network.cut-off', { node }),
       back: {
         says: say(formerOf(readings) === null ? 'network.way-back' : 'network.way-back-held', { node }),
@@ -233,7 +234,7 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
       title: say('network.discard-step'),
       act: call('DELETE', path`/nodes/${node}/network`, { node }),
       change: shown(readings).map(({ what, from, to }) => ({ what, from: to, to: from })),
-      already: (pve) => nothingWaits(node, pve),
+      isAlreadyDone: (pve) => nothingWaits(node, pve),
       verify: async (pve) => ((await nothingWaits(node, pve)) ? null : say('network.still-waits', { node })),
       undo: { notPossible: say('network.discard-undo') },
     },

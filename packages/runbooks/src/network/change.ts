@@ -1,9 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import { ownValue, usersOf } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { networkInterface, node as nodeField, ports as portsField, toggle, type About } from '../form/fields.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSettings } from './inputs.ts'
 import {
   applyNext,
@@ -161,7 +162,7 @@ export function removeStep({ node, name }: Removing, readings: NetworkReadings):
     id: 'remove',
     title: say('network.remove-step', { name }),
     act: removeInterface(node, name),
-    already: async (pve) => findInterface(name, await pve.node.network(node)) === null,
+    isAlreadyDone: async (pve) => findInterface(name, await pve.node.network(node)) === null,
     verify: async (pve) =>
       findInterface(name, await pve.node.network(node)) === null ? null : say('network.not-saved', { name }),
     undo: {

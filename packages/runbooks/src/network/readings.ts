@@ -1,9 +1,10 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import { hasAddress, isWireless, usersOf, withUnder, type Interface } from '@steward/pve-format'
 import type { PveAct } from '../acts.ts'
-import { block, ok, warn, type Permission, type NextRun, type Step } from '../define-runbook.ts'
+import { block, ok, warn, type Permission, type NextRun } from '../define-runbook.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { call } from '../template/calls.ts'
 import { path } from '../text.ts'
 
@@ -96,7 +97,7 @@ export function saveStep(write: Write): Step {
     change: keys.flatMap((key) =>
       sameText(from?.[key], to[key]) ? [] : [{ what: key, from: from?.[key] ?? null, to: to[key] ?? null }],
     ),
-    already: async (pve) => standsAs(await now(pve), write),
+    isAlreadyDone: async (pve) => standsAs(await now(pve), write),
     guard: async (pve) => {
       const found = await now(pve)
       const isAsRead = back === null ? found === null : standsAs(found, back)
@@ -112,7 +113,7 @@ export function saveStep(write: Write): Step {
         return isBack ? null : say('network.not-saved', { name })
       },
       // The call replaces the whole interface.
-      over: {
+      overwrites: {
         now: async (pve) => ({ ...(await now(pve))?.settings }),
         wrote: to,
         back: () => from ?? {},

@@ -59,7 +59,7 @@ test('a change that the node has kept counts as kept, although another one is pe
   const step = keepStep({ node, digest, isApplied: async () => false })
   const isKept = (state: string) => {
     const output = `state ${state}\nfile ${'b'.repeat(64)}\n`
-    return step.already?.(readerWith({ node: { printed: async () => ({ node, status: 0, output, digest }) } }))
+    return step.isAlreadyDone?.(readerWith({ node: { printed: async () => ({ node, status: 0, output, digest }) } }))
   }
   expect(await isKept(`kept ${digest}`)).toBe(true)
   expect(await isKept('none')).toBe(false)

@@ -2,9 +2,9 @@ import type { Said } from '@steward/contracts'
 import type { ShellAct } from '../acts.ts'
 import { heldNetworkIn, type HeldNetwork } from '../channel/answers.ts'
 import type { ShellCommand } from '../channel/commands.ts'
-import type { Step } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 
 /** Reloading the network takes up to half a minute; a person then has a minute to confirm it. */
 export const rollbackAfterSec = 90
@@ -104,7 +104,7 @@ export function keepStep({ node, digest, isApplied }: Held): Step {
     id: 'keep',
     title: say('network.keep-step', { node }),
     act: shell(node, { name: 'interfaces-keep', digest }),
-    asks: {
+    confirmation: {
       says: say('network.keep-ask', { node }),
       withinSec: rollbackAfterSec,
       since: 'hold',
@@ -121,9 +121,9 @@ export function keepStep({ node, digest, isApplied }: Held): Step {
           : { says: say('network.returned', { node }), doubtful: false }
       },
     },
-    already: isKept,
+    isAlreadyDone: isKept,
     verify: async (pve) => ((await isKept(pve)) ? null : say('network.not-kept', { node })),
-    failure: () => say('network.not-kept', { node }),
+    explainFailure: () => say('network.not-kept', { node }),
     undo: 'nothing-to-undo',
   }
 }

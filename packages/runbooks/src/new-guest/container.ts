@@ -1,6 +1,6 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Permission, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
 import type { About } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
@@ -19,6 +19,7 @@ import { createGuest, made, startGuest } from '../guest/clone/new-guest.ts'
 import { allocate, atVmid, vmidField, vmidLocks } from '../guest/clone/vmid.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { isThere, type FileLocation, volidOf } from '../storage/files.ts'
 import { call } from '../template/calls.ts'
 import { path, text } from '../text.ts'
@@ -147,7 +148,7 @@ export const containerCreate = defineRunbook<Input, Readings>({
     ],
   },
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  holds: ({ node, newid, network, address }) => [
+  locks: ({ node, newid, network, address }) => [
     { kind: 'node', id: node, shared: true },
     ...vmidLocks(newid),
     ...addressLocks(network === 'fixed' ? [address] : []),
@@ -222,8 +223,8 @@ function fetchTemplate(input: Input): Step {
       parameters: { storage, template: file },
       task: { types: ['download'], id: file },
     }),
-    already: has,
-    byTask: true,
+    isAlreadyDone: has,
+    provenByTask: true,
     verify: async (pve) => ((await has(pve)) ? null : say('storage.not-downloaded', { file })),
     undo: 'nothing-to-undo',
   }

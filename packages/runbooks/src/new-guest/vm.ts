@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { readChecksum } from '@steward/images'
 import { printBootOrder } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { defineRunbook, ok, warn } from '../define-runbook.ts'
 import * as field from '../form/fields.ts'
 import type { About } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
@@ -14,6 +14,7 @@ import { formatOn, usualOptions } from '../guest/config/slots.ts'
 import { createVmPrivileges } from '../guest/shared/vm-privileges.ts'
 import { privateHost } from '../outside.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import {
   downloadChecks,
   downloadNeeds,
@@ -195,7 +196,7 @@ export const vmCreate = defineRunbook<Input, Readings>({
     ],
   },
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  holds: ({ node, newid }) => [{ kind: 'node', id: node, shared: true }, ...vmidLocks(newid)],
+  locks: ({ node, newid }) => [{ kind: 'node', id: node, shared: true }, ...vmidLocks(newid)],
   async read(input, pve) {
     const place = await readPlacement(input, pve)
     const asked = downloadOf(input)

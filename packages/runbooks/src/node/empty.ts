@@ -28,17 +28,21 @@ export const nodeEmpty = defineRunbook<Input, Emptying>({
   input: EmptyInput,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: readEmptying,
-  settled: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
+  resolveInput: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
   title: ({ node }) => say('empty.title', { node }),
   checks: ({ node }, readings) => emptyingChecks(node, readings),
   steps: () => [],
-  parts: ({ node }, readings) => ({ runs: drainRuns(node, readings), atOnce: 2 }),
+  batch: ({ node }, readings) => ({ runs: drainRuns(node, readings), atOnce: 2 }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),
   needs: () => [],
   next: ({ node }, { moves, managed }) => {
     const guests = moves.flatMap(({ vmid, target }) => (target === null ? [] : [vmid]))
     return [
-      { runbook: 'node-refill', input: { node, guests, ha: managed.length > 0 }, title: say('refill.title', { node }) },
+      {
+        runbook: 'node-refill' as const,
+        input: { node, guests, ha: managed.length > 0 },
+        title: say('refill.title', { node }),
+      },
     ]
   },
 })
@@ -74,7 +78,7 @@ export function emptyingChecks(node: string, { online, quorate, moves, managed, 
 }
 
 export const drainRuns = (node: string, { moves, managed }: Emptying): Batch['runs'] => [
-  ...(managed.length > 0 ? [{ id: 'ha', runbook: 'node-maintenance', input: { node, on: true } }] : []),
+  ...(managed.length > 0 ? [{ id: 'ha', runbook: 'node-maintenance' as const, input: { node, on: true } }] : []),
   ...migrationRuns(moves),
 ]
 
@@ -105,9 +109,9 @@ export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>
         ]
       : [block('node', say('node-power.away', { node }))],
   steps: () => [],
-  parts: ({ node, ha }, { moves }) => ({
+  batch: ({ node, ha }, { moves }) => ({
     runs: [
-      ...(ha ? [{ id: 'ha', runbook: 'node-maintenance', input: { node, on: false } }] : []),
+      ...(ha ? [{ id: 'ha', runbook: 'node-maintenance' as const, input: { node, on: false } }] : []),
       ...migrationRuns(moves),
     ],
     atOnce: 2,

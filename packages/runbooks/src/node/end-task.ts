@@ -1,8 +1,9 @@
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { endAct, Upid } from '../guest/power/end-task.ts'
 import type { LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 
 const Input = z.object({ upid: Upid })
 type Readings = { task: LiveTask | null; own: boolean }
@@ -33,7 +34,7 @@ function endStep(upid: string): Step {
     id: 'end',
     title: say('end.step', { type: typeOf(upid) }),
     act: endAct(nodeOf(upid), upid),
-    already: async (pve) => !(await isAlive(pve)),
+    isAlreadyDone: async (pve) => !(await isAlive(pve)),
     verify: async (pve) => ((await isAlive(pve)) ? say('end.still-lives') : null),
     waitSec: 30,
     undo: { notPossible: say('end.undo') },

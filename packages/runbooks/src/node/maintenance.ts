@@ -1,10 +1,11 @@
 import type { Said } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName, whenNodeFails } from '../repair/off.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { findHaMoves, stayChecks, type Move } from './moves.ts'
 
 const Input = z.object({ node: nodeName, on: z.boolean() })
@@ -75,7 +76,7 @@ export function modeStep({ node, on }: Wanted): Step {
     id: 'mode',
     title: say(on ? 'maintenance.step' : 'maintenance.step-end', { node }),
     act: { kind: 'shell', node, command: { name: 'ha-maintenance', node, on } },
-    already: isAsRequested,
+    isAlreadyDone: isAsRequested,
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('maintenance.not-yet', { node })),
     abortReason: async (pve) =>
       (await pve.node.life(node)) === 'online' ? null : say('engine.node-offline', { node }),

@@ -83,7 +83,15 @@ export const migrationRuns = (moves: readonly Move[], after: readonly string[] =
   moves.flatMap(({ vmid, target }) =>
     target === null
       ? []
-      : [{ id: String(vmid), runbook: 'guest-migrate', input: { vmid, target }, after, lanes: [`node/${target}`] }],
+      : [
+          {
+            id: String(vmid),
+            runbook: 'guest-migrate' as const,
+            input: { vmid, target },
+            after,
+            lanes: [`node/${target}`],
+          },
+        ],
   )
 
 /** Guests that cannot be moved, each with its reason. */

@@ -1,11 +1,11 @@
 import * as z from 'zod'
-import { defineRunbook, ok, type Json } from '../define-runbook.ts'
+import { defineRunbook, ok } from '../define-runbook.ts'
 import { Notes, unchanged } from '../guest/config/notes.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { call } from '../template/calls.ts'
-import { path } from '../text.ts'
+import { path, type Json } from '../text.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
@@ -22,7 +22,7 @@ export const nodeNotes = defineRunbook<Wanted, Readings>({
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  holds: ({ node }) => [{ kind: 'node', id: node, shared: true }],
+  locks: ({ node }) => [{ kind: 'node', id: node, shared: true }],
   async read({ node }, pve) {
     const { notes, digest } = await pve.node.notes(node)
     return { now: notes, digest, quorate: await pve.cluster.quorate(node) }
@@ -50,7 +50,7 @@ export const nodeNotes = defineRunbook<Wanted, Readings>({
         title: say('notes.step'),
         act: write(notes, digest),
         change: [{ what: 'description', from: now, to: notes }],
-        already: (pve) => is(pve, notes),
+        isAlreadyDone: (pve) => is(pve, notes),
         guard: async (pve) => ((await pve.node.notes(node)).digest === digest ? null : say('notes.changed')),
         capture: async (pve) => (await pve.node.notes(node)).notes,
         verify: async (pve) => ((await is(pve, notes)) ? null : notSo),
@@ -58,7 +58,7 @@ export const nodeNotes = defineRunbook<Wanted, Readings>({
           says: say('config.undo'),
           act: (before, of = null) => write(textOf(before), of),
           verify: async (pve, before) => ((await is(pve, textOf(before))) ? null : notSo),
-          over: {
+          overwrites: {
             now: async (pve) => ({ description: (await pve.node.notes(node)).notes.trim() }),
             wrote: { description: notes.trim() },
             back: (before) => ({ description: textOf(before).trim() }),

@@ -1,11 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
-import { block, defineRunbook, type Json, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { listOf } from '../guest/shared/read-guest.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { path } from '../text.ts'
+import type { Step } from '../step.ts'
+import { path, type Json } from '../text.ts'
 import { cephChecks, cephSteps, readCephBefore, type CephBefore } from '../updates/ceph.ts'
 
 const Input = z.object({
@@ -139,7 +140,7 @@ export function nodePowerStep({ node, command, empty }: Wanted, { uptime }: Pick
       shell: ['systemctl', command === 'reboot' ? 'reboot' : 'poweroff'],
     }),
     effects: [{ kind: 'stops-node', node, ownGuestMoves: empty === true }],
-    once: say('node-power.once'),
+    neverRepeat: say('node-power.once'),
     async guard(pve) {
       const running = empty ? (await pve.node.guests(node)).filter(({ status }) => status === 'running') : []
       return running.length === 0 ? null : say('node-power.came', { names: listOf(running) })

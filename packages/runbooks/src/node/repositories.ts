@@ -1,9 +1,10 @@
 import { readFetches } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import type { PveReader, RepositoryNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { call } from '../template/calls.ts'
 import { path } from '../text.ts'
 
@@ -93,7 +94,7 @@ function disable(node: string, entry: RepositoryNow): Step {
     id: `off-${components.join('-')}-${index}`,
     title: say('sources.disable', { name: components.join(' ') }),
     act: act('0', index),
-    already: async (pve) => !(await isOn(pve)),
+    isAlreadyDone: async (pve) => !(await isOn(pve)),
     verify: async (pve) => ((await isOn(pve)) ? say('sources.still-on', { name: components.join(' ') }) : null),
     undo: {
       says: say('sources.enable', { name: components.join(' ') }),
@@ -114,7 +115,7 @@ function enableFree(node: string): Step {
     id: 'free',
     title: say('sources.enable', { name: 'pve-no-subscription' }),
     act: call('PUT', path`/nodes/${node}/apt/repositories`, { node, parameters: { handle: 'no-subscription' } }),
-    already: isOn,
+    isAlreadyDone: isOn,
     verify: async (pve) => ((await isOn(pve)) ? null : say('sources.not-on', { name: 'pve-no-subscription' })),
     undo: 'nothing-to-undo',
   }
@@ -125,13 +126,13 @@ export const refresh = (node: string): Step => ({
   id: 'refresh',
   title: say('sources.refresh'),
   act: call('POST', path`/nodes/${node}/apt/update`, { node, task: { types: ['aptupdate'], id: '' } }),
-  byTask: true,
+  provenByTask: true,
   verify: async () => null,
   failedInLog(log) {
     const { missed, some } = readFetches(log)
     return some ? null : missed
   },
-  failure: ({ words }) =>
+  explainFailure: ({ words }) =>
     /exit code 100/.test(words)
       ? say('sources.refresh-failed')
       : /^https?:/.test(words)

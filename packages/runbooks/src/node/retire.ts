@@ -26,7 +26,7 @@ export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Readings>({
     ])
     return { ...emptying, shutdown: { ...Object(shutdown), guests: [], tasks: [] } }
   },
-  settled: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
+  resolveInput: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
   title: ({ node }) => say('retire.title', { node }),
   checks: ({ node }, readings) => {
     const stay = readings.moves.filter(({ target }) => target === null).map(({ name }) => name)
@@ -37,7 +37,7 @@ export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Readings>({
     ]
   },
   steps: () => [],
-  parts({ node }, readings) {
+  batch({ node }, readings) {
     const moves = drainRuns(node, readings)
     return {
       runs: [

@@ -3,9 +3,10 @@ import * as z from 'zod'
 import { pveAct, type Act } from '../acts.ts'
 import type { PveService } from '../channel/commands.ts'
 import { pveServices } from '../channel/services.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import type { PveReader, NodeNow, ServiceNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { path } from '../text.ts'
 
 const Input = z.object({
@@ -41,7 +42,7 @@ export const nodeStartService = defineRunbook<Wanted, Readings>({
   needs: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
   first: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
   // The most common reason for a failed start is the node's own copy of corosync.conf.
-  otherwise: ({ node, service }) =>
+  alternatives: ({ node, service }) =>
     service === 'corosync'
       ? [{ runbook: 'corosync-repair', input: { node }, title: say('corosync-repair.title', { node }) }]
       : [],
@@ -68,7 +69,7 @@ function startStep(input: Wanted, { state }: Readings): Step {
     title: say('service.step', input),
     act: state === 'stopped' ? byApi(input) : { kind: 'shell', node, command: { name: 'service-restart', service } },
     change: [{ what: service, from: state === 'stopped' ? 'stopped' : null, to: 'running' }],
-    already: async (pve) => (await pve.node.service(node, service)) === 'running',
+    isAlreadyDone: async (pve) => (await pve.node.service(node, service)) === 'running',
     guard: (pve) => stillMember(pve, node),
     verify: async (pve) => {
       const now = await pve.node.service(node, service)

@@ -1,10 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { secret, text } from '../form/fields.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { PveReader, WebhookNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { fetchNeeds, mayFetchAt } from '../storage/fetch-right.ts'
 import { call } from '../template/calls.ts'
 import { text as joined } from '../text.ts'
@@ -101,7 +102,7 @@ function targetStep({ url, key }: Input, { before }: Readings): Step {
         ? call('POST', list, { node: null, parameters: { name: target, ...settings, comment: 'Steward' } })
         : call('PUT', `${list}/${target}`, { node: null, parameters: settings }),
     // A key cannot be read back, so an existing one is always replaced.
-    already: async (pve) => before === null && (await hookIn(pve))?.url === url,
+    isAlreadyDone: async (pve) => before === null && (await hookIn(pve))?.url === url,
     async verify(pve) {
       const now = await hookIn(pve)
       return now?.url === url && now.enabled ? null : say('notify.target-missing')
@@ -123,7 +124,7 @@ function matcherStep({ matcher: before }: Readings): Step {
     id: 'matcher',
     title: say('notify.matcher'),
     act: call('POST', list, { node: null, parameters: { name: matcher, target, comment: 'Steward' } }),
-    already: async (pve) => (await targetsIn(pve)) !== null,
+    isAlreadyDone: async (pve) => (await targetsIn(pve)) !== null,
     verify: async (pve) => ((await targetsIn(pve))?.includes(target) ? null : say('notify.matcher-missing')),
     undo:
       before === null
@@ -142,7 +143,7 @@ const testStep: Step = {
   title: say('notify.test'),
   act: call('POST', `/cluster/notifications/targets/${target}/test`, { node: null }),
   // Only PVE's answer proves it; a second test does no harm.
-  byTask: true,
+  provenByTask: true,
   verify: async () => null,
   undo: 'nothing-to-undo',
 }

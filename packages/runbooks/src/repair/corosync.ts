@@ -2,11 +2,12 @@ import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { editCorosync, needsEditByHand } from '../cluster/corosync-text.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { nodeName } from './off.ts'
 
 const Input = z.object({ node: nodeName })
@@ -31,7 +32,7 @@ export const corosyncRepair = defineRunbook<Wanted, Readings>({
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: () => membershipLock,
-  holds: ({ node }) => [membershipLock, { kind: 'node', id: node }],
+  locks: ({ node }) => [membershipLock, { kind: 'node', id: node }],
   async read({ node }, pve) {
     const [membership, quorate, files] = await Promise.all([
       pve.cluster.membership(),
@@ -111,7 +112,7 @@ function bySsh({ node }: Wanted, { at, digest, text, own }: Files, members: Memb
     id,
     title,
     act,
-    already: (pve) => holds(pve, local),
+    isAlreadyDone: (pve) => holds(pve, local),
     guard: async (pve) => ((await isOnlineForOthers(pve, node)) ? say('off.back', { node }) : null),
     verify: async (pve) => ((await holds(pve, local)) ? null : say('corosync.not-yet')),
     undo: { notPossible: say('corosync.undo') },
@@ -172,8 +173,8 @@ function source(members: MembershipNow['members']): string {
   return `${known} root@${address.includes(':') ? `[${address}]` : address}`
 }
 
-const heard = (node: string): Pick<Step, 'already' | 'verify' | 'waitSec' | 'undo'> => ({
-  already: (pve) => isOnlineForOthers(pve, node),
+const heard = (node: string): Pick<Step, 'isAlreadyDone' | 'verify' | 'waitSec' | 'undo'> => ({
+  isAlreadyDone: (pve) => isOnlineForOthers(pve, node),
   verify: async (pve) => ((await isOnlineForOthers(pve, node)) ? null : say('corosync-repair.unheard', { node })),
   waitSec: 60,
   undo: 'nothing-to-undo',

@@ -27,7 +27,7 @@ test('a directory of the old node is not said to be destroyed', () => {
 test('if PVE fails on a disk that only the old node had, the way on is named', () => {
   const destroy = guestDiscard.steps(input, readings, knownTo({ steps: [] })).at(-1)
   expect(
-    destroy?.failure?.({ outcome: 'failed', words: 'Could not statfs: No such file or directory', warnings: 0 }),
+    destroy?.explainFailure?.({ outcome: 'failed', words: 'Could not statfs: No such file or directory', warnings: 0 }),
   ).toEqual({
     key: 'discard.disk-missing',
     params: { node: 'beech', file: '/etc/pve/nodes/ash/lxc/202.conf' },

@@ -1,12 +1,13 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { clonesOn, destroyStep } from '../guest/delete.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import { displayName, nameWithVmid, Vmid } from '../guest/shared/read-guest.ts'
 import { unprotectStep } from '../guest/shared/unprotect.ts'
 import type { FiledGuest, GuestLocation, NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { path } from '../text.ts'
 import { declaredOff, nodeName, offCheck } from './off.ts'
 import { folderNext } from './remove-folder.ts'
@@ -73,7 +74,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
       {
         ...destroyStep(there),
         effects: [{ kind: 'deletes-disks', guest: there, by: 'removal', isElsewhere: true }],
-        failure: ({ words }) =>
+        explainFailure: ({ words }) =>
           lacksDisk.test(words) ? say('discard.disk-missing', { node: guest.node, file: configFileOf(there) }) : null,
         // Its name may only have been read at this point.
         guard: async (pve) => {
@@ -85,7 +86,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
   },
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => (guest ? `${guest.node} ${displayName(vmid, guest)}` : String(vmid)),
-  declares: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
+  declaration: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
   needs: ({ vmid }, { guest }) => [
     { path: '/', privilege: 'Sys.Modify' },
     { path: `/vms/${vmid}`, privilege: 'VM.Allocate' },

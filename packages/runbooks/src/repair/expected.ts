@@ -1,9 +1,10 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import type { ClusterSide, NodeLife, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { declaredOff, nodeName, offCheck, stillOff } from './off.ts'
 
 const Input = z.object({
@@ -57,7 +58,7 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
     readings.side ? [expectedStep(input, readings, readings.side), watchStep(input, readings.side)] : [],
   impact: () => ({ downtime: 'none', data: 'if-alive', says: say('expected.costs') }),
   confirm: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).text,
-  declares: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).says,
+  declaration: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).says,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
   next: ({ node }, { inMaintenance }) =>
     inMaintenance
@@ -113,7 +114,7 @@ function expectedStep({ node }: Wanted, { missing, votes }: Readings, planned: C
     id: 'expected',
     title: say('expected.step', { count: votes }),
     act: { kind: 'shell', node, command: { name: 'pvecm-expected', votes } },
-    already: decides,
+    isAlreadyDone: decides,
     guard: async (pve) => (await stillOff(pve, gone)) ?? (await sameSide(pve, node, planned)),
     verify: async (pve) => ((await decides(pve)) ? null : say('expected.still-none')),
     undo: { notPossible: say('expected.undo') },

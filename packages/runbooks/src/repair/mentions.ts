@@ -1,7 +1,7 @@
 import { pveAct, type PveAct } from '../acts.ts'
-import type { Step } from '../define-runbook.ts'
 import type { NodeMentions, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { path } from '../text.ts'
 
 /** Steps that remove a node from the cluster's lists. An entry for this node only is removed completely. */
@@ -89,7 +89,7 @@ function withoutNode(at: PveAct['path'], { others, more = {}, shell }: Without):
 type Entry = Pick<Step, 'id' | 'title'> & { act: PveAct; isNamed: (pve: PveReader) => Promise<boolean> }
 const entryStep = ({ isNamed, ...step }: Entry): Step => ({
   ...step,
-  already: async (pve) => !(await isNamed(pve)),
+  isAlreadyDone: async (pve) => !(await isNamed(pve)),
   verify: async (pve) => ((await isNamed(pve)) ? say('remove.still-named') : null),
   undo: { notPossible: say('remove.undo-list') },
 })

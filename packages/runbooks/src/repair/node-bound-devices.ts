@@ -1,7 +1,8 @@
 import type { RunCheck } from '@steward/contracts'
 import { isHostPath, isOn, parseDisks, parseProperty, type ConfigValues } from '@steward/pve-format'
-import { warn, type Step } from '../define-runbook.ts'
+import { warn } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 
 /**
  * The directories and devices of a node that a configuration uses. No backup contains them, and PVE's API cannot show
@@ -26,8 +27,8 @@ export const nodeBoundDeviceChecks = (parts: readonly string[], target: string):
 /** PVE gives no reason when a container cannot mount a directory. */
 export const withNodeBoundDevices = (start: Step, parts: readonly string[], target: string): Step => ({
   ...start,
-  failure: (end) =>
+  explainFailure: (end) =>
     parts.length > 0 && /startup for container|QEMU exited/.test(end.words)
       ? say('restore.node-parts-failed', { parts: parts.join(', '), target })
-      : (start.failure?.(end) ?? null),
+      : (start.explainFailure?.(end) ?? null),
 })

@@ -3,10 +3,11 @@ import * as z from 'zod'
 import type { Act } from '../acts.ts'
 import { commandText } from '../channel/commands.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { FiledGuest, NodeLife, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { declaredOff, isGone, nodeName, offCheck, stillOff } from './off.ts'
 
 const Input = z.object({ node: nodeName })
@@ -33,7 +34,7 @@ export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
-  holds: ({ node }) => [
+  locks: ({ node }) => [
     { kind: 'node', id: node },
     { ...membershipLock, shared: true },
   ],
@@ -67,7 +68,7 @@ export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
     says: left.length > 0 ? say('folder.costs') : null,
   }),
   confirm: ({ node }) => declaredOff([node]).text,
-  declares: ({ node }, { life }) => declaredOff([node], life).says,
+  declaration: ({ node }, { life }) => declaredOff([node], life).says,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
 })
 
@@ -109,7 +110,7 @@ function removeStep({ node }: Wanted, { folder }: Readings): Step {
     id: 'remove',
     title: say('folder.step', { node }),
     act: actFor(node, folder),
-    already: isRemoved,
+    isAlreadyDone: isRemoved,
     guard: async (pve) => (await stillOff(pve, [node])) ?? (await stillNoMember(pve, node)),
     verify: async (pve) => ((await isRemoved(pve)) ? null : say('folder.still-there', { node })),
     undo: { notPossible: say(folder ? 'folder.undo' : 'folder.undo-hand') },
@@ -122,7 +123,7 @@ function keysStep({ node }: Wanted, { at }: Folder): Step {
     id: 'keys',
     title: say('folder.keys', { node }),
     act: { kind: 'shell', node: at, command: { name: 'ghost-keys-remove', node } },
-    already: isRemoved,
+    isAlreadyDone: isRemoved,
     verify: async (pve) => ((await isRemoved(pve)) ? null : say('folder.keys-there', { node })),
     undo: { notPossible: say('folder.undo-keys') },
   }
@@ -149,7 +150,7 @@ async function stillNoMember(pve: PveReader, node: string): Promise<Said | null>
 
 /** The next run, once the last guest has left the directory of a removed node. */
 export const folderNext = (node: string) => ({
-  runbook: 'node-folder-remove',
+  runbook: 'node-folder-remove' as const,
   input: { node },
   title: say('folder.title', { node }),
 })

@@ -2,10 +2,11 @@ import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { membershipLock } from '../cluster/create.ts'
-import { block, defineRunbook, type NextRun, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, type NextRun, ok, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { FiledGuest, MembershipNow, NodeLife, NodeMentions, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { path } from '../text.ts'
 import { mentionSteps } from './mentions.ts'
 import { declaredOff, nodeName, offCheck, stillOff } from './off.ts'
@@ -33,7 +34,7 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
   rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: () => membershipLock,
-  holds: ({ node }) => [membershipLock, { kind: 'node', id: node }],
+  locks: ({ node }) => [membershipLock, { kind: 'node', id: node }],
   async read({ node }, pve) {
     const [membership, quorate, life, mentions, left, qdevice] = await Promise.all([
       pve.cluster.membership(),
@@ -72,7 +73,7 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
   ],
   impact: (input) => ({ downtime: 'none', data: 'none', says: say('remove.costs', input) }),
   confirm: ({ node }) => declaredOff([node]).text,
-  declares: ({ node }, { life }) => declaredOff([node], life).says,
+  declaration: ({ node }, { life }) => declaredOff([node], life).says,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
   // Its directory and its SSH key remain, and without guests in the directory no page would mention them.
   next: ({ node }, { left, members }) =>
@@ -82,17 +83,22 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
 /** Each guest that remains in the node's directory is moved to another node, or removed. */
 function leftoverNext({ vmid, name, template }: FiledGuest, members: MembershipNow['members']): NextRun[] {
   const by = members.find(({ online }) => online)?.name
-  const moved = { runbook: 'guest-start-elsewhere', input: { vmid }, title: say('elsewhere.form', { name }), ask: true }
+  const moved = {
+    runbook: 'guest-start-elsewhere' as const,
+    input: { vmid },
+    title: say('elsewhere.form', { name }),
+    ask: true as const,
+  }
   if (by === undefined) return template ? [] : [moved]
   return [
     template
       ? {
-          runbook: 'guest-start-elsewhere',
+          runbook: 'guest-start-elsewhere' as const,
           input: { vmid, target: by, start: false },
           title: say('elsewhere.title-move', { name, target: by }),
         }
       : moved,
-    { runbook: 'guest-discard', input: { vmid, by }, title: say('delete.title', { name }) },
+    { runbook: 'guest-discard' as const, input: { vmid, by }, title: say('delete.title', { name }) },
   ]
 }
 
@@ -123,7 +129,7 @@ function removeStep(node: string): Step {
     id: 'remove',
     title: say('remove.step', { node }),
     act: pveAct('DELETE', path`/cluster/config/nodes/${node}`, { shell: ['pvecm', 'delnode', node], asRoot: true }),
-    already: async (pve) => !(await isMember(pve, node)),
+    isAlreadyDone: async (pve) => !(await isMember(pve, node)),
     guard: (pve) => stillOff(pve, [node]),
     verify: async (pve) => ((await isMember(pve, node)) ? say('remove.still-member', { node }) : null),
     undo: { notPossible: say('remove.undo') },

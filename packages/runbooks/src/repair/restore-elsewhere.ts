@@ -57,7 +57,7 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
   input: Input,
   form: { title: 'restore.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ vmid }, { newid }) => [
+  locks: ({ vmid }, { newid }) => [
     { kind: 'guest', id: String(vmid) },
     { kind: 'guest', id: String(newid) },
   ],

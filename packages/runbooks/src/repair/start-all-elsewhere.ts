@@ -57,7 +57,7 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
     ]
   },
   steps: () => [],
-  parts: (input, readings) => ({
+  batch: (input, readings) => ({
     runs: startedOf(input, readings).map(({ vmid, target }) => ({
       runbook: 'guest-start-elsewhere',
       input: { vmid, target, start: true },
@@ -67,6 +67,6 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: ({ node }) => declaredOff([node]).text,
-  declares: ({ node }, { life }) => declaredOff([node], life).says,
+  declaration: ({ node }, { life }) => declaredOff([node], life).says,
   needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
 })

@@ -1,6 +1,6 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Step, warn } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest, node } from '../form/fields.ts'
 import { bestNode } from '../form/suggest.ts'
 import { writeLines } from '../guest/config/config-change.ts'
@@ -8,6 +8,7 @@ import { powerStep } from '../guest/power/power.ts'
 import { displayName } from '../guest/shared/read-guest.ts'
 import type { FiledDisk, FiledGuest, GuestNow, NodeLife, NodeNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { ageOf } from './age.ts'
 import { declaredOff, offCheck, stillOff } from './off.ts'
 import { folderNext } from './remove-folder.ts'
@@ -72,7 +73,7 @@ export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
     says: replica ? say('elsewhere.costs-replica') : null,
   }),
   confirm: (_, { guest }) => guest && declaredOff([guest.node]).text,
-  declares: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
+  declaration: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
   needs: ({ vmid }) => [
     { path: '/', privilege: 'Sys.Modify' },
     { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },
@@ -246,10 +247,10 @@ export function moveStep({ vmid, kind, node: from, name }: FiledGuest, target: s
     title: say('elsewhere.move', { name, target }),
     act: { kind: 'shell', node: target, command: { name: 'guest-config-move', kind, vmid, from, to: target } },
     change: [{ what: 'node', from, to: target }],
-    already: isThere,
+    isAlreadyDone: isThere,
     guard: async (pve) => (await stillOff(pve, [from])) ?? stillFiled(pve, vmid, from),
     verify: async (pve) => ((await isThere(pve)) ? null : say('elsewhere.not-moved', { node: from })),
-    unchanged: async (pve) => (await pve.guest.filed(vmid))?.node === from,
+    isUnchanged: async (pve) => (await pve.guest.filed(vmid))?.node === from,
     undo: { notPossible: say('elsewhere.undo', { node: from }) },
   }
 }
@@ -267,7 +268,7 @@ export function unlockStep({ vmid, kind, node: at, lock }: GuestNow): Step {
     title: say('lock.step-clear'),
     act: { kind: 'shell', node: at, command: { name: 'guest-unlock', kind, vmid } },
     change: [{ what: 'lock', from: lock, to: null }],
-    already: async (pve) => (await pve.guest.find(vmid))?.lock === null,
+    isAlreadyDone: async (pve) => (await pve.guest.find(vmid))?.lock === null,
     verify: async (pve) => ((await pve.guest.find(vmid))?.lock === null ? null : say('lock.still-there')),
     undo: { notPossible: say('lock.undo') },
   }
@@ -285,7 +286,7 @@ function ejectStep(there: GuestNow, media: readonly FiledDisk[]): Step {
     title: say('elsewhere.eject'),
     act: writeLines(there, wanted, null),
     change: media.map(({ key, volid }) => ({ what: key, from: volid, to: 'none' })),
-    already: isOut,
+    isAlreadyDone: isOut,
     verify: async (pve) => ((await isOut(pve)) ? null : say('elsewhere.not-ejected')),
     undo: 'nothing-to-undo',
   }

@@ -25,7 +25,7 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLife }>
       title: say('wake.step', { node }),
       act: pveAct('POST', path`/nodes/${node}/wakeonlan`),
       verify: async (pve) => ((await pve.node.life(node)) === 'online' ? null : say('wake.not-yet', { node })),
-      unchanged: async (pve) => (await pve.node.life(node)) === 'silent',
+      isUnchanged: async (pve) => (await pve.node.life(node)) === 'silent',
       waitSec: 600,
       undo: 'nothing-to-undo',
     },

@@ -1,10 +1,11 @@
 import { rolesIn, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
-import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { call } from '../template/calls.ts'
 import { changedSince, formerLines, leftChecks } from './former.ts'
 
@@ -94,7 +95,7 @@ function step(path: string, entry: Entry): Step {
     id: `${holder} ${role}`,
     title: say(to === null ? 'put-back.step-withdraw' : 'put-back.step-grant', { holder, role }),
     act: write(path, entry, to),
-    already: async (pve) => (await has(pve)) === to,
+    isAlreadyDone: async (pve) => (await has(pve)) === to,
     verify: isAs(to),
     undo: { says: say('put-back.undo', { id: path }), act: () => write(path, entry, from), verify: isAs(from) },
   }

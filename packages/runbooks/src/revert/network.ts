@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { interfaceSettings, readInterface, type Interface, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
 import { isEditable, removeChecks, removeStep } from '../network/change.ts'
 import {
@@ -16,6 +16,7 @@ import {
   type NetworkReadings,
 } from '../network/readings.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { changedSince, formerLines, leftChecks, withLines, type Lines } from './former.ts'
 
 /** Keys are an interface with a setting, such as `vmbr0.cidr`. */

@@ -2,10 +2,11 @@ import { existsBy, type RunCheck, type Said } from '@steward/contracts'
 import { canRevert, inOneSpelling, pathsIn, type KeptSettings } from '@steward/pve-format'
 import * as z from 'zod'
 import type { PveAct } from '../acts.ts'
-import { block, defineRunbook, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { call } from '../template/calls.ts'
 import { changedSince, formerLines, leftChecks, withLines } from './former.ts'
 import { lists, type List } from './lists.ts'
@@ -235,14 +236,14 @@ function step(input: Wanted, { from, to }: Change): Step {
     title: say(from === null ? 'put-back.step-add' : to === null ? 'put-back.step-remove' : 'put-back.step', { id }),
     act: write(input, { from, to }),
     change: differing(list, from, to).map((key) => ({ what: key, from: from?.[key] ?? null, to: to?.[key] ?? null })),
-    already: async (pve) => isSame(list, await now(pve), to),
+    isAlreadyDone: async (pve) => isSame(list, await now(pve), to),
     guard: async (pve) => (isSame(list, await now(pve), from) ? null : say('put-back.changed', { id })),
     verify: isAs(to),
     undo: {
       says: say('put-back.undo', { id }),
       act: () => write(input, { from: to, to: from }),
       verify: isAs(from),
-      over: { now: async (pve) => ({ ...(await now(pve)) }), wrote: to ?? {}, back: () => from ?? {} },
+      overwrites: { now: async (pve) => ({ ...(await now(pve)) }), wrote: to ?? {}, back: () => from ?? {} },
     },
   }
 }

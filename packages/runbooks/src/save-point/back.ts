@@ -48,7 +48,7 @@ export const savePointReturn = defineRunbook<Input, Readings>({
   rights: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
   input: SavePointInput,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
-  holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
+  locks: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve, overrides = []) {
     const { networks, running } = await pve.cluster.savedWith(name)
     const context = createContext(pve)
@@ -84,7 +84,7 @@ export const savePointReturn = defineRunbook<Input, Readings>({
   title: ({ name }, { label }) => say('savepoint.title-return', { label: label ?? name }),
   checks: checksOf,
   steps: () => [],
-  parts: ({ name }, { able }) => ({ atOnce: 4, runs: able.flatMap((one) => partsFor(name, one)) }),
+  batch: ({ name }, { able }) => ({ atOnce: 4, runs: able.flatMap((one) => partsFor(name, one)) }),
   impact: (_, { able, at }) => ({
     downtime: able.some(({ runs }) => runs) ? 'restart' : 'none',
     data: 'lost',
@@ -93,7 +93,7 @@ export const savePointReturn = defineRunbook<Input, Readings>({
   needs: () => [],
   confirm: (_, { label }) => label,
   next: (_, { networks = [] }) => networks.map(networkRevertOf),
-  otherwise: (_, { networks = [] }) => networks.map(networkRevertOf),
+  alternatives: (_, { networks = [] }) => networks.map(networkRevertOf),
 })
 
 type Judging = { vmid: number; name: string; ran: boolean; overrides: readonly string[] }
@@ -150,13 +150,13 @@ function partsFor(name: string, { vmid, facts: readings, runs, ran = false, newe
   return [
     ...removed.map((snapshot, at) => ({
       id: idOf(snapshot),
-      runbook: 'guest-snapshot-delete',
+      runbook: 'guest-snapshot-delete' as const,
       input: { vmid, name: snapshot },
       after: removed.slice(Math.max(0, at - 1), at).map(idOf),
     })),
     {
       id: String(vmid),
-      runbook: 'guest-rollback',
+      runbook: 'guest-rollback' as const,
       input: { vmid, name, start: runs || ran },
       after: removed.slice(-1).map(idOf),
       forecast: readings,

@@ -28,7 +28,7 @@ export const savePointRemove = defineRunbook<Input, Readings>({
   rights: [{ privilege: 'VM.Snapshot' }],
   input: SavePointInput,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
-  holds: (_, { vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
+  locks: (_, { vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
   async read({ name, vmids }, pve) {
     const judged = await judgeEach(vmids, pve, async (vmid) => {
       const readings = await readSnapshots(vmid, pve)
@@ -66,7 +66,7 @@ export const savePointRemove = defineRunbook<Input, Readings>({
     ),
   ],
   steps: () => [],
-  parts: ({ name }, { vmids }) => ({
+  batch: ({ name }, { vmids }) => ({
     // Merging the disks of many guests at once would slow down all others.
     atOnce: 2,
     runs: vmids.map((vmid) => ({ runbook: 'guest-snapshot-delete', input: { vmid, name } })),

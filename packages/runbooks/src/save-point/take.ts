@@ -64,7 +64,7 @@ export const savePoint = defineRunbook<Input, Readings>({
   input: Input,
   form: { title: 'savepoint.form' },
   subject: ({ name }) => ({ kind: 'bulk', id: name ?? 'save-point' }),
-  holds: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
+  locks: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
   async read({ vmids, name }, pve, overrides = []) {
     const context = createContext(pve)
     const judged = await judgeEach(vmids, pve, async (vmid) => {
@@ -97,7 +97,7 @@ export const savePoint = defineRunbook<Input, Readings>({
       ),
     }
   },
-  settled: (input, { name }) => ({ ...input, label: input.label.trim(), name }),
+  resolveInput: (input, { name }) => ({ ...input, label: input.label.trim(), name }),
   title: ({ label }) => say('savepoint.title', { label: label.trim() }),
   checks: (input, { name, able, leftOut, networks = {} }) => [
     ...(able.length === 0
@@ -117,11 +117,11 @@ export const savePoint = defineRunbook<Input, Readings>({
   ],
   steps: () => [],
   effects: (_, { claims = [] }) => spaceOf(claims),
-  parts: (input, { name, able }) => ({
+  batch: (input, { name, able }) => ({
     atOnce: Math.max(1, able.length),
     together: { withinSec: togetherWithinSec },
     runs: able.map(({ vmid, facts: readings }) => ({
-      runbook: 'guest-snapshot',
+      runbook: 'guest-snapshot' as const,
       input: {
         vmid,
         name,
@@ -135,11 +135,11 @@ export const savePoint = defineRunbook<Input, Readings>({
   impact: (_, { able }) => ({ downtime: pauses(able) ? 'maybe' : 'none', data: 'none', says: say('savepoint.costs') }),
   needs: () => [],
   next: (_, { name, able }) => backAndRemove(name, able),
-  otherwise: (_, { name, able }) => backAndRemove(name, able),
+  alternatives: (_, { name, able }) => backAndRemove(name, able),
   cleanUp: (input, { name, able, claims }) =>
     claims
       ? {
-          runbook: 'save-point-remove',
+          runbook: 'save-point-remove' as const,
           input: { name, vmids: able.map(({ vmid }) => vmid) },
           at: pointOf(input, name).until,
         }
@@ -204,7 +204,7 @@ function chooseName(name: string | undefined, taken: ReadonlySet<string>, pve: P
 const backAndRemove = (name: string, able: Readings['able']) => {
   const input = { name, vmids: able.map(({ vmid }) => vmid) }
   return [
-    { runbook: 'save-point-return', input, title: say('savepoint.bring-back') },
-    { runbook: 'save-point-remove', input, title: say('savepoint.remove') },
+    { runbook: 'save-point-return' as const, input, title: say('savepoint.bring-back') },
+    { runbook: 'save-point-remove' as const, input, title: say('savepoint.remove') },
   ]
 }

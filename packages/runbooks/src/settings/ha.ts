@@ -73,7 +73,7 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
         title: say(managed ? 'put-back.step-add' : 'put-back.step-remove', { id: sid }),
         act: writeAct(sid, to),
         change: [{ what: sid, from: from && (from['state'] ?? 'started'), to: to && (to['state'] ?? 'started') }],
-        already: async (pve) => (await isManaged(pve)) === managed,
+        isAlreadyDone: async (pve) => (await isManaged(pve)) === managed,
         // HA would start or stop a guest whose state has changed since the plan.
         guard: async (pve) =>
           !managed || (await pve.guest.find(guest.vmid))?.status === guest.status ? null : say('config.changed'),

@@ -58,14 +58,14 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
         title: say('setting.pool-step'),
         act: moveAct(vmid, from, to),
         change: [{ what: 'pool', from, to }],
-        already: async (pve) => (await pve.guest.pool(vmid)) === to,
+        isAlreadyDone: async (pve) => (await pve.guest.pool(vmid)) === to,
         guard: async (pve) => ((await pve.guest.pool(vmid)) === from ? null : say('config.changed')),
         verify: isIn(to),
         undo: {
           says: say('config.undo'),
           act: () => moveAct(vmid, to, from),
           verify: isIn(from),
-          over: {
+          overwrites: {
             now: async (pve) => ({ pool: await pve.guest.pool(vmid) }),
             wrote: { pool: to },
             back: () => ({ pool: from }),

@@ -1,7 +1,9 @@
 import * as z from 'zod'
-import type { Json, Runbook, Step } from '../define-runbook.ts'
+import type { Runbook } from '../define-runbook.ts'
 import { guestPower } from '../guest/power/power.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
+import type { Json } from '../text.ts'
 
 /** `reboot` is not in the form: a row offers it beside its fields. */
 const Asked = z.object({ vmid: z.number(), reboot: z.boolean().optional() })

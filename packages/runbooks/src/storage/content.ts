@@ -1,6 +1,6 @@
-import type { Step } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { call } from '../template/calls.ts'
 import { path } from '../text.ts'
 
@@ -26,7 +26,7 @@ function allowOne(storage: string, before: readonly string[], kind: Content): St
     title: say(`storage.allow-${kind}`, { storage }),
     act: set([...before, kind]),
     change: [{ what: 'content', from: before.join(', '), to: [...before, kind].join(', ') }],
-    already: async (pve) => (await now(pve)).includes(kind),
+    isAlreadyDone: async (pve) => (await now(pve)).includes(kind),
     // The call writes the whole list, and would lose a change by others.
     guard: async (pve) =>
       [...(await now(pve))].toSorted().join() === before.toSorted().join()
@@ -37,7 +37,7 @@ function allowOne(storage: string, before: readonly string[], kind: Content): St
       says: say('storage.content-undo', { storage, kind }),
       act: () => set(before),
       // The undo writes the whole list, and would lose later additions.
-      over: {
+      overwrites: {
         now: async (pve) => ({ content: listed(await now(pve)) }),
         wrote: { content: listed([...before, kind]) },
         back: () => ({ content: listed(before) }),

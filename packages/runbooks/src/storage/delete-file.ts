@@ -58,7 +58,7 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
   rights: [{ privilege: 'Datastore.Allocate' }],
   input: Input,
   subject: ({ node: id }) => ({ kind: 'node', id }),
-  holds: (input) => [
+  locks: (input) => [
     { kind: 'node', id: input.node, shared: true },
     { kind: 'storage', id: ofInput(input).storage, shared: true },
   ],
@@ -85,7 +85,7 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
         title: say('storage.remove', { file: place.file }),
         act: removeVolume(place),
         effects: diskOf(input.volid) ? [{ kind: 'deletes-disks', guest: null, by: 'unused' }] : [],
-        already: async (pve) => (await find(pve, input)) === null,
+        isAlreadyDone: async (pve) => (await find(pve, input)) === null,
         guard: async (pve) => {
           const owner = await ownerOf(pve, input.volid)
           // The image may have been inserted in a drive since the plan was made.
@@ -93,7 +93,7 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
             ? sayInUse(await pve.storage.usersOf(input.volid))
             : say('storage.owned', { vmid: owner })
         },
-        stake: {
+        targetState: {
           says: say('storage.other-file', { file: place.file }),
           async now(pve) {
             const found = await find(pve, input)
@@ -101,7 +101,7 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
           },
         },
         verify: async (pve) => ((await find(pve, input)) ? say('storage.file-still', { file: place.file }) : null),
-        unchanged: async (pve) => (await find(pve, input)) !== null,
+        isUnchanged: async (pve) => (await find(pve, input)) !== null,
         undo: { notPossible: say('storage.gone') },
       },
     ]

@@ -2,7 +2,7 @@ import type { RunCheck, Said } from '@steward/contracts'
 import { formatBytes, formatMismatch, readChecksum } from '@steward/images'
 import { isUploadName, sizeText, uploadName, type UploadContent, keepsFiles } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Permission, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { choice, node, storage, text, type About } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
@@ -10,6 +10,7 @@ import { quorum } from '../guest/shared/checks.ts'
 import { OutsideError, sayOutside, type Outside, privateHost } from '../outside.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import type { Known } from '../text.ts'
 import { checksum } from './checksum-field.ts'
 import { allowContent } from './content.ts'
@@ -101,7 +102,7 @@ export const storageDownload = defineRunbook<Download, DownloadReadings>({
   input: Input,
   form: { title: 'storage.download-form' },
   subject: ({ node: id }) => ({ kind: 'node', id }),
-  holds: ({ node: id, storage: to }) => [
+  locks: ({ node: id, storage: to }) => [
     { kind: 'node', id, shared: true },
     { kind: 'storage', id: to, shared: true },
   ],
@@ -126,7 +127,7 @@ export const storageDownload = defineRunbook<Download, DownloadReadings>({
       : []
   },
   // The checksum may have a typing error: the form opens with all its values.
-  otherwise: (input) => [
+  alternatives: (input) => [
     input.checksum
       ? { runbook: 'storage-download', input, title: say('storage.correct'), ask: true }
       : { runbook: 'storage-download', input, title: say('template.again') },

@@ -1,12 +1,12 @@
 import type { Checksum } from '@steward/images'
 import type { UploadContent } from '@steward/pve-format'
 import type { PveAct } from '../acts.ts'
-import type { Json, Step } from '../define-runbook.ts'
 import { endAct } from '../guest/power/end-task.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { call } from '../template/calls.ts'
-import { output, path, text, type Known, type Output } from '../text.ts'
+import { output, path, text, type Known, type Output, type Json } from '../text.ts'
 import { sayInUse } from './in-use.ts'
 
 /** A file on a storage: a disk image, an ISO image, a container template. */
@@ -79,11 +79,11 @@ export function download(place: FileLocation, { url, sum, there = false }: From,
       task: { types: ['download'], id: text`${name}` },
     }),
     // The existence of a file with this name says nothing about its content.
-    byTask: true,
+    provenByTask: true,
     capture: async (pve) => (await pve.storage.files({ node, storage, content })).map(({ volid }) => volid),
     // With a checksum, PVE verifies the file that it has, and does not download it twice.
-    ...(sum === null && { already: (pve) => isThere(pve, place) }),
-    async again({ words }, pve) {
+    ...(sum === null && { isAlreadyDone: (pve) => isThere(pve, place) }),
+    async retry({ words }, pve) {
       // PVE deletes a download with a wrong checksum, so an existing file was there before.
       if (sum === null || !/checksum mismatch/.test(words) || !(await isThere(pve, now()))) return null
       const other = { ...place, file: nameBySum(file, sum) }
@@ -93,9 +93,9 @@ export function download(place: FileLocation, { url, sum, there = false }: From,
         found: { name: other.file, volume: volidOf(other) },
       }
     },
-    failure: ({ words }) => whyNot(words, place),
+    explainFailure: ({ words }) => whyNot(words, place),
     verify: async (pve) => ((await isThere(pve, now())) ? null : say('storage.not-downloaded', { file: known(name) })),
-    stop: (upid) => endAct(node, upid),
+    stopTask: (upid) => endAct(node, upid),
     undo: {
       says: say('storage.remove', { file }),
       ...(there && { unlikely: true }),
@@ -106,7 +106,7 @@ export function download(place: FileLocation, { url, sum, there = false }: From,
           : say('storage.file-still', { file: known(name) }),
       guard: async (pve) => sayInUse(await pve.storage.usersOf(volidOf(now()))),
       // Another file may have been stored under this name since.
-      over: {
+      overwrites: {
         now: async (pve) => {
           const volid = volidOf(now())
           const found = (await pve.storage.files({ node, storage, content })).find((one) => one.volid === volid)

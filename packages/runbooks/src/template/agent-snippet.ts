@@ -1,8 +1,8 @@
 import { findImage } from '@steward/images'
 import type { ConfigValues } from '@steward/pve-format'
-import type { Step } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 
 const file = 'steward-guest-agent.yaml'
 
@@ -40,7 +40,7 @@ export function writeAgentSnippet({ node, storage }: { node: string; storage: st
     id: 'agent-snippet',
     title: say('template.agent-write', { storage }),
     act: { kind: 'shell', node, command: { name: 'snippet-write', storage, file, digest: 'none', content } },
-    already: isThere,
+    isAlreadyDone: isThere,
     verify: async (pve) => ((await isThere(pve)) ? null : say('template.agent-missing', { file, storage })),
     undo: 'nothing-to-undo',
   }

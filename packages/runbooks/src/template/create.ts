@@ -1,11 +1,12 @@
 import type { Said } from '@steward/contracts'
-import { defineRunbook, type Permission, type Step } from '../define-runbook.ts'
+import { defineRunbook, type Permission } from '../define-runbook.ts'
 import { takesSpace } from '../effects/effect.ts'
 import { createGuest, growDisk, made } from '../guest/clone/new-guest.ts'
 import { allocate, atVmid, vmidLocks } from '../guest/clone/vmid.ts'
 import { formatOn } from '../guest/config/slots.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { allowContent } from '../storage/content.ts'
 import { fetchNeeds } from '../storage/fetch-right.ts'
 import { download, fetchedVolume, placeOf } from '../storage/files.ts'
@@ -46,7 +47,7 @@ export const templateCreate = defineRunbook<Input, TemplateReadings>({
   },
   subject: ({ node }) => ({ kind: 'node', id: node }),
   // Other runs may use the node too, but must not restart it meanwhile.
-  holds: ({ node, source, newid }) => [
+  locks: ({ node, source, newid }) => [
     { kind: 'node', id: node, shared: true },
     ...vmidLocks(newid),
     { kind: 'storage', id: source, shared: true },
@@ -81,7 +82,7 @@ export const templateCreate = defineRunbook<Input, TemplateReadings>({
   ],
   // The vendor may have published a new build since, so the checksum is read again. Typed secrets are no longer
   // available.
-  otherwise: (input) =>
+  alternatives: (input) =>
     input.password === undefined
       ? [{ runbook: 'template-create', input, title: say('template.again'), ...(input.checksum && { ask: true }) }]
       : [],
@@ -140,7 +141,7 @@ function convert({ node, name }: Input, known: Known): Step {
       node,
       task: { types: ['qmtemplate'], id: text`${made}` },
     }),
-    already: isTemplate,
+    isAlreadyDone: isTemplate,
     verify: async (pve): Promise<Said | null> => ((await isTemplate(pve)) ? null : say('template.not-converted')),
     undo: 'nothing-to-undo',
   }

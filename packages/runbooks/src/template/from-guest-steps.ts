@@ -1,6 +1,5 @@
 import { guestSource, replaceNotes } from '@steward/images'
 import { isEnabled, isNetworkKey, withOption } from '@steward/pve-format'
-import type { Step } from '../define-runbook.ts'
 import { made } from '../guest/clone/new-guest.ts'
 import { allocate } from '../guest/clone/vmid.ts'
 import { isWindows } from '../guest/config/slots.ts'
@@ -9,6 +8,7 @@ import { unprotectStep } from '../guest/shared/unprotect.ts'
 import { isRootsCopy } from '../guest/shared/vm-privileges.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { path, text, type Known, type Text } from '../text.ts'
 import { call } from './calls.ts'
 import {
@@ -85,7 +85,10 @@ function unlessConverted(step: Step, subject: Subject): Step {
   if (['allocate', 'clone', 'unprotect', 'convert', 'notes'].includes(step.id)) return step
   return step.act === null
     ? { ...step, verify: async (pve, before) => ((await isTemplate(pve, subject)) ? null : step.verify(pve, before)) }
-    : { ...step, already: async (pve) => (await isTemplate(pve, subject)) || ((await step.already?.(pve)) ?? false) }
+    : {
+        ...step,
+        isAlreadyDone: async (pve) => (await isTemplate(pve, subject)) || ((await step.isAlreadyDone?.(pve)) ?? false),
+      }
 }
 
 function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { config }: FromGuestReadings): Step {
@@ -99,7 +102,7 @@ function cloneStep({ node, name, vmid, to, id }: Subject, source: GuestNow, { co
       parameters: { newid: id, name, full: '1' },
       task: { types: ['qmclone'], id: String(source.vmid) },
     }),
-    already: isThere,
+    isAlreadyDone: isThere,
     guard: async (pve) => ((await pve.guest.find(vmid())) ? say('template.vmid-taken', { vmid: vmid() }) : null),
     verify: async (pve) => {
       const copy = await pve.guest.find(vmid())
@@ -142,7 +145,7 @@ function cableStep({ node, vmid, to, name }: Subject, cables: Record<string, str
     id: way,
     title: say(`convert.${way}`, { name }),
     act: call('PUT', to('/config'), { node, parameters }),
-    already: isSet,
+    isAlreadyDone: isSet,
     verify: async (pve) => ((await isSet(pve)) ? null : say(`convert.not-${way}`)),
     undo: 'nothing-to-undo',
   }
@@ -156,7 +159,7 @@ function startStep(subject: Subject): Step {
     id: 'start',
     title: say('template.test-start', { name }),
     act: call('POST', to('/status/start'), { node, task: { types: ['qmstart'], id } }),
-    already: async (pve) => !(await isOff(pve, subject)),
+    isAlreadyDone: async (pve) => !(await isOff(pve, subject)),
     verify: async (pve) => ((await isOff(pve, subject)) ? say('clone.not-running') : null),
     undo: isCopy
       ? {
@@ -240,7 +243,7 @@ const shutdownStep = (subject: Subject): Step => ({
     node: subject.node,
     task: { types: ['qmshutdown'], id: subject.id },
   }),
-  already: (pve) => isOff(pve, subject),
+  isAlreadyDone: (pve) => isOff(pve, subject),
   verify: async (pve) => ((await isOff(pve, subject)) ? null : say('convert.still-runs', { name: subject.name })),
   undo: subject.isCopy ? 'nothing-to-undo' : { notPossible: say('power.undo-shutdown') },
 })
@@ -259,7 +262,7 @@ const insideByHand = (subject: Subject, { input, facts: readings }: Making): Ste
       says: say(`convert.inside-${system}`, { name: subject.name }),
       commands: byHandCommands({ ostype, packages: { ...packages, names } }),
     },
-    already: (pve) => isOff(pve, subject),
+    isAlreadyDone: (pve) => isOff(pve, subject),
     verify: async (pve) => ((await isOff(pve, subject)) ? null : say('convert.still-runs', { name: subject.name })),
     undo: subject.isCopy ? 'nothing-to-undo' : { notPossible: say(`convert.clean-undo-${system}`) },
   }
@@ -272,7 +275,7 @@ const convertStep = (subject: Subject): Step => ({
     node: subject.node,
     task: { types: ['qmtemplate'], id: subject.id },
   }),
-  already: (pve) => isTemplate(pve, subject),
+  isAlreadyDone: (pve) => isTemplate(pve, subject),
   verify: async (pve) => ((await isTemplate(pve, subject)) ? null : say('template.not-converted')),
   undo: subject.isCopy ? 'nothing-to-undo' : { notPossible: say('convert.undo') },
 })
@@ -297,7 +300,7 @@ function notesStep({ node, name, vmid, to }: Subject, { facts: readings }: Makin
     id: 'notes',
     title: say('convert.notes'),
     act: call('PUT', to('/config'), { node, parameters: { description } }),
-    already: isKept,
+    isAlreadyDone: isKept,
     verify: async (pve) => ((await isKept(pve)) ? null : say('template.changed', { option: 'description' })),
     undo: 'nothing-to-undo',
   }

@@ -21,7 +21,7 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
   input: Form,
   form: { title: 'convert.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ way, newid }) => vmidLocks(way === 'copy' ? newid : undefined),
+  locks: ({ way, newid }) => vmidLocks(way === 'copy' ? newid : undefined),
   async read({ vmid, way, newid }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest: source } = readings
@@ -59,7 +59,7 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
       ask: true,
     },
   ],
-  otherwise: (input, readings) =>
+  alternatives: (input, readings) =>
     isByHand(input, readings)
       ? []
       : [

@@ -1,7 +1,7 @@
 import { isEnabled } from '@steward/pve-format'
 import { readNotes } from '@steward/images'
 import * as z from 'zod'
-import { block, defineRunbook, ok, warn, type Step } from '../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { address, guest } from '../form/fields.ts'
 import {
   addressChecks,
@@ -22,6 +22,7 @@ import { present, readGuest, titleParams, type GuestReadings } from '../guest/sh
 import { isRootsCopy } from '../guest/shared/vm-privileges.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { output, path, text, type Known } from '../text.ts'
 import { call } from './calls.ts'
 
@@ -55,7 +56,7 @@ export const templateTest = defineRunbook<Input, Readings>({
   input: Input,
   form: { title: 'template.test-form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ vmid, newid, address }) => [
+  locks: ({ vmid, newid, address }) => [
     { kind: 'guest', id: String(vmid), shared: true },
     ...vmidLocks(newid),
     ...addressLocks([address]),
@@ -201,7 +202,7 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
         node,
         task: { types: ['qmstart'], id: text`${made}` },
       }),
-      already: async (pve) => !(await isOff(pve)),
+      isAlreadyDone: async (pve) => !(await isOff(pve)),
       verify: async (pve) => ((await isOff(pve)) ? say('template.test-off') : null),
       undo: {
         says: say('template.test-stop', { name: copy }),
@@ -216,7 +217,7 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
       id: 'stop',
       title: say('template.test-stop', { name: copy }),
       act: stop,
-      already: isOff,
+      isAlreadyDone: isOff,
       verify: async (pve) => ((await isOff(pve)) ? null : stillThere),
       undo: 'nothing-to-undo',
     },
@@ -224,7 +225,7 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
       id: 'remove',
       title: say('template.test-remove', { name: copy }),
       act: remove,
-      already: async (pve) => (await clone(pve)) === null,
+      isAlreadyDone: async (pve) => (await clone(pve)) === null,
       verify: async (pve) => ((await clone(pve)) ? stillThere : null),
       undo: 'nothing-to-undo',
     },

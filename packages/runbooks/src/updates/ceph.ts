@@ -1,9 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import { pveAct, type PveAct } from '../acts.ts'
-import { warn, type Step } from '../define-runbook.ts'
+import { warn } from '../define-runbook.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { whenNodeFails } from '../repair/off.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 
 /** Ceph before a node reboots. */
 export type CephBefore = {
@@ -76,7 +77,7 @@ export function cephSteps(
     title: say('ceph.noout'),
     act: nooutAct(ceph, true),
     temporary: true,
-    already: async (pve) => !(await reboots(pve)) || (await noout(pve)) === true,
+    isAlreadyDone: async (pve) => !(await reboots(pve)) || (await noout(pve)) === true,
     // An unread flag may be the administrator's own, which the run must not clear.
     guard: async (pve) => ((await noout(pve)) === null ? say('ceph.unread') : null),
     verify: async (pve) => ((await noout(pve)) === true ? null : say('ceph.noout-not-set')),
@@ -93,7 +94,7 @@ export function cephSteps(
     title: say('ceph.noout-end'),
     act: nooutAct(ceph, false),
     reverts: set.id,
-    already: async (pve) => (await noout(pve)) === false,
+    isAlreadyDone: async (pve) => (await noout(pve)) === false,
     verify: isCleared,
     undo: 'nothing-to-undo',
   }

@@ -29,7 +29,7 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
   title: (_, { nodes }) => say('update.title', { count: nodes.length }),
   checks: checksOf,
   steps: () => [],
-  parts: ({ guests }, { nodes }) => ({
+  batch: ({ guests }, { nodes }) => ({
     atOnce: 1,
     runs: nodes.map((node, at) => ({
       id: node,
@@ -42,7 +42,7 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
   impact: () => ({ downtime: 'maybe', data: 'none', says: say('update.costs') }),
   needs: () => [],
   // Nodes that are up to date by then are left out.
-  otherwise: (input) => [{ runbook: 'cluster-update', input, title: say('update.rest') }],
+  alternatives: (input) => [{ runbook: 'cluster-update', input, title: say('update.rest') }],
 })
 
 async function readFacts(_: Input, pve: PveReader): Promise<Readings> {

@@ -17,7 +17,7 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   form: { title: 'update.form-node' },
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: readUpdate,
-  settled: (input, { passengers }) => ({
+  resolveInput: (input, { passengers }) => ({
     ...input,
     targets: targetsOf(passengers.map(({ guest: { vmid }, target }) => ({ vmid, target }))),
   }),
@@ -29,7 +29,7 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
     return { downtime: stops ? 'restart' : 'maybe', data: 'none', says: say('update.costs') }
   },
   // PVE does not migrate all local disks that have snapshots, so a save point could make such a guest stay.
-  saves: (_, { passengers }) =>
+  savePointGuests: (_, { passengers }) =>
     passengers.flatMap(({ guest, target, allowed }) =>
       target === null || allowed?.localDisks.length === 0 ? [guest.vmid] : [],
     ),

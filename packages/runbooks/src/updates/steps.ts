@@ -1,6 +1,5 @@
 import type { Said } from '@steward/contracts'
 import { packagesIn, upgradeIn, type UpgradeState } from '../channel/answers.ts'
-import type { Step } from '../define-runbook.ts'
 import { migrateStep } from '../guest/migrate/migrate.ts'
 import { powerStep } from '../guest/power/power.ts'
 import { listOf } from '../guest/shared/read-guest.ts'
@@ -9,6 +8,7 @@ import { nodePowerStep } from '../node/power.ts'
 import { refresh } from '../node/repositories.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Step } from '../step.ts'
 import { output } from '../text.ts'
 import { cephSteps } from './ceph.ts'
 import type { MovingGuest, UpdateReadings, UpdateInput } from './readings.ts'
@@ -93,7 +93,7 @@ function off(guest: GuestNow, boots: (pve: PveReader) => Promise<boolean>): Step
   return {
     ...step,
     id: `off-${guest.vmid}`,
-    already: async (pve) => !(await boots(pve)) || ((await step.already?.(pve)) ?? false),
+    isAlreadyDone: async (pve) => !(await boots(pve)) || ((await step.isAlreadyDone?.(pve)) ?? false),
     undo: {
       says: start.title,
       act: () => start.act,
@@ -143,8 +143,8 @@ function upgradeStep(node: string): Step {
     title: say('update.upgrade', { node }),
     act: { kind: 'shell', node, command: { name: 'packages-upgrade', digest: output('packages', 'digest') } },
     effects: [{ kind: 'installs-packages', node }],
-    already: async (pve) => (await pve.node.updates(node)).length === 0,
-    once: say('update.once', { node }),
+    isAlreadyDone: async (pve) => (await pve.node.updates(node)).length === 0,
+    neverRepeat: say('update.once', { node }),
     guard: async (pve) => ((await pve.cluster.quorate(node)) === true ? null : say('check.quorum-lost')),
     async verify(pve) {
       const now = await upgradeOn(node, pve)
@@ -172,7 +172,7 @@ const byHandStep = (node: string): Step => ({
     commands: [{ on: node, lines: ['apt-get dist-upgrade'] }],
   },
   effects: [{ kind: 'installs-packages', node }],
-  already: async (pve) => (await pve.node.updates(node)).length === 0,
+  isAlreadyDone: async (pve) => (await pve.node.updates(node)).length === 0,
   async verify(pve) {
     const count = (await pve.node.updates(node)).length
     return count === 0 ? null : say('update.left', { node, count })
@@ -185,7 +185,7 @@ function rebootStep(node: string, { own, uptime }: UpdateReadings, boots: (pve: 
     ...nodePowerStep({ node, command: 'reboot' }, { uptime }),
     title: say('update.reboot', { node }),
     effects: [{ kind: 'stops-node', node, ownGuestMoves: own === null }],
-    already: async (pve) => !(await boots(pve)),
+    isAlreadyDone: async (pve) => !(await boots(pve)),
     async guard(pve) {
       const running = (await pve.node.guests(node)).filter(
         ({ status, vmid }) => status === 'running' && vmid !== own?.vmid,

@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import { findRunbook, notRestoredOf, type RunRecord } from '@steward/runbooks'
 import { z } from 'zod'
 import { seconds, type Clock } from '../../runtime/clock.ts'
@@ -25,7 +26,7 @@ type Deps = {
 type Removed = { cluster: string; at: number; guest: OwnInput['removedGuests']['value'][number] }
 
 /** Changes that remove a guest and restore it, and the one with which a person restores it. */
-const removing = ['cluster-join', 'guest-restore']
+const removing: readonly RunbookId[] = ['cluster-join', 'guest-restore']
 const restoring = 'backup-restore'
 const Restored = z.object({ archive: z.string() })
 

@@ -26,12 +26,12 @@ import { sees, type Person, type Viewer } from './person.ts'
 import { fromPlan } from './plan/from-plan.ts'
 import { hasNow } from './plan/missing.ts'
 import { overridesIn } from './plan/override.ts'
-import type { Made, Planner, RunRequest } from './plan/plans.ts'
+import type { Made, Planner, PlanRequest } from './plan/plans.ts'
 import type { SharedGuests } from './reader/guest/shared-guests.ts'
 import { decisionsFor, needsOf, toReply, toRow } from './views.ts'
 import { inEnglish } from './words.ts'
 
-export type Start = RunRequest & {
+export type Start = PlanRequest & {
   hash: string
   key: string
   confirm?: string | undefined
@@ -40,7 +40,7 @@ export type Start = RunRequest & {
   planned?: { from: number; until: number } | undefined
 }
 type Later = Pick<ScheduledStart, 'from' | 'until' | 'follows'>
-export type ChildStart = StartedChild & Pick<RunRequest, 'override'> & { parent: number; shared: SharedGuests }
+export type ChildStart = StartedChild & Pick<PlanRequest, 'override'> & { parent: number; shared: SharedGuests }
 export type Decision =
   | 'confirm'
   | 'cancel'
@@ -53,13 +53,13 @@ export type Decision =
   | 'keep-time'
 
 export type RunService = {
-  plan(person: Person, wanted: RunRequest): Promise<RunPlan>
+  plan(person: Person, wanted: PlanRequest): Promise<RunPlan>
   /** Starts exactly the shown plan; a repeated request returns the same run. */
   start(person: Person, start: Start): Promise<{ id: number }>
   /** Starts one part of a larger run, which is checked again but not shown. */
   startPart(person: Person, part: ChildStart): Promise<{ id: number }>
   /** Schedules the run that cleans up after another one, whose plan has announced it. null: nothing is left. */
-  schedule(person: Person, later: RunRequest & { at: number; follows: number }): Promise<{ id: number } | null>
+  schedule(person: Person, later: PlanRequest & { at: number; follows: number }): Promise<{ id: number } | null>
   list(viewer: Viewer): Promise<RunRow[]>
   read(viewer: Viewer, id: number): Promise<RunReply>
   decide(person: Person, id: number, what: Decision): Promise<void>
@@ -92,7 +92,7 @@ export function createRunService({ clock, store, executor, roots, sessions, make
     )
 
   /** Reads again if another run has changed the objects during the reading. */
-  async function planNow(person: Person, wanted: RunRequest): Promise<Made> {
+  async function planNow(person: Person, wanted: PlanRequest): Promise<Made> {
     const made = await makePlan(person, wanted).catch(throwUnavailable)
     const other = await store.touchedBy(person.cluster.record.id, made.holds, made.since)
     return other === null ? made : makePlan(person, wanted).catch(throwUnavailable)
@@ -125,7 +125,7 @@ export function createRunService({ clock, store, executor, roots, sessions, make
   }
 
   const replaces = ({ plan }: Made, { record }: StoredRun): boolean =>
-    findRunbook(plan.runbook)?.overtakes?.includes(record.runbook) ?? false
+    findRunbook(plan.runbook)?.replaces?.includes(record.runbook) ?? false
 
   /** A run that waits for a decision about the same problem is replaced by this one. */
   async function endReplaced({ cluster }: Person, by: number, made: Made): Promise<void> {
@@ -221,7 +221,7 @@ export function createRunService({ clock, store, executor, roots, sessions, make
       if (record.planned && isScheduled(record) && keepsSignIn.has(what)) await keepSignIn(record, record.planned)
       await store.save(record)
       await store.note(id, seconds(clock), person.user, { step: null, kind: 'person', text: what })
-      if (what === 'cancel' && findRunbook(record.runbook)?.parts) await leaveOutParts(id)
+      if (what === 'cancel' && findRunbook(record.runbook)?.batch) await leaveOutParts(id)
       if (isOver(record)) await executor.close(record, plan)
       else executor.go(record, plan)
       person.cluster.publishRun(record)
@@ -287,7 +287,7 @@ function refuseLater({ plan, input, facts }: Made, { from, until }: { from: numb
     throw new AppError('bad-input', 'A change with an override cannot be scheduled. Start it now.', {
       reason: { key: 'schedule-override' },
     })
-  if (findRunbook(runbook)?.parts?.(input, facts).together)
+  if (findRunbook(runbook)?.batch?.(input, facts).together)
     throw new AppError('bad-input', 'This change cannot be scheduled. Start it now.', {
       reason: { key: 'schedule-impossible' },
     })

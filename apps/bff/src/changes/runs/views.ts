@@ -33,7 +33,7 @@ import { whereaboutsOf } from './whereabouts.ts'
 export async function toRow({ record, plan }: StoredRun, store: RunStore): Promise<RunRow> {
   const againAt =
     record.state === 'running' ? record.steps.find((step) => step.againAt !== undefined)?.againAt : undefined
-  const fanOut = findRunbook(record.runbook)?.parts?.(record.input, record.facts) ?? null
+  const fanOut = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? null
   const parts = fanOut && (await store.childrenOf(record.id))
   const over = parts?.filter((part) => isOver(part.record)) ?? []
   return {
@@ -70,7 +70,7 @@ function timerOf(record: RunRecord): Pick<RunRow, 'returnsAt'> {
   if (record.state !== 'running' && record.state !== 'paused') return {}
   const isDone = (id: string) => record.steps.some((step) => step.id === id && step.state === 'done')
   const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
-  const asks = steps.find(({ id, asks: one }) => one && isDone(one.since) && !isDone(id))?.asks
+  const asks = steps.find(({ id, confirmation: one }) => one && isDone(one.since) && !isDone(id))?.confirmation
   return asks ? { returnsAt: askedUntil(asks, record) } : {}
 }
 
@@ -97,7 +97,7 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
   }))
   const may = decisionsFor(record, viewer)
   const heldOf = (id: string) => record.steps.find((one) => one.id === id) ?? newStep(id)
-  const parts = book?.parts ? await store.childrenOf(record.id) : []
+  const parts = book?.batch ? await store.childrenOf(record.id) : []
   const whereabouts = whereaboutsOf(record, parts, viewer)
   const offers = [
     ...(whereabouts?.next ?? []),
@@ -124,7 +124,7 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
       return { ...step, state, startedAt, endedAt, upid, problem, words, found, ...(unanswered && { unanswered }) }
     }),
     may: { ...may, cancel: may.cancel && hasMoreToCome(record) },
-    ...(book && !book.parts && may.cancel && { cancels: effectOfCancelling(record, steps) }),
+    ...(book && !book.batch && may.cancel && { cancels: effectOfCancelling(record, steps) }),
     log: await store.log(record.id),
     runs: await Promise.all(parts.map((part) => toRow(part, store))),
     next: [...new Map(offers.map((one) => [JSON.stringify([one.runbook, one.input]), one])).values()].map((next) => ({
@@ -136,17 +136,17 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
 
 function askingOf(record: RunRecord, steps: readonly Step[]): Pick<RunReply, 'asks'> {
   const asked = askedStep(record)
-  const asks = steps.find(({ id }) => id === asked?.id)?.asks
+  const asks = steps.find(({ id }) => id === asked?.id)?.confirmation
   return asks ? { asks: { says: asks.says, until: askedUntil(asks, record) } } : {}
 }
 
 /** During the last step there is nothing left to cancel, unless its task can be stopped. */
 function hasMoreToCome(record: RunRecord): boolean {
   const book = findRunbook(record.runbook)
-  if (record.state !== 'running' || !book || book.parts) return true
+  if (record.state !== 'running' || !book || book.batch) return true
   const steps = book.steps(record.input, record.facts, knownTo(record))
   const at = steps.findIndex(({ id }) => record.steps.find((one) => one.id === id)?.state === 'doing')
-  return at < 0 || at < steps.length - 1 || steps[at]?.stop !== undefined
+  return at < 0 || at < steps.length - 1 || steps[at]?.stopTask !== undefined
 }
 
 const toFound = (outputs: StepOutputs): RunStepView['found'] =>
@@ -159,7 +159,7 @@ const toFound = (outputs: StepOutputs): RunStepView['found'] =>
  * exist, and parts that depend on others are left out.
  */
 function againOf(record: RunRecord, parts: readonly StoredRun[]): NextRun[] {
-  const { runs: all = [], together } = findRunbook(record.runbook)?.parts?.(record.input, record.facts) ?? {}
+  const { runs: all = [], together } = findRunbook(record.runbook)?.batch?.(record.input, record.facts) ?? {}
   // Their moment has passed.
   if (together) return []
   const kept = new Set(parts.filter(({ record: { state } }) => state !== 'failed').map(childIndexOf))
@@ -178,20 +178,20 @@ function nextOf(record: RunRecord) {
   if (record.state === 'succeeded') return book?.next?.(record.input, record.facts, told)
   const hasFailed =
     record.state === 'failed' || record.state === 'partly' || (record.state === 'undone' && record.problem !== null)
-  const litter = (record.litter ?? []).map((volume) => ({
+  const litter = (record.litter ?? []).map((volume): NextRun => ({
     runbook: 'storage-file-delete',
     input: volume,
     title: say('storage.remove', { file: volume.volid }),
   }))
   // A process that holds the lock file would block the alternatives too.
-  const otherwise = hasFailed && !told.has('engine.lock-file') ? book?.otherwise?.(record.input, record.facts) : []
+  const otherwise = hasFailed && !told.has('engine.lock-file') ? book?.alternatives?.(record.input, record.facts) : []
   return [...litter, ...(otherwise ?? [])]
 }
 
 /** Not while the run may still write. */
 function wayBackOf(record: RunRecord): NextRun[] {
   const isStill = isOver(record) || record.state === 'needs-attention'
-  const back = findRunbook(record.runbook)?.wayBack?.(record.input, record.facts)
+  const back = findRunbook(record.runbook)?.revertRun?.(record.input, record.facts)
   // A person's command is not counted as a write.
   const hasBegun = record.steps.some((step) => mayHaveChanged(step) || step.state === 'done')
   return back && isStill && hasBegun ? [back] : []
@@ -200,7 +200,7 @@ function wayBackOf(record: RunRecord): NextRun[] {
 /** The remains of a guest whose creation was interrupted: PVE keeps its lock, which blocks both a retry and the undo. */
 function leftIn(record: RunRecord): NextRun[] {
   const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
-  return steps.flatMap(({ id, makes }) => {
+  return steps.flatMap(({ id, createsGuest: makes }) => {
     const held = record.steps.find((one) => one.id === id)
     const brokeOff = held && ['failed', 'undo-failed'].includes(held.state) && mayHaveChanged(held)
     if (!makes || !brokeOff) return []

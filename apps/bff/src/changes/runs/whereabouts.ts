@@ -115,7 +115,11 @@ function repairOf(row: GuestRow, { ran, migration, home }: History): NextRun[] {
     ]
   if (state === 'locked') return [{ runbook: 'guest-clear-lock', input: { vmid }, title: say('lock.title', { name }) }]
   if (state !== 'stopped' || !ran || row.template || row.ha !== null) return []
-  const start = { runbook: 'guest-power', input: { vmid, action: 'start' }, title: say('power.title-start', { name }) }
+  const start: NextRun = {
+    runbook: 'guest-power',
+    input: { vmid, action: 'start' },
+    title: say('power.title-start', { name }),
+  }
   if (home === undefined) return [start]
   const title = say('migrate.title', { name, target: home })
   return [{ runbook: 'guest-migrate', input: { vmid, target: home }, title }, start]

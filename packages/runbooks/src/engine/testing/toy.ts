@@ -1,9 +1,10 @@
 import type { PausedFor } from '@steward/contracts'
 import { pveAct, type Act } from '../../acts.ts'
-import type { Json, Runbook, Step } from '../../define-runbook.ts'
+import type { Runbook } from '../../define-runbook.ts'
 import type { TaskEndNow } from '../../pve-reader.ts'
 import { readerWith } from '../../reader/testing.ts'
-import type { Known } from '../../text.ts'
+import type { Step } from '../../step.ts'
+import type { Known, Json } from '../../text.ts'
 import { advance } from '../advance.ts'
 import type { Ports, Sent } from '../ports.ts'
 import { newStep, type RunRecord } from '../record.ts'
@@ -136,7 +137,7 @@ export function openToy(steps: readonly Step[], make: (known: Known) => readonly
 const newRun = (steps: readonly Step[]): RunRecord => ({
   id: 1,
   cluster: 'cluster',
-  runbook: 'toy',
+  runbook: 'guest-power',
   input: null,
   facts: null,
   user: 'lena@pve',

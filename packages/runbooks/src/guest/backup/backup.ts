@@ -9,14 +9,14 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, defineRunbook, type Json, ok, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { choice, guest, storage } from '../../form/fields.ts'
 import { bestStorage } from '../../form/suggest.ts'
 import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
-import { path } from '../../text.ts'
+import { path, type Json } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
 import { endAct } from '../power/end-task.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
@@ -124,8 +124,9 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
         act: backupAct({ vmid, node }, { storage, mode, compress: 'zstd', ...keep }),
         ...newBackup({ vmid, node, storage }),
         deletes: kept?.deletes ?? [],
-        stop: (upid) => endAct(node, upid),
-        failure: ({ words }) => (/max backup limit/.test(words) ? say('backup.limit-reached', { storage }) : null),
+        stopTask: (upid) => endAct(node, upid),
+        explainFailure: ({ words }) =>
+          /max backup limit/.test(words) ? say('backup.limit-reached', { storage }) : null,
         undo: 'nothing-to-undo',
       },
     ]
@@ -243,7 +244,7 @@ export function newBackup({ vmid, node, storage }: { vmid: number; node: string;
     (await pve.storage.files({ node, storage, content: 'backup' })).filter((file) => file.vmid === vmid)
   return {
     // A job may make another backup meanwhile, which would be mistaken for this one.
-    byTask: true as const,
+    provenByTask: true as const,
     capture: async (pve: PveReader): Promise<Json> => (await list(pve)).map(({ volid }) => volid),
     verify: async (pve: PveReader, before: Json) => {
       const old: readonly unknown[] = Array.isArray(before) ? before : []

@@ -80,7 +80,7 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
   input: Input,
   form: { title: 'restore.backup-form' },
   subject: ({ target: id }) => ({ kind: 'node', id }),
-  holds: ({ target: id }, { vmid }) => [
+  locks: ({ target: id }, { vmid }) => [
     { kind: 'node', id, shared: true },
     { kind: 'guest', id: String(vmid) },
   ],

@@ -2,7 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import { isEnabled, isOn, isSameGuest } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace, type StartsGuest } from '../../effects/effect.ts'
 import type { FileNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { ageOf } from '../../repair/age.ts'
@@ -10,6 +10,7 @@ import { nodeBoundDeviceChecks } from '../../repair/node-bound-devices.ts'
 import { savePointOf } from '../../save-point/mark.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
+import type { Step } from '../../step.ts'
 import { path, type Text } from '../../text.ts'
 import { creationLocks } from '../power/clear-lock.ts'
 import { powerStep } from '../power/power.ts'
@@ -70,7 +71,7 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
   rights: [{ privilege: 'Datastore.AllocateSpace' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ vmid, over }, { newid }) => [
+  locks: ({ vmid, over }, { newid }) => [
     { kind: 'guest', id: String(vmid) },
     ...(over ? [] : [{ kind: 'guest' as const, id: String(newid) }]),
   ],
@@ -207,9 +208,9 @@ const overStep = (
   ...restoreStep(guest, archive, { contents, force: true }),
   ...(doomed && { deletes: [doomed.digest] }),
   // After a failure, the guest itself may be left.
-  makes: null,
-  bringsBack: { guest, archive, removedBy: 'restore' },
-  leaves: {
+  createsGuest: null,
+  restoresGuest: { guest, archive, removedBy: 'restore' },
+  leavesGuest: {
     how: 'gone',
     name: guest.name,
     async is(pve) {
@@ -261,7 +262,7 @@ export function restoreStep(
   const options = [...optionWords({ ...places, ...others }), ...(force ? ['--force', '1'] : [])]
   return {
     id: 'restore',
-    makes: { vmid, name },
+    createsGuest: { vmid, name },
     title: say('restore.step', { vmid }),
     act: pveAct('POST', path`/nodes/${at}/${kind}`, {
       node: at,
@@ -287,8 +288,8 @@ export function restoreStep(
       ...(force ? [{ kind: 'deletes-disks', guest, by: 'restore' } as const] : []),
       ...storages.map((storage) => takesSpace({ node: at, storage }, 'disk', null)),
     ],
-    byTask: true,
-    stake: guestStake({ vmid, name }),
+    provenByTask: true,
+    targetState: guestStake({ vmid, name }),
     guard: async (pve) => ((await pve.guest.find(vmid)) === null ? null : say('clone.taken', { vmid })),
     async verify(pve) {
       const now = await pve.guest.find(vmid)

@@ -12,11 +12,12 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { defineRunbook, type Permission, type Step } from '../../define-runbook.ts'
+import { defineRunbook, type Permission } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { secret, type Secret } from '../../form/fields.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path, text } from '../../text.ts'
 import { lineDifferences, writeLines } from '../config/config-change.ts'
 import { rightFor } from '../config/config-keys.ts'
@@ -55,7 +56,7 @@ export const guestClone = defineRunbook<Clone, CloneReadings>({
   id: 'guest-clone',
   input: Input,
   subject: ({ newid }) => ({ kind: 'guest', id: String(newid) }),
-  holds: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
+  locks: ({ vmid }) => [{ kind: 'guest', id: String(vmid), shared: true }],
   async read({ vmid }, pve) {
     const readings = await readGuest(vmid, pve)
     const config = readings.guest ? (await pve.guest.config(readings.guest)).values : {}
@@ -165,7 +166,7 @@ function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted
   }
   return {
     id: 'copy',
-    makes: made,
+    createsGuest: made,
     title: say(full ? 'clone.copy-full' : 'clone.copy-linked'),
     act: pveAct('POST', path`/nodes/${node}/${kind}/${vmid}/clone`, {
       node,
@@ -189,7 +190,7 @@ function copyStep(source: GuestNow, made: GuestNow, { wanted, config }: { wanted
         : say('clone.not-there', { vmid: made.vmid })
     },
     // PVE waits only one second for the source's lock file, and cloning a large disk may hold it for an hour.
-    again: async ({ words }) =>
+    retry: async ({ words }) =>
       /can't lock file .* - got timeout/.test(words) ? { says: say('clone.again'), afterSec: 10, times: 360 } : null,
     undo: {
       says: say('clone.undo', { name: made.name, vmid: made.vmid }),
@@ -248,7 +249,7 @@ const growStep = (made: GuestNow, { disk, gib, now }: Growth): Step => ({
   title: say('disk.step'),
   act: growAct(made, { disk, gib }),
   change: [{ what: disk, from: now === null ? null : sizeText(now * 1024 ** 3), to: `${gib} GiB` }],
-  already: async (pve) => ((await sizeNow(pve, made, disk)) ?? 0) >= gib,
+  isAlreadyDone: async (pve) => ((await sizeNow(pve, made, disk)) ?? 0) >= gib,
   verify: async (pve) => ((await sizeNow(pve, made, disk)) === gib ? null : say('disk.not-grown')),
   remark: (pve, upid) => notGrownInside(made, pve, upid),
   undo: 'nothing-to-undo',
@@ -298,7 +299,7 @@ const startStep = ({ node, kind, vmid }: GuestNow, remark: Said | null): Step =>
     task: { types: ['qmstart', 'vzstart'], id: String(vmid) },
   }),
   effects: [{ kind: 'starts-guest', node, guest: null }],
-  already: async (pve) => (await pve.guest.find(vmid))?.status === 'running',
+  isAlreadyDone: async (pve) => (await pve.guest.find(vmid))?.status === 'running',
   verify: async (pve) => ((await pve.guest.find(vmid))?.status === 'running' ? null : say('clone.not-running')),
   remark: async () => remark,
   // PVE does not remove a running guest, and undoing must not stop it for that.

@@ -20,7 +20,7 @@ test('a full clone on a file-based storage gets the format that supports snapsho
     addresses: noAddress,
   }
   const fullOf = (more: object) =>
-    guestClones.parts?.({ vmid: 101, name: 'copy', count: 1, copy: 'full', start: false, ...more }, readings).runs[0]
+    guestClones.batch?.({ vmid: 101, name: 'copy', count: 1, copy: 'full', start: false, ...more }, readings).runs[0]
       ?.input
   expect(fullOf({ storage: 'nas' })).toMatchObject({ full: { storage: 'nas', format: 'qcow2' } })
   expect(fullOf({})).toMatchObject({ full: { storage: null } })
@@ -43,7 +43,7 @@ test('each clone gets the next address of both families, with a warning about a 
   }
   const typed = { vmid: 101, name: 'web', count: 2, ip: '10.0.0.20/24', ip6: 'fd00::9/64', gateway6: 'fe80::1' }
   const wanted = guestClones.input.parse(typed)
-  const lines = guestClones.parts?.(wanted, readings).runs.map(({ input }) => input)
+  const lines = guestClones.batch?.(wanted, readings).runs.map(({ input }) => input)
   expect(lines).toMatchObject([
     { lines: { ipconfig0: 'ip=10.0.0.20/24,ip6=fd00::9/64,gw6=fe80::1' } },
     { lines: { ipconfig0: 'ip=10.0.0.21/24,ip6=fd00::a/64,gw6=fe80::1' } },
@@ -79,7 +79,7 @@ test('the second card’s address is checked like the first one, and a typed IPv
     guestClones.input.safeParse({ ...typed, ip: '10.9.0.6/24', gateway: '10.9.0.1', count }).success
   expect([isFine(1), isFine(2)]).toEqual([true, false])
   const six = guestClones.input.parse({ vmid: 101, name: 'web', ip6: 'fd00::9/64', auto6: true })
-  expect(guestClones.parts?.(six, readings).runs[0]?.input).toMatchObject({ lines: { ipconfig0: 'ip6=fd00::9/64' } })
+  expect(guestClones.batch?.(six, readings).runs[0]?.input).toMatchObject({ lines: { ipconfig0: 'ip6=fd00::9/64' } })
 })
 
 test('only an unused cloud image needs a key or a password: an installed system has its accounts', () => {

@@ -42,7 +42,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     ],
   },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: (wanted, { vmids }) => [
+  locks: (wanted, { vmids }) => [
     { kind: 'guest', id: String(wanted.vmid), shared: true },
     ...vmids.map((id) => ({ kind: 'guest' as const, id: String(id) })),
     ...addressLocks(allAddresses(wanted)),
@@ -73,7 +73,7 @@ export const guestClones = defineRunbook<Wanted, Readings>({
   checks: (wanted, readings) => [exists(readings), ...(readings.guest ? checksFor(wanted, readings) : [])],
   steps: () => [],
   effects: effectsOf,
-  parts: (wanted, readings) => ({
+  batch: (wanted, readings) => ({
     // PVE locks a running guest, and any container, while it is cloned.
     atOnce: readings.guest?.kind === 'qemu' && readings.guest.status !== 'running' ? atOnceMost : 1,
     runs: readings.vmids.map((_, at) => ({

@@ -1,8 +1,8 @@
 import type { GuestKind, Said } from '@steward/contracts'
 import { parseDisk, parseProperty } from '@steward/pve-format'
-import type { Step } from '../../define-runbook.ts'
 import type { PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { disksOn } from '../../storage/guest-volumes.ts'
 import { call } from '../../template/calls.ts'
 import { output, path, text, type Known, type Text } from '../../text.ts'
@@ -40,7 +40,7 @@ export function createGuest(making: Making): Step {
   }
   return {
     id: 'create',
-    makes: { vmid: made, name },
+    createsGuest: { vmid: made, name },
     title,
     act: call('POST', path`/nodes/${node}/${kind}`, {
       node,
@@ -48,7 +48,7 @@ export function createGuest(making: Making): Step {
       asRoot,
       task: { types: [kind === 'qemu' ? 'qmcreate' : 'vzcreate'], id: text`${made}` },
     }),
-    already: isOwn,
+    isAlreadyDone: isOwn,
     guard: async (pve) =>
       (await pve.guest.find(known(made))) ? say('template.vmid-taken', { vmid: known(made) }) : null,
     async verify(pve) {
@@ -57,8 +57,8 @@ export function createGuest(making: Making): Step {
       const changed = changedOption(options, (await config(pve)).values)
       return changed === null ? null : say('template.changed', { option: changed })
     },
-    ...(failure && { failure }),
-    async litter(pve, since) {
+    ...(failure && { explainFailure: failure }),
+    async leftoverVolumes(pve, since) {
       const vmid = known(made)
       if (await pve.guest.find(vmid)) return []
       const storages = new Set(Object.values(drives).flatMap((line) => storageIn(line) ?? []))
@@ -96,7 +96,7 @@ export const startGuest = ({
     task: { types: ['qmstart', 'vzstart'], id: text`${made}` },
   }),
   effects: [{ kind: 'starts-guest', node, guest: null }],
-  already: async (pve) => (await pve.guest.find(known(made)))?.status === 'running',
+  isAlreadyDone: async (pve) => (await pve.guest.find(known(made)))?.status === 'running',
   verify: async (pve) => ((await pve.guest.find(known(made)))?.status === 'running' ? null : say('clone.not-running')),
   undo: 'nothing-to-undo',
 })
@@ -120,7 +120,7 @@ export function growDisk({
       parameters: { disk: place, size: `${wanted}G` },
       task: { types: ['resize'], id: text`${made}` },
     }),
-    already: async (pve) => (await size(pve)) >= wanted * gib,
+    isAlreadyDone: async (pve) => (await size(pve)) >= wanted * gib,
     verify: async (pve) => ((await size(pve)) >= wanted * gib ? null : say('template.not-grown')),
     undo: 'nothing-to-undo',
   }

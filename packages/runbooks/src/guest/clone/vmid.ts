@@ -1,8 +1,9 @@
 import type { RunCheck, RunLock } from '@steward/contracts'
-import { block, ok, warn, type Permission, type Step } from '../../define-runbook.ts'
+import { block, ok, warn, type Permission } from '../../define-runbook.ts'
 import { freeVmid } from '../../form/fields.ts'
 import type { BackupNow, PveReader, VmidRange } from '../../pve-reader.ts'
 import { momentOf, say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import type { Known } from '../../text.ts'
 import { made } from './new-guest.ts'
 

@@ -1,9 +1,10 @@
 import { agentIsOn, parseAgent, parseDisks, printProperty } from '@steward/pve-format'
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
-import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { powerStep } from '../power/power.ts'
 import { exists, notATemplate, quorum, unlocked } from '../shared/checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
@@ -95,7 +96,7 @@ function stepsFor(readings: Readings, guest: GuestNow): Step[] {
   const { device } = readings
   const unlessItAnswers = (step: Step): Step => ({
     ...step,
-    already: async (pve) => (await answers(pve, guest)) || ((await step.already?.(pve)) ?? false),
+    isAlreadyDone: async (pve) => (await answers(pve, guest)) || ((await step.isAlreadyDone?.(pve)) ?? false),
   })
   return [
     isSame(readings)
@@ -126,7 +127,7 @@ const insideStep = ({ ostype, vendorData }: Readings, guest: GuestNow): Step => 
     says: say(vendorData ? 'agent.inside-or-vendor' : 'agent.inside'),
     commands: agentCommands({ ostype, vendorData, vmid: guest.vmid }),
   },
-  already: (pve) => answers(pve, guest),
+  isAlreadyDone: (pve) => answers(pve, guest),
   verify: async (pve) => ((await answers(pve, guest)) ? null : say('agent.silent')),
   undo: 'nothing-to-undo',
 })

@@ -1,9 +1,9 @@
 import type { Said } from '@steward/contracts'
 import type { PveAct } from '../../acts.ts'
-import type { Json, Step } from '../../define-runbook.ts'
 import type { GuestNow, PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import type { Text } from '../../text.ts'
+import type { Step } from '../../step.ts'
+import type { Text, Json } from '../../text.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
 import { lineDifferences, linesOf, linesOver, writeLines, type Lines } from './config-change.ts'
 
@@ -41,9 +41,9 @@ export function attachStep(attaching: Attaching): Step {
       return isAsPlanned ? null : say('config.changed')
     },
     capture: async (pve): Promise<Json> => linesOf(await pve.guest.config(guest), Object.keys(others)),
-    again: afterCleanUp(guest),
-    ...(failure && { failure }),
-    unchanged: isGone,
+    retry: afterCleanUp(guest),
+    ...(failure && { explainFailure: failure }),
+    isUnchanged: isGone,
     async verify(pve) {
       if ((await lines(pve)).includes(null)) return say('import.not-attached')
       return (await lineDifferences(pve, guest, others)).length === 0 ? null : say('config.not-so', { keys: 'boot' })
@@ -57,7 +57,7 @@ export function attachStep(attaching: Attaching): Step {
       says: say(guest.kind === 'qemu' ? 'import.detach' : 'hardware.detach', { place: slots.join(', ') }),
       act: (before, now = null) => detachAct(guest, { ...none, ...texts(before) }, now),
       // The undo would delete volumes that were attached in these slots since.
-      over: linesOver(guest, { ...none, ...others }, texts),
+      overwrites: linesOver(guest, { ...none, ...others }, texts),
       verify: async (pve) => ((await isGone(pve)) ? null : say('import.still-attached')),
       effects: () => [{ kind: 'deletes-disks', guest, by: 'undo', keys: slots }],
       untilDone: true,

@@ -1,9 +1,10 @@
 import type { Said } from '@steward/contracts'
 import { bootDevices, printBootOrder, systemDisk } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, type Step } from '../../define-runbook.ts'
+import { block, defineRunbook } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
 import { configBook, configChecks, readChange, type ConfigReadings } from './config.ts'
 import { lineDifferences, linesOf, linesOver, noChange, writeLines } from './config-change.ts'
@@ -63,13 +64,13 @@ export function orderStep(guest: GuestNow, order: string, title: Said): Step {
     id: 'boot',
     title,
     act: writeLines(guest, { boot: order }, null),
-    already: isAsRequested,
+    isAlreadyDone: isAsRequested,
     capture: async (pve) => linesOf(await pve.guest.config(guest), ['boot'])['boot'] ?? null,
     verify: async (pve) => ((await isAsRequested(pve)) ? null : say('config.not-so', { keys: 'boot' })),
     undo: {
       says: say('config.undo'),
       act: (before, digest = null) => writeLines(guest, { boot: typeof before === 'string' ? before : null }, digest),
-      over: linesOver(guest, { boot: order }, (before) => ({ boot: typeof before === 'string' ? before : null })),
+      overwrites: linesOver(guest, { boot: order }, (before) => ({ boot: typeof before === 'string' ? before : null })),
       verify: async (pve) => ((await isAsRequested(pve)) ? say('config.not-so', { keys: 'boot' }) : null),
     },
   }

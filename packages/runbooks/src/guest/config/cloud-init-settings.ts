@@ -1,10 +1,11 @@
 import { isOn, keysOf, parseProperty, plainAddress, withOption, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { block, defineRunbook, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, warn } from '../../define-runbook.ts'
 import * as field from '../../form/fields.ts'
 import { wrong } from '../../form/form.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import {
   addressChecks,
   addressLocks,
@@ -114,7 +115,7 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
   input: Input,
   form: { title: 'cloudinit.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ ip }) => addressLocks([ip]),
+  locks: ({ ip }) => addressLocks([ip]),
   async read(wanted, pve) {
     const readings = await readGuest(wanted.vmid, pve)
     const { guest } = readings
@@ -203,7 +204,7 @@ function settingsStep(guest: GuestNow, readings: ChangeReadings, password: Wante
   return {
     ...step,
     // It is not possible to read whether the password is the same as before.
-    already: async () => false,
+    isAlreadyDone: async () => false,
     act: step.act?.kind === 'pve' ? withPassword(step.act, password) : step.act,
     change: [...(step.change ?? []), { what: 'cipassword', from: null, to: '••••••' }],
     async verify(pve, before) {

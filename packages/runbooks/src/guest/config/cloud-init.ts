@@ -1,9 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { exists, quorum, unlocked } from '../shared/checks.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
@@ -59,7 +60,7 @@ export const writeStep = (guest: GuestNow): Step => ({
     node: guest.node,
     shell: ['qm', 'cloudinit', 'update', String(guest.vmid)],
   }),
-  again: afterCleanUp(guest),
+  retry: afterCleanUp(guest),
   async verify(pve) {
     const waiting = await pve.guest.cloudInitWaiting(guest)
     return waiting.length === 0 ? null : say('cloudinit.still-waits', { keys: waiting.join(', ') })

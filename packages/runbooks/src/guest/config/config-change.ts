@@ -14,11 +14,12 @@ import {
 } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, type Json, type Permission, type Step, warn, type OverwrittenSettings } from '../../define-runbook.ts'
+import { block, type Permission, warn } from '../../define-runbook.ts'
 import { containsPrivateKey } from '../../form/private-key.ts'
 import type { ConfigNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { path, type Text } from '../../text.ts'
+import type { Step, OverwrittenSettings } from '../../step.ts'
+import { path, type Text, type Json } from '../../text.ts'
 import { plainText } from '../clone/new-guest.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
 import { bridgeNeeds, unlike } from '../shared/vm-privileges.ts'
@@ -178,7 +179,7 @@ export function changeStep(guest: GuestNow, readings: ChangeReadings, { isFirst 
     title: say('config.step'),
     act: writeLines(guest, wanted, digest),
     change: keys.flatMap((key) => shownChange(key, planned[key] ?? null, wanted[key] ?? null)),
-    already: async (pve) => (await check(pve, wanted)) === null,
+    isAlreadyDone: async (pve) => (await check(pve, wanted)) === null,
     async guard(pve) {
       const isAsPlanned = isFirst
         ? (await pve.guest.config(guest)).digest === digest
@@ -186,11 +187,11 @@ export function changeStep(guest: GuestNow, readings: ChangeReadings, { isFirst 
       return isAsPlanned ? null : say('config.changed')
     },
     capture: async (pve): Promise<Json> => linesOf(await pve.guest.config(guest), keys),
-    again: afterCleanUp(guest),
+    retry: afterCleanUp(guest),
     verify: (pve) => check(pve, wanted),
     // PVE saves the setting for the next start, which will fail for the same reason.
-    refuted: (words) => notPlugged.test(words),
-    failure: ({ words }) => {
+    isFinalFailure: (words) => notPlugged.test(words),
+    explainFailure: ({ words }) => {
       const [, key = '', reason = ''] = notPlugged.exec(words) ?? []
       return key === '' ? null : say('config.not-plugged', { key, words: reason })
     },
@@ -203,7 +204,7 @@ export function changeStep(guest: GuestNow, readings: ChangeReadings, { isFirst 
       says: say('config.undo'),
       act: (before, now = null) => writeLines(guest, textsOf(before), now),
       verify: (pve, before) => check(pve, textsOf(before)),
-      over: linesOver(guest, wanted, textsOf),
+      overwrites: linesOver(guest, wanted, textsOf),
     },
   }
 }

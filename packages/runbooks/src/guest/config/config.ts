@@ -102,11 +102,11 @@ function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']):
 /** The shared parts of all runbooks that consist of one change of a configuration. */
 export function configBook<Input extends { vmid: number }>(): Omit<
   Runbook<Input, ConfigReadings>,
-  'id' | 'input' | 'read' | 'title'
+  'id' | 'input' | 'read' | 'stored' | 'title'
 > {
   return {
     subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-    holds: (_, readings) => addressLocks(newAddresses(readings)),
+    locks: (_, readings) => addressLocks(newAddresses(readings)),
     checks: (_, readings) => configChecks(readings),
     steps: (_, readings) => [changeStep(present(readings), readings)],
     impact: (_, { guest, wanted }) => ({

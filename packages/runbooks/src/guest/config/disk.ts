@@ -2,12 +2,13 @@ import type { RunCheck, Said } from '@steward/contracts'
 import { agentIsOn, isHostPath, parseDisk, sizeText, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Step } from '../../define-runbook.ts'
+import { block, defineRunbook, ok } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { disk as diskField, guest as guestField, size } from '../../form/fields.ts'
 import type { FileSystemNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { shellWord } from '../../shell-words.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
@@ -111,10 +112,10 @@ export const growthSteps = (guest: GuestNow, { disk, gib }: Growth, before: Grow
       takesSpace({ node: guest.node, storage: before.storage }, 'growth', (gib - (before.size ?? gib)) * gibibyte),
     ],
     change: [{ what: disk, from: before.size === null ? '?' : sizeText(before.size * gibibyte), to: `${gib} GiB` }],
-    already: async (pve) => (await sizeNow(pve, guest, disk)) === gib,
+    isAlreadyDone: async (pve) => (await sizeNow(pve, guest, disk)) === gib,
     verify: async (pve) => ((await sizeNow(pve, guest, disk)) === gib ? null : say('disk.not-grown')),
-    unchanged: async (pve) => (await sizeNow(pve, guest, disk)) === before.size,
-    again: afterCleanUp(guest),
+    isUnchanged: async (pve) => (await sizeNow(pve, guest, disk)) === before.size,
+    retry: afterCleanUp(guest),
     remark: (pve, upid) => notGrownInside(guest, pve, upid),
     undo: { notPossible: say('disk.undo') },
   },

@@ -2,10 +2,11 @@ import type { RunCheck } from '@steward/contracts'
 import { isAtLeast, ownValue } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { guest, node, storage } from '../../form/fields.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { deviceProblemChecks, readCards, type DeviceProblem } from '../config/network-devices.ts'
 import { endAct } from '../power/end-task.ts'
@@ -217,9 +218,9 @@ export function migrateStep(
         ? []
         : spaceFor(disks?.volumes ?? allowed?.localDisks ?? [], { target, storage })),
     ],
-    already: async (pve) => (await pve.guest.find(vmid))?.node === target,
+    isAlreadyDone: async (pve) => (await pve.guest.find(vmid))?.node === target,
     guard: (pve) => stillThere(pve, guest),
-    again: afterCleanUp(guest),
+    retry: afterCleanUp(guest),
     async verify(pve) {
       const now = await pve.guest.find(vmid)
       if (!now) return say('migrate.nowhere')
@@ -234,14 +235,15 @@ export function migrateStep(
         ? null
         : say('engine.node-offline', { node: target })
     },
-    async unchanged(pve) {
+    async isUnchanged(pve) {
       const now = await pve.guest.find(vmid)
       return now !== null && now.node === node && now.lock === null && now.status === guest.status
     },
     // After a join or a reinstallation, some nodes may lack the keys of others.
-    failure: ({ words }) => (words.includes('using public key') ? say('migrate.no-ssh', { node, target }) : null),
+    explainFailure: ({ words }) =>
+      words.includes('using public key') ? say('migrate.no-ssh', { node, target }) : null,
     waitSec: guest.ha.managed ? 600 : 60,
-    stop: (upid) => endAct(node, upid),
+    stopTask: (upid) => endAct(node, upid),
     undo: { notPossible: say('migrate.undo', { node }) },
   }
 }

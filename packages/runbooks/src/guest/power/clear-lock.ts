@@ -1,10 +1,11 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type Act } from '../../acts.ts'
-import { block, defineRunbook, ok, type NextRun, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
 import type { GuestNow, NodeLife, PveReader } from '../../pve-reader.ts'
 import { declaredOff, isGone, offCheck } from '../../repair/off.ts'
 import { say, type RunKey } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { exists, lockFileChecks, quorum } from '../shared/checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
@@ -55,7 +56,7 @@ export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>
   steps: (_, readings) => [clearStep(readings, present(readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: (_, readings) => declarationOf(readings)?.text ?? null,
-  declares: (_, readings) => declarationOf(readings)?.says ?? null,
+  declaration: (_, readings) => declarationOf(readings)?.says ?? null,
   needs: () => [],
   next: ({ vmid }, readings) => followUps(vmid, readings),
 })
@@ -194,7 +195,7 @@ export function clearStep(readings: LockReadings, guest: GuestNow): Step {
     title: say(lock === 'mounted' ? 'lock.step-unmount' : 'lock.step-clear'),
     act: clearAct(readings, guest),
     change: [{ what: 'lock', from: lock, to: null }],
-    already: async (pve) => !(await pve.guest.find(vmid))?.lock,
+    isAlreadyDone: async (pve) => !(await pve.guest.find(vmid))?.lock,
     guard: lock === 'mounted' ? (pve) => sameLock(pve, guest) : (pve) => proveAgain(pve, readings),
     verify: async (pve) => ((await pve.guest.find(vmid))?.lock ? say('lock.still-there') : null),
     undo: { notPossible: say('lock.undo') },
@@ -243,7 +244,7 @@ function followUps(vmid: number, { guest, openSnapshot, newestSnapshot }: LockRe
       ? []
       : [
           {
-            runbook: 'guest-snapshot-delete',
+            runbook: 'guest-snapshot-delete' as const,
             input: { vmid, name: openSnapshot, force: true },
             title: say('snapshot.title-delete', { ...name, snapshot: openSnapshot }),
           },
@@ -252,16 +253,28 @@ function followUps(vmid: number, { guest, openSnapshot, newestSnapshot }: LockRe
       ? []
       : [
           {
-            runbook: 'guest-rollback',
+            runbook: 'guest-rollback' as const,
             input: { vmid, name: rollback, start: false },
             title: say('snapshot.title-rollback', { ...name, snapshot: rollback }),
           },
         ]),
     ...(left
-      ? [{ runbook: 'guest-power', input: { vmid, action: 'stop' }, title: say('power.title-stop', name) }]
+      ? [
+          {
+            runbook: 'guest-power' as const,
+            input: { vmid, action: 'stop' as const },
+            title: say('power.title-stop', name),
+          },
+        ]
       : []),
     ...(starts
-      ? [{ runbook: 'guest-power', input: { vmid, action: 'start' }, title: say('power.title-start', name) }]
+      ? [
+          {
+            runbook: 'guest-power' as const,
+            input: { vmid, action: 'start' as const },
+            title: say('power.title-start', name),
+          },
+        ]
       : []),
   ]
 }

@@ -1,9 +1,10 @@
 import type { RunCheck, RunImpact, Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type PveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type NextRun, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, type NextRun, warn } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say, type RunKey } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { exists, notSelf } from '../shared/checks.ts'
 import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
@@ -53,7 +54,7 @@ const mayConcern = (task: LiveTask, vmid: number): boolean =>
 export const guestEndTask = defineRunbook<Wanted, Readings>({
   id: 'guest-end-task',
   input: Input,
-  overtakes: ['guest-power', 'guest-backup', 'guest-migrate'],
+  replaces: ['guest-power', 'guest-backup', 'guest-migrate'],
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readTask,
   title: ({ vmid, upid }, { guest }) =>
@@ -129,7 +130,7 @@ function endStep({ node, task, politely }: Readings, upid: string): Step {
     id: 'end',
     title: say('end.step', { type: task?.type ?? '?' }),
     act: politely ? stopBackup(node) : endAct(node, upid),
-    already: async (pve) => !(await isAlive(pve)),
+    isAlreadyDone: async (pve) => !(await isAlive(pve)),
     verify: async (pve) => ((await isAlive(pve)) ? say('end.still-lives') : null),
     waitSec: 30,
     undo: { notPossible: say('end.undo') },

@@ -2,9 +2,10 @@ import type { RunCheck, Said } from '@steward/contracts'
 import { agentIsOn, isAtLeast } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { exists, lockFileChecks } from '../shared/checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
@@ -41,7 +42,7 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-rescue',
   rights: [{ privilege: 'VM.PowerMgmt' }],
   input: Input,
-  overtakes: ['guest-power', 'guest-agent'],
+  replaces: ['guest-power', 'guest-agent'],
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: readForceStop,
   title: ({ vmid }, { guest }) => say('rescue.title', titleParams(vmid, guest)),
@@ -74,14 +75,20 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
     ...(after === 'off'
       ? [
           {
-            runbook: 'guest-power',
-            input: { vmid, action: 'start' },
+            runbook: 'guest-power' as const,
+            input: { vmid, action: 'start' as const },
             title: say('power.title-start', titleParams(vmid, guest)),
           },
         ]
       : []),
     ...(guest?.kind === 'qemu' && !agentOn
-      ? [{ runbook: 'guest-agent', input: { vmid }, title: say('rescue.next-agent', titleParams(vmid, guest)) }]
+      ? [
+          {
+            runbook: 'guest-agent' as const,
+            input: { vmid },
+            title: say('rescue.next-agent', titleParams(vmid, guest)),
+          },
+        ]
       : []),
   ],
 })
@@ -177,7 +184,7 @@ const endTask = ({ node }: GuestNow, waiting: LiveTask): Step => ({
   id: 'end-task',
   title: say('rescue.step-end-task'),
   act: endAct(node, waiting.upid),
-  already: async (pve) => !(await isAlive(pve, node, waiting)),
+  isAlreadyDone: async (pve) => !(await isAlive(pve, node, waiting)),
   verify: async (pve) => ((await isAlive(pve, node, waiting)) ? say('rescue.still-waits') : null),
   undo: { notPossible: say('rescue.undo') },
 })

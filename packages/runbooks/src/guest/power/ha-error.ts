@@ -1,11 +1,12 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { isGone } from '../../repair/off.ts'
 import { placed } from '../../repair/start-elsewhere.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { exists, quorum } from '../shared/checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
@@ -21,7 +22,7 @@ export const haClearError = defineRunbook<Wanted, GuestReadings>({
   id: 'ha-clear-error',
   rights: [{ privilege: 'Sys.Console' }],
   input: Input,
-  overtakes: ['guest-power'],
+  replaces: ['guest-power'],
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
     const guest = await onOfflineNode(pve, vmid)
@@ -73,7 +74,7 @@ const disableStep = (guest: GuestNow): Step => ({
   title: say('ha-error.step-disable'),
   act: setState(guest, 'disabled'),
   change: [{ what: 'state', from: 'error', to: 'disabled' }],
-  already: async (pve) => (await stateOf(pve, guest.vmid)) !== 'error',
+  isAlreadyDone: async (pve) => (await stateOf(pve, guest.vmid)) !== 'error',
   verify: async (pve) => ((await stateOf(pve, guest.vmid)) === 'error' ? say('ha-error.still') : null),
   waitSec: 60,
   undo: { notPossible: say('ha-error.undo') },
@@ -92,7 +93,7 @@ function wantedStep(guest: GuestNow, wanted: Wanted['wanted']): Step {
     change: [{ what: 'state', from: 'disabled', to: wanted }],
     // A disabled guest is also off, but HA would not keep it off after a node has restarted.
     ...(wanted === 'started' && {
-      already: async (pve: PveReader) => {
+      isAlreadyDone: async (pve: PveReader) => {
         const now = await find(pve, vmid)
         return now !== null && isAsRequested(now)
       },

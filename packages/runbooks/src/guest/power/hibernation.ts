@@ -1,9 +1,10 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { exists, quorum } from '../shared/checks.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
@@ -71,8 +72,8 @@ function discardStep({ digest, volume }: Readings, { node, vmid, kind }: GuestNo
       { what: 'lock', from: 'suspended', to: null },
     ],
     // If it was started meanwhile, its memory was restored, and there is nothing to discard.
-    already: async (pve) => !(await isHibernated(pve)),
-    again: afterCleanUp({ node, vmid }),
+    isAlreadyDone: async (pve) => !(await isHibernated(pve)),
+    retry: afterCleanUp({ node, vmid }),
     verify: async (pve) => ((await isHibernated(pve)) ? say('lock.still-there') : null),
     undo: { notPossible: say('hibernation.undo') },
   }

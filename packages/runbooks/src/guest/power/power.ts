@@ -1,11 +1,12 @@
-import { shutdownPatienceSec, type RunCheck, type RunImpact, type Said } from '@steward/contracts'
+import { type RunRequest, shutdownPatienceSec, type RunCheck, type RunImpact, type Said } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct, type ActValue, type PveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Json, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace, type Effect, type StartsGuest } from '../../effects/effect.ts'
 import type { GuestNow, LiveTask, PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say, type RunKey } from '../../say.ts'
-import { path } from '../../text.ts'
+import type { Step } from '../../step.ts'
+import { path, type Json } from '../../text.ts'
 import { configLockChecks, exists, lockFileChecks, notATemplate, quorum } from '../shared/checks.ts'
 import { heldByCleanUp } from '../shared/lock-file.ts'
 import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
@@ -154,7 +155,7 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
     const guest = present(readings)
     const step = powerStep(action, guest, willStart(action, guest) ? { config: 'present' } : {})
     // Steward cannot see itself paused.
-    return [readings.self && action === 'pause' ? { ...step, byTask: true, verify: async () => null } : step]
+    return [readings.self && action === 'pause' ? { ...step, provenByTask: true, verify: async () => null } : step]
   },
   effects: (_, { guest, state }) =>
     guest && state ? [takesSpace({ node: guest.node, storage: state.storage }, 'memory', guest.memory)] : [],
@@ -174,7 +175,7 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
           },
         ]
       : [],
-  otherwise: ({ vmid, action }, { guest }) =>
+  alternatives: ({ vmid, action }, { guest }) =>
     action === 'shutdown' || action === 'reboot'
       ? [
           {
@@ -277,7 +278,7 @@ function stateFits(action: PowerAction, readings: Readings, guest: GuestNow): Ru
 }
 
 /** The action that other messages call “Use Stop”. */
-export const stopOf = (vmid: number) => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } })
+export const stopOf = (vmid: number): RunRequest => ({ runbook: 'guest-power', input: { vmid, action: 'stop' } })
 
 /** If the process does not respond, PVE waits 60 s for it and 10 s after SIGTERM before it kills the process. */
 const frozen = (action: PowerAction, { vmid }: GuestNow): RunCheck[] =>
@@ -338,23 +339,23 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
     title: say(`power.title-${action}`, titleParams(vmid, guest)),
     act: powerAct(way, guest),
     effects: effectsOf(action, guest, start),
-    already: async (pve) => {
+    isAlreadyDone: async (pve) => {
       if (action === 'reboot' || action === 'reset') return false
       const now = await pve.guest.find(vmid)
       return now !== null && way.reached(now, { uptime: 0, at: 0 }, pve.now())
     },
     guard: (pve) => stillThere(pve, guest),
     capture: async (pve) => ({ uptime: (await pve.guest.find(vmid))?.uptime ?? 0, at: pve.now() }),
-    ...(action === 'reset' && { once: say('power.once-reset') }),
-    ...(action === 'reboot' && { once: say('power.once-reboot') }),
-    again: (end, pve, before) => sentTooEarly({ end, pve, before, node, vmid }),
+    ...(action === 'reset' && { neverRepeat: say('power.once-reset') }),
+    ...(action === 'reboot' && { neverRepeat: say('power.once-reboot') }),
+    retry: (end, pve, before) => sentTooEarly({ end, pve, before, node, vmid }),
     // A failed hibernation leaves a lock, and a container is already off when its restart fails.
     atomic: action !== 'hibernate' && !(action === 'reboot' && kind === 'lxc'),
-    async unchanged(pve) {
+    async isUnchanged(pve) {
       const now = await pve.guest.find(vmid)
       return now !== null && now.status === guest.status && now.lock === guest.lock && now.uptime >= guest.uptime
     },
-    failure({ words }) {
+    explainFailure({ words }) {
       const gone = /volume '([^']+:iso\/[^']+)' does not exist/.exec(words)?.[1]
       if (gone !== undefined) return say('power.no-media', { volid: gone, node })
       const volid = /volume '([^']+)' does not exist/.exec(words)?.[1]
@@ -381,7 +382,11 @@ export function powerStep(action: PowerAction, guest: GuestNow, start: StartOpti
     waitSec: guest.ha.managed ? 180 : action === 'reboot' ? 60 : 20,
     undo: way.undo,
     ...((action === 'shutdown' || action === 'stop') && {
-      leaves: { how: 'off', name: guest.name, is: async (pve) => (await pve.guest.find(vmid))?.status === 'stopped' },
+      leavesGuest: {
+        how: 'off',
+        name: guest.name,
+        is: async (pve) => (await pve.guest.find(vmid))?.status === 'stopped',
+      },
     }),
   }
 }

@@ -1,7 +1,7 @@
 import type { Said } from '@steward/contracts'
-import type { Step } from '../../define-runbook.ts'
 import type { PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 
 type Place = { node: string; vmid: number }
 
@@ -21,6 +21,6 @@ export async function heldByCleanUp(
 
 /** For steps whose request fails before it has changed anything while the lock file is held. */
 export const afterCleanUp =
-  (place: Place): NonNullable<Step['again']> =>
+  (place: Place): NonNullable<Step['retry']> =>
   (end, pve) =>
     heldByCleanUp(end, pve, place)

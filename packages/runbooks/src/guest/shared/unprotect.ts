@@ -1,8 +1,8 @@
 import type { GuestKind, Said } from '@steward/contracts'
 import { isEnabled } from '@steward/pve-format'
-import type { Step } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { call } from '../../template/calls.ts'
 import type { Text } from '../../text.ts'
 
@@ -17,7 +17,7 @@ export function unprotectStep({ kind, node, vmid, configPath }: Subject, title: 
     id: 'unprotect',
     title,
     act: call('PUT', configPath, { node, parameters: { delete: 'protection' } }),
-    already: isFree,
+    isAlreadyDone: isFree,
     verify: async (pve) => ((await isFree(pve)) ? null : say('template.changed', { option: 'protection' })),
     undo: 'nothing-to-undo',
   }

@@ -1,10 +1,11 @@
 import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, warn, type Step } from '../../define-runbook.ts'
+import { block, defineRunbook, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effects/effect.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { powerStep } from '../power/power.ts'
 import { exists, quorum, unlocked } from '../shared/checks.ts'
@@ -139,7 +140,7 @@ function withHaState(step: Step, { vmid }: GuestNow, wanted: 'started' | 'stoppe
   const stateOf = async (pve: PveReader) => (await pve.guest.find(vmid))?.ha.state ?? '?'
   return {
     ...step,
-    already: async (pve) => (await step.already?.(pve)) === true && (await stateOf(pve)) === wanted,
+    isAlreadyDone: async (pve) => (await step.isAlreadyDone?.(pve)) === true && (await stateOf(pve)) === wanted,
     async verify(pve, before) {
       const problem = await step.verify(pve, before)
       const state = await stateOf(pve)
@@ -159,10 +160,11 @@ function rollbackStep(guest: GuestNow, { name, start }: Omit<Input, 'vmid'>, mor
       task: tasksOf(guest, 'qmrollback', 'vzrollback'),
     }),
     effects: [{ kind: 'rolls-back-snapshot', guest, name }, ...more],
-    once: say('snapshot.once-rollback'),
-    stake: guestStake(guest),
-    again: afterCleanUp(guest),
-    failure: ({ words }) => (/is not most recent snapshot/.test(words) ? say('snapshot.newer-on-storage') : null),
+    neverRepeat: say('snapshot.once-rollback'),
+    targetState: guestStake(guest),
+    retry: afterCleanUp(guest),
+    explainFailure: ({ words }) =>
+      /is not most recent snapshot/.test(words) ? say('snapshot.newer-on-storage') : null,
     async verify(pve) {
       const now = await pve.guest.find(guest.vmid)
       if (!now || now.lock === 'rollback') return say('snapshot.rollback-unfinished')
@@ -189,7 +191,7 @@ function replicateStep(guest: GuestNow, { id, target }: Pick<ReplicationNow, 'id
       node: guest.node,
       shell: ['pvesr', 'schedule-now', id],
     }),
-    already: async () => false,
+    isAlreadyDone: async () => false,
     capture: syncedAt,
     verify: async (pve, before) =>
       (await syncedAt(pve)) > Number(before) ? null : say('snapshot.not-replicated', { target }),

@@ -2,11 +2,12 @@ import type { RunCheck } from '@steward/contracts'
 import { isSnapshotName, parseDisks, suggestSnapshotName } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
-import { block, defineRunbook, ok, type Step, warn } from '../../define-runbook.ts'
+import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { guest as guestField, text, toggle } from '../../form/fields.ts'
 import { wrong } from '../../form/form.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { momentOf, say } from '../../say.ts'
+import type { Step } from '../../step.ts'
 import { path } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
 import { readGoneDisks } from '../power/next-start.ts'
@@ -162,11 +163,11 @@ function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Ta
       task: tasksOf(guest, 'qmsnapshot', 'vzsnapshot'),
     }),
     effects: [{ kind: 'takes-snapshot', guest }],
-    already: (pve) => isWhole(pve, guest, name),
+    isAlreadyDone: (pve) => isWhole(pve, guest, name),
     ...(readAt !== undefined && {
       guard: async (pve: PveReader) => (pve.now() > readAt + within ? say('snapshot.too-late') : null),
     }),
-    again: afterCleanUp(guest),
+    retry: afterCleanUp(guest),
     verify: async (pve) => ((await isWhole(pve, guest, name)) ? null : say('snapshot.not-there')),
     undo: {
       says: say('snapshot.undo-take'),
@@ -174,7 +175,7 @@ function takeStep(guest: GuestNow, { name, description, memory, within = 0 }: Ta
       effects: () => [{ kind: 'deletes-snapshot', guest }],
       verify: async (pve) => ((await isThere(pve, guest, name)) ? say('snapshot.still-there') : null),
       // Another snapshot may have been taken under this name since.
-      over: {
+      overwrites: {
         now: async (pve) => ({ [name]: takenAt(await pve.guest.snapshots(guest), name) }),
         wrote: {},
         back: () => ({}),
@@ -223,19 +224,19 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
         title: say('snapshot.step-delete'),
         act: deleteAct(guest, name, force),
         effects: [{ kind: 'deletes-snapshot', guest }],
-        failure: ({ words }) =>
+        explainFailure: ({ words }) =>
           /needed by replication job/.test(words) ? say('snapshot.needed-by-replication') : null,
-        already: async (pve) => !(await isThere(pve, guest, name)),
-        stake: {
+        isAlreadyDone: async (pve) => !(await isThere(pve, guest, name)),
+        targetState: {
           says: say('snapshot.other', { snapshot: name }),
           async now(pve) {
             const is = takenAt(await pve.guest.snapshots(guest), name)
             return is === null ? null : { is, by: null }
           },
         },
-        again: afterCleanUp(guest),
+        retry: afterCleanUp(guest),
         verify: async (pve) => ((await isThere(pve, guest, name)) ? say('snapshot.still-there') : null),
-        unchanged: (pve) => isWhole(pve, guest, name),
+        isUnchanged: (pve) => isWhole(pve, guest, name),
         undo: { notPossible: say('snapshot.undo-delete') },
       },
     ]

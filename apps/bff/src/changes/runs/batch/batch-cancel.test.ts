@@ -1,3 +1,4 @@
+import { uncheckedRequest } from '@steward/contracts'
 import type { RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { AppError } from '../../../http/app-error.ts'
@@ -24,7 +25,11 @@ test('a part that is cancelled while it is being planned is left out and does no
     },
     stopping: () => false,
   }
-  const runs = ['a', 'b', 'c'].map((id) => ({ id, runbook: 'guest-clone', input: {}, lanes: ['ash'] }))
+  const runs = ['a', 'b', 'c'].map((id) => ({
+    id,
+    ...uncheckedRequest({ runbook: 'guest-clone', input: {} }),
+    lanes: ['ash'],
+  }))
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   await executeMany(record, { runs, atOnce: 4 }, deps as unknown as ManyDeps)
   expect(notes).toEqual(['cancelled'])

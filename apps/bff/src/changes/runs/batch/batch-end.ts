@@ -48,7 +48,7 @@ export async function countAgain(part: RunRecord, { store, findCluster }: Pick<M
   const parent = part.parent === null ? null : await store.find(part.cluster, part.parent)
   if (!parent || !['partly', 'cancelled'].includes(parent.record.state)) return
   const { record } = parent
-  const total = findRunbook(record.runbook)?.parts?.(record.input, record.facts).runs.length
+  const total = findRunbook(record.runbook)?.batch?.(record.input, record.facts).runs.length
   if (total === undefined) return
   Object.assign(record, verdictOf({ record, parts: await store.childrenOf(record.id), total }))
   await store.save(record)

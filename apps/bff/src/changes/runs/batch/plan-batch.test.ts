@@ -1,3 +1,4 @@
+import { uncheckedRequest } from '@steward/contracts'
 import type { RunPlan } from '@steward/contracts'
 import { findRunbook, manyId, say } from '@steward/runbooks'
 import { expect, test } from 'vitest'
@@ -27,7 +28,7 @@ test('a plan for many guests distinguishes guests that other runs use from those
   const judged = (...against: Partial<RunPlan>[]) => {
     const parts = against.map((one, at) => {
       const plan = planOf(100 + at, one)
-      return { plan, part: { runbook: plan.runbook, input: plan.input, lanes: [] } }
+      return { plan, part: { ...uncheckedRequest(plan), lanes: [] } }
     })
     const input = { runs: [], perNode: 4 }
     const whole = { book, own: planOf(0, {}), input, facts: null, atOnce: 4 }
@@ -40,7 +41,7 @@ test('a plan for many guests distinguishes guests that other runs use from those
 
 test('backups of one node are made one by one, as PVE always does', () => {
   const fanOut = (...books: string[]) =>
-    findRunbook(manyId)?.parts?.({ runs: books.map((runbook) => ({ runbook, input: {} })), perNode: 4 }, null).atOnce
+    findRunbook(manyId)?.batch?.({ runs: books.map((runbook) => ({ runbook, input: {} })), perNode: 4 }, null).atOnce
   expect(fanOut('guest-backup', 'guest-backup')).toBe(1)
   expect(fanOut('guest-backup', 'guest-power')).toBe(4)
 })

@@ -110,8 +110,8 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     if (!(await deps.mayBegin({ record, plan }))) return
     const book = findRunbook(record.runbook)
     if (!book) throw new Error(`no runbook ${record.runbook}`)
-    if (book.parts) {
-      await executeMany(record, book.parts(record.input, record.facts), {
+    if (book.batch) {
+      await executeMany(record, book.batch(record.input, record.facts), {
         ...deps,
         stopping: () => stopping || overtaken.signal.aborted,
         startPart: (parent, part) =>

@@ -39,7 +39,7 @@ import { missingOf, needIn } from './missing.ts'
 import { forOverride, refuseOverride, withOverrideKeys } from './override.ts'
 
 /** `override`: keys of the blocks that the user overrides. */
-export type RunRequest = { runbook: string; input: unknown; override?: readonly string[] | undefined }
+export type PlanRequest = { runbook: string; input: unknown; override?: readonly string[] | undefined }
 /** A plan with the data that is stored when it is started. */
 export type Made = {
   plan: RunPlan
@@ -53,7 +53,7 @@ export type Made = {
 }
 
 /** Makes plans: reads, checks and lists, but never changes anything. */
-export type Planner = (person: Person, wanted: RunRequest, shared?: SharedGuests) => Promise<Made>
+export type Planner = (person: Person, wanted: PlanRequest, shared?: SharedGuests) => Promise<Made>
 
 type Deps = {
   clock: Clock
@@ -95,7 +95,7 @@ export function createPlanner({
   async function busyWith(cluster: string, holds: readonly RunLock[], book: Runbook): Promise<number | null> {
     const id = await store.busy(cluster, holds)
     const other = id === null ? null : await store.find(cluster, id)
-    return other && book.overtakes?.includes(other.record.runbook) ? null : id
+    return other && book.replaces?.includes(other.record.runbook) ? null : id
   }
 
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
@@ -116,7 +116,7 @@ export function createPlanner({
 
   async function planOne(
     person: Person,
-    { runbook, input, override: overrides = [] }: RunRequest,
+    { runbook, input, override: overrides = [] }: PlanRequest,
     { shared, hasSiblings = false }: { shared?: SharedGuests | undefined; hasSiblings?: boolean },
   ): Promise<Omit<Made, 'since'>> {
     const { cluster, user } = person
@@ -172,10 +172,10 @@ export function createPlanner({
   async function planPart(
     person: Person,
     part: ChildRun,
-    { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<RunRequest, 'override'>,
+    { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<PlanRequest, 'override'>,
   ) {
     const book = bookOf(part.runbook)
-    if (book.parts)
+    if (book.batch)
       throw new AppError('bad-input', 'A run of many cannot be a part of another one.', {
         reason: { key: 'nested-run' },
       })
@@ -194,15 +194,15 @@ export function createPlanner({
 
   async function planAll(
     person: Person,
-    wanted: RunRequest,
+    wanted: PlanRequest,
     shared: SharedGuests | undefined,
   ): Promise<Omit<Made, 'since'>> {
     const book = bookOf(wanted.runbook)
-    if (!book.parts) return planOne(person, wanted, { shared })
+    if (!book.batch) return planOne(person, wanted, { shared })
     const own = await planOne(person, wanted, {})
     if (own.plan.blocked) return own
     const { input, facts, holds, elsewhere } = own
-    const { runs, atOnce } = book.parts(input, facts)
+    const { runs, atOnce } = book.batch(input, facts)
     const all = createSharedGuests(() => person.cluster.api(person.auth), clock)
     // PVE's list may show a guest's earlier state for up to ten seconds after a task.
     const together = runs.length > handful ? all : { ...all, guest: null, isHandful: true }

@@ -145,7 +145,7 @@ function differenceFrom(record: RunRecord, { hash }: ScheduledStart, made: Made)
   const book = findRunbook(record.runbook)
   if (!book) return say('planned.changed')
   // Child runs are planned when their turn comes; any other run must match the confirmed plan.
-  if (book.parts) return partsOf(record, record.facts) === partsOf(record, made.facts) ? null : say('planned.changed')
+  if (book.batch) return partsOf(record, record.facts) === partsOf(record, made.facts) ? null : say('planned.changed')
   if (made.plan.hash === hash) return null
   if (String(fromPlan(made).record.viaSsh) !== String(record.viaSsh ?? [])) return say('planned.ssh-differs')
   return planDifference(book, record, made)
@@ -154,7 +154,7 @@ type Doubt = Pick<RunCheck, 'says' | 'passes'>
 
 const keyOf = ({ id, level }: RunCheck) => `${level} ${id}`
 const partsOf = ({ runbook, input }: RunRecord, facts: RunRecord['facts']) =>
-  JSON.stringify(findRunbook(runbook)?.parts?.(input, facts).runs ?? [])
+  JSON.stringify(findRunbook(runbook)?.batch?.(input, facts).runs ?? [])
 
 /** Runs without a person who watches, so a new critical problem must be checked first. */
 function newProblem(cluster: Cluster, { at, until }: ScheduledStart): Doubt | null {

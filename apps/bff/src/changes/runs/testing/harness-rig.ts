@@ -19,7 +19,7 @@ import { createRunSecrets } from '../secrets.ts'
 import { toyCopy } from './toy-copy.ts'
 
 /** Every runbook with its own steps, and the sample that uses all features of wizards. */
-export const testedRunbooks: readonly Runbook[] = [...runbooks.filter((book) => !book.parts), toyCopy]
+export const testedRunbooks: readonly Runbook[] = [...runbooks.filter((book) => !book.batch), toyCopy]
 export const findTested = (id: string): Runbook | null => testedRunbooks.find((book) => book.id === id) ?? null
 
 /** One runbook in one simulated world. `prepare` changes the world first, as an event of the simulator. */

@@ -58,7 +58,7 @@ const nameOf = ({ runbook, input, scenario }: Case) => `${runbook} ${JSON.string
 const hasOnce = (record: RunRecord) =>
   findTested(record.runbook)
     ?.steps(record.input, record.facts, knownTo(record))
-    .some((step) => step.once !== undefined) ?? false
+    .some((step) => step.neverRepeat !== undefined) ?? false
 
 describe.concurrent.each(cases.map((one) => [nameOf(one), one] as const))('%s', (_, one) => {
   test('succeeds, and each step can be repeated', () =>

@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import {
   advance,
   chooseConfirm,
@@ -74,7 +75,7 @@ export async function play(rig: Rig, one: Case, trial: Trial): Promise<Outcome> 
   const planned = await makePlan(book, input, pve)
   const against = planned.checks.filter((check) => check.level === 'block')
   if (against.length > 0) throw new Error(`blocked: ${JSON.stringify(against)}`)
-  const disk = { text: JSON.stringify(newRecord(one.runbook, input, { ...planned, at: seconds(rig.clock) })) }
+  const disk = { text: JSON.stringify(newRecord(book.id, input, { ...planned, at: seconds(rig.clock) })) }
   const counts = { writes: 0, saves: 0, tasks: 0 }
   const record = (): RunRecord => JSON.parse(disk.text)
 
@@ -118,7 +119,7 @@ function again(record: RunRecord): RunRecord {
 const hasFound = ({ intent, outputs = {} }: StepRecord) => intent === null && Object.keys(outputs).length > 0
 
 function newRecord(
-  runbook: string,
+  runbook: RunbookId,
   input: Json,
   { facts, steps, at }: { facts: Json; steps: readonly { id: string }[]; at: number },
 ): RunRecord {

@@ -25,7 +25,7 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Facts>({
   id: 'toy-copy',
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ there, note }) => [
+  locks: ({ there, note }) => [
     { kind: 'guest', id: String(note), ...('cluster' in there && { cluster: there.cluster }) },
   ],
   async read({ vmid, there, note }, pve) {
@@ -64,7 +64,7 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Facts>({
           task: { types: ['qmclone'], id: String(vmid) },
         }),
         effects: [{ kind: 'takes-space', node, storage: 'local-lvm', use: 'copy', bytes: null }],
-        already: async (pve) => (await pve.guest.find(known(made)))?.lock === null,
+        isAlreadyDone: async (pve) => (await pve.guest.find(known(made)))?.lock === null,
         verify: async (pve) => ((await pve.guest.find(known(made)))?.lock === null ? null : says('no-copy')),
         undo: {
           says: says('destroy'),

@@ -1,3 +1,4 @@
+import { uncheckedRequest } from '@steward/contracts'
 import { defineRunbook, later, output, path, pveAct, text, type PveReader, type Runbook } from '@steward/runbooks'
 import * as z from 'zod'
 
@@ -77,18 +78,17 @@ const toyFleet = defineRunbook<Fleet, null>({
   id: 'toy-fleet',
   input: z.object({ vmid: Vmid, node: z.string(), vmids: z.array(Vmid) }),
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  holds: ({ vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
+  locks: ({ vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
   read: async () => null,
   title: () => says('fleet'),
   steps: () => [],
-  parts: ({ vmid, vmids, node }) => ({
+  batch: ({ vmid, vmids, node }) => ({
     atOnce: 1,
     runs: [
-      { id: 'first', runbook: 'toy-first', input: { vmid } },
+      { id: 'first', ...uncheckedRequest({ runbook: 'toy-first', input: { vmid } }) },
       ...vmids.map((one) => ({
         id: String(one),
-        runbook: 'toy-clone',
-        input: { source: output('first', 'vmid'), vmid: one },
+        ...uncheckedRequest({ runbook: 'toy-clone', input: { source: output('first', 'vmid'), vmid: one } }),
         after: ['first'],
         forecast: { node },
         lanes: ['source'],

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import type { RunCheck, RunLock, RunImpact, RunLogEntry, RunSubject, Said } from '@steward/contracts'
+import type { RunbookId, RunCheck, RunLock, RunImpact, RunLogEntry, RunSubject, Said } from '@steward/contracts'
 import type { LogLine, RunRecord } from '@steward/runbooks'
 import { isActive, isOver } from '@steward/runbooks'
 import { sql } from 'kysely'
@@ -42,7 +42,7 @@ export type RunStore = {
    */
   planned(since: number): Promise<StoredRun[]>
   /** All stored runs of these runbooks, in all clusters. */
-  ofRunbooks(runbooks: readonly string[]): Promise<RunRecord[]>
+  ofRunbooks(runbooks: readonly RunbookId[]): Promise<RunRecord[]>
   /** Continues the run in another person's name. */
   note(run: number, at: number, user: string, line: LogLine): Promise<void>
   find(cluster: string, id: number): Promise<StoredRun | null>

@@ -8,9 +8,9 @@ export async function planOnly({ rig }: TestContext, wish: Wish): Promise<BuiltP
   const book = findRunbook(wish.runbook)
   if (!book) throw new Error(`no runbook ${wish.runbook}`)
   // The harness opens only runbooks with steps of their own, but any of them gives the same reader.
-  const { pve, input } = await openCase(rig, book.parts ? anyCase : { ...wish, scenario: '' })
+  const { pve, input } = await openCase(rig, book.batch ? anyCase : { ...wish, scenario: '' })
   try {
-    return await makePlan(book, book.parts ? book.input.parse(wish.input) : input, pve)
+    return await makePlan(book, book.batch ? book.input.parse(wish.input) : input, pve)
   } catch (error) {
     if (error instanceof ReadRefused) return null
     throw error

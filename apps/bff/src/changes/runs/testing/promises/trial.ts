@@ -176,7 +176,7 @@ async function singleOf(
   wish: Wish,
 ): Promise<{ one: Wish; parentChecks: BuiltPlan['checks'] } | null> {
   const book = findRunbook(wish.runbook)
-  if (!book?.parts) return { one: wish, parentChecks: [] }
+  if (!book?.batch) return { one: wish, parentChecks: [] }
   const { pve } = await openCase(place.rig, {
     runbook: 'guest-power',
     input: { vmid: 101, action: 'start' },
@@ -185,7 +185,7 @@ async function singleOf(
   const input = book.input.parse(wish.input)
   const { facts, checks } = await makePlan(book, input, pve)
   if (checks.some(({ level }) => level === 'block')) return null
-  const [part] = book.parts(input, facts).runs
+  const [part] = book.batch(input, facts).runs
   // The password is entered again, because it is sealed for one run.
   const typed = (key: string, value: unknown) => (key === 'password' ? 'correct horse' : value)
   const sent: Json = JSON.parse(JSON.stringify(part?.input ?? null, typed))

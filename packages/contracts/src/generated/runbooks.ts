@@ -1,0 +1,101 @@
+// Written by `pnpm generate` from the schemas in packages/runbooks.
+export type RunbookInputs = {
+  'access-put-back': { path: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'backup-job-create': { which?: "all" | "some" | undefined; guests?: ReadonlyArray<number> | undefined; storage: string; days?: "daily" | "sun" | undefined; time: string; recent?: number | undefined; weekly?: number | undefined; monthly?: number | undefined }
+  'backup-restore': { from: string; archive: string; target: string; vmid?: number | undefined; name?: string | undefined; storage?: string | undefined; unique?: boolean | undefined; start?: boolean | undefined }
+  'cluster-create': { name: string; link0: string; link1?: string | undefined }
+  'cluster-expected': { node: string }
+  'cluster-join': { address: string; port?: number | undefined; fingerprint: string; password: string | { secret: string; id: string }; bring?: boolean | undefined; others?: ReadonlyArray<string> | undefined; clusterPassword: string | { secret: string; id: string } }
+  'cluster-update': { guests?: "migrate" | "shutdown" | undefined }
+  'container-create': { node: string; from?: "list" | "file" | undefined; source: string; listed?: string | undefined; file?: string | undefined; name: string; newid?: number | undefined; password?: string | { secret: string; id: string } | undefined; keys?: ReadonlyArray<string> | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; network?: "dhcp" | "fixed" | undefined; address?: string | undefined; gateway?: string | undefined; privileged?: boolean | undefined; nesting?: boolean | undefined; start?: boolean | undefined }
+  'corosync-edit': { members: ReadonlyArray<{ name: string; votes: number; links: { [key: string]: string } }> }
+  'corosync-repair': { node: string }
+  'disk-import': { to?: "new" | "existing" | undefined; vmid?: number | undefined; node?: string | undefined; from?: "file" | "system" | "url" | "guest" | undefined; appliance?: "haos" | "talos" | "freebsd" | "openwrt" | undefined; url?: string | undefined; checksum?: string | undefined; source?: string | undefined; file?: string | undefined; of?: number | undefined; disk?: string | undefined; storage: string; name?: string | undefined; newid?: number | undefined; system?: "linux" | "windows" | "other" | undefined; cores?: number | undefined; memory?: number | undefined; firmware?: "auto" | "bios" | "uefi" | "secure-boot" | undefined; kvm?: boolean | undefined; bridge?: string | undefined; gib?: number | undefined; bus?: "auto" | "scsi" | "virtio" | "sata" | "ide" | undefined; boot?: boolean | undefined; unpackOn?: string | undefined }
+  'guest-agent': { vmid: number }
+  'guest-backup': { vmid: number; storage: string; mode?: "snapshot" | "suspend" | "stop" | undefined }
+  'guest-boot-order': { vmid: number; disk?: string | null | undefined }
+  'guest-cd': { vmid: number; drive?: string | undefined; media?: "iso" | "none" | undefined; source?: string | undefined; file?: string | undefined; boot?: boolean | undefined }
+  'guest-clear-lock': { vmid: number }
+  'guest-clone': { vmid: number; newid: number; name: string; full?: { storage: string | null; format?: "qcow2" | undefined } | undefined; target?: string | undefined; pool?: string | undefined; lines?: { [key: string]: string } | undefined; password?: string | { secret: string; id: string } | undefined; gib?: number | undefined; start?: boolean | undefined; wait?: boolean | undefined }
+  'guest-clones': { vmid: number; name: string; count?: number | undefined; first?: number | undefined; copy?: "linked" | "full" | undefined; storage?: string | undefined; target?: string | undefined; pool?: string | undefined; cores?: number | undefined; memory?: number | undefined; gib?: number | undefined; tags?: ReadonlyArray<string> | null | undefined; user?: string | null | undefined; keys?: ReadonlyArray<string> | undefined; password?: string | { secret: string; id: string } | undefined; ip?: string | undefined; gateway?: string | undefined; ip6?: string | undefined; gateway6?: string | undefined; auto6?: boolean | undefined; ip1?: string | undefined; nameserver?: string | undefined; domain?: string | undefined; start?: boolean | undefined }
+  'guest-cloudinit': { vmid: number }
+  'guest-cloudinit-settings': { vmid: number; user?: string | null | undefined; password?: string | { secret: string; id: string } | undefined; keys?: ReadonlyArray<string> | null | undefined; nic?: string | undefined; ip?: string | null | undefined; gateway?: string | null | undefined; nameserver?: string | null | undefined; searchdomain?: string | null | undefined; upgrade?: boolean | undefined; reboot?: boolean | undefined }
+  'guest-config': { vmid: number; name?: string | undefined; cores?: number | null | undefined; sockets?: number | undefined; memory?: number | undefined; swap?: number | undefined; tags?: ReadonlyArray<string> | null | undefined; onboot?: boolean | undefined; protection?: boolean | undefined; agent?: boolean | undefined; kvm?: boolean | undefined; order?: number | null | undefined; up?: number | null | undefined; down?: number | null | undefined; cpuType?: "x86-64-v2-AES" | "x86-64-v3" | "host" | "x86-64-v2" | "x86-64-v4" | "kvm64" | "qemu64" | "max" | "Nehalem" | "Westmere" | "SandyBridge" | "IvyBridge" | "Haswell" | "Broadwell" | "Skylake-Client" | "Skylake-Server" | "Cascadelake-Server" | "Icelake-Server" | "SapphireRapids" | "EPYC" | "EPYC-Rome" | "EPYC-Milan" | "EPYC-Genoa" | undefined; numa?: boolean | undefined; cpuLimit?: string | null | undefined; cpuUnits?: number | null | undefined; ballooning?: boolean | undefined; minMemory?: number | null | undefined; display?: "std" | "virtio" | "virtio-gl" | "qxl" | "vmware" | "serial0" | "none" | undefined; displayMemory?: number | null | undefined; serial?: boolean | undefined; machine?: "i440fx" | "q35" | undefined; bios?: "seabios" | "ovmf" | undefined; controller?: "virtio-scsi-single" | "virtio-scsi-pci" | "lsi" | "megasas" | "pvscsi" | undefined; system?: "l26" | "win11" | "win10" | "win8" | "win7" | "other" | undefined; boot?: ReadonlyArray<string> | undefined; agentTrim?: boolean | undefined; plugDisk?: boolean | undefined; plugNetwork?: boolean | undefined; plugUsb?: boolean | undefined; plugMemory?: boolean | undefined; plugCpu?: boolean | undefined; nameserver?: string | null | undefined; searchdomain?: string | null | undefined; timezone?: string | null | undefined; set?: { [key: string]: string } | undefined; remove?: ReadonlyArray<string> | undefined; drives?: ReadonlyArray<{ drive: string; option: string; value: string | null }> | undefined; eject?: ReadonlyArray<string> | undefined; reboot?: boolean | undefined }
+  'guest-container-device': { vmid: number; key?: string | undefined; type?: "gpu" | "usb" | "tun" | "other" | undefined; path: string; forAll?: boolean | undefined; group?: number | undefined; readOnly?: boolean | undefined; reboot?: boolean | undefined }
+  'guest-cpu-limit': { vmid: number; limit?: string | null | undefined }
+  'guest-delete': { vmid: number; halfMade?: true | undefined }
+  'guest-device-add': { vmid: number; device: string; reboot?: boolean | undefined }
+  'guest-device-remove': { vmid: number; key: string }
+  'guest-discard': { vmid: number; by: string }
+  'guest-discard-hibernation': { vmid: number }
+  'guest-disk-add': { vmid: number; storage: string; gib: number; path?: string | undefined; bus?: "auto" | "scsi" | "virtio" | "sata" | "ide" | undefined; backup?: boolean | undefined }
+  'guest-disk-attach': { vmid: number; disk: string }
+  'guest-disk-delete': { vmid: number; disk: string }
+  'guest-disk-detach': { vmid: number; disk: string }
+  'guest-disk-grow': { vmid: number; disk: string; gib: number }
+  'guest-disk-move': { vmid: number; disk: string; storage: string }
+  'guest-disk-options': { vmid: number; disk: string; path?: string | undefined; backup?: boolean | undefined; discard?: boolean | undefined; ssd?: boolean | undefined; iothread?: boolean | undefined; readOnly?: boolean | undefined; cache?: "none" | "directsync" | "writethrough" | "writeback" | "unsafe" | undefined; reboot?: boolean | undefined }
+  'guest-end-task': { vmid: number; upid: string }
+  'guest-features': { vmid: number; nesting?: boolean | undefined; keyctl?: boolean | undefined; fuse?: boolean | undefined; mknod?: boolean | undefined; nfs?: boolean | undefined; cifs?: boolean | undefined; reboot?: boolean | undefined }
+  'guest-fix': { vmid: number; rule: string }
+  'guest-folder': { vmid: number; key?: string | undefined; folder: string; path: string; readOnly?: boolean | undefined; owners?: "keep" | "user" | "same" | "shifted" | undefined; userInside?: number | undefined; userOnNode?: number | undefined; reboot?: boolean | undefined }
+  'guest-ha': { vmid: number; managed: boolean }
+  'guest-like-template': { vmid: number }
+  'guest-migrate': { vmid: number; target: string; storage?: string | null | undefined }
+  'guest-network': { vmid: number; nic?: string | undefined; bridge: string; vlan?: number | undefined; model?: "virtio" | "e1000" | "rtl8139" | undefined; firewall?: boolean | undefined; connected?: boolean | undefined; ipv4?: "dhcp" | "static" | "none" | undefined; address4?: string | undefined; gateway4?: string | undefined; ipv6?: "auto" | "dhcp" | "static" | "none" | undefined; address6?: string | undefined; gateway6?: string | undefined; rate?: string | null | undefined; mtu?: number | null | undefined }
+  'guest-network-remove': { vmid: number; nic: string }
+  'guest-notes': { vmid: number; notes: string; before: string }
+  'guest-pool': { vmid: number; pool?: string | undefined }
+  'guest-power': { vmid: number; action: "start" | "shutdown" | "stop" | "reboot" | "reset" | "pause" | "hibernate" | "resume" }
+  'guest-put-back': { vmid: number; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'guest-rescue': { vmid: number; after: "off" | "start" }
+  'guest-restore': { vmid: number; archive: string; from: string; over: boolean }
+  'guest-restore-elsewhere': { vmid: number; target: string; storage?: string | undefined }
+  'guest-rollback': { vmid: number; name: string; start?: boolean | undefined }
+  'guest-snapshot': { vmid: number; name: string; description?: string | undefined; memory?: boolean | undefined; within?: number | undefined }
+  'guest-snapshot-delete': { vmid: number; name: string; force?: boolean | undefined }
+  'guest-start-elsewhere': { vmid: number; target: string; start?: boolean | undefined }
+  'guest-system-drive': { vmid: number; drive: "efi" | "tpm" | "cloudinit"; storage: string; secureBoot?: boolean | undefined; reboot?: boolean | undefined }
+  'guest-wanted': { digest?: unknown; node?: unknown; name?: unknown; description?: unknown; tags?: unknown; cores?: unknown; sockets?: unknown; memory?: unknown; swap?: unknown; onboot?: unknown; protection?: unknown; agent?: unknown; boot?: ReadonlyArray<unknown> | undefined; networks?: { [key: string]: { model?: unknown; mac?: unknown; name?: unknown; bridge?: unknown; tag?: unknown; firewall?: unknown; link_down?: unknown; rate?: unknown; mtu?: unknown; queues?: unknown; trunks?: unknown; ip?: unknown; gw?: unknown; ip6?: unknown; gw6?: unknown } } | undefined; disks?: { [key: string]: { volume?: unknown; storage?: unknown; size?: unknown; path?: unknown; discard?: unknown; ssd?: unknown; iothread?: unknown; cache?: unknown; backup?: unknown; replicate?: unknown } } | undefined; cdroms?: { [key: string]: unknown } | undefined; options?: { [key: string]: unknown } | undefined; vmid: number }
+  'guest-web-page': { vmid: number; url: string | null }
+  'guests-wanted': { guests: { [key: string]: { digest?: unknown; node?: unknown; name?: unknown; description?: unknown; tags?: unknown; cores?: unknown; sockets?: unknown; memory?: unknown; swap?: unknown; onboot?: unknown; protection?: unknown; agent?: unknown; boot?: ReadonlyArray<unknown> | undefined; networks?: { [key: string]: { model?: unknown; mac?: unknown; name?: unknown; bridge?: unknown; tag?: unknown; firewall?: unknown; link_down?: unknown; rate?: unknown; mtu?: unknown; queues?: unknown; trunks?: unknown; ip?: unknown; gw?: unknown; ip6?: unknown; gw6?: unknown } } | undefined; disks?: { [key: string]: { volume?: unknown; storage?: unknown; size?: unknown; path?: unknown; discard?: unknown; ssd?: unknown; iothread?: unknown; cache?: unknown; backup?: unknown; replicate?: unknown } } | undefined; cdroms?: { [key: string]: unknown } | undefined; options?: { [key: string]: unknown } | undefined } } }
+  'ha-clear-error': { vmid: number; wanted: "started" | "stopped" }
+  'many': { runs: ReadonlyArray<{ runbook: string; input: unknown }>; perNode?: number | undefined }
+  'network-apply': { node: string }
+  'network-bond': { node: string; name: string; ports: ReadonlyArray<string>; mode: "active-backup" | "802.3ad" | "balance-alb" | "balance-tlb" | "balance-xor" | "balance-rr" | "broadcast"; cidr?: string | undefined; gateway?: string | undefined; cidr6?: string | undefined; gateway6?: string | undefined; mtu?: number | undefined; comments?: string | undefined }
+  'network-bridge': { node: string; name: string; ports?: ReadonlyArray<string> | undefined; vlanAware?: boolean | undefined; cidr?: string | undefined; gateway?: string | undefined; cidr6?: string | undefined; gateway6?: string | undefined; mtu?: number | undefined; comments?: string | undefined }
+  'network-discard': { node: string }
+  'network-edit': { node: string; name: string; ports?: ReadonlyArray<string> | null | undefined; mode?: "active-backup" | "802.3ad" | "balance-alb" | "balance-tlb" | "balance-xor" | "balance-rr" | "broadcast" | undefined; vlanAware?: boolean | undefined; cidr?: string | null | undefined; gateway?: string | null | undefined; cidr6?: string | null | undefined; gateway6?: string | null | undefined; mtu?: number | null | undefined; comments?: string | null | undefined }
+  'network-put-back': { node: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'network-remove': { node: string; name: string }
+  'network-vlan': { node: string; device: string; tag: number; cidr?: string | undefined; gateway?: string | undefined; cidr6?: string | undefined; gateway6?: string | undefined; mtu?: number | undefined; comments?: string | undefined }
+  'node-empty': { node: string; targets?: { [key: string]: string } | undefined }
+  'node-end-task': { upid: string }
+  'node-folder-remove': { node: string }
+  'node-free-repositories': { node: string }
+  'node-maintenance': { node: string; on: boolean }
+  'node-notes': { node: string; notes: string; before: string }
+  'node-power': { node: string; command: "reboot" | "shutdown"; empty?: true | undefined }
+  'node-refill': { node: string; guests: ReadonlyArray<number>; ha: boolean }
+  'node-remove': { node: string }
+  'node-retire': { node: string; targets?: { [key: string]: string } | undefined }
+  'node-start-elsewhere': { node: string; guests: ReadonlyArray<{ vmid: number; target: string }> }
+  'node-start-service': { node: string; service: "pvestatd" | "pvedaemon" | "pveproxy" | "pvescheduler" | "pve-ha-lrm" | "pve-ha-crm" | "corosync" | "corosync-qdevice" | "pve-cluster" | "pve-firewall" | "qmeventd" | "chrony" }
+  'node-update': { node: string; guests?: "migrate" | "shutdown" | undefined; targets?: { [key: string]: string } | undefined }
+  'node-wake': { node: string }
+  'packages-refresh': {  }
+  'pve-notifications': { url: string; key?: string | { secret: string; id: string } | undefined }
+  'qdevice-remove': {  }
+  'qdevice-setup': { address: string }
+  'save-point': { label: string; vmids: ReadonlyArray<number>; keepDays?: number | undefined; keepHours?: number | undefined; name?: string | undefined }
+  'save-point-remove': { name: string; vmids: ReadonlyArray<number> }
+  'save-point-return': { name: string; vmids: ReadonlyArray<number> }
+  'settings-put-back': { kind: "storage" | "ha" | "job"; id: string; lines: { [key: string]: string | null }; replaced?: { [key: string]: string | null } | undefined }
+  'storage-content': { node: string; storage: string; content: "import" | "iso" | "vztmpl" | "images" | "snippets" }
+  'storage-download': { url: string; checksum?: string | undefined; content: "iso" | "vztmpl" | "import"; node: string; storage: string; name?: string | undefined }
+  'storage-file-delete': { node: string; volid: string }
+  'template-create': { image: string; url?: string | undefined; checksum?: string | undefined; mirror?: "vendor" | "nju" | "ustc" | "tuna" | undefined; node: string; source: string; file?: string | undefined; storage: string; name: string; newid?: number | undefined; cores?: number | undefined; memory?: number | undefined; gib: number; bridge: string; vlan?: number | undefined; firmware?: "auto" | "bios" | "uefi" | "secure-boot" | undefined; cpu?: "auto" | "host" | undefined; kvm?: boolean | undefined; user?: string | undefined; keys?: ReadonlyArray<string> | undefined; github?: string | undefined; password?: string | { secret: string; id: string } | undefined; gitlab?: string | undefined; agent?: boolean | undefined; dns?: string | undefined; domain?: string | undefined; upgrade?: boolean | undefined }
+  'template-from-guest': { vmid: number; way?: "copy" | "itself" | undefined; name?: string | undefined; newid?: number | undefined; vim?: boolean | undefined; git?: boolean | undefined; docker?: boolean | undefined; packages?: string | undefined; inside?: "agent" | "hand" | undefined }
+  'template-test': { vmid: number; newid?: number | undefined; address?: string | undefined }
+  'vm-create': { system?: "linux" | "windows" | "other" | undefined; node: string; from?: "iso" | "url" | "nothing" | undefined; source?: string | undefined; url?: string | undefined; checksum?: string | undefined; iso?: string | undefined; drivers?: string | undefined; name: string; newid?: number | undefined; cores?: number | undefined; memory?: number | undefined; storage: string; gib: number; bridge: string; firmware?: "bios" | "uefi" | "secure-boot" | undefined; kvm?: boolean | undefined; start?: boolean | undefined }
+}
