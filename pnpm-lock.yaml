@@ -69,6 +69,9 @@ catalogs:
     better-sqlite3:
       specifier: ^13.2.0
       version: 13.2.0
+    croner:
+      specifier: ^11.2.0
+      version: 11.2.0
     fast-check:
       specifier: ^4.10.0
       version: 4.10.2
@@ -226,6 +229,9 @@ importers:
       better-sqlite3:
         specifier: 'catalog:'
         version: 13.2.0
+      croner:
+        specifier: 'catalog:'
+        version: 11.2.0
       fastify:
         specifier: 'catalog:'
         version: 5.12.8
@@ -596,6 +602,9 @@ importers:
       '@steward/pve-format':
         specifier: workspace:*
         version: link:../pve-format
+      p-map:
+        specifier: ^7.1.2
+        version: 7.1.2
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
@@ -2140,6 +2149,10 @@ packages:
     resolution: {integrity: sha512-9IkYqtX3YHPCzoVg1Py+o9057a3i0fp7S530UWokCSaFVTc7CwXPRiOjRjBQQ18ZCNafx78YfnG+HALxtVmOGA==}
     engines: {node: '>=10.0.0'}
 
+  croner@11.2.0:
+    resolution: {integrity: sha512-+Aq6/3KuXdJLKVS7sjykUMyqgfIOogCJwcaqhB/6QU/toTrOnEWNhr5EPblhms5Wx+rlOr63N9m7al6lQR0NrQ==}
+    engines: {node: '>=18.0'}
+
   cross-argv@2.0.0:
     resolution: {integrity: sha512-YIaY9TR5Nxeb8SMdtrU8asWVM4jqJDNDYlKV21LxtYcfNJhp1kEsgSa6qXwXgzN0WQWGODps0+TlGp2xQSHwOg==}
 
@@ -2665,6 +2678,10 @@ packages:
         optional: true
       vite-plus:
         optional: true
+
+  p-map@7.1.2:
+    resolution: {integrity: sha512-pwkZBFsy3HUZPeQjWLqYeSxW7tZS+3sCitdRIaEgnib19IJOsZIlNfsKr7yHr9pYpJQTbTkzboRLvngjgjv7ag==}
+    engines: {node: '>=18'}
 
   p-queue@10.0.0:
     resolution: {integrity: sha512-P2wrCri3bhGLPo3kX7qYVXbo/5GvaVATU0DpO24CbeT53Y4z35t8JUWku04ERpXHUYB5rPMi3TkWE3fmJgx5rA==}
@@ -4344,6 +4361,8 @@ snapshots:
       nan: 2.30.0
     optional: true
 
+  croner@11.2.0: {}
+
   cross-argv@2.0.0: {}
 
   csstype@3.2.4: {}
@@ -4915,6 +4934,8 @@ snapshots:
       '@oxlint/binding-win32-ia32-msvc': 1.94.0
       '@oxlint/binding-win32-x64-msvc': 1.94.0
       oxlint-tsgolint: 7.0.2007
+
+  p-map@7.1.2: {}
 
   p-queue@10.0.0: {}
 

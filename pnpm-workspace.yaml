@@ -21,6 +21,7 @@ catalog:
   autocannon: ^9.0.0
   axe-core: ^4.14.0
   better-sqlite3: ^13.2.0
+  croner: ^11.2.0
   fast-check: ^4.10.0
   fastify: ^5.12.0
   fastify-type-provider-zod: ^7.0.0

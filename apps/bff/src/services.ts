@@ -90,7 +90,7 @@ export async function createServices(deps: AppDeps) {
     keptStore: keptSignInStore(database, seal),
     clock,
     onOpen() {
-      runs.executor.wake()
+      runs.wake()
       runs.cleanUps.note()
     },
     onEnd: (session) => {
@@ -128,7 +128,7 @@ export async function createServices(deps: AppDeps) {
     store: channelStore(database, seal),
     suggest: (cluster, node) => demo?.sshAddress(cluster, node) ?? null,
   })
-  const runs = createRuns({
+  const runs: Runs = await createRuns({
     ...deps,
     audit,
     sessions,
@@ -166,7 +166,7 @@ export async function createServices(deps: AppDeps) {
     useCode: (code) => terminal.use(code),
     async onMoved(id) {
       await sessions.forgetCluster(id, 'ending')
-      runs.roots.clear()
+      await runs.forgetCredentials(id)
     },
     async onRemoved(id) {
       // Its tickets must never be sent to another cluster that later gets the same id.
@@ -260,7 +260,7 @@ const ownInput =
     newerVersions: isHome ? releases.newer() : nothingOwn.newerVersions,
     lockedDevices: isHome ? devices.locked() : nothingOwn.lockedDevices,
     ownData: isHome ? ownData.ruleInput() : nothingOwn.ownData,
-    plannedChanges: runs.plannedTrouble.of(cluster),
+    plannedChanges: runs.scheduleProblems.of(cluster),
     removedGuests: runs.removedGuests.of(cluster),
     stoppingNodes: runs.executor.stoppingNodes(cluster),
     pveMessages: notifications.pveMessages.of(cluster),
@@ -293,16 +293,11 @@ function followRuns({ log, runs, registry, service, channel, versionKeeper }: Fo
   }
   runs.executor.onBegin(readSettings)
   runs.executor.onSettled((run) => {
-    // Scheduled runs are woken every few seconds, for days.
-    if (run.pausedFor === 'time') return
     // A run that waits is woken every few seconds, but has only written something new if a step has moved on.
     const progress = run.steps.map(({ state }) => state).join()
     if (progressOf.get(run) !== progress && run.steps.some(({ intent }) => intent)) readSettings(run)
     progressOf.set(run, progress)
     runs.removedGuests.note()
-    runs.plannedTrouble.look().catch((error: unknown) => {
-      log.error({ err: error }, 'planned changes could not be checked')
-    })
     const cluster = registry.find(run.cluster)
     if (changesMembership(run)) cluster?.wake()
     if (cluster)

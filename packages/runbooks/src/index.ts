@@ -66,10 +66,9 @@ export { copiedBy } from './export/desired-state.ts'
 export { askedUntil } from './engine/confirmation.ts'
 export {
   askedStep,
-  chooseConfirm,
-  chooseEnd,
-  chooseRetry,
-  chooseUndo,
+  initialStatus,
+  type RunActor,
+  type StopState,
   fillKnown,
   isScheduled,
   isActive,
@@ -101,3 +100,6 @@ export { planDifference } from './engine/plan-difference.ts'
 export { worstImpact } from './effects/impact.ts'
 export { effectsOfCall } from './effects/required.ts'
 export { mapParameters } from './list-parameters.ts'
+export { transition, type RunEvent } from './engine/transition.ts'
+export { readingsVersionOf, upgradeReadings } from './stored-readings.ts'
+export { upgradeRun, type StoredRecord } from './upgrade-run.ts'

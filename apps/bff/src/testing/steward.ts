@@ -153,12 +153,13 @@ function createBrowser(steward: Steward, initialCookie: string): Browser {
 }
 
 /** Changes the simulated PVE as an administrator would, without Steward. */
-export async function callAsRoot({ nodes }: Simulator, call: RawCall): Promise<void> {
+export async function callAsRoot({ nodes }: Simulator, call: RawCall): Promise<unknown> {
   const transport = createTransport({ endpoints: nodes.slice(0, 1) })
   const ticket = await signIn(transport, { username: 'root', realm: 'pam', password: 'steward-demo' })
   if (ticket.kind !== 'ticket') throw new Error(ticket.kind)
-  await createApi(transport, ticket.auth).callRaw(call)
+  const { data } = await createApi(transport, ticket.auth).callRaw(call)
   await transport.close()
+  return data
 }
 
 export const guestsOf = async (browser: Browser, cluster: string): Promise<GuestRow[]> =>

@@ -188,6 +188,7 @@ export const PlannedStep = z.object({
       'How the step can be undone; null if there is nothing to undo. `onlyIfFailed`: it cannot be undone once ' +
         'the whole run has succeeded.',
     ),
+  always: z.literal(true).exactOptional().describe('The step also runs after a failure or a cancel.'),
   wayBack: ScreenCommands.exactOptional(),
   waitsSec: z
     .number()

@@ -1,72 +1,79 @@
 import type { Cancelling } from '@steward/contracts'
-import type { Runbook } from '../define-runbook.ts'
+import type { AutomaticRollback, Runbook } from '../define-runbook.ts'
 import { withSafetyChecks } from '../effects/guards.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { noteLeft } from './affected-guests.ts'
+import { isCleanedUp, runAlwaysSteps } from './always.ts'
 import { stopIfOffline } from './node-offline.ts'
 import { ReadRefused, Overtaken, PveAway, TicketGone, type Ports } from './ports.ts'
-import { isOver, knownTo, mayHaveChanged, wasSent, type RunRecord, type StepRecord } from './record.ts'
-import { end, enter, pause, recordOf } from './states.ts'
+import { isFinished, isOver, knownTo, mayHaveChanged, wasSent, type RunRecord, type StepRecord } from './record.ts'
+import { pause, recordOf, stop, stopNow } from './states.ts'
 import { doStep } from './step.ts'
 import { close, type StepResult } from './step-end.ts'
 import { isLasting, releaseTemporary, wasStopping } from './temporary.ts'
+import { transition } from './transition.ts'
 import { undoRun } from './undo.ts'
 
+type Running = { run: RunRecord; steps: readonly Step[]; rollback: AutomaticRollback | null; ports: Ports }
+
 /**
- * Continues a run as far as possible: to its end, to a pause, or to a decision by a person. Safe to call again: a run
- * that still waits for the same thing is not changed, and one that needs a person does nothing before the decision.
+ * Continues a run as far as possible: to its end, to a pause, or to a decision by the user. Safe to call again: a run
+ * that still waits for the same thing is not changed.
  */
 export async function advance(run: RunRecord, book: Runbook, ports: Ports): Promise<void> {
   if (isOver(run) || run.state === 'needs-attention') return
   try {
-    await goOn(run, book, ports)
+    const steps = withSafetyChecks(book.steps(run.input, run.facts, knownTo(run)), run)
+    for (const { id, always } of steps) if (always) recordOf(run, id).always = true
+    const running = { run, steps, rollback: book.automaticRollback?.(run.input, run.facts) ?? null, ports }
+    if (!run.outcome) await stopOnError(running, () => (run.undoing ? undoRun(run, steps, ports) : runSteps(running)))
+    const { outcome } = run
+    if (outcome) await stopOnError(running, () => runAlwaysSteps(run, steps, { outcome, ports }))
+    await noteLeft(run, steps, ports)
   } catch (error) {
-    await pauseFor(run, error, ports)
+    await handleError(run, error, ports)
   }
 }
 
-async function goOn(run: RunRecord, book: Runbook, ports: Ports): Promise<void> {
-  const steps = withSafetyChecks(book.steps(run.input, run.facts, knownTo(run)), run)
+/** Stops the run in an orderly way if `work` throws. Errors that only mean "wait" are passed on. */
+async function stopOnError({ run, steps, ports }: Running, work: () => Promise<void>): Promise<void> {
   try {
-    await (run.undoing ? undoRun(run, steps, ports) : goThrough(run, steps, ports))
+    await work()
   } catch (error) {
     const node = error instanceof PveAway ? error.node : null
-    if (node !== null && (await stopIfOffline(run, steps, { node, ports }))) return noteLeft(run, steps, ports)
+    if (node !== null && (await stopIfOffline(run, steps, { node, ports }))) return
     if (isWait(error)) throw error
-    run.problem = problemOf(error)
-    if (await releaseTemporary(run, steps, ports)) throw error
+    transition(run, { kind: 'problem', problem: problemOf(error) })
+    if (await releaseTemporary(run, steps, ports)) await stop(run, recordError(run, error), ports)
   }
-  await noteLeft(run, steps, ports)
 }
 
-async function goThrough(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<void> {
+async function runSteps(running: Running): Promise<void> {
+  const { run, steps, ports } = running
   if (run.problem && wasStopping(run, steps)) {
     const isOpen = (record: StepRecord) => ['doing', 'failed'].includes(record.state) && mayHaveChanged(record)
-    return conclude({
-      run,
-      steps,
-      result: { kind: 'failed', says: run.problem, doubtful: run.steps.some(isOpen) },
-      ports,
-    })
+    return conclude(running, { kind: 'failed', says: run.problem, doubtful: run.steps.some(isOpen) })
   }
   /** The failure of the first branch; the other branches continue. */
   let failure: Failure | null = null
   const broken = new Set<string>()
   for (const step of steps) {
     const record = recordOf(run, step.id)
-    if (record.state === 'done' || record.state === 'skipped') continue
+    if (isFinished(record)) continue
+    // The failure decides first whether to roll back; `always` steps come after that.
+    if (step.always && failure) break
     if (step.branch !== undefined && broken.has(step.branch)) continue
     const doing = { run, step, record, ports }
     const isNeedless = step.reverts !== undefined && recordOf(run, step.reverts).state === 'skipped'
     const result = failureIn(step, record) ?? (await (isNeedless ? close(doing, 'skipped') : doStep(doing)))
     if (result.kind === 'go-on') continue
-    if (result.kind !== 'failed' || step.branch === undefined) return conclude({ run, steps, result, ports })
+    if (result.kind !== 'failed' || step.branch === undefined) return conclude(running, result)
     failure ??= result
     broken.add(step.branch)
   }
-  if (failure) return conclude({ run, steps, result: failure, ports })
-  await end(run, 'succeeded', ports)
+  if (failure) return conclude(running, failure)
+  await stop(run, 'succeeded', ports)
 }
 
 type Failure = Extract<StepResult, { kind: 'failed' }>
@@ -75,56 +82,67 @@ type Failure = Extract<StepResult, { kind: 'failed' }>
 const failureIn = ({ branch }: Step, { state, problem }: StepRecord): Failure | null =>
   branch !== undefined && state === 'failed' && problem ? { kind: 'failed', says: problem, doubtful: false } : null
 
-type Conclusion = {
-  run: RunRecord
-  steps: readonly Step[]
-  result: Exclude<StepResult, { kind: 'go-on' }>
-  ports: Ports
+/** Decides what follows a step that did not succeed. */
+async function conclude(running: Running, result: Exclude<StepResult, { kind: 'go-on' }>): Promise<void> {
+  const { run, steps, ports } = running
+  if (result.kind === 'paused') return pause(run, result.pausedFor, ports)
+  if (result.kind === 'failed') transition(run, { kind: 'problem', problem: result.says })
+  if (!(await releaseTemporary(run, steps, ports))) return
+  if (result.kind === 'cancelled') return endCancelled(running)
+  const isCleanUpFailed = run.steps.some(({ always, state }) => always && state === 'failed')
+  if (result.doubtful || isCleanUpFailed) return stop(run, 'needs-attention', ports)
+  const toUndo = steps.filter(
+    (step) =>
+      isLasting(step) &&
+      !isCleanedUp(step, steps) &&
+      step.undo !== 'nothing-to-undo' &&
+      mayHaveChanged(recordOf(run, step.id)),
+  )
+  if (toUndo.length === 0) return stop(run, 'failed', ports)
+  const isHarmless = toUndo.every(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.harmless)
+  return isHarmless || isRollbackDue(running) ? rollBack(running) : stop(run, 'needs-attention', ports)
 }
 
-async function conclude({ run, steps, result, ports }: Conclusion): Promise<void> {
-  if (result.kind === 'paused') return pause(run, result.pausedFor, ports)
-  if (result.kind === 'failed') run.problem = result.says
-  if (!(await releaseTemporary(run, steps, ports))) return
-  if (result.kind === 'cancelled') return endCancelled(run, steps, ports)
-  const toTakeBack = steps.filter(
-    (step) => isLasting(step) && step.undo !== 'nothing-to-undo' && mayHaveChanged(recordOf(run, step.id)),
-  )
-  if (toTakeBack.length === 0 && !result.doubtful) return end(run, 'failed', ports)
-  const harmless = toTakeBack.every((step) => typeof step.undo === 'object' && 'act' in step.undo && step.undo.harmless)
-  if (harmless && toTakeBack.length > 0 && !result.doubtful) {
-    run.undoing = true
-    await ports.save(run)
-    return undoRun(run, steps, ports)
-  }
-  await enter(run, 'needs-attention', ports)
+function isRollbackDue({ run, rollback, ports }: Running): boolean {
+  if (!rollback) return false
+  const firstWriteAt = Math.min(...run.steps.flatMap(({ intent }) => intent?.at ?? []))
+  const failed = run.steps.filter(({ state }) => state === 'failed')
+  const isTriggered = failed.length > 0 && failed.every(({ id }) => rollback.onFailureOf.includes(id))
+  return isTriggered && ports.now() - firstWriteAt <= rollback.withinSec
+}
+
+async function rollBack({ run, steps, ports }: Running): Promise<void> {
+  transition(run, { kind: 'roll-back' })
+  await ports.save(run)
+  await undoRun(run, steps, ports)
 }
 
 /**
- * A guest that was created but lacks its settings is neither the requested nor the former state: a person completes or
- * removes it. Harmless steps are undone at once.
+ * A guest that was created but lacks its settings is neither the requested nor the former state, so the user decides
+ * whether to complete or remove it. Harmless steps are undone at once.
  */
-async function endCancelled(run: RunRecord, steps: readonly Step[], ports: Ports): Promise<void> {
-  const made = steps.filter(({ id, undo }) => removes(undo) && mayHaveChanged(recordOf(run, id)))
-  const isWhole = steps.every(({ id, act }) => act === null || ['done', 'skipped'].includes(recordOf(run, id).state))
-  if (made.length === 0 || isWhole) return end(run, 'cancelled', ports)
-  run.cancelling = false
-  if (made.every(({ undo }) => removes(undo)?.harmless)) {
-    run.undoing = true
-    await ports.save(run)
-    return undoRun(run, steps, ports)
-  }
-  const name = made.find(({ createsGuest: makes }) => makes)?.createsGuest?.name
-  run.problem = name === undefined ? say('engine.cancelled-half') : say('engine.cancelled-made', { name })
-  await enter(run, 'needs-attention', ports)
+async function endCancelled(running: Running): Promise<void> {
+  const { run, steps, ports } = running
+  const made = creating(steps).filter(({ id }) => mayHaveChanged(recordOf(run, id)))
+  const isWhole = steps.every(({ id, act, always }) => act === null || always || isFinished(recordOf(run, id)))
+  if (made.length === 0 || isWhole) return stop(run, 'cancelled', ports)
+  if (made.every(({ undo }) => removes(undo)?.harmless)) return rollBack(running)
+  const name = made.find(({ createsGuest }) => createsGuest)?.createsGuest?.name
+  const problem = name === undefined ? say('engine.cancelled-half') : say('engine.cancelled-made', { name })
+  transition(run, { kind: 'cancel-failed', problem })
+  await stop(run, 'needs-attention', ports)
 }
+
+/** The steps that create something which would remain after a cancel. */
+const creating = (steps: readonly Step[]): Step[] =>
+  steps.filter((step) => removes(step.undo) && !isCleanedUp(step, steps))
 
 /** The effect of cancelling an active run, shown before it is confirmed. */
 export function effectOfCancelling(run: RunRecord, steps: readonly Step[]): Cancelling {
   const now = steps.find(({ id }) => recordOf(run, id).state === 'doing')
-  const isOpen = ({ id }: Step) => !['done', 'skipped'].includes(recordOf(run, id).state)
-  const isWhole = steps.every((step) => step.act === null || step === now || !isOpen(step))
-  const made = steps.filter(({ id, undo }) => removes(undo) && (id === now?.id || mayHaveChanged(recordOf(run, id))))
+  const isOpen = ({ id }: Step) => !isFinished(recordOf(run, id))
+  const isWhole = steps.every((step) => step.act === null || step.always || step === now || !isOpen(step))
+  const made = creating(steps).filter(({ id }) => id === now?.id || mayHaveChanged(recordOf(run, id)))
   const undos = made.flatMap(({ undo }) => removes(undo) ?? [])
   const isLeft = undos.length === 0 || isWhole
   return {
@@ -137,19 +155,22 @@ export function effectOfCancelling(run: RunRecord, steps: readonly Step[]): Canc
 const removes = (undo: Step['undo']) => (typeof undo === 'object' && 'act' in undo && undo.untilDone ? undo : null)
 
 const isWait = (error: unknown) => error instanceof Overtaken || error instanceof PveAway || error instanceof TicketGone
-const wordsOf = (error: unknown) => (error instanceof Error ? error.message : String(error))
+const messageOf = (error: unknown) => (error instanceof Error ? error.message : String(error))
 const problemOf = (error: unknown) =>
-  say(error instanceof ReadRefused ? 'engine.look-refused' : 'engine.broken', { words: wordsOf(error) })
+  say(error instanceof ReadRefused ? 'engine.look-refused' : 'engine.broken', { words: messageOf(error) })
 
-/** The error says what the run waits for; an unknown one needs a person, with everything known saved. */
-async function pauseFor(run: RunRecord, error: unknown, ports: Ports): Promise<void> {
+/** Saves an unexpected error with the current step, and returns the state in which it leaves the run. */
+function recordError(run: RunRecord, error: unknown): 'needs-attention' | 'failed' {
+  const record = run.steps.find((step) => step.state === 'doing')
+  if (record) record.words = messageOf(error)
+  transition(run, { kind: 'problem', problem: problemOf(error) })
+  return run.steps.some(wasSent) ? 'needs-attention' : 'failed'
+}
+
+/** Pauses the run if the error says what to wait for, and stops it otherwise. */
+async function handleError(run: RunRecord, error: unknown, ports: Ports): Promise<void> {
   if (error instanceof Overtaken) return
   if (error instanceof PveAway) return pause(run, 'pve', ports)
   if (error instanceof TicketGone) return pause(run, 'sign-in', ports)
-  const record = run.steps.find((step) => step.state === 'doing')
-  if (record) record.words = wordsOf(error)
-  run.problem = problemOf(error)
-  await enter(run, run.steps.some(wasSent) ? 'needs-attention' : 'failed', ports)
-  if (run.state === 'failed') run.endedAt = ports.now()
-  await ports.save(run)
+  await stopNow(run, recordError(run, error), ports)
 }

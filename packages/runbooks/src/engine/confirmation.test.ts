@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Confirmation, Step } from '../step.ts'
-import { chooseConfirm, chooseRetry, isActive } from './record.ts'
+import { isActive } from './record.ts'
 import { openToy, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
+import { transition } from './transition.ts'
 
 let toy: Toy
 const world = () => toy
@@ -23,7 +24,7 @@ test('a step that asks first is only sent after a user has confirmed it, also ov
   expect(isActive(toy.run)).toBe(true)
   expect(await toy.restart()).toMatchObject(waits)
   expect(toy.sent.map(valueOf)).toEqual([1])
-  chooseConfirm(toy.run)
+  transition(toy.run, { kind: 'confirm' })
   expect(await toy.go()).toMatchObject({ state: 'succeeded' })
   expect(toy.sent.map(valueOf)).toEqual([1, 2])
 })
@@ -39,10 +40,10 @@ test('without an answer, what was done before is undone', async () => {
 test('if the end is not known, a user decides, and is asked again after a retry', async () => {
   openAsking()
   await toy.go()
-  chooseConfirm(toy.run)
+  transition(toy.run, { kind: 'confirm' })
   toy.answers = [() => ({ kind: 'doubt', words: 'no answer' }), () => ({ kind: 'doubt', words: 'no answer' })]
   expect(await toy.go()).toMatchObject({ state: 'needs-attention' })
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect(await toy.go()).toMatchObject(waits)
 })
 

@@ -4,8 +4,8 @@ import type { Step } from '../step.ts'
 import { output, text } from '../text.ts'
 import { effectOfCancelling } from './advance.ts'
 import { PveAway, TicketGone, ReadRefused } from './ports.ts'
-import { chooseRetry, chooseUndo } from './record.ts'
 import { openToy, setTo, taskFailed, taskOk, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
+import { transition } from './transition.ts'
 
 let toy: Toy
 const world = () => toy
@@ -81,7 +81,7 @@ describe('one step after another', () => {
     toy.run = { ...toy.disk(), state: 'running' }
     expect(await toy.go()).toMatchObject(stopped)
     expect(toy.sent.map(valueOf)).toEqual([1, 5, 2, 3])
-    chooseRetry(toy.run)
+    transition(toy.run, { kind: 'retry' })
     expect((await toy.go()).state).toBe('succeeded')
     expect(toy.sent.map(valueOf)).toEqual([1, 5, 2, 3, 5, 6])
   })
@@ -95,7 +95,7 @@ describe('one step after another', () => {
 
   test('a step that only waits for its proof ends when the run is cancelled', async () => {
     open(step(1, { act: null }))
-    toy.onSleep = () => (toy.run.cancelling = true)
+    toy.onSleep = () => transition(toy.run, { kind: 'cancel' })
     expect((await toy.go()).state).toBe('cancelled')
   })
 })
@@ -105,7 +105,7 @@ describe('cancelling a run that creates something', () => {
   const making = (more = {}) => step(1, { undo: { ...undo, ...more }, createsGuest: { vmid: 1, name: 'web' } })
 
   test('leaves an incomplete result to a user, who completes or removes it', async () => {
-    const cut = step(2, { guard: async () => ((toy.run.cancelling = true), null) })
+    const cut = step(2, { guard: async () => (transition(toy.run, { kind: 'cancel' }), null) })
     open(making(), cut)
     expect(await toy.go()).toMatchObject({
       state: 'needs-attention',
@@ -116,10 +116,10 @@ describe('cancelling a run that creates something', () => {
   })
 
   test('undoes harmless steps at once, and calls the run cancelled after a complete step', async () => {
-    open(making({ harmless: true }), step(2, { guard: async () => ((toy.run.cancelling = true), null) }))
+    open(making({ harmless: true }), step(2, { guard: async () => (transition(toy.run, { kind: 'cancel' }), null) }))
     expect((await toy.go()).state).toBe('undone')
     open(making(), step(2, { act: null }))
-    toy.onSleep = () => (toy.run.cancelling = true)
+    toy.onSleep = () => transition(toy.run, { kind: 'cancel' })
     expect((await toy.go()).state).toBe('cancelled')
   })
 
@@ -129,7 +129,7 @@ describe('cancelling a run that creates something', () => {
       open(...steps)
       toy.onSleep = () => {
         found ??= effectOfCancelling(toy.run, steps)
-        toy.run.cancelling = true
+        transition(toy.run, { kind: 'cancel' })
       }
       await toy.go()
       return found
@@ -142,10 +142,10 @@ describe('cancelling a run that creates something', () => {
   })
 
   test('in a run of many parts: finishes those that have begun and skips the others', async () => {
-    open(step(1, { guard: async () => ((toy.run.leftOut = true), null) }))
+    open(step(1, { guard: async () => (transition(toy.run, { kind: 'parent-cancelled' }), null) }))
     expect((await toy.go()).state).toBe('cancelled')
     expect(toy.sent).toEqual([])
-    open(making(), step(2, { guard: async () => ((toy.run.leftOut = true), null) }))
+    open(making(), step(2, { guard: async () => (transition(toy.run, { kind: 'parent-cancelled' }), null) }))
     expect((await toy.go()).state).toBe('succeeded')
   })
 })
@@ -161,7 +161,7 @@ describe('the last moment before a write', () => {
   })
 
   test('so does a cancellation while the former state is read', async () => {
-    open(step(1, { capture: async () => ((toy.run.cancelling = true), null) }))
+    open(step(1, { capture: async () => (transition(toy.run, { kind: 'cancel' }), null) }))
     expect((await toy.go()).state).toBe('cancelled')
     expect(toy.sent).toEqual([])
   })
@@ -249,7 +249,7 @@ describe('a refusal', () => {
     open(undoable(5))
     toy.answers = [() => ((toy.value = 3), { kind: 'refused', words: 'halfway' })]
     expect(await toy.go()).toMatchObject({ state: 'needs-attention', steps: [{ untouched: false }] })
-    chooseUndo(toy.run)
+    transition(toy.run, { kind: 'undo' })
     expect((await toy.go()).state).toBe('undone')
     expect(toy.value).toBe(0)
   })
@@ -300,7 +300,7 @@ describe('a write without an answer', () => {
       return toy.run
     }
     expect(await doubted(() => (toy.shut = 'freeze'))).toMatchObject({ state: 'paused', pausedFor: 'freeze' })
-    expect((await doubted(() => (toy.run.cancelling = true))).state).toBe('needs-attention')
+    expect((await doubted(() => transition(toy.run, { kind: 'cancel' }))).state).toBe('needs-attention')
     expect(
       (await doubted(() => undefined, { guard: async () => (toy.sent.length > 0 ? toySays('against') : null) })).state,
     ).toBe('needs-attention')
@@ -425,7 +425,7 @@ describe('a task', () => {
     const stop = () => setTo(-1)
     open(step(1, { ...task, stopTask: stop, undo: 'nothing-to-undo' }))
     toy.answers = [() => ({ kind: 'task', upid: 'a' })]
-    toy.onTask = () => (toy.run.cancelling = true)
+    toy.onTask = () => transition(toy.run, { kind: 'cancel' })
     toy.ends = [taskFailed]
     expect(await toy.go()).toMatchObject({
       state: 'cancelled',
@@ -434,7 +434,7 @@ describe('a task', () => {
     expect(toy.sent.map(valueOf)).toEqual([1, -1])
     open(step(1, { ...task, stopTask: stop }))
     toy.answers = [asTask('a')]
-    toy.onTask = () => void ((toy.run.cancelling = true), (toy.shut = 'freeze'))
+    toy.onTask = () => void (transition(toy.run, { kind: 'cancel' }), (toy.shut = 'freeze'))
     await toy.go()
     expect(toy.sent.map(valueOf)).toEqual([1])
   })
@@ -490,7 +490,7 @@ describe('undoing', () => {
   test('keeps what cannot be undone, and reports it', async () => {
     open(step(1), undoable(2), failing())
     await toy.go()
-    chooseUndo(toy.run)
+    transition(toy.run, { kind: 'undo' })
     expect(await toy.go()).toMatchObject({
       state: 'needs-attention',
       problem: { key: 'engine.kept' },
@@ -512,11 +512,11 @@ describe('undoing', () => {
       expect((await toy.go()).state).toBe('succeeded')
       if (isOld) for (const record of toy.run.steps) delete record.left
       toy.value = 7
-      chooseUndo(toy.run)
+      transition(toy.run, { kind: 'undo' })
       const since = [{ step: 'to-5', what: 'value', says: null, left: '5', now: '7', back: '0' }]
       expect(await toy.go()).toMatchObject({ state: 'needs-attention', since })
       expect(toy.sent).toHaveLength(1)
-      chooseUndo(toy.run, { anyway: true })
+      transition(toy.run, { kind: 'undo', overwrite: true })
       expect((await toy.go()).state).toBe('undone')
       expect(toy.value).toBe(0)
     }
@@ -527,7 +527,7 @@ describe('undoing', () => {
     await toy.go()
     expect(toy.run.state).toBe('needs-attention')
     toy.answers = answers
-    chooseUndo(toy.run)
+    transition(toy.run, { kind: 'undo' })
   }
 
   test('waits for a freeze without a line for each check', async () => {
@@ -591,13 +591,13 @@ describe('trying again', () => {
     await toy.go()
     expect(toy.run.state).toBe('needs-attention')
     against = true
-    chooseRetry(toy.run)
+    transition(toy.run, { kind: 'retry' })
     expect((await toy.go()).state).toBe('needs-attention')
     against = false
-    chooseRetry(toy.run)
+    transition(toy.run, { kind: 'retry' })
     toy.answers = [() => ((toy.value = 4), lost), () => lost]
     await toy.go()
-    chooseUndo(toy.run)
+    transition(toy.run, { kind: 'undo' })
     expect((await toy.go()).state).toBe('undone')
     // The state before the very first try.
     expect(toy.value).toBe(0)
@@ -611,7 +611,7 @@ describe('trying again', () => {
     }
     expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: { key: 'engine.look-refused' } })
     toy.onTask = () => undefined
-    chooseRetry(toy.run)
+    transition(toy.run, { kind: 'retry' })
     expect(await toy.go()).toMatchObject({ state: 'succeeded', problem: null })
     expect(toy.sent).toHaveLength(1)
   })
@@ -619,9 +619,9 @@ describe('trying again', () => {
   test('does not repeat steps that were done and cannot be undone', async () => {
     open(step(1, { neverRepeat: toySays('once') }), undoable(2), step(9, { guard: async () => toySays('against') }))
     await toy.go()
-    chooseUndo(toy.run)
+    transition(toy.run, { kind: 'undo' })
     await toy.go()
-    chooseRetry(toy.run)
+    transition(toy.run, { kind: 'retry' })
     await toy.go()
     expect(toy.sent.map(valueOf)).toEqual([1, 2, 1, 2])
     expect(toy.run.steps.map((one) => one.state)).toEqual(['done', 'done', 'failed'])

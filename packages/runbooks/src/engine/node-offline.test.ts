@@ -3,8 +3,9 @@ import type { NodeLife } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
 import type { Step } from '../step.ts'
 import { PveAway } from './ports.ts'
-import { chooseRetry, isActive } from './record.ts'
+import { isActive } from './record.ts'
 import { openToy, setTo, toyStep, type Toy } from './testing/toy.ts'
+import { transition } from './transition.ts'
 
 const away = () => {
   throw new PveAway('No route to host', { node: 'a' })
@@ -24,7 +25,7 @@ test('a run whose node is offline asks and reserves nothing; a retry follows its
   expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: offline })
   expect(isActive(toy.run)).toBe(false)
   toy.onTask = () => void (toy.value = 1)
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect((await toy.go()).state).toBe('succeeded')
   expect(toy.sent).toHaveLength(1)
 })

@@ -3,9 +3,10 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { PveAway, wasNeverSent, type Ports } from './ports.ts'
 import { mayHaveChanged, type RunRecord } from './record.ts'
-import { end, enter, recordOf } from './states.ts'
+import { recordOf, stop } from './states.ts'
 import type { Doing } from './step-end.ts'
 import { isLasting, releaseTemporary } from './temporary.ts'
+import { transition } from './transition.ts'
 
 /**
  * Stops a run that needs a node which the cluster has lost. That node may never return, and a run that waits for it
@@ -22,11 +23,11 @@ export async function stopIfOffline(
   if (step?.mayDisconnect || step?.confirmation || (run.undoing && steps.some(({ mayDisconnect: cutsOff }) => cutsOff)))
     return false
   if (!(await isOffline(node, step, ports))) return false
-  run.problem = say('engine.node-offline', { node })
+  transition(run, { kind: 'problem', problem: say('engine.node-offline', { node }) })
   if (!(await releaseTemporary(run, steps, ports))) return true
   if (steps.some((one) => isLasting(one) && mayHaveChanged(recordOf(run, one.id))))
-    await enter(run, 'needs-attention', ports)
-  else await end(run, 'failed', ports)
+    await stop(run, 'needs-attention', ports)
+  else await stop(run, 'failed', ports)
   return true
 }
 

@@ -3,8 +3,8 @@ import { pveAct, toPlanned } from '../acts.ts'
 import type { Step } from '../step.ts'
 import { output, path, text } from '../text.ts'
 import { makePlan } from './plan.ts'
-import { chooseRetry } from './record.ts'
 import { openToy, toySays, toyStep, type Toy } from './testing/toy.ts'
+import { transition } from './transition.ts'
 
 let toy: Toy
 const world = () => toy
@@ -66,7 +66,7 @@ describe('the output of a step', () => {
     toy.run.steps[0] = { ...toy.run.steps[0]!, changed: true }
     expect((await toy.go()).state).toBe('needs-attention')
     free = 106
-    chooseRetry(toy.run)
+    transition(toy.run, { kind: 'retry' })
     expect((await toy.go()).steps[2]?.intent?.act).toMatchObject({ path: '/nodes/a/qemu/106/clone' })
   })
 })

@@ -102,6 +102,8 @@ export function planOf(
   const blocked = isBlocked || checks.some((check) => check.level === 'block')
   const steps = blocked ? [] : book.steps(input, readings, knownTo({ steps: [] }))
   refuseUnknown(steps, parts)
+  refuseMisplacedAlways(steps)
+  const rollback = blocked ? null : book.automaticRollback?.(input, readings)
   const toSteps = (made: readonly Step[]) => toPlannedSteps(made, () => wayOf, parts)
   const planned = toSteps(steps)
   const lasting = blocked || !isDated(readings) ? planned : toSteps(comparableSteps(book, input, readings))
@@ -116,6 +118,7 @@ export function planOf(
     impact,
     confirm: book.confirm?.(input, readings) ?? riskyConfirm(steps),
     declares: book.declaration?.(input, readings) ?? null,
+    ...(rollback && { rollback: rollback.says }),
     needsRoot: steps.some((step) => step.act?.kind === 'pve' && step.act.asRoot),
     blocked,
     ...(saves.length > 0 && { saves }),
@@ -124,7 +127,13 @@ export function planOf(
     holds: withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
     needs: book.needs(input, readings),
     settled,
-    identity: identityOf([book.id, settled, lasting.map(({ id, act }) => [id, act]), deletedBy(steps)]),
+    identity: identityOf([
+      book.id,
+      settled,
+      lasting.map(({ id, act }) => [id, act]),
+      deletedBy(steps),
+      ...(rollback ? [rollback] : []),
+    ]),
   }
 }
 
@@ -202,6 +211,12 @@ function refuseUnknown(steps: readonly Step[], parts: readonly string[]): void {
   }
 }
 
+function refuseMisplacedAlways(steps: readonly Step[]): void {
+  const first = steps.findIndex(({ always }) => always)
+  const wrong = first < 0 ? null : steps.slice(first).find(({ always, undo }) => !always || undo !== 'nothing-to-undo')
+  if (wrong) throw new Error(`step ${wrong.id}: steps that always run must come last and have nothing to undo`)
+}
+
 export function toPlannedSteps(
   steps: readonly Step[],
   wayOf: (step: Step) => WayOf = () => byHand,
@@ -216,6 +231,7 @@ export function toPlannedSteps(
     act: toPlanned(step.act, { wayOf: wayOf(step), numberOf }),
     change: [...(step.change ?? [])],
     undo: undoOf(step, stays),
+    ...(step.always && { always: true }),
     ...(step.mayDisconnect && { wayBack: step.mayDisconnect.back }),
     ...(step.confirmation && { confirmWithinSec: step.confirmation.withinSec }),
     ...(step.act === null && (step.waitSec ?? 0) >= 60 && { waitsSec: step.waitSec }),

@@ -2,113 +2,144 @@ import type { ChangedSince, PausedFor, RunbookId, RunState, Said, StartWindow, S
 import { fillAct, targetOf, type Act } from '../acts.ts'
 import type { TaskEndNow } from '../pve-reader.ts'
 import type { Settings } from '../step.ts'
-import { isSecret, type Known, type OutputName, type StepOutputs, type Json } from '../text.ts'
+import { isSecret, type Json, type Known, type OutputName, type StepOutputs } from '../text.ts'
 
-/**
- * The write that is about to be sent. It is saved first, so that the task can be found after a crash instead of being
- * started again.
- */
+/** A write that is about to be sent. It is saved first, so that after a crash its task is found and not repeated. */
 export type Intent = { act: Act; at: number; user: string }
 
-/** The undo of one step, saved before it is sent, like the step itself. */
+/** The undo of a step. Like the step's own write, it is saved before it is sent. */
 export type SentUndo = { intent: Intent; upid: string | null; byHand: boolean }
 
+/** The saved progress of one step. These keys are stored, so they keep their names. */
 export type StepRecord = {
   id: string
   state: StepState
+  /** The result of the step's `capture`. */
   before: Json
   intent: Intent | null
-  /** PVE confirmed the request; calls without a task give no other proof. */
+  /** PVE accepted the request. For a call without a task, this is the only evidence that it was sent. */
   accepted: boolean
-  /** A person runs it; Steward waits for its effect. */
+  /** The user runs the command, and Steward waits for its effect. */
   byHand: boolean
   upid: string | null
-  /** Its outputs for later steps. Absent in older records. */
-  outputs?: StepOutputs
-  /** The settings that its undo would write over, as they were after the step. Absent in older records. */
+  outputs: StepOutputs
+  /** The settings right after the step, to detect later edits before an undo. Only for an undo with `overwrites`. */
   left?: Settings
   end: TaskEndNow | null
-  /** Certainly nothing was changed: PVE refused it, or the failed task leaves nothing behind. */
+  /** The write certainly changed nothing: PVE refused it, or its failed task left nothing behind. */
   untouched: boolean
-  /** The requested state existed before the write, so it proves nothing after a failure. Absent in older records. */
+  /** `verify` already succeeded before the write, so it proves nothing after a failure. */
   stood?: boolean
-  /** The state of the object at risk after this run's last access; null: it did not exist. Absent if not known. */
+  /** The step's `targetState` when this run last touched it; null if the target did not exist, absent if unknown. */
   stake?: string | null
-  /** A person has confirmed the step that asks first. Absent otherwise. */
+  /** The user has answered the step's `confirmation`. */
   confirmed?: true
-  /** How often it was sent since a person last requested it. */
+  /** Copied from the step, so that the run's state can be changed without the runbook. */
+  always?: true
+  /** How often the write was sent since the user last started or retried the run. */
   tries: number
-  /** It waits for the guest's lock file, and is sent again at this time (Unix seconds). Absent otherwise. */
+  /** When the write is sent again (Unix seconds), while the step waits to retry. */
   againAt?: number
-  /** An earlier try may have changed something, which a new try does not revert. */
+  /** An earlier try may have changed something. */
   changed: boolean
-  /** It was done and verified. */
+  /** The step was verified. */
   proven: boolean
-  /** The expected state did not appear in time, and the run continued without it. Absent in older records. */
+  /** The step is `optional`, and the run continued although its verification timed out. */
   unanswered?: boolean
   back: SentUndo | null
   startedAt: number | null
   endedAt: number | null
   problem: Said | null
+  /** PVE's own message, or the output of a shell command. */
   words: string | null
 }
 
+/**
+ * Whose credentials send a run's writes; `RunRecord.user` is the name. A token has the permissions that PVE gives it,
+ * and never uses SSH access. With `scope: 'power'` Steward only lets it start, reboot and shut down guests.
+ */
+export type RunActor = { kind: 'user' } | { kind: 'token'; scope: 'power' | 'all' }
+
+/** The states in which a run stops: it has ended, or it waits for a decision. */
+export type StopState = Exclude<RunState, 'running' | 'paused'>
+
+/** The state of a run. Only `transition` changes these fields. */
+export type RunStatus = {
+  state: RunState
+  pausedFor: PausedFor | null
+  /** Why the run has stopped, or is stopping. */
+  problem: Said | null
+  cancelling: boolean
+  /** The parent run was cancelled. This child run does not start, but finishes if it has already written. */
+  leftOut?: boolean
+  undoing: boolean
+  /** Later edits that the undo would overwrite. The run waits for a decision about them. */
+  since?: readonly ChangedSince[] | null
+  /** Later edits that the user has agreed to overwrite. */
+  agreed?: readonly ChangedSince[] | null
+  /** The state that the run takes once its `always` steps are done. Set while they run after an early stop. */
+  outcome?: StopState | null
+  endedAt: number | null
+  /** The user or token whose credentials send the writes. */
+  user: string
+  actor: RunActor
+}
+
 /** A saved run: everything that is needed to continue after the process was killed at any point. */
-export type RunRecord = {
+export type RunRecord = Readonly<RunStatus> & {
   id: number
   cluster: string
   runbook: RunbookId
   input: Json
+  /** The runbook's readings. */
   facts: Json
-  /** The user whose ticket sends the writes. */
-  user: string
+  /** The version of `facts`; see `Runbook.stored`. */
+  readingsVersion: number
+  /** The IP address from which the run was started. */
   address: string
-  /** The same person's users in other clusters. */
-  elsewhere?: Readonly<Record<string, string>>
-  /** The key of the request that started it: if the request is repeated, it returns this run. */
+  /** The same user's account in each other cluster that the run uses. */
+  elsewhere: Readonly<Record<string, string>>
+  /** The idempotency key of the request that started the run. */
   key: string
-  state: RunState
-  pausedFor: PausedFor | null
-  problem: Said | null
-  /** It has stopped, and has removed guests or left them off. Absent if there are none. */
+  /** Names the guests that a stopped run has left removed or off. */
   left?: Said | null
-  /** Unused volumes that a failed step has left. */
+  /** Unused volumes that a failed step has left behind. */
   litter?: readonly { node: string; volid: string }[]
-  cancelling: boolean
-  /**
-   * The run that it is a part of was cancelled: it does not start, but continues to its end if it has already begun.
-   */
-  leftOut?: boolean
-  /** The person chose to undo the run. */
-  undoing: boolean
-  /** Undoing was paused because of these changes, and a person decides. */
-  since?: readonly ChangedSince[] | null
-  /** Changes that a person has confirmed to overwrite. */
-  agreed?: readonly ChangedSince[] | null
   startedAt: number
-  endedAt: number | null
   parent: number | null
-  /** Nodes whose shell commands use the node channel, as the plan said. Absent in older records: a person runs them. */
-  viaSsh?: readonly string[]
-  /** Keys of the blocks that its user has overridden. Absent if there are none. */
+  /** Nodes whose shell commands the plan said would be sent over SSH. */
+  viaSsh: readonly string[]
+  /** Keys of the checks that the user has overridden, if any. */
   overrides?: readonly string[]
-  /** Scheduled for later; absent in runs that begin at once. */
+  /** Only for runs that come from a schedule. */
   planned?: ScheduledStart
   steps: StepRecord[]
 }
 
 export type ScheduledStart = StartWindow & {
-  /** When it was scheduled, and by which plan. */
+  /** When the user scheduled the change, and the hash of the plan that they confirmed. */
   at: number
   hash: string
-  /** Everything was checked again, and its steps are those of the newer plan. */
+  /** False for the preview of a schedule that has not fired, and for a run that was cancelled before its time. */
   hasBegun: boolean
-  /** Steward has scheduled it to clean up after this run. */
+  /** The run that this one cleans up after. */
   follows?: number
 }
 
-/** It was scheduled, and waits for its time or for a person. */
+/** True for a scheduled change that has not started. */
 export const isScheduled = ({ planned }: Pick<RunRecord, 'planned'>): boolean => planned?.hasBegun === false
+
+/** The status of a run that has just been created. */
+export const initialStatus = (user: string, actor: RunActor): RunStatus => ({
+  state: 'running',
+  pausedFor: null,
+  problem: null,
+  cancelling: false,
+  undoing: false,
+  endedAt: null,
+  user,
+  actor,
+})
 
 export const newStep = (id: string): StepRecord => ({
   id,
@@ -118,6 +149,7 @@ export const newStep = (id: string): StepRecord => ({
   accepted: false,
   byHand: false,
   upid: null,
+  outputs: {},
   end: null,
   untouched: false,
   tries: 0,
@@ -130,48 +162,56 @@ export const newStep = (id: string): StepRecord => ({
   words: null,
 })
 
-const ends = new Set<RunState>(['succeeded', 'failed', 'partly', 'cancelled', 'undone', 'given-up'])
-export const isOver = (run: Pick<RunRecord, 'state'>): boolean => ends.has(run.state)
+/** `Object.assign`, with the changes checked against the type. */
+export const updateStep = (step: StepRecord, changes: Partial<StepRecord>): void => void Object.assign(step, changes)
 
-/** Waits that end soon, or by themselves. */
-const reserving = new Set<PausedFor | null>(['pve', 'freeze', 'confirmation'])
+const finalStates = new Set<RunState>(['succeeded', 'failed', 'partly', 'cancelled', 'undone', 'given-up'])
+export const isOver = (run: Pick<RunRecord, 'state'>): boolean => finalStates.has(run.state)
+
+/** Pauses that end soon or by themselves, so the run keeps its locks. */
+const pausesWithLocks = new Set<PausedFor | null>(['pve', 'freeze', 'confirmation'])
 
 /**
- * Other runs may not change its subject now. A run that waits for a person reserves nothing: the person may never come,
- * and everything is checked again before it is sent.
+ * True while the run holds its locks. A run that waits for its user holds none: the user may never return, and
+ * everything is checked again before the next write.
  */
-export const isActive = (run: Pick<RunRecord, 'state' | 'pausedFor' | 'planned'>): boolean =>
-  !isScheduled(run) && (run.state === 'running' || (run.state === 'paused' && reserving.has(run.pausedFor)))
+export const isActive = (run: Pick<RunRecord, 'state' | 'pausedFor'>): boolean =>
+  run.state === 'running' || (run.state === 'paused' && pausesWithLocks.has(run.pausedFor))
 
-/** A part of this step has reached PVE, as far as is known. */
+export const isFinished = ({ state }: StepRecord): boolean => state === 'done' || state === 'skipped'
+
+/** True if the step's write has reached PVE at least once, as far as is known. */
 export const wasSent = (step: StepRecord): boolean => step.tries > 0 || step.changed
 
-/** It was sent, and may have changed something. */
 export const mayHaveChanged = (step: StepRecord): boolean => step.changed || (step.tries > 0 && !step.untouched)
 
-/** Nothing more is sent. `leftOut` does not end a run that has begun, because an incomplete guest is of no use. */
-export const isCancelled = (run: Pick<RunRecord, 'cancelling' | 'leftOut' | 'steps'>): boolean =>
-  run.cancelling || (run.leftOut === true && !run.steps.some(mayHaveChanged))
+/** True if the user has cancelled the run, unless its `always` steps are running, which a cancel does not stop. */
+export const isCancelling = (run: Pick<RunRecord, 'cancelling' | 'outcome'>): boolean => run.cancelling && !run.outcome
 
-/** There are changes that undoing has not dealt with yet. */
+/** True if no further write may be sent. A child run that has written goes on, because half a guest is of no use. */
+export const isCancelled = (run: Pick<RunRecord, 'cancelling' | 'outcome' | 'leftOut' | 'steps'>): boolean =>
+  isCancelling(run) || (run.leftOut === true && !run.outcome && !run.steps.some(mayHaveChanged))
+
 export const hasChangesToUndo = (run: RunRecord): boolean =>
   run.steps.some((step) => mayHaveChanged(step) && step.state !== 'undone' && step.state !== 'kept')
 
-const outputIn = <Name extends OutputName>(run: Pick<RunRecord, 'steps'>, of: string, name: Name) => {
-  const outputs: StepOutputs = run.steps.find((step) => step.id === of)?.outputs ?? {}
-  return outputs[name]
-}
+/** The step whose confirmation the run is waiting for. */
+export const askedStep = ({ pausedFor, steps }: RunRecord): StepRecord | null =>
+  pausedFor === 'confirmation' ? (steps.find((step) => !isFinished(step)) ?? null) : null
 
-/** The outputs of the steps so far. */
+const outputIn = <Name extends OutputName>(run: Pick<RunRecord, 'steps'>, of: string, name: Name) =>
+  run.steps.find((step) => step.id === of)?.outputs[name]
+
+/** Looks up the outputs that the run's steps have produced so far. */
 export const knownTo =
   (run: Pick<RunRecord, 'steps'>): Known =>
   ({ output, of, usual }) => {
     const value = outputIn(run, of, output) ?? usual
-    if (value === undefined) throw new TypeError(`the step ${of} has not found its ${output} yet`)
+    if (value === undefined) throw new TypeError(`step ${of} has not produced its ${output} yet`)
     return value
   }
 
-/** Fills in the known outputs; secrets remain references. */
+/** Replaces references to known outputs with their values. Secrets remain references. */
 export const fillKnown = <Some extends Act>(run: Pick<RunRecord, 'steps'>, act: Some): Some =>
   fillAct(act, (ref) => {
     const value = isSecret(ref) ? undefined : (outputIn(run, ref.of, ref.output) ?? ref.usual)
@@ -184,77 +224,10 @@ export const newIntent = (run: RunRecord, act: Act, at: number): Intent => ({
   user: senderOf(run, act),
 })
 
-/** PVE records a task under the user whose ticket has started it. */
-function senderOf({ user, elsewhere = {} }: RunRecord, act: Act): string {
+/** The account under which PVE will list the write's task. */
+function senderOf({ user, elsewhere }: RunRecord, act: Act): string {
   const at = targetOf(act)
   if (at && 'stranger' in at) return at.stranger.user
   if (at && 'cluster' in at) return elsewhere[at.cluster] ?? user
   return act.kind === 'pve' && act.asRoot ? 'root@pam' : user
-}
-
-/**
- * A person chose to try again. Completed steps are kept, a step in progress is continued, and only failed or undone
- * steps are repeated.
- */
-export function chooseRetry(run: RunRecord): void {
-  Object.assign(run, { state: 'running', pausedFor: null, problem: null, cancelling: false, undoing: false })
-  delete run.leftOut
-  delete run.left
-  delete run.litter
-  lookAgain(run)
-  for (const step of run.steps) {
-    step.back = null
-    delete step.confirmed
-    if (step.state === 'kept' && step.proven) step.state = 'done'
-    if (['done', 'skipped', 'waiting'].includes(step.state)) continue
-    Object.assign(step, { problem: null, words: null })
-    if (step.state === 'doing') {
-      step.endedAt = null
-      continue
-    }
-    const changed = step.state !== 'undone' && mayHaveChanged(step)
-    Object.assign(step, { state: 'waiting', changed, tries: 0, end: null, upid: null, endedAt: null })
-  }
-}
-
-/**
- * Outputs that were only read for the failed step may be the reason for its failure: a VMID that was free, and is now
- * in use.
- */
-function lookAgain({ steps }: RunRecord): void {
-  const failed = steps.findIndex((step) => step.state === 'failed')
-  if (failed < 0) return
-  const hasChanged = steps.slice(failed, failed + 1).some(mayHaveChanged)
-  for (const step of steps.slice(0, failed).toReversed()) {
-    if (step.intent !== null || step.state !== 'done') return
-    // After half of the work a list has changed; a VMID still belongs to the incomplete guest.
-    if (hasChanged && step.outputs?.digest === undefined) return
-    step.state = 'waiting'
-  }
-}
-
-/** The step that a person is asked about. */
-export const askedStep = ({ pausedFor, steps }: RunRecord): StepRecord | null =>
-  pausedFor === 'confirmation' ? (steps.find(({ state }) => state !== 'done' && state !== 'skipped') ?? null) : null
-
-/** A person has confirmed the step that the run waits at. */
-export function chooseConfirm(run: RunRecord): void {
-  const step = askedStep(run)
-  if (step) step.confirmed = true
-}
-
-/** A person chose to undo the run; `anyway`: even if that overwrites the changes that they were shown. */
-export function chooseUndo(run: RunRecord, { anyway = false } = {}): void {
-  const agreed = anyway ? (run.since ?? null) : null
-  Object.assign(run, { state: 'running', pausedFor: null, cancelling: false, undoing: true, since: null, agreed })
-}
-
-/**
- * A person chose to leave it as it is. A run that had succeeded, and of which nothing was undone, counts as succeeded
- * again.
- */
-export function chooseEnd(run: RunRecord, at: number): void {
-  const isWhole = run.since && run.steps.every(({ state }) => state === 'done' || state === 'skipped')
-  if (isWhole) return void Object.assign(run, { state: 'succeeded', undoing: false, since: null })
-  Object.assign(run, { state: 'given-up', endedAt: at, since: null })
 }

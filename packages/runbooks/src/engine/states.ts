@@ -1,31 +1,40 @@
-import type { PausedFor, RunState } from '@steward/contracts'
+import type { PausedFor } from '@steward/contracts'
 import { ReadRefused, type Ports } from './ports.ts'
-import type { RunRecord, StepRecord } from './record.ts'
+import { wasSent, type RunRecord, type StepRecord, type StopState } from './record.ts'
+import { transition, type RunEvent } from './transition.ts'
+
+type Journal = Pick<Ports, 'save' | 'note' | 'now'>
 
 export const recordOf = (run: RunRecord, id: string): StepRecord => {
   const record = run.steps.find((step) => step.id === id)
-  // Steps are made again from saved facts; a different set means that the runbook was changed during the run.
+  // Steps are rebuilt from the saved readings, so an unknown one means that the runbook changed during the run.
   if (!record) throw new ReadRefused(`the run has no step ${id}: it was started by another version of Steward`)
   return record
 }
 
-export async function enter(run: RunRecord, state: RunState, ports: Ports): Promise<void> {
-  if (run.state === state && run.pausedFor === null) return
-  run.state = state
-  run.pausedFor = null
+/** Applies the event, saves the run, and logs its new state. */
+async function commit(run: RunRecord, event: RunEvent, ports: Journal): Promise<void> {
+  transition(run, event)
+  const text = run.state === 'paused' ? `paused-${run.pausedFor}` : run.state
   await ports.save(run)
-  await ports.note(run, { step: null, kind: 'state', text: state })
+  await ports.note(run, { step: null, kind: 'state', text })
 }
 
-export async function end(run: RunRecord, state: RunState, ports: Ports): Promise<void> {
-  run.endedAt = ports.now()
-  await enter(run, state, ports)
+export async function resume(run: RunRecord, ports: Journal): Promise<void> {
+  if (run.state !== 'running') await commit(run, { kind: 'resume' }, ports)
 }
 
-export async function pause(run: RunRecord, pausedFor: PausedFor, ports: Ports): Promise<void> {
-  if (run.state === 'paused' && run.pausedFor === pausedFor) return
-  run.state = 'paused'
-  run.pausedFor = pausedFor
-  await ports.save(run)
-  await ports.note(run, { step: null, kind: 'state', text: `paused-${pausedFor}` })
+export async function pause(run: RunRecord, reason: PausedFor, ports: Journal): Promise<void> {
+  if (run.state !== 'paused' || run.pausedFor !== reason) await commit(run, { kind: 'pause', reason }, ports)
 }
+
+/** Ends the run, or makes it wait for a decision. If `always` steps are due, it only records the state for later. */
+export async function stop(run: RunRecord, state: StopState, ports: Journal): Promise<void> {
+  const hasAlwaysSteps = run.steps.some((step) => step.always && (step.state === 'waiting' || step.state === 'doing'))
+  if (run.outcome || !hasAlwaysSteps || !run.steps.some(wasSent)) return stopNow(run, state, ports)
+  transition(run, { kind: 'defer-stop', state })
+  await ports.save(run)
+}
+
+export const stopNow = (run: RunRecord, state: StopState, ports: Journal): Promise<void> =>
+  commit(run, { kind: 'stop', state, at: ports.now() }, ports)

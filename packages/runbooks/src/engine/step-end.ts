@@ -4,8 +4,8 @@ import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { type StepOutputs, Outputs } from '../text.ts'
 import { type Ports, ReadRefused } from './ports.ts'
-import type { RunRecord, StepRecord } from './record.ts'
-import { enter } from './states.ts'
+import { updateStep, type RunRecord, type StepRecord } from './record.ts'
+import { resume } from './states.ts'
 
 export type StepResult =
   | { kind: 'go-on' }
@@ -23,9 +23,9 @@ export async function close({ run, step, record, ports }: Doing, state: 'done' |
   if (record.end?.outcome === 'warnings') tellWarnings(record, record.end)
   record.problem ??= (await step.remark?.(ports.proof, record.upid).catch(whenRefused)) ?? null
   // Last of all: a failed check is repeated, and a step that is done is never checked again.
-  Object.assign(record, { state, proven: true, endedAt: ports.now() })
+  updateStep(record, { state, proven: true, endedAt: ports.now() })
   await ports.save(run)
-  await enter(run, 'running', ports)
+  await resume(run, ports)
   await ports.note(run, {
     step: record.id,
     kind: 'state',

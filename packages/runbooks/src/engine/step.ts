@@ -7,8 +7,8 @@ import { needShellNode } from './node-offline.ts'
 import { plainReason } from './plain-reason.ts'
 import { Overtaken, type Ports, PveAway, ReadRefused, type Sent, taskAppearsMs, wasNeverSent } from './ports.ts'
 import { whyItFailed } from './reason.ts'
-import { isCancelled, newIntent, type RunRecord, type StepRecord } from './record.ts'
-import { enter } from './states.ts'
+import { updateStep, isCancelled, isCancelling, newIntent, type RunRecord, type StepRecord } from './record.ts'
+import { resume } from './states.ts'
 import { close, type Doing, fail, type StepResult, undoOf } from './step-end.ts'
 import { checkBeforeSending, prepare } from './step-start.ts'
 import { noteFailed, otherStake } from './target-state.ts'
@@ -64,7 +64,7 @@ async function begin(record: StepRecord, ports: Ports, run: RunRecord): Promise<
   record.state = 'doing'
   record.startedAt ??= ports.now()
   await ports.save(run)
-  await enter(run, 'running', ports)
+  await resume(run, ports)
 }
 
 async function sendOnce(doing: Doing, act: Act): Promise<StepResult | null> {
@@ -80,7 +80,7 @@ async function sendOnce(doing: Doing, act: Act): Promise<StepResult | null> {
   record.words = null
   record.intent = newIntent(run, act, ports.now())
   await ports.save(run)
-  await enter(run, 'running', ports)
+  await resume(run, ports)
   const sent = await trySend(doing, record.intent.act, before)
   switch (sent.kind) {
     case 'task':
@@ -119,7 +119,7 @@ async function trySend({ run, record, ports }: Doing, act: Act, before: StepReco
     return await ports.send(run, act)
   } catch (error) {
     if (wasNeverSent(error)) {
-      Object.assign(record, before)
+      updateStep(record, before)
       await ports.save(run)
     }
     throw error
@@ -150,7 +150,7 @@ async function refused(doing: Doing, words: string): Promise<StepResult> {
 /** Repeats the step if the runbook has a reason for it; otherwise null. */
 async function sendAgain(doing: Doing, end: TaskEndNow): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
-  if (run.cancelling) return null
+  if (isCancelling(run)) return null
   const again = await step.retry?.(end, ports.pve, record.before)
   if (!again || record.tries > (again.times ?? 1)) return null
   record.problem = again.says
@@ -181,7 +181,7 @@ async function pickUp(doing: Doing, act: Act): Promise<StepResult | null> {
 /** A person runs the command; the step continues when its effect shows. */
 async function waitForPerson(doing: Doing): Promise<StepResult | null> {
   const { run, step, record, ports } = doing
-  if (run.cancelling) return { kind: 'cancelled' }
+  if (isCancelling(run)) return { kind: 'cancelled' }
   const isDone = async () => (await step.verify(ports.proof, record.before)) === null
   if (!(await isDone())) {
     await needShellNode(doing)
@@ -212,7 +212,7 @@ async function settleDoubt(
     if (typeof upid === 'object' && upid !== null) return failUnproven(doing, upid)
     if (upid !== null && upid !== 'proven') {
       // The missing answer no longer matters.
-      Object.assign(record, { upid, accepted: true, words: null })
+      updateStep(record, { upid, accepted: true, words: null })
       await ports.save(run)
       await ports.note(run, { step: record.id, kind: 'task', text: upid })
       return null
@@ -238,10 +238,10 @@ async function followTask(doing: Doing): Promise<StepResult> {
   const { run, step, record, ports } = doing
   // The run stays paused while PVE cannot be reached, without a line for each check.
   if (run.state === 'paused') await step.verify(ports.proof, record.before)
-  await enter(run, 'running', ports)
+  await resume(run, ports)
   if (record.upid !== null && record.end === null) {
     const stop = step.stopTask?.(record.upid) ?? null
-    const mayStop = () => stop !== null && run.cancelling && ports.gate(run, stop) === null
+    const mayStop = () => stop !== null && isCancelling(run) && ports.gate(run, stop) === null
     const end = await waitTask(doing, record.upid, mayStop)
     if (end === 'proven') return close(doing, 'done')
     if (end === 'cancelled') return stopTask(doing, record.upid, stop)
@@ -355,8 +355,8 @@ async function settle(doing: Doing): Promise<StepResult> {
     if (problem === null) return close(doing, 'done')
     await needShellNode(doing)
     // PVE can be reached again: a run that was paused for it now waits for something else.
-    await enter(run, 'running', ports)
-    if (run.cancelling && step.act === null) {
+    await resume(run, ports)
+    if (isCancelling(run) && step.act === null) {
       record.endedAt = ports.now()
       return { kind: 'cancelled' }
     }
@@ -367,7 +367,7 @@ async function settle(doing: Doing): Promise<StepResult> {
         await noteFailed(doing)
         return fail(doing, { says: problem, words: null, doubtful: false })
       }
-      Object.assign(record, { problem, unanswered: true })
+      updateStep(record, { problem, unanswered: true })
       return close(doing, 'done')
     }
     await ports.sleep(betweenLooksMs)

@@ -4,8 +4,9 @@ import { guestDelete } from '../guest/delete.ts'
 import { guest } from '../guest/testing/guest.ts'
 import type { GuestNow } from '../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../reader/testing.ts'
-import { chooseRetry, chooseUndo, knownTo } from './record.ts'
+import { knownTo } from './record.ts'
 import { openToy, taskFailed, type Toy } from './testing/toy.ts'
+import { transition } from './transition.ts'
 
 /** One guest, the digest of its configuration, and the last task that changed it. */
 type World = { guest: GuestNow | null; digest: string; by: string }
@@ -56,9 +57,9 @@ test('a guest that was restored since is not replaced again by the run that had 
   const { toy, world } = await failing(replacing, { guest: null })
   // Restored from another backup, with the same configuration as before.
   Object.assign(world, { guest: off, by: 'restored by hand' })
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect(await toy.go()).toMatchObject(kept)
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect(await toy.go()).toMatchObject(kept)
   expect(toy.sent).toHaveLength(1)
 })
@@ -66,7 +67,7 @@ test('a guest that was restored since is not replaced again by the run that had 
 test('while the guest is missing, the step is tried again', async () => {
   const { toy, world } = await failing(replacing, { guest: null })
   toy.answers = [() => (Object.assign(world, { guest: off, by: 'again' }), { kind: 'task', upid: 'again' })]
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect((await toy.go()).state).toBe('succeeded')
 })
 
@@ -74,14 +75,14 @@ test('a run of an older release has not saved the state in which it left the gue
   const { toy, world } = await failing(replacing, { guest: null })
   for (const step of toy.run.steps) delete step.stake
   world.guest = off
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect(await toy.go()).toMatchObject(kept)
 })
 
 test('a failure that is discovered after a restart does not claim a guest that was restored meanwhile', async () => {
   const { toy, world } = await failing(replacing, { guest: off, by: 'restored by hand' })
   expect(world.guest).toBe(off)
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect(await toy.go()).toMatchObject(kept)
 })
 
@@ -97,11 +98,11 @@ test('a failed removal is tried again, but not on a guest that was used since', 
   const { toy, world } = await failing(removing, {})
   toy.ends = [taskFailed]
   toy.answers = [() => ((world.by = 'own 2'), { kind: 'task', upid: 'own 2' })]
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   await toy.go()
   expect(toy.sent).toHaveLength(2)
   world.by = 'started by hand'
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect(await toy.go()).toMatchObject(kept)
   expect(toy.sent).toHaveLength(2)
 })
@@ -115,7 +116,7 @@ test('undoing a clone that was not made does not remove another guest with its V
   ]
   expect((await toy.go()).state).toBe('needs-attention')
   Object.assign(world, { guest: { ...off, name: 'other' }, by: 'made by hand' })
-  chooseUndo(toy.run)
+  transition(toy.run, { kind: 'undo' })
   expect(await toy.go()).toMatchObject({ state: 'needs-attention', steps: [{ state: 'undo-failed' }] })
   expect(toy.sent).toHaveLength(1)
 })
@@ -137,6 +138,6 @@ test('a run that removed a guest, or left it off, reports that first', async () 
   })
   // There is nothing to report once it is running again.
   world.guest = on.guest
-  chooseUndo(refused.run)
+  transition(refused.run, { kind: 'undo' })
   expect((await refused.go()).left ?? null).toBeNull()
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Step } from '../step.ts'
 import { PveAway } from './ports.ts'
-import { chooseRetry } from './record.ts'
 import { openToy, setTo, toySays, toyStep, toyUndo, valueOf, type Toy } from './testing/toy.ts'
+import { transition } from './transition.ts'
 
 /** Sets the number to 1 while `work` is done, and to 0 again afterwards. */
 function openHeld(work: Partial<Step>, hold: Partial<Step> = {}): Toy {
@@ -25,7 +25,7 @@ test('a failure undoes a temporary step and remains a failure', async () => {
 
 test('cancelling undoes it', async () => {
   const toy = openHeld(fails)
-  toy.onSleep = () => void (toy.run.cancelling = true)
+  toy.onSleep = () => transition(toy.run, { kind: 'cancel' })
   expect((await toy.go()).state).toBe('cancelled')
   expect(toy.value).toBe(0)
 })
@@ -36,7 +36,7 @@ test('an unexpected error undoes it, and a retry does it again', async () => {
   expect(await toy.go()).toMatchObject({ state: 'needs-attention', problem: { key: 'engine.broken' } })
   expect(toy.value).toBe(0)
   isBroken = false
-  chooseRetry(toy.run)
+  transition(toy.run, { kind: 'retry' })
   expect((await toy.go()).state).toBe('succeeded')
   expect(toy.sent.map(valueOf)).toEqual([1, 0, 1, 0])
 })

@@ -5,9 +5,10 @@ import type { Step, Undo } from '../step.ts'
 import { changedSince } from './changed-since.ts'
 import { plainReason } from './plain-reason.ts'
 import { taskAppearsMs, wasNeverSent, type Ports, type Sent } from './ports.ts'
-import { mayHaveChanged, newIntent, type RunRecord, type StepRecord, type SentUndo } from './record.ts'
-import { end, enter, pause, recordOf } from './states.ts'
+import { updateStep, mayHaveChanged, newIntent, type RunRecord, type StepRecord, type SentUndo } from './record.ts'
+import { pause, recordOf, resume, stop } from './states.ts'
 import { otherStake } from './target-state.ts'
+import { transition } from './transition.ts'
 
 /** How long it may take until the former state shows, in seconds. */
 const seenSec = 20
@@ -25,7 +26,7 @@ export async function undoRun(run: RunRecord, steps: readonly Step[], ports: Por
     const record = recordOf(run, step.id)
     if (!mayHaveChanged(record) || step.undo === 'nothing-to-undo' || record.state === 'undone') continue
     if (record.state === 'failed' && (await step.isUnchanged?.(ports.proof))) {
-      Object.assign(record, { untouched: true, changed: false })
+      updateStep(record, { untouched: true, changed: false })
       await ports.save(run)
       continue
     }
@@ -39,9 +40,8 @@ export async function undoRun(run: RunRecord, steps: readonly Step[], ports: Por
     const undone = await undoStep({ run, steps, step, record, undo: step.undo, ports })
     if (!undone) return
   }
-  run.problem = kept ? say('engine.kept') : run.problem
-  if (kept) return enter(run, 'needs-attention', ports)
-  await end(run, 'undone', ports)
+  if (kept) transition(run, { kind: 'problem', problem: say('engine.kept') })
+  await stop(run, kept ? 'needs-attention' : 'undone', ports)
 }
 
 type TakeBack = {
@@ -62,8 +62,8 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
     const digest = record.back ? null : ((await undo.overwrites?.digest?.(ports.proof)) ?? null)
     const since = record.back ? [] : await changedSince(run, steps, ports)
     if (since.length > 0) {
-      run.since = since
-      await enter(run, 'needs-attention', ports)
+      transition(run, { kind: 'conflict', edits: since })
+      await stop(run, 'needs-attention', ports)
       return false
     }
     // For a step that was verified, `changedSince` has already compared it.
@@ -78,7 +78,7 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
     }
     const against = record.back ? await pickUpBack(taking, record.back) : act && (await sendBack(taking, act))
     if (against && tries < maxTries && /file changed? by other user/.test(record.words ?? '')) {
-      Object.assign(record, { back: null, words: null })
+      updateStep(record, { back: null, words: null })
       await ports.save(run)
       return undoStep(taking, tries + 1)
     }
@@ -89,16 +89,16 @@ export async function undoStep(taking: TakeBack, tries = 1): Promise<boolean> {
     const problem = await problemOf(taking, against)
     if (problem) return failUndo(taking, problem)
   }
-  Object.assign(record, { state: 'undone', proven: false, back: null })
+  updateStep(record, { state: 'undone', proven: false, back: null })
   await ports.save(run)
   await ports.note(run, { step: record.id, kind: 'state', text: 'step-undone' })
   return true
 }
 
 async function failUndo({ run, record, ports }: TakeBack, problem: Said): Promise<false> {
-  Object.assign(record, { state: 'undo-failed', problem, back: null })
-  run.problem = problem
-  await enter(run, 'needs-attention', ports)
+  updateStep(record, { state: 'undo-failed', problem, back: null })
+  transition(run, { kind: 'problem', problem })
+  await stop(run, 'needs-attention', ports)
   return false
 }
 
@@ -108,7 +108,7 @@ async function sendBack(taking: TakeBack, act: Act): Promise<Said | null> {
   const back: SentUndo = { intent: newIntent(run, act, ports.now()), upid: null, byHand: false }
   record.back = back
   await ports.save(run)
-  await enter(run, 'running', ports)
+  await resume(run, ports)
   const sent = await trySendBack(taking, back.intent.act)
   switch (sent.kind) {
     case 'task':

@@ -1,4 +1,5 @@
 import type { RunCheck, Said } from '@steward/contracts'
+import pMap from 'p-map'
 import { block, warn } from '../define-runbook.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import type { PveReader } from '../pve-reader.ts'
@@ -19,8 +20,6 @@ export async function judgeEach<Found>(
   pve: PveReader,
   judge: (vmid: number) => Promise<{ found: Found; checks: readonly RunCheck[] }>,
 ): Promise<Judged<Found>[]> {
-  const waiting = [...new Set(vmids)].map((vmid, at) => ({ vmid, at }))
-  const judged: Judged<Found>[] = []
   let offline: Promise<Map<number, string>> | undefined
   async function whyUnread(vmid: number, error: unknown): Promise<Remark> {
     if (error instanceof ReadRefused) return { id: 'exists', says: say('check.guest-missing') }
@@ -29,16 +28,11 @@ export async function judgeEach<Found>(
     if (node === undefined) throw error
     return { id: 'node', says: say('template.node-offline', { node }) }
   }
-  async function work() {
-    for (let next = waiting.shift(); next; next = waiting.shift()) {
-      const { vmid, at } = next
-      judged[at] = await judge(vmid)
-        .then(({ found, checks }) => ({ vmid, found, reasons: remarks(checks, 'block') }))
-        .catch(async (error: unknown) => ({ vmid, found: null, reasons: [await whyUnread(vmid, error)] }))
-    }
-  }
-  await Promise.all(Array.from({ length: atOnce }, work))
-  return judged
+  const judgeOne = (vmid: number): Promise<Judged<Found>> =>
+    judge(vmid)
+      .then(({ found, checks }) => ({ vmid, found, reasons: remarks(checks, 'block') }))
+      .catch(async (error: unknown) => ({ vmid, found: null, reasons: [await whyUnread(vmid, error)] }))
+  return pMap(new Set(vmids), judgeOne, { concurrency: atOnce })
 }
 
 /** The node of each guest whose node is not online. */

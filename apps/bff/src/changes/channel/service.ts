@@ -5,7 +5,7 @@ import type { ChannelKey, ChannelStore, StoredChannel } from '../../data/store/t
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { hostOf } from '../../pve/connections/addresses.ts'
-import type { Actor } from '../../pve/connections/service.ts'
+import type { Requester } from '../../pve/connections/service.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import { dispatcherDigest, refusedStatus } from './dispatcher.ts'
 import { channelCommands } from './install.ts'
@@ -21,11 +21,11 @@ export type ChannelService = {
   publicKey(): Promise<string | null>
   read(cluster: Cluster): Promise<Channel>
   /** Saves the SSH server's address and reads its host key, without signing in. */
-  setUp(cluster: Cluster, node: string, address: SshAddress, actor: Actor): Promise<Channel>
+  setUp(cluster: Cluster, node: string, address: SshAddress, actor: Requester): Promise<Channel>
   /** Confirms the most recently shown host key, after the user has verified it. */
-  confirm(cluster: Cluster, node: string, fingerprint: string, actor: Actor): Promise<Channel>
-  prove(cluster: Cluster, node: string, actor: Actor): Promise<Channel>
-  remove(cluster: Cluster, node: string, actor: Actor): Promise<Channel>
+  confirm(cluster: Cluster, node: string, fingerprint: string, actor: Requester): Promise<Channel>
+  prove(cluster: Cluster, node: string, actor: Requester): Promise<Channel>
+  remove(cluster: Cluster, node: string, actor: Requester): Promise<Channel>
   /** Forgets a node that has left the cluster. It can only rejoin with a new host key and without the dispatcher. */
   forgetNode(cluster: string, node: string): Promise<void>
   /** The nodes on which allowed commands can be run over SSH. */
@@ -92,7 +92,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
       ...(failure.seen !== null && { seenHostKey: failure.seen }),
     })
 
-  async function note(cluster: Cluster, actor: Actor, entry: { action: string; detail: string; ok?: boolean }) {
+  async function note(cluster: Cluster, actor: Requester, entry: { action: string; detail: string; ok?: boolean }) {
     await audit.append({
       at: seconds(clock),
       cluster: cluster.record.id,

@@ -1,9 +1,11 @@
-import { TicketGone, type Outside, type RunRecord } from '@steward/runbooks'
+import type { Json, Outside } from '@steward/runbooks'
 import type { Database } from '../../data/store/database.ts'
 import type { Seal } from '../../data/store/seal.ts'
+import { actorTokenStore } from '../../data/store/tables/actor-tokens.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import { clusterStore } from '../../data/store/tables/clusters.ts'
 import { runStore } from '../../data/store/tables/runs.ts'
+import { scheduleStore } from '../../data/store/tables/schedules.ts'
 import { secretStore } from '../../data/store/tables/secrets.ts'
 import { versionStore } from '../../data/store/tables/versions.ts'
 import type { ServerCertificate } from '../../http/certificate/service.ts'
@@ -12,19 +14,21 @@ import type { PveMessages } from '../../outbound/notifications/pve-messages.ts'
 import type { Registry } from '../../pve/clusters/registry.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
-import { readOwnAccess } from '../../users/access/access-keeper.ts'
 import type { BoardTokens } from '../../users/boards/access.ts'
 import type { Sessions } from '../../users/sessions/sessions.ts'
 import type { ChannelService } from '../channel/service.ts'
+import { createActorTokens } from './actor-tokens.ts'
+import { createCredentials } from './credentials.ts'
 import { createDirectConnections } from './execute/reach.ts'
 import { createRootTickets } from './execute/root-tickets.ts'
 import { createRunExecutor } from './execute/run-executor.ts'
-import type { Person } from './person.ts'
 import { createPlanner } from './plan/plans.ts'
 import { createRemovedGuests } from './removed-guests.ts'
 import { createCleanUps } from './schedule/clean-ups.ts'
 import { createScheduleProblems } from './schedule/schedule-problems.ts'
-import { createScheduledStarts } from './schedule/scheduled-start.ts'
+import { createScheduledChanges } from './schedule/scheduled-changes.ts'
+import { createScheduler, type Scheduler } from './schedule/scheduler.ts'
+import { createStartCheck } from './schedule/start-check.ts'
 import { createRunSecrets } from './secrets.ts'
 import { createRunService } from './service.ts'
 
@@ -44,15 +48,18 @@ type Deps = {
   boardTokens: () => BoardTokens
 }
 
-type Starter = Pick<RunRecord, 'id' | 'cluster' | 'user' | 'address' | 'elsewhere'>
-
-/** The parts that plan, start and follow changes. */
-export function createRuns(deps: Deps) {
-  const { clock, log, database, seal, audit, sessions, channel, outside, certificate, registry } = deps
+/** Creates the services that plan, start, schedule and follow changes. */
+export async function createRuns(deps: Deps) {
+  const { clock, log, database, seal, audit, sessions, channel, outside, certificate, registry, boardTokens } = deps
   const store = runStore(database)
   const roots = createRootTickets(clock)
+  const tokens = await createActorTokens(clock, actorTokenStore(database, seal))
+  const credentials = createCredentials({ sessions, tokens, boardTokens, registry })
+  /** Schedules are read first: one that fires in between is then found as a run. */
+  const unfinished = async () => [...scheduler.all(), ...(await store.unfinished()).map(({ record }) => record)]
   const keptSecrets = secretStore(database, seal)
-  const secrets = createRunSecrets({ clock, runs: store, store: keptSecrets })
+  const inputsInUse = async (): Promise<Json[]> => (await unfinished()).map(({ input }) => input)
+  const secrets = createRunSecrets({ clock, store: keptSecrets, inputsInUse })
   const directConnections = createDirectConnections(clock)
   const findCluster = (id: string) => registry().find(id)
   const makePlan = createPlanner({
@@ -80,45 +87,46 @@ export function createRuns(deps: Deps) {
     outside,
     store,
     findCluster,
-    ticketOf: (cluster, user, run) =>
-      sessions.ticketOf(cluster, user, run) ?? deps.boardTokens().ticketOf(cluster, user),
+    authOf: credentials.authOf,
     releaseSignIn: (run) => sessions.release(run),
-    mayBegin: createScheduledStarts({
-      clock,
-      sessions,
-      makePlan,
-      store,
-      findCluster,
-      async personOf(record) {
-        const person = starterOf(record)
-        // The person who planned it may have fewer rights now.
-        await readOwnAccess(person.cluster, person.user, person.cluster.api(person.auth), clock)
-        return person
-      },
-    }),
     startPart: (parent, part, shared) =>
-      service.startPart(starterOf(parent), { ...part, shared, parent: parent.id, override: parent.overrides }),
+      service.startPart(credentials.actorOf(parent), {
+        ...part,
+        shared,
+        parent: parent.id,
+        override: parent.overrides,
+      }),
   })
-  const service = createRunService({ clock, executor, roots, sessions, makePlan, store })
+  const scheduler: Scheduler = await createScheduler({
+    clock,
+    log,
+    executor,
+    store: scheduleStore(database),
+    runs: store,
+    check: createStartCheck({ clock, sessions, credentials, tokens, findCluster, makePlan }),
+    onChange(record) {
+      findCluster(record.cluster)?.publishRun(record)
+      checkScheduleProblems()
+    },
+  })
+  const scheduled = createScheduledChanges({ clock, scheduler, sessions, tokens, roots })
+  const service = createRunService({ clock, executor, roots, tokens, scheduler, scheduled, makePlan, store })
+  const cleanUps = createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials })
+  const scheduleProblems = createScheduleProblems(clock, store, scheduler)
 
-  /** Parts of a larger run are started in the name of the person who started it, while their ticket is valid. */
-  function starterOf({ id: run, cluster: id, user, address, elsewhere = {} }: Starter): Person {
-    const cluster = registry().get(id)
-    const auth = sessions.ticketOf(id, user, run)
-    const clusterView = cluster.clusterView(user)
-    if (!auth || !clusterView) throw new TicketGone('nobody of that name is signed in')
-    return {
-      user,
-      address,
-      cluster,
-      auth,
-      clusterView,
-      elsewhere: (other) => starterOf({ id: run, cluster: other, user: elsewhere[other] ?? '', address, elsewhere }),
-    }
+  function checkScheduleProblems() {
+    scheduleProblems.check().catch((error: unknown) => log.error({ err: error }, 'schedules could not be checked'))
   }
 
-  const cleanUps = createCleanUps({ clock, log, store, service, executor, makePlan, starterOf })
-  executor.onSettled((run) => cleanUps.note(run))
+  executor.onSettled((run) => {
+    cleanUps.note(run)
+    checkScheduleProblems()
+    const cluster = findCluster(run.cluster)
+    if (cluster && run.pausedFor === 'sign-in')
+      tokens
+        .removeIfRevoked(cluster, run.user)
+        .catch((error: unknown) => log.error({ err: error }, 'a revoked token could not be removed'))
+  })
 
   return {
     cleanUps,
@@ -128,7 +136,24 @@ export function createRuns(deps: Deps) {
     directConnections,
     executor,
     service,
-    plannedTrouble: createScheduleProblems(clock, store),
+    scheduleProblems,
+    /** Checks waiting runs and schedules again: their time may have come, a user signed in, or PVE be back. */
+    wake() {
+      executor.wake()
+      scheduler.wake()
+    },
+    renewRootTickets: () =>
+      roots.keepAlive((run) => findCluster((executor.live(run) ?? scheduler.ofRun(run))?.cluster ?? '')),
+    /** Removes the tokens of scripts that have no run or schedule left. */
+    async sweepTokens() {
+      await cleanUps.check()
+      await tokens.sweep([...(await unfinished()), ...cleanUps.pending()])
+    },
+    /** Removes the credentials that runs would send to a cluster, after its address was changed. */
+    async forgetCredentials(cluster: string) {
+      roots.clear()
+      await tokens.forget(cluster)
+    },
     removedGuests: createRemovedGuests({
       clock,
       store,
@@ -136,16 +161,19 @@ export function createRuns(deps: Deps) {
       pictureOf: (cluster) => findCluster(cluster)?.terminalView()?.poller.picture() ?? null,
     }),
     async forget(cluster: string) {
+      await scheduler.forget(cluster)
       await executor.forget(cluster)
+      await tokens.forget(cluster)
       await store.forget(cluster)
       await keptSecrets.forget(cluster)
     },
     async stop() {
       await cleanUps.stop()
+      await scheduler.stop()
       await executor.stop()
       await directConnections.close()
     },
   }
 }
 
-export type Runs = ReturnType<typeof createRuns>
+export type Runs = Awaited<ReturnType<typeof createRuns>>

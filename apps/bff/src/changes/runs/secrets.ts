@@ -1,5 +1,4 @@
 import { isSecretValue, TypedSecret, type Json, type Secret } from '@steward/runbooks'
-import type { RunStore } from '../../data/store/tables/runs.ts'
 import type { SecretOwner, SecretStore } from '../../data/store/tables/secrets.ts'
 import { AppError } from '../../http/app-error.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
@@ -37,9 +36,13 @@ function secretsIn(input: unknown, path: readonly string[] = []): Found[] {
 export const hasSecrets = (input: unknown): boolean => secretsIn(input).length > 0
 const idsIn = (input: unknown): string[] => secretsIn(input).map(({ secret }) => secret.id)
 
-type Deps = { clock: Clock; store: SecretStore; runs: Pick<RunStore, 'unfinished'> }
+type Deps = {
+  clock: Clock
+  store: SecretStore /** The inputs of unfinished runs and of schedules. */
+  inputsInUse: () => Promise<Json[]>
+}
 
-export function createRunSecrets({ clock, store, runs }: Deps): RunSecrets {
+export function createRunSecrets({ clock, store, inputsInUse }: Deps): RunSecrets {
   async function sealed(owner: SecretOwner, { path, secret }: Found): Promise<Secret> {
     if (!(secret instanceof TypedSecret)) return secret
     return { secret: path.join('.') || 'secret', id: await store.keep(owner, secret.text(), seconds(clock)) }
@@ -81,7 +84,7 @@ export function createRunSecrets({ clock, store, runs }: Deps): RunSecrets {
     async sweep(of) {
       const ids = of === undefined ? await store.olderThan(seconds(clock) - unusedSec) : idsIn(of)
       if (ids.length === 0) return
-      const needed = new Set((await runs.unfinished()).flatMap(({ record }) => idsIn(record.input)))
+      const needed = new Set((await inputsInUse()).flatMap(idsIn))
       await store.drop(ids.filter((id) => !needed.has(id)))
     },
   }

@@ -9,14 +9,12 @@ import {
   isOver,
   knownTo,
   manyId,
-  hasChangesToUndo,
   mayHaveChanged,
   newStep,
   say,
   toPlannedSteps,
   effectOfCancelling,
   type StepOutputs,
-  type Permission,
   type NextRun,
   type RunRecord,
   type Step,
@@ -24,8 +22,9 @@ import {
   type WayOf,
 } from '@steward/runbooks'
 import type { RunStore, StoredRun } from '../../data/store/tables/runs.ts'
+import { type Viewer } from './actor.ts'
 import { childIndexOf } from './batch/batch.ts'
-import { hasPrivilege, type Viewer } from './person.ts'
+import { decisionsFor } from './decisions.ts'
 import { hasSecrets } from './secrets.ts'
 import { whereaboutsOf } from './whereabouts.ts'
 
@@ -117,7 +116,7 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
     cancelling: record.cancelling,
     ...askingOf(record, steps),
     steps: toPlannedSteps(steps, ({ id }) => wayOf(record, heldOf(id))).map((step) => {
-      const { startedAt, endedAt, upid, problem, words, unanswered, outputs = {}, ...held } = heldOf(step.id)
+      const { startedAt, endedAt, upid, problem, words, unanswered, outputs, ...held } = heldOf(step.id)
       // A failed step remains failed, even if it cannot be undone.
       const state = held.state === 'kept' && !held.proven ? 'failed' : held.state
       const found = toFound(outputs)
@@ -129,7 +128,7 @@ export async function toReply(stored: StoredRun, viewer: Viewer, store: RunStore
     runs: await Promise.all(parts.map((part) => toRow(part, store))),
     next: [...new Map(offers.map((one) => [JSON.stringify([one.runbook, one.input]), one])).values()].map((next) => ({
       ...next,
-      input: fillInput(next.input, (of) => heldOf(of).outputs ?? {}),
+      input: fillInput(next.input, (of) => heldOf(of).outputs),
     })),
   }
 }
@@ -209,65 +208,8 @@ function leftIn(record: RunRecord): NextRun[] {
   })
 }
 
-/** Whether a completed step can still be undone. */
-function hasWayBack(record: RunRecord): boolean {
-  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
-  const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
-  // Undoing a step that only prepared a permanent one, such as the stop before a rollback, restores nothing.
-  const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
-  const wasPermanent = record.steps.some((one) => one.id === steps[lastPermanent]?.id && mayHaveChanged(one))
-  return !isLasting && hasAnyWayBack(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)
-}
-
-/** Whether at least one step that reached PVE can be undone. */
-function hasAnyWayBack(
-  record: RunRecord,
-  steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? [],
-): boolean {
-  return steps.some(({ id, undo }) => {
-    const held = record.steps.find((one) => one.id === id)
-    return typeof undo === 'object' && 'act' in undo && held !== undefined && mayHaveChanged(held)
-  })
-}
-
 /** As planned, or by a person if the channel could not be used. */
 const wayOf =
-  ({ viaSsh = [] }: RunRecord, { byHand }: StepRecord): WayOf =>
+  ({ viaSsh }: RunRecord, { byHand }: StepRecord): WayOf =>
   (node) =>
     viaSsh.includes(node) && !byHand ? 'ssh' : 'hand'
-
-/**
- * The rights for continuing another person's run: those of its own writes. Runs that need root or have many parts are
- * left to administrators.
- */
-export function needsOf(record: RunRecord): readonly Permission[] {
-  const all = findRunbook(record.runbook)?.needs(record.input, record.facts) ?? []
-  const needs = all.filter(({ cluster }) => cluster === undefined)
-  return needs.length > 0 ? needs : [{ path: '/', privilege: 'Sys.Modify' }]
-}
-
-/** In another cluster the run uses the name of the person who started it, which cannot be taken over. */
-const goesElsewhere = ({ elsewhere = {} }: RunRecord) => Object.keys(elsewhere).length > 0
-
-/** The decisions that this person may make about the run now. */
-export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may'] {
-  const own = record.user === viewer.user
-  const over = isOver(record)
-  const stuck = record.state === 'needs-attention'
-  const able = own || needsOf(record).every((need) => hasPrivilege(viewer, need))
-  const ahead = isScheduled(record) && !over && !record.cancelling
-  return {
-    confirm: own && record.pausedFor === 'confirmation' && !record.cancelling,
-    cancel: !over && !stuck && !record.cancelling && able,
-    retry: stuck && own && !ahead && !record.since,
-    undo:
-      own &&
-      (stuck ? hasChangesToUndo(record) && hasAnyWayBack(record) : record.state === 'succeeded' && hasWayBack(record)),
-    undoAnyway: own && stuck && Boolean(record.since),
-    giveUp: stuck && able,
-    takeOver: !over && !own && able && !goesElsewhere(record) && (stuck || record.state === 'paused'),
-    signInAsRoot: record.pausedFor === 'root-sign-in' && own,
-    startNow: ahead && own,
-    keepTime: ahead && own && stuck,
-  }
-}

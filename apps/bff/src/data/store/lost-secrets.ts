@@ -64,8 +64,9 @@ function discard(sqlite: SQLite.Database, seal: Seal, value: SealedValue): LostS
     case 'backup':
       deleteSealed(sqlite, value)
       return [{ kind, id: '', name: '' }]
-    // Push keys are generated when needed, and a change asks for its own passwords and sign-in.
+    // Push keys are generated when needed, and a change reports its own missing password, token or sign-in.
     case 'push':
+    case 'actor':
     case 'run':
       deleteSealed(sqlite, value)
       return []

@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import type { Generated } from 'kysely'
 
 /** The tables. Times are Unix seconds; JSON columns contain data that is only read and written as a whole. */
@@ -55,7 +56,29 @@ export type Tables = {
   run_log: { run: number; seq: number; at: number; step: string | null; kind: string; text: string; user: string }
   /** The objects that each run reserves; `shared` if the run does not change them. */
   run_holds: { run: number; cluster: string; subject: string; shared: number }
-  /** Secrets that were typed for runs, sealed with AES-256-GCM. */
+  /** See `Schedule`. `input`, `selector`, `recurrence`, `actor`, `confirmed` and `status` are JSON. */
+  schedules: {
+    id: Generated<number>
+    cluster: string
+    runbook: RunbookId
+    input: string
+    selector: string | null
+    recurrence: string | null
+    window_from: number
+    window_until: number | null
+    must_match: number
+    user: string
+    actor: string
+    address: string
+    created_at: number
+    follows: number | null
+    run: number
+    key: string
+    confirmed: string
+    status: string
+  }
+  /** The PVE API tokens of unfinished runs and of schedules, sealed. `user` is the token's id. */
+  actor_tokens: { cluster: string; user: string; sealed: string }
   /** `sealed`: the ticket; null once PVE no longer accepts it. */
   kept_sign_ins: {
     run: number
@@ -65,6 +88,7 @@ export type Tables = {
     ticket_at: number
     sealed: string | null
   }
+  /** Secrets that were typed for runs, sealed with AES-256-GCM. */
   run_secrets: { id: string; cluster: string; user: string; created_at: number; sealed: string }
   drafts: {
     cluster: string

@@ -1,6 +1,7 @@
 import { routes } from '@steward/contracts'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { isLoopback, type Config } from '../../config.ts'
+import { apiTokenOf } from '../../users/sessions/script-tokens.ts'
 import { AppError } from '../app-error.ts'
 import { ownNames } from './own-names.ts'
 
@@ -29,7 +30,8 @@ export function installGuard(app: FastifyInstance, config: Config, isCertified: 
     const writes = request.method !== 'GET' && request.method !== 'HEAD'
     // Event streams and consoles: browsers let any page open them, older ones with Steward's cookies.
     const streams = request.routeOptions.url === routes.live.path || request.headers.upgrade !== undefined
-    if (writes && request.headers[ownHeader] === undefined)
+    // A browser never adds a PVE token by itself, so that header needs a preflight just as ours does.
+    if (writes && request.headers[ownHeader] === undefined && apiTokenOf(request) === null)
       throw new AppError('origin-refused', `Writes need the header ${ownHeader}.`)
     if (writes || streams) checkOrigin(request)
   })

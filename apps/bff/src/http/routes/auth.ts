@@ -1,11 +1,11 @@
 import { byItself, routes, type Session } from '@steward/contracts'
 import type { TicketAuth } from '@steward/pve-client'
 import type { FastifyRequest } from 'fastify'
-import type { Person } from '../../changes/runs/person.ts'
+import type { Actor } from '../../changes/runs/actor.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { Registry } from '../../pve/clusters/registry.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
-import type { Actor } from '../../pve/connections/service.ts'
+import type { Requester } from '../../pve/connections/service.ts'
 import { may } from '../../users/access/visibility.ts'
 import type { ScriptTokens } from '../../users/sessions/script-tokens.ts'
 import { sessionLimits, type LiveSession, type Sessions } from '../../users/sessions/sessions.ts'
@@ -33,15 +33,17 @@ export type RequestAuth = {
   ): { session: LiveSession; cluster: Cluster; clusterView: ClusterView }
   /** As `clusterView`, for routes that scripts may also read with their own PVE token. */
   readingView(request: FastifyRequest, clusterId: string): Promise<ClusterView>
+  /** The PVE token of a script as an actor; null if the request has none. */
+  scriptActor(request: FastifyRequest, clusterId: string): Promise<Actor | null>
   /** The person's own ticket; throws for read-only sessions. */
   ticket(request: FastifyRequest, clusterId: string): { cluster: Cluster; user: string; auth: TicketAuth }
   /**
    * Requires the right to change Steward's settings for this cluster: Sys.Modify on `/` there, or the set-up code at
    * the first start.
    */
-  requireSettings(request: FastifyRequest, clusterId: string | null): Actor
+  requireSettings(request: FastifyRequest, clusterId: string | null): Requester
   /** Settings for all clusters require the right to administer each of them. */
-  requireAllSettings(request: FastifyRequest): Actor
+  requireAllSettings(request: FastifyRequest): Requester
   /** As `requireSettings`, but returns the result. */
   maySet(request: FastifyRequest, clusterId: string): boolean
   /**
@@ -49,7 +51,7 @@ export type RequestAuth = {
    * the terminal, which proves access to the machine. While every address shows a new certificate, signing in to PVE to
    * confirm it is impossible.
    */
-  requireTrust(request: FastifyRequest, clusterId: string): Actor
+  requireTrust(request: FastifyRequest, clusterId: string): Requester
   /**
    * The clusters whose settings may be shown: those that this person administers, or whose certificate they may
    * confirm.
@@ -60,11 +62,11 @@ export type RequestAuth = {
 }
 
 /** Changes need the person's own ticket in each cluster that they affect. */
-export function personOf(requestAuth: RequestAuth, request: FastifyRequest, clusterId: string): Person {
+export function signedInActor(requestAuth: RequestAuth, request: FastifyRequest, clusterId: string): Actor {
   const { cluster, user, auth } = requestAuth.ticket(request, clusterId)
   const { clusterView } = requestAuth.clusterView(request, clusterId)
-  const elsewhere = (other: string) => personOf(requestAuth, request, other)
-  return { cluster, user, auth, clusterView, address: request.ip, elsewhere }
+  const elsewhere = (other: string) => signedInActor(requestAuth, request, other)
+  return { kind: 'user', cluster, user, auth, clusterView, address: request.ip, elsewhere }
 }
 
 /**
@@ -145,6 +147,8 @@ export function createRequestAuth({
         requestAuth.clusterView(request, clusterId).clusterView
       )
     },
+    scriptActor: async (request, clusterId) =>
+      request.headers.authorization === undefined ? null : scripts.actor(request, registry.get(clusterId)),
     ticket(request, clusterId) {
       const session = requestAuth.require(request)
       const cluster = registry.get(clusterId)

@@ -1,7 +1,7 @@
 import type { FindingRow, RulesReply } from '@steward/contracts'
 import { askLockHolders } from '../../changes/channel/lock-holders.ts'
 import type { ChannelService } from '../../changes/channel/service.ts'
-import { mayUseChannel } from '../../changes/runs/person.ts'
+import { mayUseChannel } from '../../changes/runs/actor.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import { readStuck } from '../../pve/diagnosis/stuck.ts'

@@ -1,19 +1,19 @@
 import type { FastifyRequest } from 'fastify'
 import { copiedBy, nextLines, offersFor, offerTitle, runbooks, writtenBy, type Runbook } from '@steward/runbooks'
+import type { Actor, Viewer } from '../../changes/runs/actor.ts'
 import { treeOf } from '../../changes/runs/batch/tree.ts'
+import { decisionsFor } from '../../changes/runs/decisions.ts'
 import type { RootSignIn, RootTickets } from '../../changes/runs/execute/root-tickets.ts'
 import type { RunExecutor } from '../../changes/runs/execute/run-executor.ts'
-import type { Person, Viewer } from '../../changes/runs/person.ts'
 import { readConfig } from '../../changes/runs/reader/guest/guest-config.ts'
 import type { RunService } from '../../changes/runs/service.ts'
-import { decisionsFor } from '../../changes/runs/views.ts'
 import { inEnglish } from '../../changes/runs/words.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 import { listSavePoints } from '../../pve/lookups/save-points.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import { AppError } from '../app-error.ts'
-import { personOf, type RequestAuth } from './auth.ts'
+import { signedInActor, type RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
 type Names =
@@ -36,16 +36,30 @@ type Deps = {
   roots: RootTickets
   store: Pick<RunStore, 'ofRunbooks'>
   audit: AuditLog
+  wake: () => void
 }
 
-export function runHandlers({ requestAuth, clock, runs, executor, roots, store, audit }: Deps): Pick<Handlers, Names> {
-  const viewerOf = (request: FastifyRequest, id: string): Viewer => {
+export function runHandlers({
+  requestAuth,
+  clock,
+  runs,
+  executor,
+  roots,
+  store,
+  audit,
+  wake,
+}: Deps): Pick<Handlers, Names> {
+  const sessionViewer = (request: FastifyRequest, id: string): Viewer => {
     const { session, cluster, clusterView } = requestAuth.clusterView(request, id)
     return { cluster, clusterView, user: session.holders.get(id)?.user ?? 'terminal' }
   }
+  const viewerOf = async (request: FastifyRequest, id: string): Promise<Viewer> =>
+    (await requestAuth.scriptActor(request, id)) ?? sessionViewer(request, id)
+  const actorOf = async (request: FastifyRequest, id: string): Promise<Actor> =>
+    (await requestAuth.scriptActor(request, id)) ?? signedInActor(requestAuth, request, id)
 
   /** Recorded in the audit log, whatever the result. */
-  async function signInAsRoot({ cluster, user, address }: Person, given: RootSignIn, detail: string) {
+  async function signInAsRoot({ cluster, user, address }: Actor, given: RootSignIn, detail: string) {
     const note = (outcome: 'done' | 'refused') =>
       audit.append({
         at: seconds(clock),
@@ -68,8 +82,8 @@ export function runHandlers({ requestAuth, clock, runs, executor, roots, store, 
   }
 
   return {
-    listRunbooks: ({ params }, { request }) => {
-      const { cluster, user } = viewerOf(request, params.cluster)
+    listRunbooks: async ({ params }, { request }) => {
+      const { cluster, user } = await viewerOf(request, params.cluster)
       const own = cluster.userAccess.get(user)?.rights
       const held = own && new Set(Object.values(own).flatMap((privileges) => Object.keys(privileges)))
       const has = (privilege: string) =>
@@ -79,7 +93,7 @@ export function runHandlers({ requestAuth, clock, runs, executor, roots, store, 
       return runbooks.filter(isOffered).map(({ id }) => id)
     },
     listOffers: ({ params, query: { guide, vmid = '', node, service, rule, snapshot } }, { request }) => {
-      const { clusterView } = viewerOf(request, params.cluster)
+      const { clusterView } = sessionViewer(request, params.cluster)
       if (node !== undefined && service !== undefined)
         return offersFor({ guide, subject: { kind: 'node', id: node }, params: { service } }).map((offer) => ({
           ...offer,
@@ -96,12 +110,12 @@ export function runHandlers({ requestAuth, clock, runs, executor, roots, store, 
       })
       return offers.map((offer) => ({ ...offer, title: offerTitle(offer, guest.name ?? vmid) }))
     },
-    listRuns: ({ params }, { request }) => runs.list(viewerOf(request, params.cluster)),
-    planRun: ({ params, body }, { request }) => runs.plan(personOf(requestAuth, request, params.cluster), body),
+    listRuns: async ({ params }, { request }) => runs.list(await viewerOf(request, params.cluster)),
+    planRun: async ({ params, body }, { request }) => runs.plan(await actorOf(request, params.cluster), body),
     exportRun: async ({ params, body: { form, ...wanted } }, { request }) => {
-      const person = personOf(requestAuth, request, params.cluster)
-      const { title, runbook, steps, input } = await runs.plan(person, wanted)
-      const api = person.cluster.api(person.auth)
+      const actor = await actorOf(request, params.cluster)
+      const { title, runbook, steps, input } = await runs.plan(actor, wanted)
+      const api = actor.cluster.api(actor.auth)
       const concerned = [...copiedBy(steps).map((vm) => ({ ...vm, kind: 'qemu' as const })), ...writtenBy(steps)]
       const read = await Promise.all(
         concerned.map(async ({ kind, node, vmid }) => {
@@ -115,19 +129,21 @@ export function runHandlers({ requestAuth, clock, runs, executor, roots, store, 
       return { form, ...exportPlan(form, { title, runbook, steps, words: inEnglish, input, configs }) }
     },
     startRun: async ({ params, body: { root, ...body } }, { request }) => {
-      const person = personOf(requestAuth, request, params.cluster)
-      const auth = root && (await signInAsRoot(person, root, body.runbook))
-      return runs.start(person, { ...body, ...(auth && { root: auth }) })
+      const actor = await actorOf(request, params.cluster)
+      if (root && actor.kind === 'token')
+        throw new AppError('forbidden', 'An API token only has its own permissions. Omit the password of root@pam.')
+      const auth = root && (await signInAsRoot(actor, root, body.runbook))
+      return runs.start(actor, { ...body, ...(auth && { root: auth }) })
     },
-    readRun: ({ params }, { request }) => runs.read(viewerOf(request, params.cluster), Number(params.run)),
+    readRun: async ({ params }, { request }) => runs.read(await viewerOf(request, params.cluster), Number(params.run)),
     decideRun: async ({ params, body }, { request }) => {
-      const person = personOf(requestAuth, request, params.cluster)
-      await runs.decide(person, Number(params.run), body.what)
+      const actor = await actorOf(request, params.cluster)
+      await runs.decide(actor, Number(params.run), body.what)
       await audit.append({
         at: seconds(clock),
         cluster: params.cluster,
-        user: person.user,
-        address: person.address,
+        user: actor.user,
+        address: actor.address,
         action: `run-decided-${body.what}`,
         calls: [],
         outcome: 'done',
@@ -136,20 +152,20 @@ export function runHandlers({ requestAuth, clock, runs, executor, roots, store, 
       return { ok: true }
     },
     signInForRun: async ({ params, body }, { request }) => {
-      const person = personOf(requestAuth, request, params.cluster)
-      const { user } = person
+      const actor = signedInActor(requestAuth, request, params.cluster)
+      const { user } = actor
       const id = Number(params.run)
-      const { record, plan } = await runs.find(person, id)
-      if (!decisionsFor(record, person).signInAsRoot)
+      const { record, plan } = await runs.find(actor, id)
+      if (!decisionsFor(record, actor).signInAsRoot)
         throw new AppError('run-decision-late', 'This run does not wait for root.')
-      roots.put(treeOf(record), user, await signInAsRoot(person, body, `R-${id}`))
+      roots.put(treeOf(record), user, await signInAsRoot(actor, body, `R-${id}`))
       executor.go(record, plan)
       // Other steps of the same run may wait for the same sign-in.
       executor.wake()
       return { ok: true }
     },
     listSavePoints: ({ params }, { request }) =>
-      listSavePoints({ person: personOf(requestAuth, request, params.cluster), store }),
+      listSavePoints({ actor: signedInActor(requestAuth, request, params.cluster), store }),
     changeFreeze: async ({ params, body }, { request }) => {
       const { address } = requestAuth.requireSettings(request, params.cluster)
       // A person may be signed in to several clusters with different names.
@@ -172,7 +188,7 @@ export function runHandlers({ requestAuth, clock, runs, executor, roots, store, 
         outcome: 'done',
         detail: body.reason ?? '',
       })
-      if (!body.frozen) executor.wake()
+      if (!body.frozen) wake()
       return { ok: true }
     },
   }

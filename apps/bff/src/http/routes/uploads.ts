@@ -2,7 +2,7 @@ import { routes } from '@steward/contracts'
 import { contract } from '@steward/contracts/schemas'
 import type { FastifyInstance } from 'fastify'
 import type { Uploads } from '../../pve/pass-through/uploads.ts'
-import { personOf, type RequestAuth } from './auth.ts'
+import { signedInActor, type RequestAuth } from './auth.ts'
 import type { Handlers } from './implement.ts'
 
 type Names = 'announceUpload' | 'readUpload' | 'cancelUpload'
@@ -10,7 +10,7 @@ type Deps = { requestAuth: RequestAuth; uploads: Uploads }
 
 export const uploadHandlers = (deps: Deps): Pick<Handlers, Names> => ({
   announceUpload: ({ params, body }, { request }) =>
-    deps.uploads.announce(personOf(deps.requestAuth, request, params.cluster), body),
+    deps.uploads.announce(signedInActor(deps.requestAuth, request, params.cluster), body),
   readUpload: ({ params }, { request }) =>
     deps.uploads.find(deps.requestAuth.ticket(request, params.cluster), params.upload),
   cancelUpload: ({ params }, { request }) =>
@@ -27,7 +27,7 @@ export async function installFileRoute(app: FastifyInstance, deps: Deps) {
       { schema: { params: contract.sendFile.params } },
       (request) => {
         const { cluster, upload } = request.params
-        return deps.uploads.receive(personOf(deps.requestAuth, request, cluster), upload, request.raw)
+        return deps.uploads.receive(signedInActor(deps.requestAuth, request, cluster), upload, request.raw)
       },
     )
   })

@@ -5,14 +5,14 @@ import { ageMs, seconds, type Clock } from '../../runtime/clock.ts'
 import type { OwnInput } from '@steward/diagnostics'
 import type { ReleaseStore } from '../../data/store/tables/releases.ts'
 import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
-import type { Actor } from '../../pve/connections/service.ts'
+import type { Requester } from '../../pve/connections/service.ts'
 import { safeText } from '../../pve/diagnosis/safe-text.ts'
 import { createOutside, isForbiddenHome } from './outside.ts'
 
 export type Releases = {
   read(): ReleaseNews
   /** Asks at once, so that the person who typed a wrong address sees it. */
-  save(feed: ReleaseFeed, actor: Actor): Promise<ReleaseNews>
+  save(feed: ReleaseFeed, actor: Requester): Promise<ReleaseNews>
   look(): Promise<void>
   /** The same object as before while nothing has changed. */
   newer(): OwnInput['newerVersions']

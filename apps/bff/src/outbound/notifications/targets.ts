@@ -13,7 +13,7 @@ import type { NotificationStore, StoredTarget } from '../../data/store/tables/no
 import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
-import type { Actor } from '../../pve/connections/service.ts'
+import type { Requester } from '../../pve/connections/service.ts'
 import { composeSensors, composeTest } from './compose.ts'
 import { NotDelivered, type Deliver } from './deliver.ts'
 import type { Notifier } from './notifier.ts'
@@ -25,14 +25,14 @@ type Asking = { id: string; typed: TypedTarget; origin: string | null }
 
 export type TargetService = {
   list(): Promise<NotificationTarget[]>
-  save(asking: Asking, actor: Actor): Promise<NotificationTarget>
-  remove(id: string, actor: Actor): Promise<void>
+  save(asking: Asking, actor: Requester): Promise<NotificationTarget>
+  remove(id: string, actor: Requester): Promise<void>
   /** Tests the typed values, whether saved or not. */
-  test(asking: Asking, actor: Actor): Promise<TestReply>
+  test(asking: Asking, actor: Requester): Promise<TestReply>
   notifications(): Promise<Notification[]>
   fates(): Promise<ProblemGroup[]>
   /** Sends the messages about a new cluster's existing problems now. */
-  tellNow(cluster: string, actor: Actor): Promise<void>
+  tellNow(cluster: string, actor: Requester): Promise<void>
 }
 
 type Deps = {
@@ -57,7 +57,7 @@ export function createTargets({
   clusterOf,
 }: Deps): TargetService {
   const find = async (id: string) => (await store.targets()).find((one) => one.id === id) ?? null
-  const noteTarget = (action: string, actor: Actor, { choices: { name, kind, settings } }: StoredTarget) =>
+  const noteTarget = (action: string, actor: Requester, { choices: { name, kind, settings } }: StoredTarget) =>
     note(action, actor, [name, kind, settings['server'] ?? settings['host'] ?? ''].filter(Boolean).join(' · '))
   const shown = async ({ id, choices, secrets }: StoredTarget): Promise<NotificationTarget> => ({
     ...choices,

@@ -16,14 +16,19 @@ import {
   refuseNameTaken,
 } from './addresses.ts'
 import { isAllowedAddress } from './allowed-addresses.ts'
-import type { Actor, AddressService, ConnectionDeps, Note } from './service.ts'
+import type { Requester, AddressService, ConnectionDeps, Note } from './service.ts'
 
 /** A cluster's addresses and their trusted certificates. */
 export function createAddresses(deps: ConnectionDeps, note: Note): AddressService {
   const { registry, clock } = deps
 
   /** People must know before they type their passwords there again. */
-  async function announce(what: 'moved' | 'certificate', cluster: Cluster, trusted: readonly Trusted[], actor: Actor) {
+  async function announce(
+    what: 'moved' | 'certificate',
+    cluster: Cluster,
+    trusted: readonly Trusted[],
+    actor: Requester,
+  ) {
     const moved = trusted.find(({ byPerson }) => byPerson)
     if (!moved) return
     const { host, port } = moved.endpoint

@@ -10,14 +10,14 @@ import type { Registry } from '../clusters/registry.ts'
  * The person who asks for a change, for the audit log. `rootTicket`: set if they are signed in to this cluster as
  * root@pam.
  */
-export type Actor = { user: string; address: string; isTerminal?: boolean; rootTicket?: TicketAuth }
+export type Requester = { user: string; address: string; isTerminal?: boolean; rootTicket?: TicketAuth }
 export type Credentials = { username: string; realm: string; password: string; otp?: string | undefined }
 
 export type AddressService = {
   probe(address: string, joins?: boolean): Promise<ProbeReply>
   create(
     input: { host: string; port: number; trust: string; name?: string | undefined },
-    actor: Actor,
+    actor: Requester,
   ): Promise<Connection>
   update(
     id: string,
@@ -26,34 +26,34 @@ export type AddressService = {
       endpoints?: { node: string | null; host: string; port: number }[] | undefined
       proof?: TrustProof | undefined
     },
-    actor: Actor,
+    actor: Requester,
   ): Promise<Connection>
   repin(
     id: string,
     endpoint: { host: string; port: number; fingerprint: string; proof?: TrustProof | undefined },
-    actor: Actor,
+    actor: Requester,
   ): Promise<Connection>
   /** A node has joined this cluster: its address is added here, and its own connection ends. */
-  takeIn(id: string, joined: { node: string; host: string; port: number }, actor: Actor): Promise<void>
+  takeIn(id: string, joined: { node: string; host: string; port: number }, actor: Requester): Promise<void>
 }
 
 export type ReadingService = {
-  readWithSignIn(id: string, actor: Actor): Promise<Connection>
+  readWithSignIn(id: string, actor: Requester): Promise<Connection>
   planReader(id: string): PlannedCall[]
   /** `holder`: the administrator's sign-in, from which a session can be opened. It must not reach the browser. */
   makeReader(
     id: string,
     credentials: Credentials,
-    actor: Actor,
+    actor: Requester,
   ): Promise<{ ok: boolean; results: CallResult[]; check: PermissionCheck | null; holder: Holder }>
-  pasteToken(id: string, token: string, actor: Actor): Promise<PermissionCheck>
+  pasteToken(id: string, token: string, actor: Requester): Promise<PermissionCheck>
   checkReader(id: string): Promise<PermissionCheck>
   checkIdentity(cluster: Cluster, identity: string, auth: PveAuth): Promise<PermissionCheck>
   planRemoval(id: string): PlannedCall[]
   remove(
     id: string,
     removeReader: boolean,
-    by: { actor: Actor; auth: PveAuth | null },
+    by: { actor: Requester; auth: PveAuth | null },
   ): Promise<{ ok: boolean; results: CallResult[] }>
 }
 
@@ -80,5 +80,5 @@ export type ConnectionDeps = {
 /** Writes to the audit log in the name of the person who made the request. */
 export type Note = (
   entry: Pick<AuditEntry, 'cluster' | 'action' | 'outcome' | 'detail'> & { calls?: AuditEntry['calls'] },
-  actor: Actor,
+  actor: Requester,
 ) => Promise<void>

@@ -1,7 +1,7 @@
 import type { GuestRow, SavePointRow } from '@steward/contracts'
 import type { PveApi } from '@steward/pve-client'
 import { savePointOf, type SavePoint } from '@steward/runbooks'
-import type { Person } from '../../changes/runs/person.ts'
+import type { Actor } from '../../changes/runs/actor.ts'
 import { storedSavePoints } from '../../changes/runs/stored-save-points.ts'
 import type { RunStore } from '../../data/store/tables/runs.ts'
 
@@ -13,13 +13,13 @@ const atOnce = 4
  * or by the last reading of all snapshots, which also knows those of a former installation.
  */
 export async function listSavePoints({
-  person,
+  actor,
   store,
 }: {
-  person: Person
+  actor: Actor
   store: Pick<RunStore, 'ofRunbooks'>
 }): Promise<SavePointRow[]> {
-  const { cluster, clusterView, auth } = person
+  const { cluster, clusterView, auth } = actor
   const chosen = new Map<string, Chosen>()
   const add = (point: SavePoint, vmids: readonly number[]) => {
     const known = chosen.get(point.name)?.vmids ?? []

@@ -4,7 +4,7 @@ import type { Said, Upload } from '@steward/contracts'
 import { PveError, uploadFile, waitForTask } from '@steward/pve-client'
 import { isUploadName, uploadName, type UploadContent } from '@steward/pve-format'
 import { say } from '@steward/runbooks'
-import { hasPrivilege, type Person } from '../../changes/runs/person.ts'
+import { hasPrivilege, type Actor } from '../../changes/runs/actor.ts'
 import { readUsage } from '../../changes/runs/reader/storages-now.ts'
 import { inEnglish } from '../../changes/runs/words.ts'
 import type { AuditLog } from '../../data/store/tables/audit.ts'
@@ -28,12 +28,12 @@ export type Uploads = {
    *
    * @throws AppError that names the field.
    */
-  announce(person: Person, wish: UploadWish): Promise<Upload>
+  announce(actor: Actor, wish: UploadWish): Promise<Upload>
   /** Receives the data, and returns when PVE has all of it. */
-  receive(person: Person, id: string, file: Readable): Promise<Upload>
-  find(person: Pick<Person, 'cluster' | 'user'>, id: string): Upload
+  receive(actor: Actor, id: string, file: Readable): Promise<Upload>
+  find(actor: Pick<Actor, 'cluster' | 'user'>, id: string): Upload
   /** Cancels an upload at any point. PVE removes the part that it has received. */
-  cancel(person: Pick<Person, 'cluster' | 'user'>, id: string): Upload
+  cancel(actor: Pick<Actor, 'cluster' | 'user'>, id: string): Upload
   /** Removes uploads that ended, or never began, an hour ago. */
   sweep(): void
   stop(): void
@@ -59,7 +59,7 @@ const isOver = ({ state }: Upload) => state === 'done' || state === 'failed' || 
 export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog }): Uploads {
   const all = new Map<string, Kept>()
 
-  function keptFor({ cluster, user }: Pick<Person, 'cluster' | 'user'>, id: string): Kept {
+  function keptFor({ cluster, user }: Pick<Actor, 'cluster' | 'user'>, id: string): Kept {
     const kept = all.get(id)
     if (!kept || kept.cluster !== cluster.record.id || kept.user !== user)
       throw new AppError('not-found', 'There is no such upload.')
@@ -84,20 +84,20 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
     }
   }
 
-  async function follow(person: Person, kept: Kept, upid: string) {
-    const { cluster, auth } = person
+  async function follow(actor: Actor, kept: Kept, upid: string) {
+    const { cluster, auth } = actor
     const end = await waitForTask(cluster.api(auth), upid, { signal: kept.ending.signal })
     if (end.outcome === 'ok' || end.outcome === 'warnings') change(kept, { state: 'done' })
     else change(kept, { state: 'failed', problem: whyNotStored(end.exitStatus, kept.wish), words: end.exitStatus })
   }
 
-  async function note(person: Person, { upload }: Kept) {
+  async function note(actor: Actor, { upload }: Kept) {
     const { volid, state, sha256, words, upid } = upload
     await audit.append({
       at: seconds(clock),
-      cluster: person.cluster.record.id,
-      user: person.user,
-      address: person.address,
+      cluster: actor.cluster.record.id,
+      user: actor.user,
+      address: actor.address,
       action: 'upload',
       calls: [],
       outcome: state === 'done' ? 'done' : 'failed',
@@ -108,15 +108,15 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
   }
 
   return {
-    async announce(person, wish) {
-      const { cluster, user } = person
+    async announce(actor, wish) {
+      const { cluster, user } = actor
       const open = [...all.values()].filter(({ upload }) => !isOver(upload))
       if (open.length >= inAll || open.filter((one) => one.user === user).length >= perPerson)
         throw new AppError('too-many-requests', 'Other files are being uploaded. Wait until they have arrived.')
       if (cluster.freeze) throw new AppError('frozen', 'All changes to this cluster are paused.')
       const name = uploadName(wish.name)
-      await checkPlace(person, { ...wish, name })
-      await checkNew(person, { ...wish, name })
+      await checkPlace(actor, { ...wish, name })
+      await checkNew(actor, { ...wish, name })
       const id = randomBytes(12).toString('hex')
       const upload: Upload = {
         id,
@@ -136,16 +136,16 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
       all.set(id, { ...kept, wish: { ...wish, name } })
       return upload
     },
-    async receive(person, id, file) {
-      const kept = keptFor(person, id)
+    async receive(actor, id, file) {
+      const kept = keptFor(actor, id)
       if (kept.upload.state !== 'ready')
         throw new AppError('bad-input', 'This file has been sent already.', { reason: { key: 'upload-repeated' } })
       change(kept, { state: 'sending' })
       const { wish, ending } = kept
       try {
-        const upid = await uploadFile(person.cluster.transport, person.auth, {
+        const upid = await uploadFile(actor.cluster.transport, actor.auth, {
           ...wish,
-          via: connectionTo(person.cluster, wish.node),
+          via: connectionTo(actor.cluster, wish.node),
           file,
           onPiece: watch(kept),
           signal: ending.signal,
@@ -162,11 +162,11 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
         change(kept, {
           state: 'failed',
           problem:
-            (await hasNoRoom(person, wish)) ??
+            (await hasNoRoom(actor, wish)) ??
             (isClosed ? say('upload.closed', { node: wish.node }) : say(isPve ? 'upload.refused' : 'upload.cut')),
           words: isClosed ? null : messageOf(error),
         })
-        await note(person, kept)
+        await note(actor, kept)
         // The request ended in order, but too early: PVE has nothing to do with that.
         if (file.readableEnded && kept.upload.sent < wish.bytes)
           throw new AppError('bad-input', `The file has ${kept.upload.sent} bytes, but ${wish.bytes} were announced.`, {
@@ -174,18 +174,18 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
           })
         throw error
       }
-      follow(person, kept, kept.upload.upid ?? '')
+      follow(actor, kept, kept.upload.upid ?? '')
         .catch((error: unknown) => {
           // The task continues without Steward, and PVE's list shows its result.
           change(kept, { state: 'failed', problem: say('upload.unknown'), words: messageOf(error) })
         })
-        .then(() => note(person, kept))
+        .then(() => note(actor, kept))
         .catch(() => undefined)
       return kept.upload
     },
-    find: (person, id) => keptFor(person, id).upload,
-    cancel(person, id) {
-      const kept = keptFor(person, id)
+    find: (actor, id) => keptFor(actor, id).upload,
+    cancel(actor, id) {
+      const kept = keptFor(actor, id)
       // PVE copies the file in a task that cannot be stopped halfway, so the file will be complete.
       if (kept.upload.state === 'storing') return kept.upload
       const upload = change(kept, { state: 'cancelled' })
@@ -207,7 +207,7 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
  * PVE keeps a file in /var/tmp of the node until it is complete, and closes the connection when that is full, mostly
  * before it has sent the reason (pve-http-server: src/PVE/APIServer/AnyEvent.pm). By then the space is free again.
  */
-async function hasNoRoom({ cluster, auth }: Person, { node, bytes }: UploadWish): Promise<Said | null> {
+async function hasNoRoom({ cluster, auth }: Actor, { node, bytes }: UploadWish): Promise<Said | null> {
   const status = await cluster
     .api(auth)
     .call('nodeStatus', { node })
@@ -223,8 +223,8 @@ const refused = (field: keyof UploadWish, says: Said) =>
   new AppError('bad-input', inEnglish(says), { fields: { [field]: inEnglish(says) }, says: { [field]: says } })
 
 /** Checked with the known state of the cluster. */
-async function checkPlace(person: Person, { node, storage, content, name, bytes }: UploadWish) {
-  const { cluster, auth, clusterView } = person
+async function checkPlace(actor: Actor, { node, storage, content, name, bytes }: UploadWish) {
+  const { cluster, auth, clusterView } = actor
   if (!isUploadName(content, name)) throw refused('name', say(`upload.name-${content}`))
   const picture = clusterView.poller.picture()
   // PVE 9 also accepts uncompressed ones (pve-storage: src/PVE/Storage.pm, VZTMPL_EXT_RE_1).
@@ -237,18 +237,18 @@ async function checkPlace(person: Person, { node, storage, content, name, bytes 
   if (!seen.content.includes(content)) throw refused('storage', say('upload.no-content', { storage, content }))
   const free = seen.free ?? (await readUsage(cluster.api(auth), node)).get(storage)?.free ?? null
   if (free !== null && free < bytes) throw refused('storage', say('upload.full', { storage }))
-  if (!hasPrivilege(person, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateTemplate' }))
+  if (!hasPrivilege(actor, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateTemplate' }))
     throw new AppError('forbidden', `This needs the right Datastore.AllocateTemplate on /storage/${storage}.`)
 }
 
 /** The node itself if it answers: any other node would copy the file there by SSH. */
-function connectionTo({ transport }: Person['cluster'], node: string): string {
+function connectionTo({ transport }: Actor['cluster'], node: string): string {
   const answering = transport.health().filter(({ state }) => state === 'ok')
   return (answering.find(({ name }) => name === node) ?? answering[0])?.name ?? node
 }
 
 /** PVE would silently overwrite a file with the same name. */
-async function checkNew({ cluster, auth }: Person, { node, storage, content, name }: UploadWish) {
+async function checkNew({ cluster, auth }: Actor, { node, storage, content, name }: UploadWish) {
   const { data } = await cluster.api(auth).call('storageContent', { node, storage, content })
   if (data.some(({ volid }) => volid === `${storage}:${content}/${name}`))
     throw refused('name', say('upload.there', { name }))

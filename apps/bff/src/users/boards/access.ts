@@ -1,8 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { BoardAccess, MadeAccess } from '@steward/contracts'
 import { PveError, type PveApi, type PveAuth } from '@steward/pve-client'
-import { TicketGone } from '@steward/runbooks'
-import type { Person } from '../../changes/runs/person.ts'
+import { tokenActor, type Actor } from '../../changes/runs/actor.ts'
 import type { BoardStore, StoredAccess, StoredBoard } from '../../data/store/tables/boards.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
@@ -19,7 +18,7 @@ export type BoardTokens = {
   /** For running changes, also after a restart. */
   ticketOf(cluster: string, identity: string): PveAuth | null
   /** The board as an actor that may start runs there; null if it has no token. */
-  personOf(board: string, at: { cluster: string; address: string }): Promise<Person | null>
+  actorOf(board: string, at: { cluster: string; address: string }): Promise<Actor | null>
   has(board: string, cluster: string): boolean
   list(board: StoredBoard): Promise<BoardAccess[]>
   /** Creates the token with an administrator's own rights. */
@@ -66,7 +65,7 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
       return access ? { kind: 'token', token: access.token } : null
     },
     has: (board, cluster) => find(board, cluster) !== null,
-    async personOf(board, { cluster: id, address }) {
+    async actorOf(board, { cluster: id, address }) {
       const access = find(board, id)
       const cluster = registry.find(id)
       if (!access || !cluster) return null
@@ -74,10 +73,7 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
       const auth: PveAuth = { kind: 'token', token }
       await cluster.setUserAccess(await readAccess(cluster, user, cluster.api(auth), clock), false)
       const clusterView = cluster.clusterView(user)
-      const elsewhere = () => {
-        throw new TicketGone('a board acts in one cluster at a time')
-      }
-      return clusterView && { user, auth, cluster, clusterView, address, elsewhere }
+      return clusterView && tokenActor({ user, token, scope: 'power', cluster, clusterView, address })
     },
     list: (board) =>
       Promise.all(

@@ -3,7 +3,7 @@ import type { BoardEmbed } from '@steward/contracts'
 import type { BoardStore, StoredEmbed } from '../../data/store/tables/boards.ts'
 import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../../http/app-error.ts'
-import type { Actor } from '../../pve/connections/service.ts'
+import type { Requester } from '../../pve/connections/service.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 
 /** Boards inside other pages, each at an address with its own key. */
@@ -12,9 +12,9 @@ export type Embeds = {
   /** The key is returned only here. */
   create(
     wanted: { board: string; name: string; origins: string[] },
-    actor: Actor,
+    actor: Requester,
   ): Promise<BoardEmbed & { key: string }>
-  remove(id: string, actor: Actor): Promise<void>
+  remove(id: string, actor: Requester): Promise<void>
   /** The board that this key shows; throws for any other. */
   boardOf(id: string, key: string | undefined): Promise<string>
   originsOf(id: string): Promise<readonly string[]>

@@ -25,7 +25,7 @@ test('a tile neither offers nor accepts turning off the guest in which Steward r
   const seen = () => ({ guests: new Map([['101', row]]) })
   const start = vi.fn(async () => ({ id: 1 }))
   const service = { start, plan: async () => ({ impact: { data: 'none' } }) }
-  const tokens = { has: () => true, personOf: async () => ({}) }
+  const tokens = { has: () => true, actorOf: async () => ({}) }
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- what a press looks at, and nothing else
   const presses = createPresses({ clock: { now: () => 0 }, seen, tokens, service } as never)
   const asked = { board, tile: tile('1', 'Steward', '101', { actions: ['restart', 'shutdown'] }), key: '', address: '' }

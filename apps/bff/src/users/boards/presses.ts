@@ -61,21 +61,21 @@ export function createPresses({ clock, log, tokens, service, runs, live, seen }:
     })
 
   async function startOne({ board, key, address }: Asked, cluster: string, input: { vmid: number; action: string }) {
-    const person = await tokens.personOf(board, { cluster, address })
-    if (!person) throw new AppError('forbidden', 'This board has no token for the cluster.')
+    const actor = await tokens.actorOf(board, { cluster, address })
+    if (!actor) throw new AppError('forbidden', 'This board has no token for the cluster.')
     const wanted = { runbook: 'guest-power', input }
-    const plan = await service.plan(person, wanted)
+    const plan = await service.plan(actor, wanted)
     // HA ends a shutdown with a stop, whose consequences a person at a tablet cannot judge.
     if (plan.impact.data !== 'none') throw new AppError('run-blocked', 'It could cost data that is not saved.')
-    return service.start(person, { ...wanted, hash: plan.hash, key: `${key}-${input.vmid}` })
+    return service.start(actor, { ...wanted, hash: plan.hash, key: `${key}-${input.vmid}` })
   }
 
   const recordOf = async ({ cluster, id }: Press['runs'][number]) =>
     live(id) ?? (await runs.find(cluster, id))?.record ?? null
 
   async function giveUp({ cluster, address, id }: RunRecord, board: string) {
-    const person = await tokens.personOf(board, { cluster, address })
-    if (person) await service.decide(person, id, 'cancel')
+    const actor = await tokens.actorOf(board, { cluster, address })
+    if (actor) await service.decide(actor, id, 'cancel')
   }
 
   return {

@@ -20,7 +20,7 @@ import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import { auditCalls } from '../../pve/connections/reading.ts'
-import type { Actor } from '../../pve/connections/service.ts'
+import type { Requester } from '../../pve/connections/service.ts'
 import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { BoardTokens } from './access.ts'
 import type { BackupWatch } from './backups.ts'
@@ -44,20 +44,20 @@ export type BoardService = {
   read(key: string | undefined, photos?: number): Promise<BoardReply>
   press(key: string | undefined, pressed: Pressed, address: string): Promise<PressReply>
   list(): Promise<Board[]>
-  save(board: Saved, actor: Actor): Promise<Board>
-  remove(id: string, actor: Actor, adminOf: (cluster: Cluster) => PveApi | null): Promise<void>
+  save(board: Saved, actor: Requester): Promise<Board>
+  remove(id: string, actor: Requester, adminOf: (cluster: Cluster) => PveApi | null): Promise<void>
   /** A preview of a board that is being edited, without actions. */
   view(board: TypedBoard): Promise<BoardView>
   tryUrl: UrlChecks['tryNow']
   access(id: string): Promise<BoardAccess[]>
-  makeAccess(id: string, at: { cluster: Cluster; admin: PveApi }, actor: Actor): Promise<MadeAccess>
-  pasteToken(id: string, at: { cluster: Cluster; token: string }, actor: Actor): Promise<void>
+  makeAccess(id: string, at: { cluster: Cluster; admin: PveApi }, actor: Requester): Promise<MadeAccess>
+  pasteToken(id: string, at: { cluster: Cluster; token: string }, actor: Requester): Promise<void>
   /** For a board inside another page, without actions. */
   readEmbed(id: string, key: string | undefined, photos?: number): Promise<EmbedReply>
   summary(id: string, key: string | undefined): Promise<BoardSummary>
   devices(): Promise<BoardDevice[]>
-  approve(wanted: { code: string; name: string; board: string }, actor: Actor): Promise<BoardDevice>
-  removeDevice(id: string, actor: Actor): Promise<void>
+  approve(wanted: { code: string; name: string; board: string }, actor: Requester): Promise<BoardDevice>
+  removeDevice(id: string, actor: Requester): Promise<void>
 }
 
 type Deps = {

@@ -1,12 +1,13 @@
 import { createHash } from 'node:crypto'
 import { PveError } from '@steward/pve-client'
 import type { FastifyRequest } from 'fastify'
+import { tokenActor, type Actor } from '../../changes/runs/actor.ts'
 import { AppError, TooManyAttempts } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
+import type { UserAccess } from '../../pve/clusters/user-access.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import type { Clock } from '../../runtime/clock.ts'
 import { readAccess } from '../access/access-keeper.ts'
-import type { AccessFilter } from '../access/visibility.ts'
 
 /** PVE's answer about a token is kept this long, also a refusal: a script in a loop must not cause a flood of 401s. */
 const answerLifeMs = 60_000
@@ -15,22 +16,27 @@ const maxRemembered = 200
 const maxNewPerMinute = 20
 
 /**
- * Scripts may read the picture with their own PVE token: `Authorization: PVEAPIToken=user@realm!name=secret`. PVE
- * decides whether the token is valid and what it may see; Steward keeps the answer for a minute, under a hash.
+ * Scripts authenticate with their own PVE token: `Authorization: PVEAPIToken=user@realm!name=secret`. PVE decides
+ * whether the token is valid and what it may do; Steward caches the response for a minute, under a hash.
  */
 export type ScriptTokens = {
   /** The cluster as the token may see it; null if the request has no token. */
   clusterView(request: FastifyRequest, cluster: Cluster): Promise<ClusterView | null>
+  /** The token as the actor of runs; null if the request has no token. */
+  actor(request: FastifyRequest, cluster: Cluster): Promise<Actor | null>
 }
 
-/** `count`: up to which count of new objects the token's access was read. */
-type Remembered = { untilMs: number; access: AccessFilter | null; count: number }
+/** `count` is the value of `cluster.newObjects.count` when the token's permissions were read. */
+type Remembered = { untilMs: number; access: UserAccess | null; count: number }
+
+export const apiTokenOf = ({ headers }: FastifyRequest): string | null =>
+  /^PVEAPIToken[= ](\S{1,512})$/.exec(headers.authorization ?? '')?.[1] ?? null
 
 export function createScriptTokens(clock: Clock): ScriptTokens {
   const remembered = new Map<string, Remembered>()
   const askedOf = new WeakMap<Cluster, number[]>()
 
-  async function accessFor(cluster: Cluster, token: string): Promise<AccessFilter> {
+  async function accessFor(cluster: Cluster, token: string): Promise<UserAccess> {
     const key = createHash('sha256').update(`${cluster.record.id}\n${token}`).digest('hex')
     const held = remembered.get(key)
     const { count } = cluster.newObjects
@@ -51,7 +57,7 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     }
     try {
       const user = token.split('!')[0] ?? ''
-      const { access } = await readAccess(cluster, user, cluster.api({ kind: 'token', token }), clock)
+      const access = await readAccess(cluster, user, cluster.api({ kind: 'token', token }), clock)
       remembered.set(key, { untilMs: clock.monotonic() + answerLifeMs, access, count })
       return access
     } catch (error) {
@@ -61,17 +67,30 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     }
   }
 
+  function viewFor(cluster: Cluster, { access }: UserAccess): ClusterView {
+    const clusterView = cluster.clusterViewWith(access)
+    if (clusterView) return clusterView
+    throw new AppError(
+      'signed-out',
+      'This cluster is read with each user’s own sign-in; scripts need a cluster with a reading token.',
+    )
+  }
+
   return {
     async clusterView(request, cluster) {
-      const token = /^PVEAPIToken[= ](\S{1,512})$/.exec(request.headers.authorization ?? '')?.[1]
-      if (token === undefined) return null
-      const clusterView = cluster.clusterViewWith(await accessFor(cluster, token))
-      if (!clusterView)
-        throw new AppError(
-          'signed-out',
-          'This cluster is read with each person’s own sign-in; scripts need a cluster with a reading token.',
-        )
-      return clusterView
+      const token = apiTokenOf(request)
+      return token === null ? null : viewFor(cluster, await accessFor(cluster, token))
+    },
+    async actor(request, cluster) {
+      const token = apiTokenOf(request)
+      if (token === null) return null
+      // PVE decodes percent escapes first, so it could see another token id in such a header than Steward does.
+      const user = /^([^%]+@[\w.-]+![\w.-]+)=[^%=]+$/.exec(token)?.[1]
+      if (user === undefined) throw new AppError('signed-out', 'Write the token as user@realm!name=secret, unescaped.')
+      const access = await accessFor(cluster, token)
+      const clusterView = viewFor(cluster, access)
+      await cluster.setUserAccess({ ...access, user }, false)
+      return tokenActor({ user, token, scope: 'all', cluster, clusterView, address: request.ip })
     },
   }
 }

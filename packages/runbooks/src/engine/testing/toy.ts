@@ -1,13 +1,13 @@
 import type { PausedFor } from '@steward/contracts'
 import { pveAct, type Act } from '../../acts.ts'
-import type { Runbook } from '../../define-runbook.ts'
+import type { AutomaticRollback, Runbook } from '../../define-runbook.ts'
 import type { TaskEndNow } from '../../pve-reader.ts'
 import { readerWith } from '../../reader/testing.ts'
 import type { Step } from '../../step.ts'
 import type { Known, Json } from '../../text.ts'
 import { advance } from '../advance.ts'
 import type { Ports, Sent } from '../ports.ts'
-import { newStep, type RunRecord } from '../record.ts'
+import { initialStatus, newStep, type RunRecord } from '../record.ts'
 
 /** A world that consists of one number, which writes set and checks read. */
 export type Toy = {
@@ -26,6 +26,7 @@ export type Toy = {
   onSleep: () => void
   onTask: () => void
   now: number
+  rollback: AutomaticRollback | null
   ports: Ports
   go(): Promise<RunRecord>
   /** Continues from the saved run. */
@@ -79,6 +80,7 @@ export function openToy(steps: readonly Step[], make: (known: Known) => readonly
   const book = {
     id: 'toy',
     steps: (_input: unknown, _facts: unknown, known: Known) => make(known),
+    automaticRollback: () => toy.rollback,
   } as unknown as Runbook
   let saved = ''
   const toy: Toy = {
@@ -94,6 +96,7 @@ export function openToy(steps: readonly Step[], make: (known: Known) => readonly
     onSleep: () => undefined,
     onTask: () => undefined,
     now: 1000,
+    rollback: null,
     async go() {
       await advance(toy.run, book, toy.ports)
       return toy.run
@@ -140,16 +143,13 @@ const newRun = (steps: readonly Step[]): RunRecord => ({
   runbook: 'guest-power',
   input: null,
   facts: null,
-  user: 'lena@pve',
+  ...initialStatus('lena@pve', { kind: 'user' }),
+  readingsVersion: 1,
+  elsewhere: {},
+  viaSsh: [],
   address: '127.0.0.1',
   key: 'toy',
-  state: 'running',
-  pausedFor: null,
-  problem: null,
-  cancelling: false,
-  undoing: false,
   startedAt: 1000,
-  endedAt: null,
   parent: null,
   steps: steps.map((step) => newStep(step.id)),
 })

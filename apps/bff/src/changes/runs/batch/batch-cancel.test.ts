@@ -1,5 +1,5 @@
 import { uncheckedRequest } from '@steward/contracts'
-import type { RunRecord } from '@steward/runbooks'
+import { transition, type RunRecord } from '@steward/runbooks'
 import { expect, test } from 'vitest'
 import { AppError } from '../../../http/app-error.ts'
 import { executeMany } from './batch.ts'
@@ -20,7 +20,7 @@ test('a part that is cancelled while it is being planned is left out and does no
     },
     findCluster: () => cluster,
     async startPart() {
-      record.cancelling = true
+      transition(record, { kind: 'cancel' })
       throw new AppError('run-blocked', 'The run that it belongs to was cancelled.')
     },
     stopping: () => false,

@@ -21,5 +21,5 @@ export type StartedChild = {
   forecast?: Json
   key: string
   /** Called once it is planned: it begins when this resolves. */
-  planned?: () => Promise<void>
+  onPlanned?: () => Promise<void>
 }

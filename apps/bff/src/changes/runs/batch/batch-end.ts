@@ -1,4 +1,4 @@
-import { findRunbook, say, type RunRecord } from '@steward/runbooks'
+import { findRunbook, say, transition, type RunRecord, type StopState } from '@steward/runbooks'
 import type { StoredRun } from '../../../data/store/tables/runs.ts'
 import { seconds } from '../../../runtime/clock.ts'
 import type { ManyDeps } from './batch-deps.ts'
@@ -6,7 +6,7 @@ import type { ManyDeps } from './batch-deps.ts'
 type Ended = { record: RunRecord; parts: readonly StoredRun[]; total: number }
 
 /** The result of a run with many parts, or its state while a person decides about some of them. */
-function verdictOf({ record, parts, total }: Ended): Pick<RunRecord, 'state' | 'problem'> {
+function verdictOf({ record, parts, total }: Ended): { state: StopState; problem: RunRecord['problem'] } {
   const states = parts.map((part) => part.record)
   const done = states.filter(({ state }) => state === 'succeeded').length
   if (done === total) return { state: 'succeeded', problem: null }
@@ -33,13 +33,19 @@ function verdictOf({ record, parts, total }: Ended): Pick<RunRecord, 'state' | '
 
 const isHalfMade = (problem: RunRecord['problem']) => problem?.key === 'engine.cancelled-made'
 
+function setResult(ended: Ended, at: number): void {
+  const { state, problem } = verdictOf(ended)
+  transition(ended.record, { kind: 'problem', problem })
+  transition(ended.record, { kind: 'stop', state, at })
+}
+
 export async function finishMany(ended: Ended, deps: ManyDeps) {
   const { record } = ended
   const { clock, store } = deps
-  Object.assign(record, verdictOf(ended))
-  record.endedAt = seconds(clock)
+  const at = seconds(clock)
+  setResult(ended, at)
   await store.save(record)
-  await store.note(record.id, record.endedAt, record.user, { step: null, kind: 'state', text: record.state })
+  await store.note(record.id, at, record.user, { step: null, kind: 'state', text: record.state })
   deps.findCluster(record.cluster)?.publishRun(record)
 }
 
@@ -50,7 +56,7 @@ export async function countAgain(part: RunRecord, { store, findCluster }: Pick<M
   const { record } = parent
   const total = findRunbook(record.runbook)?.batch?.(record.input, record.facts).runs.length
   if (total === undefined) return
-  Object.assign(record, verdictOf({ record, parts: await store.childrenOf(record.id), total }))
+  setResult({ record, parts: await store.childrenOf(record.id), total }, record.endedAt ?? record.startedAt)
   await store.save(record)
   findCluster(record.cluster)?.publishRun(record)
 }

@@ -7,6 +7,7 @@ import {
   PveAway,
   say,
   TicketGone,
+  transition,
   wasSent,
   worstImpact,
   type Batch,
@@ -78,6 +79,7 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
   // checked again.
   const promised = isLoose && changed.length > 0 && parts.length <= handful ? changed : able
   const saves = blocked ? [] : [...new Set(able.flatMap((part) => part.plan.saves ?? []))]
+  const rollback = able.find((part) => part.plan.rollback)?.plan.rollback
   const impacts = able.map((part) => part.plan.impact)
   const effects = [own, ...able.map((part) => part.plan)].flatMap((one) => one.effects ?? [])
   const plan: RunPlan = {
@@ -102,6 +104,7 @@ export function planMany({ book, own, input, facts, atOnce }: Whole, parts: read
     missing: distinct([...own.missing, ...parts.flatMap((part) => part.plan.missing)]),
     blocked,
     busyWith: isLoose ? null : ([own, ...parts.map((part) => part.plan)].find(isBusy)?.busyWith ?? null),
+    ...(rollback && { rollback }),
     ...(saves.length > 0 && { saves }),
     ...(effects.length > 0 && { effects: [...new Map(effects.map((one) => [`${one.kind} ${one.id}`, one])).values()] }),
     hash,
@@ -213,7 +216,7 @@ type Pause = { cluster: Cluster; store: RunStore; pausedFor: PausedFor | null }
 async function showPause(record: RunRecord, { cluster, store, pausedFor }: Pause) {
   const state = pausedFor === null ? 'running' : 'paused'
   if (record.state === state && record.pausedFor === pausedFor) return
-  Object.assign(record, { state, pausedFor })
+  transition(record, pausedFor === null ? { kind: 'resume' } : { kind: 'pause', reason: pausedFor })
   await store.save(record)
   cluster.publishRun(record)
 }
@@ -270,19 +273,25 @@ async function startSome(turn: Turn, deps: ManyDeps): Promise<PausedFor | null> 
   return null
 }
 
-type Starting = { at: number; run: ChildRun; planned?: () => Promise<void> }
+type Starting = { at: number; run: ChildRun; onPlanned?: () => Promise<void> }
 
 async function startOne(
   turn: Turn,
   deps: ManyDeps,
-  { at, run, planned }: Starting,
+  { at, run, onPlanned }: Starting,
 ): Promise<'begun' | 'refused' | 'cancelled' | PausedFor> {
   const { record, fanOut, parts } = turn
   const found = (of: string) => outputsOf(parts.find((part) => nameOf(fanOut.runs, childIndexOf(part)) === of))
   const input = fillInput(run.input, found)
   const forecast = run.forecast === undefined ? {} : { forecast: toJson(fillInput(run.forecast, found)) }
   try {
-    const part = { runbook: run.runbook, input, ...forecast, key: keyOf(record.id, at), ...(planned && { planned }) }
+    const part = {
+      runbook: run.runbook,
+      input,
+      ...forecast,
+      key: keyOf(record.id, at),
+      ...(onPlanned && { onPlanned }),
+    }
     await deps.startPart(record, part)
     return 'begun'
   } catch (error) {
@@ -319,12 +328,12 @@ async function startTogether(turn: Turn & { withinSec: number }, deps: ManyDeps)
   const results = await Promise.all(
     next.map(async (one) => {
       let hasArrived = false
-      const planned = () => {
+      const onPlanned = () => {
         hasArrived = true
         arrive()
         return all.promise
       }
-      const result = await startOne(turn, deps, { ...one, planned })
+      const result = await startOne(turn, deps, { ...one, onPlanned })
       // The others do not wait for a part that was refused.
       if (!hasArrived) arrive()
       return result
@@ -336,7 +345,7 @@ async function startTogether(turn: Turn & { withinSec: number }, deps: ManyDeps)
 const nameOf = (runs: readonly ChildRun[], at: number): string =>
   runs[at]?.id ?? (subjectOf(runs[at]?.input) || String(at))
 const outputsOf = (part: StoredRun | undefined): StepOutputs =>
-  Object.assign({}, ...(part?.record.steps ?? []).map((step) => step.outputs ?? {}))
+  Object.assign({}, ...(part?.record.steps ?? []).map((step) => step.outputs))
 
 type Standing = { runs: readonly ChildRun[]; parts: readonly StoredRun[]; failedToStart: ReadonlySet<number> }
 

@@ -1,5 +1,5 @@
 import type { PausedFor } from '@steward/contracts'
-import type { PveApi, PveAuth } from '@steward/pve-client'
+import type { PveApi } from '@steward/pve-client'
 import { parseUpid } from '@steward/pve-format'
 import {
   isOver,
@@ -20,11 +20,12 @@ import {
 import type { RunStore, StoredPlan } from '../../../data/store/tables/runs.ts'
 import type { Cluster } from '../../../pve/clusters/cluster.ts'
 import { seconds, type Clock } from '../../../runtime/clock.ts'
-import { isBoardToken, mayBoardSend } from '../../../users/boards/account.ts'
+import { mayBoardSend } from '../../../users/boards/account.ts'
 import type { ChannelService } from '../../channel/service.ts'
+import { mayUseChannel } from '../actor.ts'
 import { countAgain } from '../batch/batch-end.ts'
 import { treeOf } from '../batch/tree.ts'
-import { mayUseChannel } from '../person.ts'
+import type { Credentials, RunOwner } from '../credentials.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
 import { shellReads } from '../reader/shell-reads.ts'
@@ -46,10 +47,10 @@ export type PortDeps = {
   outside: Outside
   watch: ReturnType<typeof createTaskWatch>
   findCluster(id: string): Cluster | null
-  ticketOf(cluster: string, user: string, run: number): PveAuth | null
-  /** PVE's API for a person, with the ticket that was kept for a run. */
-  apiOf(person: Pick<RunRecord, 'cluster' | 'user'>, run: number): PveApi
-  sharedOf(parent: number, person: Pick<RunRecord, 'cluster' | 'user'>): SharedGuests
+  authOf: Credentials['authOf']
+  /** PVE's API for a run's actor. `run` may have a sign-in that was kept for it. */
+  apiOf(owner: RunOwner, run: number): PveApi
+  sharedOf(parent: number, owner: RunOwner): SharedGuests
   isStopping(): boolean
   /** Whether another run is using the same subject. */
   isBusy(): boolean
@@ -153,7 +154,7 @@ type Ways = ReturnType<typeof waysOf>
 function waysOf(deps: PortDeps, cluster: Cluster, { record, secrets, follower }: Taken) {
   const tree = treeOf(record)
   const personal = () => deps.apiOf(record, tree)
-  const isSignedIn = () => deps.ticketOf(record.cluster, record.user, tree) !== null
+  const isSignedIn = () => deps.authOf(record, tree) !== null
   const own = wayInto(cluster, record.user, () => (follower && !isSignedIn() ? follower : personal()))
   const reach = createReach({
     own: wayInto(cluster, record.user, personal),
@@ -161,9 +162,9 @@ function waysOf(deps: PortDeps, cluster: Cluster, { record, secrets, follower }:
     directConnections: deps.directConnections,
     address: record.address,
     into(id) {
-      const [there, user] = [deps.findCluster(id), record.elsewhere?.[id]]
+      const [there, user] = [deps.findCluster(id), record.elsewhere[id]]
       if (!there || user === undefined) throw new ReadRefused('a cluster that it goes to is not connected any more')
-      return wayInto(there, user, () => deps.apiOf({ cluster: id, user }, tree))
+      return wayInto(there, user, () => deps.apiOf({ cluster: id, user, actor: record.actor }, tree))
     },
   })
   const apiAt = async (at: Target | null) => (at ? await reach(at) : own).api
@@ -216,7 +217,7 @@ type Sending = { run: RunRecord; act: Act; taken: Taken; ways: Ways }
 async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }: Sending): Promise<Sent> {
   const { wire } = deps
   taken.overtaken.throwIfAborted()
-  if (isBoardToken(run.user) && !mayBoardSend(act))
+  if (run.actor.kind === 'token' && run.actor.scope === 'power' && !mayBoardSend(act))
     return { kind: 'refused', words: 'A household board only starts, restarts and shuts down' }
   if (act.kind === 'shell') return sendShell(deps, run, act)
   if (act.kind === 'person') return { kind: 'by-hand' }
@@ -232,7 +233,7 @@ async function send(deps: PortDeps, cluster: Cluster, { run, act, taken, ways }:
 /** Uses the node's channel if the plan said so; if certainly nothing was sent, a person can still run the command. */
 async function sendShell({ channel, wire }: PortDeps, run: RunRecord, act: ShellAct): Promise<Sent> {
   // Another person may have taken over the run since it was planned.
-  if (!run.viaSsh?.includes(act.node) || !mayUseChannel(run.user)) return { kind: 'by-hand' }
+  if (!run.viaSsh.includes(act.node) || !mayUseChannel(run.user)) return { kind: 'by-hand' }
   await wire.call(run, shellText(act))
   const { status, ...sent } = await channel.send(run.cluster, act.node, act.command)
   const words = sent.kind === 'by-hand' ? 'not sent: the channel cannot be used now' : answerText(sent)
@@ -245,8 +246,9 @@ function gateOf(deps: PortDeps, cluster: Cluster, run: RunRecord, act: Act): Pau
   const at = targetOf(act)
   const there = at && 'cluster' in at ? at.cluster : null
   if (cluster.freeze || (there !== null && deps.findCluster(there)?.freeze)) return 'freeze'
-  if (!deps.ticketOf(run.cluster, run.user, treeOf(run))) return 'sign-in'
-  if (there !== null && !deps.ticketOf(there, run.elsewhere?.[there] ?? '', treeOf(run))) return 'sign-in'
+  if (!deps.authOf(run, treeOf(run))) return 'sign-in'
+  if (there !== null && !deps.authOf({ ...run, cluster: there, user: run.elsewhere[there] ?? '' }, treeOf(run)))
+    return 'sign-in'
   if (at && !('node' in at)) return null
   const needsRoot = act.kind === 'pve' && act.asRoot && run.user !== 'root@pam'
   return needsRoot && !deps.roots.of(treeOf(run), run.user) ? 'root-sign-in' : null

@@ -1,4 +1,3 @@
-import type { PveAuth } from '@steward/pve-client'
 import {
   advance,
   findRunbook,
@@ -8,6 +7,7 @@ import {
   PveAway,
   say,
   TicketGone,
+  transition,
   type Outside,
   type RunRecord,
 } from '@steward/runbooks'
@@ -22,8 +22,8 @@ import { executeMany } from '../batch/batch.ts'
 import type { StartedChild } from '../batch/batch-deps.ts'
 import { createFollowers } from '../batch/followers.ts'
 import { treeOf } from '../batch/tree.ts'
+import type { Credentials, RunOwner } from '../credentials.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
-import type { ScheduledStarts } from '../schedule/scheduled-start.ts'
 import type { RunSecrets } from '../secrets.ts'
 import { createStoppingNodes } from '../stopping-nodes.ts'
 import { createPorts } from './ports.ts'
@@ -43,9 +43,7 @@ export type ExecutorDeps = {
   channel: Pick<ChannelService, 'send' | 'ask' | 'provenNodes'>
   outside: Outside
   findCluster(id: string): Cluster | null
-  ticketOf(cluster: string, user: string, run: number): PveAuth | null
-  /** Whether a planned run may begin or continue. */
-  mayBegin: ScheduledStarts
+  authOf: Credentials['authOf']
   /** Removes the sign-in that was kept for the run. */
   releaseSignIn(run: number): Promise<void>
   /** Plans and starts one part of a larger run, in the name of the person who started it. */
@@ -107,7 +105,6 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   async function work(entry: Held) {
     const { record, plan, overtaken } = entry
     if (!deps.findCluster(record.cluster)) return rest(record)
-    if (!(await deps.mayBegin({ record, plan }))) return
     const book = findRunbook(record.runbook)
     if (!book) throw new Error(`no runbook ${record.runbook}`)
     if (book.batch) {
@@ -126,7 +123,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     do {
       entry.again = null
       const cluster = deps.findCluster(record.cluster)
-      const isGone = cluster !== null && !deps.ticketOf(record.cluster, record.user, treeOf(record))
+      const isGone = cluster !== null && !deps.authOf(record, treeOf(record))
       const follower = isGone ? await followerOf(record, cluster) : null
       const ports = createPorts(
         {
@@ -157,7 +154,7 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
   /** The run's cluster is not connected now. If it returns, the run checks its state there. */
   async function rest(record: RunRecord) {
     if (record.state !== 'running') return
-    Object.assign(record, { state: 'paused', pausedFor: 'pve' })
+    transition(record, { kind: 'pause', reason: 'pve' })
     await store.save(record)
     await store.note(record.id, seconds(clock), record.user, { step: null, kind: 'state', text: 'paused-pve' })
   }
@@ -167,21 +164,21 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     !stopping && !isOver(record) && (again === 'decided' || (again === 'woken' && record.state !== 'needs-attention'))
 
   /** Readings that the parts of a larger run share, for each person with their own ticket. */
-  function sharedOf(parent: number, { cluster, user }: Pick<RunRecord, 'cluster' | 'user'>): SharedGuests {
+  function sharedOf(parent: number, { cluster, user, actor }: RunOwner): SharedGuests {
     const key = `${parent} ${user}`
     const known = shared.get(key)
     if (known) return known
-    const made = createSharedGuests(() => apiOf({ cluster, user }, parent), clock)
+    const made = createSharedGuests(() => apiOf({ cluster, user, actor }, parent), clock)
     shared.set(key, made)
     return made
   }
 
-  function apiOf(record: Pick<RunRecord, 'cluster' | 'user'>, run: number) {
-    const cluster = deps.findCluster(record.cluster)
-    if (!cluster) throw new PveAway('this cluster is not connected any more')
-    const ticket = deps.ticketOf(record.cluster, record.user, run)
-    if (!ticket) throw new TicketGone('nobody of that name is signed in')
-    return cluster.api(ticket)
+  function apiOf(owner: RunOwner, run: number) {
+    const cluster = deps.findCluster(owner.cluster)
+    if (!cluster) throw new PveAway('this cluster is no longer connected')
+    const auth = deps.authOf(owner, run)
+    if (!auth) throw new TicketGone(`${owner.user} is not signed in`)
+    return cluster.api(auth)
   }
 
   function hold(record: RunRecord, plan: StoredPlan): Held {
@@ -255,16 +252,8 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
       const entry = held.get(stored.record.id)
       entry?.overtaken.abort(new Overtaken('another run took its place'))
       // A copy, because the old loop may still change its record before it stops.
-      const record: RunRecord = {
-        ...structuredClone(entry?.record ?? stored.record),
-        state: 'cancelled',
-        pausedFor: null,
-        endedAt: seconds(clock),
-        problem: say('engine.overtaken', { id: by }),
-      }
-      for (const step of record.steps)
-        if (step.state === 'doing')
-          Object.assign(step, { state: 'failed', endedAt: record.endedAt, problem: record.problem })
+      const record = structuredClone(entry?.record ?? stored.record)
+      transition(record, { kind: 'replace', problem: say('engine.overtaken', { id: by }), at: seconds(clock) })
       release(record)
       await store.save(record)
       await store.note(record.id, seconds(clock), record.user, { step: null, kind: 'state', text: 'cancelled' })

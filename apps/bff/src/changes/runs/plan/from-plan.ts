@@ -1,14 +1,12 @@
 import type { RunPlan } from '@steward/contracts'
-import { newStep, type RunRecord } from '@steward/runbooks'
+import { findRunbook, newStep, readingsVersionOf } from '@steward/runbooks'
 import type { StoredPlan } from '../../../data/store/tables/runs.ts'
+import type { RecordFromPlan } from '../../../data/store/tables/schedules.ts'
 import { overridesIn } from './override.ts'
 import type { Made } from './plans.ts'
 
 /** The parts of a run's record that its plan decides. */
-export function fromPlan({ plan, input, facts, holds, elsewhere }: Made): {
-  plan: StoredPlan
-  record: Pick<RunRecord, 'runbook' | 'input' | 'facts' | 'elsewhere' | 'viaSsh' | 'overrides' | 'steps'>
-} {
+export function fromPlan({ plan, input, facts, holds, elsewhere }: Made): { plan: StoredPlan; record: RecordFromPlan } {
   const { runbook, title, subject, checks, impact, steps } = plan
   const overrides = overridesIn(checks)
   return {
@@ -17,6 +15,7 @@ export function fromPlan({ plan, input, facts, holds, elsewhere }: Made): {
       runbook,
       input,
       facts,
+      readingsVersion: readingsVersionOf(findRunbook(runbook)),
       elsewhere,
       viaSsh: nodesViaSsh(plan),
       ...(overrides.length > 0 && { overrides }),

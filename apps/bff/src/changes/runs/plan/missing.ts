@@ -1,26 +1,26 @@
 import type { RunPlan } from '@steward/contracts'
 import type { ReadRefused, Permission } from '@steward/runbooks'
 import { grantLines, heldAt, readRoles } from '../../../users/access/grants.ts'
+import { hasPrivilege, type Actor } from '../actor.ts'
 import { asTrouble } from '../execute/errors.ts'
-import { hasPrivilege, type Person } from '../person.ts'
 import type { SharedGuests } from '../reader/guest/shared-guests.ts'
 import { inItsZone } from './vnet-needs.ts'
 
-const inZones = ({ clusterView }: Person, needs: readonly Permission[]): Permission[] =>
+const inZones = ({ clusterView }: Actor, needs: readonly Permission[]): Permission[] =>
   needs.flatMap((need) => inItsZone(need, clusterView.poller.gathered().facts) ?? [])
 
 /** The rights that a run's person lacks, each with the commands that add it without removing others. */
 export async function missingOf(
-  person: Person,
+  actor: Actor,
   needs: readonly Permission[],
   shared?: SharedGuests,
 ): Promise<RunPlan['missing']> {
-  const missing = inZones(person, needs).filter((need) => !hasPrivilege(person, need))
+  const missing = inZones(actor, needs).filter((need) => !hasPrivilege(actor, need))
   if (missing.length === 0) return []
-  const api = person.cluster.api(person.auth)
+  const api = actor.cluster.api(actor.auth)
   try {
     const roles = await (shared ? shared.roles() : readRoles(api))
-    const known = person.cluster.userAccess.get(person.user)?.rights ?? {}
+    const known = actor.cluster.userAccess.get(actor.user)?.rights ?? {}
     const found = await Promise.all(
       missing.map(async ({ path, privilege, or }) => {
         // Rights through a pool are visible only if PVE is asked about this exact path.
@@ -28,7 +28,7 @@ export async function missingOf(
         const held = rights ? new Set(Object.keys(rights)) : heldAt(known, path)
         // The right was granted since the last reading, probably with the commands shown here.
         if (held.has(privilege) || (or !== undefined && held.has(or))) return []
-        const lines = grantLines({ identity: person.user, path, privilege, held, roles })
+        const lines = grantLines({ identity: actor.user, path, privilege, held, roles })
         return [{ path, privilege, command: lines.join('\n') }]
       }),
     )
@@ -39,11 +39,11 @@ export async function missingOf(
 }
 
 /** Whether PVE grants the person all these rights now. */
-export async function hasNow(person: Person, needs: readonly Permission[]): Promise<boolean> {
-  const api = person.cluster.api(person.auth)
+export async function hasNow(actor: Actor, needs: readonly Permission[]): Promise<boolean> {
+  const api = actor.cluster.api(actor.auth)
   const rightsOn = async (path: string) => (await api.call('accessPermissions', { path })).data[path] ?? {}
   const held = await Promise.all(
-    inZones(person, needs).map(async ({ path, privilege, or, orOn }) => {
+    inZones(actor, needs).map(async ({ path, privilege, or, orOn }) => {
       const rights = await rightsOn(path)
       if (privilege in rights || (or !== undefined && or in rights)) return true
       return orOn !== undefined && privilege in (await rightsOn(orOn))

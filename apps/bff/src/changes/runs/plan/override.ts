@@ -1,18 +1,15 @@
 import type { RunCheck, RunPlan } from '@steward/contracts'
 import { AppError } from '../../../http/app-error.ts'
+import { isAdmin, type Actor } from '../actor.ts'
 import { asTrouble } from '../execute/errors.ts'
-import { isAdmin, type Person } from '../person.ts'
 import { hasNow } from './missing.ts'
 
-/** Boards and scripts use API tokens. */
-const isSignedIn = ({ auth }: Person): boolean => auth.kind === 'ticket'
-
 /** PVE is asked, because stored permissions may be a minute old. */
-export async function refuseOverride(person: Person): Promise<void> {
+export async function refuseOverride(actor: Actor): Promise<void> {
   const need = { path: '/', privilege: 'Sys.Modify' }
   const isAllowed =
-    isSignedIn(person) &&
-    (await hasNow(person, [need]).catch((error: unknown) => {
+    actor.kind === 'user' &&
+    (await hasNow(actor, [need]).catch((error: unknown) => {
       throw asTrouble(error)
     }))
   if (!isAllowed) throw new AppError('forbidden', 'Only a signed-in user with Sys.Modify on / can override a block.')
@@ -37,17 +34,17 @@ export function withOverrideKeys(plan: RunPlan, parts: readonly RunPlan[] = []):
 }
 
 /** Offers the override only to users who may use it, and requires the typed name once it is used. */
-export function forOverride(plan: RunPlan, person: Person): RunPlan {
+export function forOverride(plan: RunPlan, actor: Actor): RunPlan {
   const { mayOverride, ...rest } = plan
   const isUsed = overridesIn(plan.checks).length > 0
   return {
     ...rest,
-    ...(mayOverride && isSignedIn(person) && isAdmin(person) && { mayOverride }),
-    confirm: plan.confirm ?? (isUsed ? nameOf(plan, person) : null),
+    ...(mayOverride && actor.kind === 'user' && isAdmin(actor) && { mayOverride }),
+    confirm: plan.confirm ?? (isUsed ? nameOf(plan, actor) : null),
   }
 }
 
-function nameOf({ subject: { kind, id } }: RunPlan, { cluster, clusterView }: Person): string {
+function nameOf({ subject: { kind, id } }: RunPlan, { cluster, clusterView }: Actor): string {
   if (kind === 'guest') return clusterView.poller.picture().guests.get(id)?.name ?? id
   return kind === 'node' || kind === 'storage' ? id : cluster.record.name
 }

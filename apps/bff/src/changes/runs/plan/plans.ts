@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { RunLock, RunPlan, VersionKind } from '@steward/contracts'
+import type { RunCheck, RunLock, RunPlan, VersionKind } from '@steward/contracts'
 import {
   byHand,
   findRunbook,
@@ -9,6 +9,7 @@ import {
   planOf,
   planWithout,
   problemsIn,
+  say,
   type Json,
   type Permission,
   type Outside,
@@ -25,9 +26,9 @@ import { isOfPresent } from '../../../pve/clusters/guest-identities.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { may } from '../../../users/access/visibility.ts'
 import type { ChannelService } from '../../channel/service.ts'
+import { isHidden, mayUseChannel, type Actor } from '../actor.ts'
 import { handful, planMany } from '../batch/batch.ts'
 import { createReach, wayInto, type DirectConnections } from '../execute/reach.ts'
-import { isHidden, mayUseChannel, type Person } from '../person.ts'
 import { createSharedGuests, type SharedGuests } from '../reader/guest/shared-guests.ts'
 import type { Way } from '../reader/look.ts'
 import { createPveReader } from '../reader/pve-reader.ts'
@@ -53,7 +54,7 @@ export type Made = {
 }
 
 /** Makes plans: reads, checks and lists, but never changes anything. */
-export type Planner = (person: Person, wanted: PlanRequest, shared?: SharedGuests) => Promise<Made>
+export type Planner = (actor: Actor, wanted: PlanRequest, shared?: SharedGuests) => Promise<Made>
 
 type Deps = {
   clock: Clock
@@ -79,14 +80,14 @@ export function createPlanner({
   keyOf,
   trustFor,
 }: Deps): Planner {
-  async function waysFor({ user, cluster }: Person): Promise<WayOf> {
+  async function waysFor({ user, cluster }: Actor): Promise<WayOf> {
     if (!mayUseChannel(user)) return byHand
     const proven = await channel.provenNodes(cluster.record.id)
     return (node) => (proven.has(node) ? 'ssh' : 'hand')
   }
 
   /** People who may not change the cluster do not get the key, not even sealed. */
-  async function withOwnKey({ cluster, user }: Person, { ownKey }: Runbook, input: unknown): Promise<unknown> {
+  async function withOwnKey({ cluster, user }: Actor, { ownKey }: Runbook, input: unknown): Promise<unknown> {
     const rights = cluster.userAccess.get(user)?.rights ?? {}
     if (ownKey === undefined || !may(rights, '/', 'Sys.Modify')) return input
     return { [ownKey]: await keyOf(cluster.record.id), ...Object(input) }
@@ -100,48 +101,52 @@ export function createPlanner({
 
   type Making = { made: BuiltPlan; input: Json; shared?: SharedGuests | undefined }
   /** Adds the obstacles for this person at this moment. */
-  async function finish(person: Person, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
+  async function finish(actor: Actor, book: Runbook, { made, input, shared }: Making): Promise<RunPlan> {
     const { facts: _, needs, holds, identity, settled: __, ...shown } = made
-    const missing = await missingIn(person, needs, shared)
+    const missing = await missingIn(actor, needs, shared)
+    // A user can enter root's password for one run, but a token only ever has its own permissions.
+    const lacksRoot = shown.needsRoot && actor.kind === 'token'
+    const rootCheck: RunCheck = { id: 'token-needs-root', level: 'block', says: say('engine.token-needs-root') }
     return withOverrideKeys({
       ...shown,
+      ...(lacksRoot && { checks: [...shown.checks, rootCheck] }),
       input,
       missing,
-      needsRoot: shown.needsRoot && person.user !== 'root@pam',
-      blocked: shown.blocked || missing.length > 0,
-      busyWith: await busyWith(person.cluster.record.id, holds, book),
+      needsRoot: shown.needsRoot && actor.user !== 'root@pam',
+      blocked: shown.blocked || missing.length > 0 || lacksRoot,
+      busyWith: await busyWith(actor.cluster.record.id, holds, book),
       hash: createHash('sha256').update(identity).digest('hex').slice(0, 32),
     })
   }
 
   async function planOne(
-    person: Person,
+    actor: Actor,
     { runbook, input, override: overrides = [] }: PlanRequest,
     { shared, hasSiblings = false }: { shared?: SharedGuests | undefined; hasSiblings?: boolean },
   ): Promise<Omit<Made, 'since'>> {
-    const { cluster, user } = person
+    const { cluster, user } = actor
     const book = bookOf(runbook)
     const owner = { cluster: cluster.record.id, user }
-    const parsed = await secrets.seal(owner, parse(book.input, await withOwnKey(person, book, input)))
+    const parsed = await secrets.seal(owner, parse(book.input, await withOwnKey(actor, book, input)))
     await secrets.check(owner, parsed)
     const opened = await secrets.open(parsed)
-    const elsewhere = new Map<string, Person>()
+    const elsewhere = new Map<string, Actor>()
     const reach = createReach({
-      own: wayOf(person),
+      own: wayOf(actor),
       directConnections,
       secrets: opened,
-      address: person.address,
+      address: actor.address,
       into(id) {
-        const there = elsewhere.get(id) ?? person.elsewhere(id)
+        const there = elsewhere.get(id) ?? actor.elsewhere(id)
         elsewhere.set(id, there)
         return wayOf(there)
       },
     })
     const shell = shellReads({ channel, cluster: cluster.record.id, user })
     const promised = () => store.heldGuests(cluster.record.id)
-    const reader = { ...wayOf(person), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
+    const reader = { ...wayOf(actor), clock, reach, shell, outside, trustFor, promised, hide: opened.hide }
     const savedWith = async (name: string) =>
-      (await storedSavePoints(store, cluster.record.id, person.clusterView)).findLast(
+      (await storedSavePoints(store, cluster.record.id, actor.clusterView)).findLast(
         ({ point }) => point.name === name,
       ) ?? {
         networks: {},
@@ -149,7 +154,7 @@ export function createPlanner({
       }
     const changesOf = async (kind: VersionKind, subject: string) => {
       const kept = await versions.find({ cluster: cluster.record.id, kind, subject })
-      return kept && isOfPresent(person.clusterView, { kind, subject, since: kept.since })
+      return kept && isOfPresent(actor.clusterView, { kind, subject, since: kept.since })
         ? (await versions.versions(kept.id)).flatMap(({ changes }) => changes)
         : []
     }
@@ -157,12 +162,12 @@ export function createPlanner({
     const { kind, id } = book.subject(parsed)
     // A hidden guest looks missing to the person.
     const find = () => Promise.resolve(null)
-    const seen = kind === 'guest' && isHidden(person, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
-    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(person), overrides, hasSiblings }).catch(
+    const seen = kind === 'guest' && isHidden(actor, id) ? { ...pve, guest: { ...pve.guest, find } } : pve
+    const made = await makePlan(book, parsed, seen, { readWays: () => waysFor(actor), overrides, hasSiblings }).catch(
       (error: unknown) => planUnread(book, parsed, { error, pve: seen }),
     )
     const settled: Json = JSON.parse(JSON.stringify(made.settled))
-    const plan = await finish(person, book, { made, shared, input: settled })
+    const plan = await finish(actor, book, { made, shared, input: settled })
     for (const { act } of plan.steps) if (act.kind === 'pve' && act.at && 'cluster' in act.at) await reach(act.at)
     const users = Object.fromEntries([...elsewhere].map(([id, there]) => [id, there.user]))
     return { plan, facts: made.facts, holds: made.holds, input: settled, elsewhere: users }
@@ -170,7 +175,7 @@ export function createPlanner({
 
   /** A part whose objects do not exist yet is planned from a forecast. */
   async function planPart(
-    person: Person,
+    actor: Actor,
     part: ChildRun,
     { parts, shared, override }: { parts: readonly string[]; shared: SharedGuests } & Pick<PlanRequest, 'override'>,
   ) {
@@ -180,30 +185,30 @@ export function createPlanner({
         reason: { key: 'nested-run' },
       })
     if (part.forecast === undefined)
-      return (await planOne(person, { ...part, override }, { shared, hasSiblings: parts.length > 1 })).plan
+      return (await planOne(actor, { ...part, override }, { shared, hasSiblings: parts.length > 1 })).plan
     const input = await secrets.seal(
-      { cluster: person.cluster.record.id, user: person.user },
+      { cluster: actor.cluster.record.id, user: actor.user },
       parse(book.input, part.input),
     )
-    return finish(person, book, {
+    return finish(actor, book, {
       input,
-      made: planOf(book, input, part.forecast, { wayOf: await waysFor(person), parts }),
+      made: planOf(book, input, part.forecast, { wayOf: await waysFor(actor), parts }),
       shared,
     })
   }
 
   async function planAll(
-    person: Person,
+    actor: Actor,
     wanted: PlanRequest,
     shared: SharedGuests | undefined,
   ): Promise<Omit<Made, 'since'>> {
     const book = bookOf(wanted.runbook)
-    if (!book.batch) return planOne(person, wanted, { shared })
-    const own = await planOne(person, wanted, {})
+    if (!book.batch) return planOne(actor, wanted, { shared })
+    const own = await planOne(actor, wanted, {})
     if (own.plan.blocked) return own
     const { input, facts, holds, elsewhere } = own
     const { runs, atOnce } = book.batch(input, facts)
-    const all = createSharedGuests(() => person.cluster.api(person.auth), clock)
+    const all = createSharedGuests(() => actor.cluster.api(actor.auth), clock)
     // PVE's list may show a guest's earlier state for up to ten seconds after a task.
     const together = runs.length > handful ? all : { ...all, guest: null, isHandful: true }
     const names = runs.map(({ id }, at) => id ?? String(at))
@@ -211,7 +216,7 @@ export function createPlanner({
     for (const part of runs)
       parts.push({
         part,
-        plan: await planPart(person, part, { parts: names, shared: together, override: wanted.override }),
+        plan: await planPart(actor, part, { parts: names, shared: together, override: wanted.override }),
       })
     const { plan, kept } = planMany({ book, own: own.plan, input, facts, atOnce }, parts)
     return {
@@ -226,11 +231,11 @@ export function createPlanner({
     }
   }
 
-  return async (person, wanted, shared) => {
+  return async (actor, wanted, shared) => {
     const since = await store.moment()
-    if (wanted.override?.length) await refuseOverride(person)
-    const made = await planAll(person, wanted, shared)
-    return { ...made, plan: forOverride(made.plan, person), since }
+    if (wanted.override?.length) await refuseOverride(actor)
+    const made = await planAll(actor, wanted, shared)
+    return { ...made, plan: forOverride(made.plan, actor), since }
   }
 }
 
@@ -243,22 +248,22 @@ function bookOf(id: string): Runbook {
   return book
 }
 
-const wayOf = ({ cluster, user, auth, clusterView }: Person): Way => ({
+const wayOf = ({ cluster, user, auth, clusterView }: Actor): Way => ({
   ...wayInto(cluster, user, () => cluster.api(auth)),
   clusterView: () => clusterView,
 })
 
 /** Checks each right in the cluster where it is needed, with the person's own ticket there. */
 async function missingIn(
-  person: Person,
+  actor: Actor,
   needs: readonly Permission[],
   shared?: SharedGuests,
 ): Promise<RunPlan['missing']> {
   const places = Map.groupBy(needs, ({ cluster }) => cluster ?? null)
   const found = await Promise.all(
     [...places].map(async ([cluster, own]) => {
-      if (cluster === null) return missingOf(person, own, shared)
-      const there = person.elsewhere(cluster)
+      if (cluster === null) return missingOf(actor, own, shared)
+      const there = actor.elsewhere(cluster)
       return (await missingOf(there, own)).map((one) => ({ ...one, on: there.cluster.record.name }))
     }),
   )

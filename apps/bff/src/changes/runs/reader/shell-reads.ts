@@ -1,6 +1,6 @@
 import type { Printed, ShellCommand } from '@steward/runbooks'
 import type { ChannelService } from '../../channel/service.ts'
-import { mayUseChannel } from '../person.ts'
+import { mayUseChannel } from '../actor.ts'
 
 /** The output of listed commands on a node; null if it has no SSH access or did not answer. */
 export type ShellReads = (command: ShellCommand, node?: string) => Promise<Printed | null>

@@ -1,28 +1,30 @@
-import { findRunbook, isOver, isScheduled, runbooks, TicketGone, type RunRecord } from '@steward/runbooks'
+import { findRunbook, isOver, runbooks, say, TicketGone, type RunRecord } from '@steward/runbooks'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 import { seconds, type Clock } from '../../../runtime/clock.ts'
 import type { Log } from '../../../runtime/log.ts'
-import type { RunExecutor } from '../execute/run-executor.ts'
-import type { Person } from '../person.ts'
+import type { Credentials } from '../credentials.ts'
 import type { Planner } from '../plan/plans.ts'
 import type { RunService } from '../service.ts'
+import { previewOf } from './next-run.ts'
+import type { Scheduler } from './scheduler.ts'
 
 type Deps = {
   clock: Clock
   log: Log
-  store: Pick<RunStore, 'ofRunbooks' | 'find'>
-  service: Pick<RunService, 'schedule'>
-  executor: Pick<RunExecutor, 'overtake'>
+  store: Pick<RunStore, 'ofRunbooks'>
+  service: Pick<RunService, 'scheduleCleanUp'>
+  scheduler: Pick<Scheduler, 'all' | 'skip'>
   makePlan: Planner
-  /** Throws TicketGone unless the person who started the run is signed in. */
-  starterOf: (record: RunRecord) => Person
+  credentials: Pick<Credentials, 'actorOf'>
 }
 
-/** Schedules the runs that remove what others have made, such as the snapshots of a save point when it expires. */
+/** Schedules the runs that remove what other runs have created, such as the snapshots of an expired save point. */
 export type CleanUps = {
-  /** A run has ended, or a person has signed in: there may be something to schedule. */
+  /** Call when a run has ended or a user has signed in: there may be something to schedule. */
   note(ended?: RunRecord): void
-  look(): Promise<void>
+  check(): Promise<void>
+  /** Ended runs whose clean-up could not be scheduled yet. Their credentials are still needed. */
+  pending(): readonly RunRecord[]
   stop(): Promise<void>
 }
 
@@ -33,50 +35,49 @@ const lateSec = 30 * 86_400
 const againMs = 60_000
 
 /**
- * Nothing is stored for it: the runs themselves show which clean-up is missing. So one is also scheduled if Steward
- * ended right after the run, as soon as its user is signed in again (docs/decisions/0022-clean-ups-are-planned-changes.md).
+ * Missing clean-ups are found by comparing ended runs with the schedules, so none is lost if Steward stops right after
+ * a run. It is scheduled once the run's user is signed in again (docs/decisions/0022-clean-ups-are-planned-changes.md).
  */
-export function createCleanUps({ clock, log, store, service, executor, makePlan, starterOf }: Deps): CleanUps {
+export function createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials }: Deps): CleanUps {
   let dueAtMs = 0
   let isStopped = false
-  let atWork: Promise<void> = Promise.resolve()
-  /** Runs that have left nothing to remove. */
-  const tidy = new Set<number>()
+  let running: Promise<void> = Promise.resolve()
+  let pending: readonly RunRecord[] = []
+  /** Runs that have left nothing to remove, or whose clean-up is scheduled. */
+  const handled = new Set<number>()
   const doneByHand: RunRecord[] = []
 
   async function scheduleAfter(record: RunRecord) {
-    const later = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts)
-    const isLeft = later && later.at + lateSec > seconds(clock)
-    if (!isLeft || (await service.schedule(starterOf(record), { ...later, follows: record.id })) === null)
-      tidy.add(record.id)
+    const cleanUp = findRunbook(record.runbook)?.cleanUp?.(record.input, record.facts)
+    if (cleanUp && cleanUp.at + lateSec > seconds(clock))
+      await service.scheduleCleanUp(credentials.actorOf(record), { ...cleanUp, follows: record.id })
+    handled.add(record.id)
   }
 
-  /** A person has removed it early, so no sign-in needs to be kept for it. */
-  async function endNeedless(done: RunRecord, scheduled: readonly RunRecord[]) {
+  /** Ends the schedules that a manual clean-up has made unnecessary, so that no sign-in is kept for them. */
+  async function skipNeedless(done: RunRecord) {
     const book = findRunbook(done.runbook)
-    const subjectOf = ({ input }: RunRecord) => book?.subject(input).id
-    for (const record of scheduled) {
-      if (record.cluster !== done.cluster || record.runbook !== done.runbook || subjectOf(record) !== subjectOf(done))
-        continue
-      const { input, facts } = await makePlan(starterOf(record), record)
-      const stored = await store.find(record.cluster, record.id)
-      if (stored && isScheduled(stored.record) && book?.isNeedless?.(input, facts))
-        await executor.overtake(stored, done.id)
+    for (const schedule of scheduler.all()) {
+      if (schedule.follows === null || schedule.cluster !== done.cluster || schedule.runbook !== done.runbook) continue
+      if (book?.subject(schedule.input).id !== book?.subject(done.input).id) continue
+      const { input, facts } = await makePlan(credentials.actorOf(previewOf(schedule).record), schedule)
+      if (book?.isNeedless?.(input, facts))
+        await scheduler.skip(schedule, { state: 'cancelled', problem: say('engine.overtaken', { id: done.id }) })
     }
   }
 
   async function work() {
     if (isStopped || clock.monotonic() < dueAtMs) return
     dueAtMs = Infinity
-    const own = (await store.ofRunbooks(cleaning)).filter(({ planned }) => planned?.follows !== undefined)
-    const followed = new Set(own.map(({ planned }) => planned?.follows))
-    const scheduled = own.filter((record) => isScheduled(record) && !isOver(record))
-    const ended = (await store.ofRunbooks(leaving)).filter(
-      (one) => isOver(one) && !followed.has(one.id) && !tidy.has(one.id),
+    const scheduled = scheduler.all().map(({ follows }) => follows)
+    const started = (await store.ofRunbooks(cleaning)).map(({ planned }) => planned?.follows)
+    const followed = new Set([...scheduled, ...started])
+    pending = (await store.ofRunbooks(leaving)).filter(
+      (one) => isOver(one) && !followed.has(one.id) && !handled.has(one.id),
     )
-    for (const record of ended) await scheduleAfter(record).catch(tryAgain)
-    // Otherwise it ends at its time.
-    for (const done of doneByHand.splice(0)) await endNeedless(done, scheduled).catch(() => undefined)
+    for (const record of pending) await scheduleAfter(record).catch(tryAgain)
+    // If this fails, the schedule finds nothing to do at its time.
+    for (const done of doneByHand.splice(0)) await skipNeedless(done).catch(() => undefined)
   }
 
   function tryAgain(error: unknown) {
@@ -85,18 +86,19 @@ export function createCleanUps({ clock, log, store, service, executor, makePlan,
     dueAtMs = Math.min(dueAtMs, clock.monotonic() + againMs)
   }
 
-  const look = () => (atWork = atWork.then(work).catch(tryAgain))
+  const check = () => (running = running.then(work).catch(tryAgain))
   return {
-    look,
+    check,
+    pending: () => pending.filter(({ id }) => !handled.has(id)),
     stop() {
       isStopped = true
-      return atWork
+      return running
     },
     note(ended) {
       if (ended && !(isOver(ended) && [...leaving, ...cleaning].includes(ended.runbook))) return
       if (ended && cleaning.includes(ended.runbook) && ended.planned?.follows === undefined) doneByHand.push(ended)
       dueAtMs = 0
-      void look()
+      void check()
     },
   }
 }

@@ -1,11 +1,13 @@
 import { isOver, type RunRecord } from '@steward/runbooks'
 import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { previewOf } from './next-run.ts'
+import type { Scheduler } from './scheduler.ts'
 import type { OwnInput } from '@steward/diagnostics'
 import type { RunStore } from '../../../data/store/tables/runs.ts'
 
-/** Rule input: planned runs of each cluster that wait for a person or did not succeed. */
+/** Rule input: the scheduled changes of each cluster that wait for a user or have failed. */
 export type ScheduleProblems = {
-  look(): Promise<void>
+  check(): Promise<void>
   /** The same object while nothing has changed. */
   of(cluster: string): OwnInput['plannedChanges']
 }
@@ -13,18 +15,19 @@ export type ScheduleProblems = {
 /** A failure is reported for a day. */
 const reportedSec = 86_400
 
-const forPersons = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
+const waitsForUser = new Set<RunRecord['pausedFor']>(['person', 'confirmation', 'sign-in', 'root-sign-in'])
 const failures = new Set<RunRecord['state']>(['failed', 'partly'])
 
 export function createScheduleProblems(
   clock: Clock,
-  store: Pick<RunStore, 'planned' | 'childrenOf'>,
+  store: Pick<RunStore, 'fromSchedules' | 'childrenOf' | 'hasSucceededAfter'>,
+  scheduler: Pick<Scheduler, 'all'>,
 ): ScheduleProblems {
   const found = new Map<string, OwnInput['plannedChanges']>()
   const none: OwnInput['plannedChanges'] = { value: [], readAt: seconds(clock), call: 'seen by Steward' }
 
   const isStuck = ({ state, pausedFor }: RunRecord) =>
-    state === 'needs-attention' || (state === 'paused' && forPersons.has(pausedFor))
+    state === 'needs-attention' || (state === 'paused' && waitsForUser.has(pausedFor))
 
   async function troubleOf(record: RunRecord): Promise<string | null> {
     if (isStuck(record) || failures.has(record.state)) return record.state
@@ -34,11 +37,17 @@ export function createScheduleProblems(
 
   return {
     of: (cluster) => found.get(cluster) ?? none,
-    async look() {
+    async check() {
       const now = new Map<string, { id: number; state: string }[]>()
-      for (const { record } of await store.planned(seconds(clock) - reportedSec)) {
+      const previews = scheduler.all().map(previewOf)
+      const started = await store.fromSchedules(seconds(clock) - reportedSec)
+      // A schedule may have fired between the two reads.
+      const runs = new Map([...previews, ...started].map((run) => [run.record.id, run]))
+      for (const run of [...runs.values()].toSorted((a, b) => a.record.id - b.record.id)) {
+        const { record } = run
         const state = await troubleOf(record)
-        if (state !== null) now.set(record.cluster, [...(now.get(record.cluster) ?? []), { id: record.id, state }])
+        if (state !== null && !(await store.hasSucceededAfter(run)))
+          now.set(record.cluster, [...(now.get(record.cluster) ?? []), { id: record.id, state }])
       }
       for (const cluster of new Set([...now.keys(), ...found.keys()])) {
         const value = now.get(cluster) ?? []

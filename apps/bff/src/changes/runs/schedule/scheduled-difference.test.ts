@@ -31,7 +31,7 @@ const edit = (args: Record<string, string>) =>
 test('a scheduled change runs although an earlier release computed its hash differently', async () => {
   const id = await schedule('guest-snapshot', { vmid: 101, name: 'later' })
   const database = new SQLite(join(world.steward.dataDir, 'steward.db'))
-  const rewrite = database.prepare("update runs set record = json_set(record, '$.planned.hash', 'earlier')")
+  const rewrite = database.prepare("update schedules set confirmed = json_set(confirmed, '$.hash', 'earlier')")
   expect(rewrite.run().changes).toBe(1)
   database.close()
   await world.restart()

@@ -195,3 +195,17 @@ test('invalid times, and changes that need a user, are refused', async () => {
   expect(plan.blocked).toBe(false)
   expect(await world.root.refusal('startRun', { params, body })).toMatchObject({ code: 'bad-input' })
 })
+
+test('a repeated request returns the same id before and after the schedule fires', async () => {
+  const wanted = { runbook: 'guest-power', input: { vmid: await running(), action: 'stop' } }
+  const { hash } = await world.plan(wanted.runbook, wanted.input)
+  const body = { ...wanted, hash, key: pressKey(), planned: { from: now() + hour, until: now() + 2 * hour } }
+  const start = () => world.root.call('startRun', { params, body })
+  const [one, other] = await Promise.all([start(), start()])
+  expect(other).toEqual(one)
+  expect(await world.root.call('listRuns', { params })).toMatchObject([{ id: one.id, pausedFor: 'time' }])
+  await decide(one.id, 'start-now')
+  await reads(one.id, { state: 'succeeded' })
+  expect(await start()).toEqual(one)
+  expect(await world.root.call('listRuns', { params })).toMatchObject([{ id: one.id, planned: null }])
+})

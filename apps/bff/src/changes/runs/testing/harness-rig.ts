@@ -167,7 +167,7 @@ export function hurriedClock(simulator: Simulator): Clock {
 export async function openCase(rig: Rig, one: Case) {
   const book = findTested(one.runbook)
   if (!book) throw new Error(`no runbook ${one.runbook}`)
-  const keeper = createRunSecrets({ clock: rig.clock, store: secretsInMemory(), runs: { unfinished: async () => [] } })
+  const keeper = createRunSecrets({ clock: rig.clock, store: secretsInMemory(), inputsInUse: async () => [] })
   const input = await keeper.seal({ cluster: 'cluster', user: 'root@pam' }, book.input.parse(await inputOf(rig, one)))
   const secrets = await keeper.open(input)
   // The same simulator stands in for another connected cluster.

@@ -1,10 +1,13 @@
 import type { RunbookId } from '@steward/contracts'
 import {
+  transition,
   advance,
-  chooseConfirm,
   isOver,
   makePlan,
+  findRunbook,
+  initialStatus,
   newStep,
+  readingsVersionOf,
   Overtaken,
   targetOf,
   type Act,
@@ -90,7 +93,7 @@ export async function play(rig: Rig, one: Case, trial: Trial): Promise<Outcome> 
     }
     // Memory may be lost, so the run is read from the store.
     run = record()
-    chooseConfirm(run)
+    transition(run, { kind: 'confirm' })
     if (trial.twice && run.state === 'succeeded') {
       trial = {}
       // A backup's name contains its time in seconds.
@@ -116,7 +119,7 @@ function again(record: RunRecord): RunRecord {
   }
 }
 
-const hasFound = ({ intent, outputs = {} }: StepRecord) => intent === null && Object.keys(outputs).length > 0
+const hasFound = ({ intent, outputs }: StepRecord) => intent === null && Object.keys(outputs).length > 0
 
 function newRecord(
   runbook: RunbookId,
@@ -129,16 +132,13 @@ function newRecord(
     runbook,
     input,
     facts: JSON.parse(JSON.stringify(facts)),
-    user: 'root@pam',
+    readingsVersion: readingsVersionOf(findRunbook(runbook)),
+    ...initialStatus('root@pam', { kind: 'user' }),
+    elsewhere: {},
+    viaSsh: [],
     address: '127.0.0.1',
     key: 'trial',
-    state: 'running',
-    pausedFor: null,
-    problem: null,
-    cancelling: false,
-    undoing: false,
     startedAt: at,
-    endedAt: null,
     parent: null,
     steps: steps.map((step) => newStep(step.id)),
   }

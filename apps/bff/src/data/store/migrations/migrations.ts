@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import type { Migration } from 'kysely/migration'
 import { createGuestIdentities } from './create-guest-identities.ts'
+import { createSchedules } from './create-schedules.ts'
 import { separateReusedVmids } from './reused-vmids.ts'
 
 /** Migrations as code, in order. A released one is never changed; add a new one instead. */
@@ -212,6 +213,14 @@ export const migrations: Record<string, Migration> = {
   '0022-web-pages': {
     async up(db) {
       await sql`create table web_pages (cluster text not null, vmid text not null, url text not null, guest_since integer not null, primary key (cluster, vmid)) strict`.execute(
+        db,
+      )
+    },
+  },
+  '0023-schedules': { up: createSchedules },
+  '0024-actor-tokens': {
+    async up(db) {
+      await sql`create table actor_tokens (cluster text not null, user text not null, sealed text not null, primary key (cluster, user)) strict`.execute(
         db,
       )
     },

@@ -36,7 +36,10 @@ export const guestIdentityStore = (database: Database): GuestIdentityStore => ({
       .execute(),
   save: (cluster, guests) =>
     database.transaction().execute(async (transaction) => {
-      const { rows } = await sql<{ id: number }>`select coalesce(max(id), 0) as id from runs`.execute(transaction)
+      const { rows } = await sql<{ id: number }>`select max(
+        coalesce((select max(id) from runs), 0), coalesce((select max(run) from schedules), 0)) as id`.execute(
+        transaction,
+      )
       const newest = rows[0]?.id ?? 0
       await sql`insert or replace into guest_identities (cluster, vmid, kind, name, pool, config, removed_at, since, last_run)
         select ${cluster}, value ->> 'vmid', value ->> 'kind', value ->> 'name', value ->> 'pool', value ->> 'config',

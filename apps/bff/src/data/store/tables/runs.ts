@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { RunbookId, RunCheck, RunLock, RunImpact, RunLogEntry, RunSubject, Said } from '@steward/contracts'
-import type { LogLine, RunRecord } from '@steward/runbooks'
-import { isActive, isOver } from '@steward/runbooks'
+import { isActive, isOver, upgradeRun, type LogLine, type RunRecord, type StoredRecord } from '@steward/runbooks'
 import { sql } from 'kysely'
 import { z } from 'zod'
 import type { Database } from '../database.ts'
@@ -27,23 +26,31 @@ export type Taken = { kind: 'same'; id: number } | { kind: 'busy'; id: number } 
 /** The newest run, and those that were working or waiting at that moment: this shows later which runs have worked since. */
 export type Moment = { last: number; active: ReadonlyMap<number, number> }
 
+export type Transaction = Pick<Database, 'updateTable' | 'deleteFrom'>
+
+type CreateOptions = {
+  /** An id from `reserveId`. */
+  reserved?: number
+  /** The run is refused if another one has worked on its objects after this moment. */
+  since?: Moment
+  /** Further writes that succeed or fail together with the insert. */
+  also?: (transaction: Transaction) => Promise<void>
+}
+
 /** Runs with their logs, to which lines are only added. Each save is on disk before it resolves. */
 export type RunStore = {
-  create(run: NewRun, more?: { reserved?: number; since?: Moment }): Promise<{ kind: 'created'; id: number } | Taken>
+  create(run: NewRun, options?: CreateOptions): Promise<{ kind: 'created'; id: number } | Taken>
   moment(): Promise<Moment>
   /** A run that has worked on one of these objects since: readings from that time may be outdated. */
   touchedBy(cluster: string, holds: readonly RunLock[], since: Moment): Promise<number | null>
   save(record: RunRecord): Promise<void>
-  /** Reserves a planned run's objects, with the plan that was made now. Returns false if another run was faster. */
-  begin(run: StoredRun, since?: Moment): Promise<boolean>
-  /**
-   * Planned runs that are still active or began after this time, without those that a later, identical run has
-   * replaced.
-   */
-  planned(since: number): Promise<StoredRun[]>
+  /** Runs from schedules that are unfinished or began after this time. */
+  fromSchedules(since: number): Promise<StoredRun[]>
+  /** True if a later run of the same runbook has succeeded on the same subject. */
+  hasSucceededAfter(run: StoredRun): Promise<boolean>
   /** All stored runs of these runbooks, in all clusters. */
   ofRunbooks(runbooks: readonly RunbookId[]): Promise<RunRecord[]>
-  /** Continues the run in another person's name. */
+  /** Appends a line to the run's log. */
   note(run: number, at: number, user: string, line: LogLine): Promise<void>
   find(cluster: string, id: number): Promise<StoredRun | null>
   /**
@@ -60,8 +67,7 @@ export type RunStore = {
   /** A run that is working on one of these objects. */
   busy(cluster: string, holds: readonly RunLock[]): Promise<number | null>
   /**
-   * Guests that runs reserve, including guests that they have yet to create. A run that waits for a person still needs
-   * the numbers in its plan.
+   * The VMIDs in the plans of unfinished runs and of schedules, including those of guests that they have yet to create.
    */
   heldGuests(cluster: string): Promise<ReadonlySet<string>>
   /** Runs on a subject that wait for a person. */
@@ -74,12 +80,10 @@ export type RunStore = {
   byKey(cluster: string, user: string, key: string): Promise<number | null>
 }
 
-const Record = z.custom<RunRecord>((value) => typeof value === 'object' && value !== null && 'steps' in value)
+const Record = z.custom<StoredRecord>((value) => typeof value === 'object' && value !== null && 'steps' in value)
 const Plan = z.custom<StoredPlan>((value) => typeof value === 'object' && value !== null && 'subject' in value)
-export const recordIn = (row: { id: number; record: string }): RunRecord => ({
-  ...Record.parse(JSON.parse(row.record)),
-  id: row.id,
-})
+export const recordIn = (row: { id: number; record: string }): RunRecord =>
+  upgradeRun({ ...Record.parse(JSON.parse(row.record)), id: row.id })
 const listed = 300
 const listedParts = 50
 
@@ -114,10 +118,14 @@ class Touched extends Error {
 
 export function runStore(database: Database): RunStore {
   type Row = { id: number; record: string; plan: string }
-  const read = (row: Row): StoredRun => ({
-    record: recordIn(row),
-    plan: Plan.parse(JSON.parse(row.plan)),
-  })
+  const readPlan = (text: string): StoredPlan => Plan.parse(JSON.parse(text))
+  const read = (row: Row): StoredRun => ({ record: recordIn(row), plan: readPlan(row.plan) })
+  /** The confirmed plans of runs that schedules have yet to create. */
+  async function scheduledPlans() {
+    const plans = sql<string>`confirmed -> '$.plan'`.as('plan')
+    const rows = await database.selectFrom('schedules').select(['run as id', 'cluster', plans]).execute()
+    return rows.map((row) => ({ ...row, plan: readPlan(row.plan) }))
+  }
   const select = () => database.selectFrom('runs').select(['id', 'record', 'plan'])
   const idOf = async (query: Promise<{ id: number } | undefined>) => (await query)?.id ?? null
   const byKey = (cluster: string, user: string, key: string) =>
@@ -202,11 +210,14 @@ export function runStore(database: Database): RunStore {
     busy,
     byKey,
     async moment() {
+      // Schedules are read first: one that fires in between is then found as a run.
+      const scheduled = await database.selectFrom('schedules').select('run').execute()
       const [newest, active] = await Promise.all([
         database.selectFrom('runs').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst(),
         database.selectFrom('runs').select(['id', 'active']).where('active', '!=', holds.nothing).execute(),
       ])
-      return { last: newest?.id ?? 0, active: new Map(active.map((run) => [run.id, run.active])) }
+      const waiting = scheduled.map(({ run }) => ({ id: run, active: holds.waits }))
+      return { last: newest?.id ?? 0, active: new Map([...waiting, ...active].map((run) => [run.id, run.active])) }
     },
     touchedBy: (cluster, wanted, since) => findTouch(database, { cluster, holds: wanted, since }),
     async heldGuests(cluster) {
@@ -218,7 +229,12 @@ export function runStore(database: Database): RunStore {
         .where('run_holds.subject', 'like', 'guest/%')
         .where('runs.active', '!=', holds.nothing)
         .execute()
-      return new Set(rows.map(({ subject }) => subject.slice('guest/'.length)))
+      const scheduled = (await scheduledPlans()).flatMap((schedule) =>
+        locksOf(schedule.plan).filter(
+          (lock) => lock.kind === 'guest' && (lock.cluster ?? schedule.cluster) === cluster,
+        ),
+      )
+      return new Set([...rows.map(({ subject }) => subject.slice('guest/'.length)), ...scheduled.map(({ id }) => id)])
     },
     reserveId: () =>
       database.transaction().execute(async (transaction) => {
@@ -232,7 +248,7 @@ export function runStore(database: Database): RunStore {
         await transaction.deleteFrom('runs').where('id', '=', id).execute()
         return id
       }),
-    async create({ record, plan }, { reserved, since } = {}) {
+    async create({ record, plan }, { reserved, since, also } = {}) {
       const { cluster, user, key, parent } = record
       const values = {
         ...(reserved === undefined ? {} : { id: reserved }),
@@ -252,6 +268,7 @@ export function runStore(database: Database): RunStore {
           const { id } = await transaction.insertInto('runs').values(values).returning('id').executeTakeFirstOrThrow()
           await takeHolds(transaction, { id, cluster, plan })
           if (since) await refuseTouched(transaction, { cluster, holds: locksOf(plan), since, own: id })
+          await also?.(transaction)
           return { kind: 'created', id }
         })
       } catch (error) {
@@ -279,38 +296,22 @@ export function runStore(database: Database): RunStore {
         await write(holds.waits)
       }
     },
-    async begin({ record, plan }, since) {
-      const { id, cluster } = record
-      const row = {
-        record: JSON.stringify(record),
-        plan: JSON.stringify(plan),
-        subject: subjectText(plan.subject),
-        started_at: record.startedAt,
-      }
-      try {
-        await database.transaction().execute(async (transaction) => {
-          await transaction.updateTable('runs').set(row).where('id', '=', id).execute()
-          await transaction.deleteFrom('run_holds').where('run', '=', id).execute()
-          await takeHolds(transaction, { id, cluster, plan })
-          await transaction.updateTable('runs').set({ active: holds.subject }).where('id', '=', id).execute()
-          if (since) await refuseTouched(transaction, { cluster, holds: locksOf(plan), since, own: id })
-        })
-        return true
-      } catch (error) {
-        if (error instanceof Touched) return false
-        if ((await busy(cluster, locksOf(plan))) === null) throw error
-        return false
-      }
-    },
-    async planned(since) {
+    async fromSchedules(since) {
       const rows = await select()
         .where(sql<boolean>`json_extract(record, '$.planned.from') is not null`)
         .where((where) => where.or([where('active', '!=', holds.nothing), where('started_at', '>', since)]))
-        .where(
-          sql<boolean>`not exists (select 1 from runs later where later.cluster = runs.cluster and later.subject = runs.subject and later.id > runs.id and later.record ->> '$.runbook' = runs.record ->> '$.runbook' and later.record ->> '$.state' = 'succeeded')`,
-        )
         .execute()
       return rows.map(read)
+    },
+    async hasSucceededAfter({ record, plan }) {
+      const later = database
+        .selectFrom('runs')
+        .select('id')
+        .where('cluster', '=', record.cluster)
+        .where('subject', '=', subjectText(plan.subject))
+        .where('id', '>', record.id)
+        .where(sql<boolean>`record ->> '$.runbook' = ${record.runbook} and record ->> '$.state' = 'succeeded'`)
+      return (await later.executeTakeFirst()) !== undefined
     },
     async ofRunbooks(runbooks) {
       const rows = await select()
@@ -354,7 +355,8 @@ export function runStore(database: Database): RunStore {
     },
     async titles(runs) {
       const rows = await select().where('id', 'in', runs).execute()
-      return new Map(rows.map((row) => [row.id, read(row).plan.title]))
+      const all = [...(await scheduledPlans()), ...rows.map(({ id, plan }) => ({ id, plan: readPlan(plan) }))]
+      return new Map(all.filter(({ id }) => runs.includes(id)).map(({ id, plan }) => [id, plan.title]))
     },
     async forget(cluster) {
       const gone = database.selectFrom('runs').select('id').where('cluster', '=', cluster)

@@ -1,20 +1,39 @@
 import type { PveAuth } from '@steward/pve-client'
-import type { Permission } from '@steward/runbooks'
+import type { Permission, RunActor } from '@steward/runbooks'
 import { locksOf, type StoredRun } from '../../data/store/tables/runs.ts'
+import { AppError } from '../../http/app-error.ts'
 import type { Cluster } from '../../pve/clusters/cluster.ts'
 import type { ClusterView } from '../../pve/clusters/views.ts'
 import { may } from '../../users/access/visibility.ts'
 import { inItsZone } from './plan/vnet-needs.ts'
 
-/** A person who views a cluster. */
+/** A user or token that reads a cluster. */
 export type Viewer = { user: string; cluster: Cluster; clusterView: ClusterView }
-/** A person with their own ticket. */
-export type Person = Viewer & {
-  address: string
-  auth: PveAuth
-  /** The same person in another connected cluster; throws if they are not signed in there. */
-  elsewhere: (cluster: string) => Person
-}
+
+/** A user or token that can change a cluster, with the credentials for it. For a token, `user` is the token's id. */
+export type Actor = Viewer &
+  RunActor & {
+    /** The IP address of the request. */
+    address: string
+    auth: PveAuth
+    /** The same user in another connected cluster. Throws if they are not signed in there, and for every token. */
+    elsewhere: (cluster: string) => Actor
+  }
+
+/** The part of an actor that is stored with runs and schedules. */
+export const toRunActor = (actor: RunActor): RunActor =>
+  actor.kind === 'user' ? { kind: 'user' } : { kind: 'token', scope: actor.scope }
+
+type TokenAccess = Viewer & { address: string; token: string; scope: 'power' | 'all' }
+
+export const tokenActor = ({ token, ...access }: TokenAccess): Actor => ({
+  ...access,
+  kind: 'token',
+  auth: { kind: 'token', token },
+  elsewhere() {
+    throw new AppError('forbidden', 'An API token is valid in one cluster, and this change needs two.')
+  },
+})
 
 /** The cluster and user whose rights are checked. */
 export type Holder = {
@@ -40,8 +59,8 @@ export function hasPrivilege(viewer: Holder, need: Permission): boolean {
 }
 
 /**
- * The channel acts as root on its node. People who are not root@pam in PVE must not become root through Steward, so
- * they run the command themselves.
+ * SSH access runs commands as root, so nobody but root@pam may use it; others run the command themselves. This excludes
+ * root's API tokens too, whose ids are `root@pam!name`.
  */
 export const mayUseChannel = (user: string): boolean => user === 'root@pam'
 

@@ -1,0 +1,48 @@
+import type { PveAuth } from '@steward/pve-client'
+import { TicketGone, type RunRecord } from '@steward/runbooks'
+import type { Registry } from '../../pve/clusters/registry.ts'
+import type { BoardTokens } from '../../users/boards/access.ts'
+import type { Sessions } from '../../users/sessions/sessions.ts'
+import { tokenActor, type Actor } from './actor.ts'
+import type { ActorTokens } from './actor-tokens.ts'
+
+/** The user or token in whose name a run writes to a cluster. */
+export type RunOwner = Pick<RunRecord, 'cluster' | 'user' | 'actor'>
+
+/** Finds the credentials of a run's actor when there is no request, such as after a restart or at a scheduled time. */
+export type Credentials = {
+  /** null if the user is signed out or the token is gone. `run` may have a sign-in that was kept for it. */
+  authOf(owner: RunOwner, run: number): PveAuth | null
+  /** @throws TicketGone where `authOf` returns null */
+  actorOf(run: RunOwner & Pick<RunRecord, 'id' | 'address' | 'elsewhere'>): Actor
+}
+
+type Deps = {
+  sessions: Pick<Sessions, 'ticketOf'>
+  tokens: Pick<ActorTokens, 'authOf'>
+  boardTokens: () => Pick<BoardTokens, 'ticketOf'>
+  registry: () => Pick<Registry, 'get'>
+}
+
+export function createCredentials({ sessions, tokens, boardTokens, registry }: Deps): Credentials {
+  const credentials: Credentials = {
+    authOf({ cluster, user, actor }, run) {
+      if (actor.kind === 'user') return sessions.ticketOf(cluster, user, run)
+      return actor.scope === 'power' ? boardTokens().ticketOf(cluster, user) : tokens.authOf(cluster, user)
+    },
+    actorOf(run) {
+      const { user, actor, address } = run
+      const cluster = registry().get(run.cluster)
+      const auth = credentials.authOf(run, run.id)
+      const clusterView = cluster.clusterView(user)
+      if (!auth || !clusterView) throw new TicketGone(`${user} is not signed in`)
+      const common = { user, address, cluster, clusterView }
+      if (actor.kind === 'token' && auth.kind === 'token')
+        return tokenActor({ ...common, token: auth.token, scope: actor.scope })
+      const elsewhere = (other: string) =>
+        credentials.actorOf({ ...run, cluster: other, user: run.elsewhere[other] ?? '' })
+      return { ...common, kind: 'user', auth, elsewhere }
+    },
+  }
+  return credentials
+}

@@ -1,0 +1,109 @@
+import type { RunReply } from '@steward/contracts'
+import {
+  findRunbook,
+  hasChangesToUndo,
+  isOver,
+  isScheduled,
+  knownTo,
+  mayHaveChanged,
+  type Permission,
+  type RunEvent,
+  type RunRecord,
+} from '@steward/runbooks'
+import { hasPrivilege, toRunActor, type Actor, type Viewer } from './actor.ts'
+
+/** The field of `RunReply.may` that allows each decision. */
+const allowedBy = {
+  confirm: 'confirm',
+  cancel: 'cancel',
+  retry: 'retry',
+  undo: 'undo',
+  'undo-anyway': 'undoAnyway',
+  'give-up': 'giveUp',
+  'take-over': 'takeOver',
+  'start-now': 'startNow',
+  'keep-time': 'keepTime',
+} as const satisfies Record<string, keyof RunReply['may']>
+
+/** A user's command for an existing run. */
+export type Decision = keyof typeof allowedBy
+
+export const mayDecide = (record: RunRecord, viewer: Viewer, decision: Decision): boolean =>
+  decisionsFor(record, viewer)[allowedBy[decision]]
+
+/** The engine's event for a decision; null for decisions that only apply to a schedule. */
+export function eventFor(decision: Decision, actor: Actor, at: number): RunEvent | null {
+  switch (decision) {
+    case 'confirm':
+    case 'cancel':
+    case 'retry':
+    case 'undo':
+      return { kind: decision }
+    case 'undo-anyway':
+      return { kind: 'undo', overwrite: true }
+    case 'give-up':
+      return { kind: 'give-up', at }
+    case 'take-over':
+      return { kind: 'take-over', user: actor.user, actor: toRunActor(actor) }
+    case 'start-now':
+    case 'keep-time':
+      return null
+  }
+}
+
+/**
+ * The rights for continuing another person's run: those of its own writes. Runs that need root or have many parts are
+ * left to administrators.
+ */
+export function needsOf(record: RunRecord): readonly Permission[] {
+  const all = findRunbook(record.runbook)?.needs(record.input, record.facts) ?? []
+  const needs = all.filter(({ cluster }) => cluster === undefined)
+  return needs.length > 0 ? needs : [{ path: '/', privilege: 'Sys.Modify' }]
+}
+
+/** In another cluster the run uses the name of the person who started it, which cannot be taken over. */
+const goesElsewhere = ({ elsewhere }: RunRecord) => Object.keys(elsewhere).length > 0
+
+/** The decisions that this person may make about the run now. */
+export function decisionsFor(record: RunRecord, viewer: Viewer): RunReply['may'] {
+  const own = record.user === viewer.user
+  const over = isOver(record)
+  const stuck = record.state === 'needs-attention'
+  const able = own || needsOf(record).every((need) => hasPrivilege(viewer, need))
+  const ahead = isScheduled(record) && !over && !record.cancelling
+  return {
+    confirm: own && record.pausedFor === 'confirmation' && !record.cancelling,
+    cancel: !over && !stuck && !record.cancelling && able,
+    retry: stuck && own && !ahead && !record.since,
+    undo:
+      own &&
+      (stuck ? hasChangesToUndo(record) && hasAnyWayBack(record) : record.state === 'succeeded' && hasWayBack(record)),
+    undoAnyway: own && stuck && Boolean(record.since),
+    giveUp: stuck && able,
+    takeOver: !over && !own && able && !goesElsewhere(record) && (stuck || record.state === 'paused'),
+    signInAsRoot: record.pausedFor === 'root-sign-in' && own,
+    startNow: ahead && own,
+    keepTime: ahead && own && stuck,
+  }
+}
+
+/** Whether a completed step can still be undone. */
+function hasWayBack(record: RunRecord): boolean {
+  const steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? []
+  const isLasting = steps.some(({ undo }) => typeof undo === 'object' && 'act' in undo && undo.untilDone)
+  // Undoing a step that only prepared a permanent one, such as the stop before a rollback, restores nothing.
+  const lastPermanent = steps.findLastIndex(({ undo }) => typeof undo === 'object' && 'notPossible' in undo)
+  const wasPermanent = record.steps.some((one) => one.id === steps[lastPermanent]?.id && mayHaveChanged(one))
+  return !isLasting && hasAnyWayBack(record, wasPermanent ? steps.slice(lastPermanent + 1) : steps)
+}
+
+/** Whether at least one step that reached PVE can be undone. */
+function hasAnyWayBack(
+  record: RunRecord,
+  steps = findRunbook(record.runbook)?.steps(record.input, record.facts, knownTo(record)) ?? [],
+): boolean {
+  return steps.some(({ id, undo }) => {
+    const held = record.steps.find((one) => one.id === id)
+    return typeof undo === 'object' && 'act' in undo && held !== undefined && mayHaveChanged(held)
+  })
+}

@@ -1,0 +1,85 @@
+import { scheduleLimits, type StartWindow } from '@steward/contracts'
+import type { TicketAuth } from '@steward/pve-client'
+import type { Schedule } from '../../../data/store/tables/schedules.ts'
+import { seconds, type Clock } from '../../../runtime/clock.ts'
+import type { Sessions } from '../../../users/sessions/sessions.ts'
+import { toRunActor, type Actor } from '../actor.ts'
+import type { ActorTokens } from '../actor-tokens.ts'
+import type { Decision } from '../decisions.ts'
+import type { RootTickets } from '../execute/root-tickets.ts'
+import { fromPlan } from '../plan/from-plan.ts'
+import type { Made } from '../plan/plans.ts'
+import { waitingForTime, type NewSchedule, type ScheduleEdit, type Scheduler } from './scheduler.ts'
+
+type Options = { key: string; window: StartWindow; follows: number | null; root?: TicketAuth | undefined }
+
+/** One-time schedules as a user sees them: created from a confirmed plan, and controlled through their run's id. */
+export type ScheduledChanges = {
+  /** Returns the id of the future run. */
+  create(actor: Actor, made: Made, options: Options): Promise<number>
+  /** Returns false if the schedule has fired or changed meanwhile. The caller has checked that the decision is allowed. */
+  decide(actor: Actor, schedule: Schedule, decision: Decision): Promise<boolean>
+}
+
+type Deps = {
+  clock: Clock
+  scheduler: Scheduler
+  sessions: Pick<Sessions, 'keepFor'>
+  tokens: Pick<ActorTokens, 'keep'>
+  roots: Pick<RootTickets, 'put'>
+}
+
+/** A run may still be active this long after its window has closed. */
+const afterWindowSec = 12 * 3600
+
+export function createScheduledChanges({ clock, scheduler, sessions, tokens, roots }: Deps): ScheduledChanges {
+  /** Keeps the actor's token, or the user's sign-in, until the run has ended. */
+  function keepCredentials(actor: Actor, run: number, { cluster, window, follows, confirmed }: NewSchedule) {
+    if (actor.kind === 'token') return tokens.keep(actor)
+    const users = Object.entries({ ...confirmed.record.elsewhere, [cluster]: actor.user })
+    const until = (window.until ?? window.from) + (follows === null ? afterWindowSec : scheduleLimits.farthestSec)
+    const accounts = users.map(([id, user]) => ({ cluster: id, user }))
+    return sessions.keepFor(run, accounts, until * 1000)
+  }
+
+  function editFor(actor: Actor, decision: Decision): ScheduleEdit {
+    if (decision === 'take-over') return { user: actor.user, actor: toRunActor(actor) }
+    if (decision !== 'start-now') return { status: waitingForTime }
+    // The user has seen why the schedule stopped, so only a block can stop it again.
+    return { status: waitingForTime, window: { from: seconds(clock), until: null }, mustMatch: false }
+  }
+
+  return {
+    create(actor, made, { key, window, follows, root }) {
+      const schedule: NewSchedule = {
+        cluster: actor.cluster.record.id,
+        runbook: made.plan.runbook,
+        input: made.input,
+        selector: null,
+        recurrence: null,
+        window,
+        // No user confirms the plan of a clean-up; the run that it follows has announced it.
+        mustMatch: follows === null,
+        user: actor.user,
+        actor: toRunActor(actor),
+        address: actor.address,
+        createdAt: seconds(clock),
+        follows,
+        key,
+        confirmed: { hash: made.plan.hash, ...fromPlan(made) },
+      }
+      return scheduler.add(schedule, async (run) => {
+        await keepCredentials(actor, run, schedule)
+        if (root) roots.put(run, actor.user, root, window.from)
+      })
+    },
+    async decide(actor, schedule, decision) {
+      if (decision === 'cancel' || decision === 'give-up') {
+        const problem = schedule.status.kind === 'stopped' ? schedule.status.problem : null
+        return scheduler.skip(schedule, { state: decision === 'cancel' ? 'cancelled' : 'given-up', problem })
+      }
+      const edit = editFor(actor, decision)
+      return scheduler.edit(schedule, edit, () => keepCredentials(actor, schedule.run, { ...schedule, ...edit }))
+    },
+  }
+}

@@ -1,0 +1,189 @@
+import type { StartWindow } from '@steward/contracts'
+import type { RunRecord } from '@steward/runbooks'
+import PQueue from 'p-queue'
+import type { Moment, RunStore, StoredRun, Transaction } from '../../../data/store/tables/runs.ts'
+import type { Schedule, ScheduleStatus, ScheduleStore } from '../../../data/store/tables/schedules.ts'
+import { seconds, type Clock } from '../../../runtime/clock.ts'
+import type { Log } from '../../../runtime/log.ts'
+import type { RunExecutor } from '../execute/run-executor.ts'
+import { previewOf, skippedRun, startedRun, type Skip } from './next-run.ts'
+import { nextWindow } from './recurrence.ts'
+import type { StartCheck, StartDecision } from './start-check.ts'
+
+export type NewSchedule = Omit<Schedule, 'id' | 'run' | 'status'>
+
+/** The edits that a user can make to a schedule before it fires. */
+export type ScheduleEdit = Partial<Pick<Schedule, 'user' | 'actor' | 'window' | 'mustMatch' | 'status'>>
+
+/**
+ * Fires schedules. They are kept in memory, because they are checked every few seconds. `edit` and `skip` return false
+ * if the schedule has fired or changed since the caller read it.
+ */
+export type Scheduler = {
+  all(): Schedule[]
+  /** The schedule that will create the run with this id. */
+  ofRun(run: number): Schedule | null
+  /** Returns the id of the first run; for a repeated request, the same id. `prepare` runs before the schedule can fire. */
+  add(schedule: NewSchedule, prepare: (run: number) => Promise<void>): Promise<number>
+  edit(schedule: Schedule, edit: ScheduleEdit, prepare: () => Promise<void>): Promise<boolean>
+  /** Ends the next run without starting it. */
+  skip(schedule: Schedule, skip: Skip): Promise<boolean>
+  /** Starts a check of every waiting schedule. */
+  wake(): void
+  forget(cluster: string): Promise<void>
+  stop(): Promise<void>
+}
+
+type Deps = {
+  clock: Clock
+  log: Log
+  store: ScheduleStore
+  runs: Pick<RunStore, 'byKey' | 'create' | 'note' | 'reserveId'>
+  executor: Pick<RunExecutor, 'go' | 'close'>
+  check: StartCheck
+  /** Called with the preview of a changed schedule, and with each run that a schedule has created. */
+  onChange(record: RunRecord): void
+}
+
+export const waitingForTime: ScheduleStatus = { kind: 'waiting', reason: 'time' }
+
+export async function createScheduler({
+  clock,
+  log,
+  store,
+  runs,
+  executor,
+  check,
+  onChange,
+}: Deps): Promise<Scheduler> {
+  const schedules = new Map((await store.list()).map((schedule) => [schedule.id, schedule]))
+  /** Writes are made one at a time, so that a cancel and a start cannot both succeed. */
+  const writes = new PQueue({ concurrency: 1 })
+  const checks = new Map<number, Promise<void>>()
+  let isStopped = false
+
+  const ifUnchanged = (schedule: Schedule, write: () => Promise<void>) =>
+    writes.add(async () => {
+      if (schedules.get(schedule.id) !== schedule) return false
+      await write()
+      return true
+    })
+
+  const logState = ({ id, user, state, pausedFor }: RunRecord) =>
+    runs.note(id, seconds(clock), user, { step: null, kind: 'state', text: pausedFor ? `paused-${pausedFor}` : state })
+
+  async function update(schedule: Schedule, edit: ScheduleEdit) {
+    const next = { ...schedule, ...edit }
+    await store.save(next)
+    schedules.set(next.id, next)
+    const { record } = previewOf(next)
+    if (edit.status) await logState(record)
+    onChange(record)
+  }
+
+  /** Stores the run and, in the same transaction, removes the schedule or moves it to its next time. */
+  async function createRun(schedule: Schedule, run: StoredRun, since?: Moment): Promise<boolean> {
+    const { id, recurrence } = schedule
+    const window = recurrence && nextWindow(recurrence, Math.max(seconds(clock), schedule.window.from))
+    const next = window && (await moveTo(schedule, window))
+    const also = (transaction: Transaction) => (next ? store.save(next, transaction) : store.remove(id, transaction))
+    const { kind } = await runs.create(run, { reserved: schedule.run, also, ...(since && { since }) })
+    if (kind !== 'created') return false
+    if (next) schedules.set(id, next)
+    else schedules.delete(id)
+    return true
+  }
+
+  async function moveTo(schedule: Schedule, window: StartWindow): Promise<Schedule> {
+    const run = await runs.reserveId()
+    return { ...schedule, window, run, key: `schedule:${run}`, status: waitingForTime }
+  }
+
+  async function skip(schedule: Schedule, why: Skip) {
+    const run = skippedRun(schedule, why, seconds(clock))
+    if (!(await createRun(schedule, run))) throw new Error(`run ${schedule.run} could not be stored`)
+    await logState(run.record)
+    await executor.close(run.record, run.plan)
+    onChange(run.record)
+  }
+
+  async function apply(schedule: Schedule, decision: StartDecision): Promise<void> {
+    switch (decision.kind) {
+      case 'wait':
+        if (schedule.status.kind === 'waiting' && schedule.status.reason === decision.reason) return
+        return update(schedule, { status: { kind: 'waiting', reason: decision.reason } })
+      case 'skip':
+        return skip(schedule, { state: 'cancelled', problem: decision.problem })
+      case 'stop':
+        if (!schedule.recurrence) return update(schedule, { status: { kind: 'stopped', problem: decision.problem } })
+        // One failure must not end a recurring schedule, and must not use up times that have not come yet.
+        if (seconds(clock) < schedule.window.from) return
+        return skip(schedule, { state: 'failed', problem: decision.problem })
+      case 'start': {
+        const run = startedRun(schedule, decision.made, seconds(clock))
+        if (!(await createRun(schedule, run, decision.made.since)))
+          return apply(schedule, { kind: 'wait', reason: 'busy' })
+        executor.go(run.record, run.plan)
+        onChange(run.record)
+      }
+    }
+  }
+
+  async function checkNow(schedule: Schedule) {
+    const decision = await check(schedule)
+    if (!isStopped) await ifUnchanged(schedule, () => apply(schedule, decision))
+  }
+
+  const scheduler: Scheduler = {
+    all: () => [...schedules.values()],
+    ofRun: (run) => scheduler.all().find((schedule) => schedule.run === run) ?? null,
+    async add(wanted, prepare) {
+      const { cluster, user, key } = wanted
+      const run = await writes.add(async () => {
+        const same = scheduler.all().find((one) => one.cluster === cluster && one.user === user && one.key === key)
+        const known = same?.run ?? (await runs.byKey(cluster, user, key))
+        if (known !== null) return known
+        const reserved = await runs.reserveId()
+        await prepare(reserved)
+        const schedule = await store.create({ ...wanted, run: reserved, status: waitingForTime })
+        schedules.set(schedule.id, schedule)
+        const { record } = previewOf(schedule)
+        await logState(record)
+        onChange(record)
+        return reserved
+      })
+      scheduler.wake()
+      return run
+    },
+    edit: (schedule, edit, prepare) =>
+      ifUnchanged(schedule, async () => {
+        await prepare()
+        await update(schedule, edit)
+      }),
+    skip: (schedule, why) => ifUnchanged(schedule, () => skip(schedule, why)),
+    wake() {
+      for (const schedule of schedules.values()) {
+        if (isStopped || schedule.status.kind === 'stopped' || checks.has(schedule.id)) continue
+        const checking = checkNow(schedule)
+          .catch((error: unknown) => log.error({ err: error, run: schedule.run }, 'a schedule could not be checked'))
+          .finally(() => checks.delete(schedule.id))
+        checks.set(schedule.id, checking)
+      }
+    },
+    forget: (cluster) =>
+      writes.add(async () => {
+        for (const schedule of scheduler.all().filter((one) => one.cluster === cluster)) {
+          schedules.delete(schedule.id)
+          const { record, plan } = skippedRun(schedule, { state: 'given-up', problem: null }, seconds(clock))
+          await executor.close(record, plan)
+        }
+        await store.forget(cluster)
+      }),
+    async stop() {
+      isStopped = true
+      await Promise.all(checks.values())
+      await writes.onIdle()
+    },
+  }
+  return scheduler
+}

@@ -1,0 +1,102 @@
+import type { PausedFor, Said } from '@steward/contracts'
+import { findRunbook, PveAway, ReadRefused, say, TicketGone } from '@steward/runbooks'
+import type { Schedule } from '../../../data/store/tables/schedules.ts'
+import { AppError } from '../../../http/app-error.ts'
+import type { Cluster } from '../../../pve/clusters/cluster.ts'
+import { seconds, type Clock } from '../../../runtime/clock.ts'
+import { readOwnAccess } from '../../../users/access/access-keeper.ts'
+import type { Sessions } from '../../../users/sessions/sessions.ts'
+import type { ActorTokens } from '../actor-tokens.ts'
+import type { Credentials } from '../credentials.ts'
+import { asTrouble } from '../execute/errors.ts'
+import type { Made, Planner } from '../plan/plans.ts'
+import { previewOf } from './next-run.ts'
+import { findObstacle } from './obstacles.ts'
+import { requestOf } from './selector.ts'
+
+export type StartDecision =
+  | { kind: 'wait'; reason: PausedFor }
+  /** The run must not start unless its user says so. */
+  | { kind: 'stop'; problem: Said }
+  /** There is nothing for the run to do. */
+  | { kind: 'skip'; problem: Said }
+  | { kind: 'start'; made: Made }
+
+/** Decides whether a schedule starts its run now. Once the time has come, this plans the change again. */
+export type StartCheck = (schedule: Schedule) => Promise<StartDecision>
+
+type Deps = {
+  clock: Clock
+  sessions: Pick<Sessions, 'kept'>
+  credentials: Credentials
+  tokens: Pick<ActorTokens, 'removeIfRevoked'>
+  findCluster(id: string): Cluster | null
+  makePlan: Planner
+}
+
+/** Planning costs several requests, and an obstacle usually lasts for minutes. */
+const replanMs = 60_000
+/** A clean-up waits this long for guests that are locked, for example by their backup. Then it skips them. */
+const lockedGuestsWaitSec = 6 * 3600
+
+const wait = (reason: PausedFor): StartDecision => ({ kind: 'wait', reason })
+const stop = (problem: Said): StartDecision => ({ kind: 'stop', problem })
+
+export function createStartCheck({ clock, sessions, credentials, tokens, findCluster, makePlan }: Deps): StartCheck {
+  const plannedAtMs = new Map<number, number>()
+
+  function checkCredentials(schedule: Schedule): StartDecision | null {
+    const { actor, user, run } = schedule
+    if (actor.kind === 'token')
+      return credentials.authOf(schedule, run) ? null : stop(say('planned.token-refused', { user }))
+    const signIn = sessions.kept(run)
+    if (signIn === 'ended') return stop(say('planned.signed-out', { user }))
+    return signIn === 'signed-out' ? wait('sign-in') : null
+  }
+
+  async function planAgain(schedule: Schedule, cluster: Cluster): Promise<StartDecision> {
+    const { record } = previewOf(schedule)
+    // The actor may have lost permissions since the change was scheduled.
+    await readOwnAccess(cluster, schedule.user, cluster.api(credentials.actorOf(record).auth), clock)
+    const actor = credentials.actorOf(record)
+    const request = requestOf(schedule, actor.clusterView.view.rows('guests'))
+    if (!request) return { kind: 'skip', problem: say('planned.no-guests') }
+    const made = await makePlan(actor, request)
+    if (schedule.follows !== null) {
+      if (findRunbook(schedule.runbook)?.isNeedless?.(made.input, made.facts))
+        return { kind: 'skip', problem: say('planned.needless') }
+      const mayWait = seconds(clock) < schedule.window.from + lockedGuestsWaitSec
+      if (mayWait && made.plan.checks.some(({ passes }) => passes)) return wait('busy')
+    }
+    const obstacle = findObstacle(schedule, made, cluster)
+    if (obstacle?.passes || made.plan.busyWith !== null) return wait('busy')
+    return obstacle ? stop(obstacle.says) : { kind: 'start', made }
+  }
+
+  async function onError({ actor, user }: Schedule, cluster: Cluster, error: unknown): Promise<StartDecision> {
+    if (error instanceof PveAway || (error instanceof AppError && error.code.startsWith('pve-'))) return wait('pve')
+    if (error instanceof TicketGone) {
+      if (actor.kind === 'token') await tokens.removeIfRevoked(cluster, user)
+      return wait('sign-in')
+    }
+    if (error instanceof AppError || error instanceof ReadRefused)
+      return stop(say('planned.refused', { words: error.message }))
+    throw error
+  }
+
+  return async (schedule) => {
+    const { run, window, status } = schedule
+    const now = seconds(clock)
+    if (window.until !== null && now > window.until) return stop(say('planned.missed'))
+    const unauthorized = checkCredentials(schedule)
+    if (unauthorized) return unauthorized
+    if (now < window.from) return wait('time')
+    const cluster = findCluster(schedule.cluster)
+    if (!cluster) return wait('pve')
+    if (cluster.freeze) return wait('freeze')
+    for (const [id, atMs] of plannedAtMs) if (clock.monotonic() - atMs >= replanMs) plannedAtMs.delete(id)
+    if (status.kind === 'waiting' && status.reason !== 'time' && plannedAtMs.has(run)) return wait(status.reason)
+    plannedAtMs.set(run, clock.monotonic())
+    return planAgain(schedule, cluster).catch((error: unknown) => onError(schedule, cluster, asTrouble(error)))
+  }
+}

@@ -1,0 +1,142 @@
+import type { PausedFor, RunbookId, Said, StartWindow } from '@steward/contracts'
+import {
+  findRunbook,
+  newStep,
+  readingsVersionOf,
+  upgradeReadings,
+  type Json,
+  type RunActor,
+  type RunRecord,
+} from '@steward/runbooks'
+import type { Selectable } from 'kysely'
+import type { Database } from '../database.ts'
+import type { Tables } from '../schema.ts'
+import type { StoredPlan, Transaction } from './runs.ts'
+
+/** The guests on which a schedule acts. A tag or a pool is resolved each time the schedule fires. */
+export type GuestSelector = { vmids: readonly number[] } | { tag: string } | { pool: string }
+
+/** A cron expression in an IANA time zone. A run that cannot start within `windowSec` of its time is skipped. */
+export type Recurrence = { cron: string; timeZone: string; windowSec: number }
+
+/** The fields of a run's record that come from its plan. */
+export type RecordFromPlan = Pick<
+  RunRecord,
+  'runbook' | 'input' | 'facts' | 'readingsVersion' | 'elsewhere' | 'viaSsh' | 'overrides' | 'steps'
+>
+
+/** A stopped schedule does not fire until its user decides. */
+export type ScheduleStatus = { kind: 'waiting'; reason: PausedFor } | { kind: 'stopped'; problem: Said }
+
+/** Creates an ordinary run each time it fires. It holds no locks before that. */
+export type Schedule = Readonly<{
+  id: number
+  cluster: string
+  runbook: RunbookId
+  /** With a `selector`, the input for each guest, without `vmid`. */
+  input: Json
+  selector: GuestSelector | null
+  /** null: the schedule fires once and is then removed. */
+  recurrence: Recurrence | null
+  /** When the next run may start. */
+  window: StartWindow
+  /** The run only starts if its plan equals `confirmed` and nothing new warns against it. Otherwise only blocks count. */
+  mustMatch: boolean
+  user: string
+  actor: RunActor
+  /** The IP address from which the schedule was created. */
+  address: string
+  createdAt: number
+  /** For a clean-up: the run whose result it removes. */
+  follows: number | null
+  /** The id and idempotency key of the next run. The id is reserved, so it is valid in URLs before the run exists. */
+  run: number
+  key: string
+  /** The plan that the user was shown. */
+  confirmed: { hash: string; plan: StoredPlan; record: RecordFromPlan }
+  status: ScheduleStatus
+}>
+
+export type ScheduleStore = {
+  list(): Promise<Schedule[]>
+  create(schedule: Omit<Schedule, 'id'>): Promise<Schedule>
+  save(schedule: Schedule, transaction?: Transaction): Promise<void>
+  remove(id: number, transaction?: Transaction): Promise<void>
+  /** Removes a cluster's schedules, with the log lines of their next runs. */
+  forget(cluster: string): Promise<void>
+}
+
+export const scheduleStore = (database: Database): ScheduleStore => ({
+  list: async () => (await database.selectFrom('schedules').selectAll().orderBy('id').execute()).map(fromRow),
+  async create(schedule) {
+    const insert = database.insertInto('schedules').values(toRow(schedule))
+    return { ...schedule, ...(await insert.returning('id').executeTakeFirstOrThrow()) }
+  },
+  async save(schedule, transaction = database) {
+    await transaction.updateTable('schedules').set(toRow(schedule)).where('id', '=', schedule.id).execute()
+  },
+  async remove(id, transaction = database) {
+    await transaction.deleteFrom('schedules').where('id', '=', id).execute()
+  },
+  async forget(cluster) {
+    const runs = database.selectFrom('schedules').select('run').where('cluster', '=', cluster)
+    await database.deleteFrom('run_log').where('run', 'in', runs).execute()
+    await database.deleteFrom('schedules').where('cluster', '=', cluster).execute()
+  },
+})
+
+type Row = Selectable<Tables['schedules']>
+
+const toRow = (schedule: Omit<Schedule, 'id'>): Omit<Row, 'id'> => ({
+  cluster: schedule.cluster,
+  runbook: schedule.runbook,
+  input: JSON.stringify(schedule.input),
+  selector: schedule.selector && JSON.stringify(schedule.selector),
+  recurrence: schedule.recurrence && JSON.stringify(schedule.recurrence),
+  window_from: schedule.window.from,
+  window_until: schedule.window.until,
+  must_match: Number(schedule.mustMatch),
+  user: schedule.user,
+  actor: JSON.stringify(schedule.actor),
+  address: schedule.address,
+  created_at: schedule.createdAt,
+  follows: schedule.follows,
+  run: schedule.run,
+  key: schedule.key,
+  confirmed: JSON.stringify(schedule.confirmed),
+  status: JSON.stringify(schedule.status),
+})
+
+function fromRow(row: Row): Schedule {
+  const confirmed: Schedule['confirmed'] = JSON.parse(row.confirmed)
+  return {
+    id: row.id,
+    cluster: row.cluster,
+    runbook: row.runbook,
+    input: JSON.parse(row.input),
+    selector: JSON.parse(row.selector ?? 'null'),
+    recurrence: JSON.parse(row.recurrence ?? 'null'),
+    window: { from: row.window_from, until: row.window_until },
+    mustMatch: row.must_match === 1,
+    user: row.user,
+    actor: JSON.parse(row.actor),
+    address: row.address,
+    createdAt: row.created_at,
+    follows: row.follows,
+    run: row.run,
+    key: row.key,
+    confirmed: { ...confirmed, record: upgrade(confirmed.record) },
+    status: JSON.parse(row.status),
+  }
+}
+
+function upgrade(record: RecordFromPlan): RecordFromPlan {
+  const book = findRunbook(record.runbook)
+  const from = { version: record.readingsVersion, input: record.input }
+  return {
+    ...record,
+    facts: book ? upgradeReadings(book, record.facts, from) : record.facts,
+    readingsVersion: Math.max(from.version, readingsVersionOf(book)),
+    steps: record.steps.map(({ id }) => newStep(id)),
+  }
+}

@@ -1,0 +1,24 @@
+import type { Runbook, StoredReadings } from './define-runbook.ts'
+import type { Json } from './text.ts'
+
+/** The earlier form of a type, in which the fields `Added` may be missing. */
+export type Before<Value, Added extends keyof Value> = Omit<Value, Added> & Partial<Pick<Value, Added>>
+
+/** `Runbook.stored` for readings that only gained fields. The defaults must mean "this was not read". */
+export const withDefaults = <Readings extends object>(
+  version: number,
+  defaults: Partial<Readings>,
+): StoredReadings<unknown, Readings> => ({ version, upgrade: (old: Readings) => ({ ...defaults, ...old }) })
+
+export const readingsVersionOf = (book: Pick<Runbook, 'stored'> | null): number => book?.stored?.version ?? 1
+
+/** Converts readings of any earlier version to the runbook's current one. */
+export function upgradeReadings(
+  { stored }: Pick<Runbook, 'stored'>,
+  readings: Json,
+  from: { version: number; input: unknown },
+): Json {
+  if (!stored || from.version >= stored.version) return readings
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only the runbook knows its earlier types
+  return stored.upgrade(readings as never, from)
+}
