@@ -12,7 +12,7 @@ export type RunOwner = Pick<RunRecord, 'cluster' | 'user' | 'actor'>
 /** Finds the credentials of a run's actor when there is no request, such as after a restart or at a scheduled time. */
 export type Credentials = {
   /** null if the user is signed out or the token is gone. `run` may have a sign-in that was kept for it. */
-  authOf(owner: RunOwner, run: number): PveAuth | null
+  authOf: (owner: RunOwner, run: number) => PveAuth | null
   /** @throws TicketGone where `authOf` returns null */
   actorOf(run: RunOwner & Pick<RunRecord, 'id' | 'address' | 'elsewhere'>): Actor
 }

@@ -42,7 +42,7 @@ type Deps = {
   executor: Pick<RunExecutor, 'go' | 'close'>
   check: StartCheck
   /** Called with the preview of a changed schedule, and with each run that a schedule has created. */
-  onChange(record: RunRecord): void
+  onChange: (record: RunRecord) => void
 }
 
 export const waitingForTime: ScheduleStatus = { kind: 'waiting', reason: 'time' }

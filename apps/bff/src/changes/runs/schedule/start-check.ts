@@ -30,7 +30,7 @@ type Deps = {
   sessions: Pick<Sessions, 'kept'>
   credentials: Credentials
   tokens: Pick<ActorTokens, 'removeIfRevoked'>
-  findCluster(id: string): Cluster | null
+  findCluster: (id: string) => Cluster | null
   makePlan: Planner
 }
 
