@@ -39,12 +39,15 @@ test('a unit and the kernel show only their own lines, and a silent unit none', 
   expect(await sources('zfs-zed')).toEqual([])
 })
 
-test.each([undefined, 'pvedaemon'])('a new line arrives on the later page (unit: %s)', async (unit) => {
-  const { later } = await read({ unit })
-  await world.steward.browser().signIn('cluster')
+test.each([undefined, 'pvedaemon'])('a new line arrives on a later page, also after a pause (unit: %s)', async (unit) => {
+  let page = (await read({ unit })).later ?? ''
+  // Longer than the time that one page of the journal covers.
+  await world.simulator.advance(20 * 60)
+  await world.steward.browser().signIn('cluster', 'auditor@pve')
   await eventually(async () => {
-    const { lines } = await read({ unit, page: later ?? '' })
-    return lines.some(({ text }) => text.includes('successful auth'))
+    const { lines, later } = await read({ unit, page })
+    page = later ?? page
+    return lines.some(({ text }) => text.includes("successful auth for user 'auditor@pve'"))
   }, 'the sign-in in the log')
 })
 
