@@ -39,17 +39,20 @@ test('a unit and the kernel show only their own lines, and a silent unit none', 
   expect(await sources('zfs-zed')).toEqual([])
 })
 
-test.each([undefined, 'pvedaemon'])('a new line arrives on a later page, also after a pause (unit: %s)', async (unit) => {
-  let page = (await read({ unit })).later ?? ''
-  // Longer than the time that one page of the journal covers.
-  await world.simulator.advance(20 * 60)
-  await world.steward.browser().signIn('cluster', 'auditor@pve')
-  await eventually(async () => {
-    const { lines, later } = await read({ unit, page })
-    page = later ?? page
-    return lines.some(({ text }) => text.includes("successful auth for user 'auditor@pve'"))
-  }, 'the sign-in in the log')
-})
+test.each([undefined, 'pvedaemon'])(
+  'a new line arrives on a later page, also after a pause (unit: %s)',
+  async (unit) => {
+    let page = (await read({ unit })).later ?? ''
+    // Longer than the time that one page of the journal covers.
+    await world.simulator.advance(20 * 60)
+    await world.steward.browser().signIn('cluster', 'auditor@pve')
+    await eventually(async () => {
+      const { lines, later } = await read({ unit, page })
+      page = later ?? page
+      return lines.some(({ text }) => text.includes("successful auth for user 'auditor@pve'"))
+    }, 'the sign-in in the log')
+  },
+)
 
 test('a time before the journal is empty, and bad input and a missing permission are refused', async () => {
   expect(await read({ at: 1 })).toEqual({ lines: [], earlier: null, later: null, hasLater: false })

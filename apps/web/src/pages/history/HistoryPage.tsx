@@ -68,7 +68,7 @@ function All({ found, days }: { found: Changes; days: number }) {
   return (
     <>
       <Section label={t('history:changes')}>
-        <div className="max-w-4xl text-sm">
+        <div className="text-sm">
           <RecentList now={now} since={now - days * 86_400} days={days} atMost={shownAtMost} />
         </div>
         {found.more > 0 && <p className="pt-2 text-sm text-ink-2">{t('history:more', { count: found.more })}</p>}
