@@ -64,7 +64,7 @@ const all = [
 const only = process.argv.includes('--only') ? process.argv[process.argv.indexOf('--only') + 1] : undefined
 const chosen = only === undefined ? all : all.filter((benchmark) => benchmark.figures.includes(only))
 if (chosen.length === 0) {
-  console.error(`There is no figure "${only}". There are: ${all.flatMap((benchmark) => benchmark.figures).join(', ')}`)
+  console.error(`Unknown benchmark "${only}". Available: ${all.flatMap((benchmark) => benchmark.figures).join(', ')}`)
   process.exit(1)
 }
 for (const benchmark of chosen) for (const figure of await benchmark.run()) console.log(JSON.stringify(figure))

@@ -19,7 +19,9 @@ export function buildOnce(node) {
   const built = join(cache, digest())
   if (existsSync(built)) return built
   const work = join(cache, `work-${process.pid}`)
-  process.stderr.write('Steward was installed from its sources and is built now, once. This takes about a minute.\n')
+  process.stderr.write(
+    'Steward was installed from its sources and is now being built for the first time. This takes about a minute.\n',
+  )
   try {
     mkdirSync(work, { recursive: true })
     for (const name of readdirSync(source))

@@ -11,12 +11,12 @@ beforeAll(async () => {
 afterAll(() => simulator.stop())
 const outside = () => createOutside({ proxy: simulator.control, timeoutMs: 1000 })
 
-test('every image is found with its checksum, by all ways and at its mirrors', async () => {
+test('every image is found with its checksum, by every strategy and at its mirrors', async () => {
   for (const image of catalog) expect(await checkImage(image, outside()), image.id).toEqual([])
   for (const system of systems) expect(await checkSystem(system, outside()), system.id).toEqual([])
 })
 
-test('what has moved is named', async () => {
+test('files that have moved are reported', async () => {
   const debian = findImage('debian-13')
   if (!debian) throw new Error('no Debian')
   const elsewhere = { ...debian, sums: 'nope' }

@@ -57,7 +57,7 @@ test.each(['SIGINT', 'SIGTERM'] as const)(
   },
 )
 
-test('when what has started the demo is killed, all of it ends', async () => {
+test('killing the demo’s parent process stops everything', async () => {
   const { parent, demo, children } = await startDemo()
   process.kill(parent, 'SIGKILL')
   await gone([demo, ...children])

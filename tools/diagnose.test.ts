@@ -37,12 +37,12 @@ function argsFor(simulator: Simulator, token = simulator.readingToken): string[]
   return ['--url', url, '--fingerprint', node.fingerprint, '--token-file', fileOf('token', `${token}\n`)]
 }
 
-describe('in a world where all is well', () => {
+describe('in a healthy cluster', () => {
   let simulator: Simulator
   beforeAll(async () => void (simulator = await startSimulator(['--scenario', 'healthy'])))
   afterAll(() => simulator.stop())
 
-  test('nothing but notices is exit status 0, and what was not checked is listed with its reason', async () => {
+  test('only notices give exit status 0, and unchecked rules are listed with their reason', async () => {
     const { code, out, err } = await run(argsFor(simulator))
     expect({ code, err }).toEqual({ code: 0, err: '' })
     expect(out).toContain('Not checked:')
@@ -50,7 +50,7 @@ describe('in a world where all is well', () => {
     expect(out).toMatch(/CRITICAL: 0 {2}WARNING: 0/)
   })
 
-  test('--world writes a copy that the demo can play, and replaces no file', async () => {
+  test('--world writes a copy that the demo can load, and overwrites no file', async () => {
     const world = join(folder, 'copy.json')
     const { code, err } = await run([...argsFor(simulator), '--world', world])
     expect(code).toBe(0)
@@ -59,15 +59,15 @@ describe('in a world where all is well', () => {
     expect(copy.nodes).toHaveLength(simulator.nodes.length)
     await copy.stop()
     const again = await run([...argsFor(simulator), '--quick', '--world', world])
-    expect(again).toMatchObject({ code: 3, err: `${world} exists already. Choose another name.\n` })
+    expect(again).toMatchObject({ code: 3, err: `${world} already exists. Choose another name.\n` })
   })
 
-  test('--quick says that guests were not looked at', async () => {
+  test('--quick says that guests were not inspected', async () => {
     const { out } = await run([...argsFor(simulator), '--quick'])
     expect(out).toContain('only 0 guests are read one by one')
   })
 
-  test('another certificate than the pinned one: nothing is checked, and the offered one is printed', async () => {
+  test('a certificate that differs from the pinned one is printed, and nothing is checked', async () => {
     const args = argsFor(simulator)
     args[3] = Array.from({ length: 32 }, () => 'AB').join(':')
     const { code, out, err } = await run(args)
@@ -91,7 +91,7 @@ describe('in a world where all is well', () => {
     expect(out + err).not.toContain('00000000-1111')
   })
 
-  test('a token file that holds something else, or is not there', async () => {
+  test('a token file that is invalid or missing', async () => {
     const args = argsFor(simulator)
     const other = await run([...args.slice(0, 5), fileOf('other', 'hunter2 is my password')])
     expect(other.code).toBe(3)
@@ -130,7 +130,7 @@ describe('when the quorum is lost', () => {
     expect(folded).toContain('task-unconfirmed')
   })
 
-  test('no answer is no finding', async () => {
+  test('no response is not reported as a finding', async () => {
     const args = argsFor(simulator)
     args[1] = 'https://127.0.0.1:1'
     const { code, err } = await run(args)

@@ -109,7 +109,7 @@ for (const name of [
 
 if (process.argv.includes('--check') && stale.length > 0) {
   console.error(
-    `These generated files had fallen behind and were written again; commit them:\n${stale.map((file) => `  ${file}`).join('\n')}`,
+    `These generated files were out of date and have been rewritten; commit them:\n${stale.map((file) => `  ${file}`).join('\n')}`,
   )
   process.exit(1)
 }

@@ -72,7 +72,7 @@ describe.each(targets)('%s', (name) => {
     ).toBeGreaterThan(0)
   })
 
-  test('every reading call answers what its schema expects, or says why not', async () => {
+  test('every read call returns what its schema expects, or says why not', async () => {
     const resources = (await api.call('clusterResources', {})).data
     const node = resources.find((row) => row.type === 'node' && row.status === 'online')?.node ?? ''
     const guest = (kind: string) => resources.find((row) => row.type === kind && row.node === node)?.vmid

@@ -29,26 +29,26 @@ beforeEach(() => {
 afterEach(() => rmSync(copy, { recursive: true, force: true }))
 const textOf = (file: string) => readFileSync(join(copy, file), 'utf8')
 
-test('a rule is four files: itself, its test, and its texts in both languages', () => {
+test('a rule is four files: itself, its test, and its strings in both languages', () => {
   const changes = edit(copy)
   newRule(changes, ['guest-tried-here', 'guest'])
   expect(changes.save()).toHaveLength(4)
   expect(textOf('packages/diagnostics/src/messages/zh-CN/guest.ts')).toContain("'guest-tried-here.says'")
-  expect(() => newRule(edit(copy), ['guest-tried-here', 'guest'])).toThrow('there already')
+  expect(() => newRule(edit(copy), ['guest-tried-here', 'guest'])).toThrow('already exists')
   expect(() => newRule(edit(copy), ['Wrong'])).toThrow('A rule is named')
 })
 
-test('a runbook with a form is five files: itself, the list, its texts in both languages, and a world to try it in', () => {
+test('a runbook with a form is five files: itself, the registry, its strings in both languages, and a test world', () => {
   const changes = edit(copy)
   newRunbook(changes, ['guest-tried-here'])
   expect(changes.save()).toHaveLength(5)
   expect(textOf('packages/runbooks/src/registry.ts')).toContain(
     "import { guestTriedHere } from './guest/config/tried-here.ts'",
   )
-  expect(() => newRunbook(edit(copy), ['guest-lock'])).toThrow('already has texts that begin with "lock."')
+  expect(() => newRunbook(edit(copy), ['guest-lock'])).toThrow('already has strings that begin with "lock."')
 })
 
-test('an endpoint is three files: its address, its types, and what answers it', () => {
+test('an endpoint is three files: its route, its types and its handler', () => {
   const changes = edit(copy)
   newEndpoint(changes, ['readTriedHere'])
   expect(changes.save()).toHaveLength(3)
@@ -69,7 +69,7 @@ test('an endpoint in each kind of file', () => {
   }
 })
 
-test('a page is six files: itself, its address, its route, its texts in both languages, and the list for the browser tests', () => {
+test('a page is six files: itself, its path, its route, its strings in both languages, and the list for browser tests', () => {
   const changes = edit(copy)
   newPage(changes, ['tried-here'])
   expect(changes.save()).toHaveLength(6)

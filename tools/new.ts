@@ -35,6 +35,4 @@ const run = (script: string, ...args: string[]) =>
   execFileSync(script, args, { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] })
 run(process.execPath, join(root, 'tools/generate.ts'))
 run(join(root, 'node_modules/.bin/oxfmt'), ...written)
-console.log(
-  `Written:\n${written.map((file) => `  ${file}`).join('\n')}\nChange them to what you want, then: npx -y pnpm@12 check`,
-)
+console.log(`Written:\n${written.map((file) => `  ${file}`).join('\n')}\nEdit them, then run: npx -y pnpm@12 check`)

@@ -19,7 +19,7 @@ const root = join(import.meta.dirname, '..')
 const architectures: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' }
 const architecture = architectures[process.arch]
 if (process.platform !== 'linux' || !architecture) {
-  console.error('The packages are made on Linux, x64 or arm64.')
+  console.error('The packages can only be built on Linux, x64 or arm64.')
   process.exit(1)
 }
 

@@ -62,6 +62,6 @@ function copySqlite(to: string, architectures: readonly string[]) {
 
 if (import.meta.main) {
   const [, , folder] = process.argv
-  if (folder === undefined) throw new Error('Name the folder to write.')
+  if (folder === undefined) throw new Error('Specify the output directory.')
   writeProgram(folder)
 }

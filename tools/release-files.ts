@@ -29,6 +29,6 @@ export function writeReleaseFiles(folder: string, { version, stamp, repository }
 
 if (import.meta.main) {
   const [, , folder] = process.argv
-  if (folder === undefined) throw new Error('Name the folder with the packages.')
+  if (folder === undefined) throw new Error('Specify the directory with the packages.')
   console.log(writeReleaseFiles(folder, readRelease()))
 }

@@ -40,7 +40,7 @@ function readingsOf({ resources, prefix, node }: Story): Readings {
 
 const look = (story: Story, before: ClusterState = emptyClusterState) => assemble(readingsOf(story), before)
 
-describe('what a real cluster answered', () => {
+describe('a real cluster’s responses', () => {
   test('healthy: all three vote, nothing is unknown', () => {
     const picture = look({ resources: 'cl-healthy-from-pve3-resources', prefix: 'cl-healthy-from-pve3', node: 'pve3' })
     expect(picture.quorum).toMatchObject({ state: 'quorate', expected: 3, needed: 2, present: 3, mayFail: 1 })
@@ -96,7 +96,7 @@ describe('what a real cluster answered', () => {
     expect(picture.nodes.get('pve4')?.state).toBe('offline')
   })
 
-  test('a token without rights sees nodes and nothing of them', () => {
+  test('a token without permissions sees nodes, but none of their data', () => {
     const picture = look({ resources: 'reader-privsep-resources', prefix: 'reader-privsep', node: 'pve1' })
     expect(picture.quorum).toMatchObject({ state: 'unknown', unknown: 'no-right' })
     expect([...picture.nodes.values()].every((node) => node.unknown === 'no-right')).toBe(true)

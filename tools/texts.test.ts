@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
-test('no text is in two files, because one of them would never be shown', async () => {
+test('no string is defined in two files, because one would never be shown', async () => {
   const folder = join(import.meta.dirname, '../packages/runbooks/src/messages/en')
   const modules: object[] = await Promise.all(readdirSync(folder).map((file) => import(join(folder, file))))
   const keys = modules.flatMap((texts) => Object.values(texts).flatMap((one: object) => Object.keys(one)))

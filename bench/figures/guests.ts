@@ -61,6 +61,6 @@ async function load(url: string, cookie: string): Promise<Load> {
     { maxBuffer: 1e8 },
   )
   const report: { latency: { average: number; p99: number }; non2xx: number } = JSON.parse(stdout)
-  if (report.non2xx > 0) throw new Error(`${url}: ${report.non2xx} answers were refused`)
+  if (report.non2xx > 0) throw new Error(`${url}: ${report.non2xx} requests failed`)
   return { perSecond: (connections * 1000) / report.latency.average, p99: report.latency.p99 }
 }

@@ -1,7 +1,7 @@
 import { isNotTooWide } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
-test('a guest gets its backup back in its place, after its name was typed', async ({ page, openSignedIn }) => {
+test('a guest is restored in place from its backup, after its name was typed', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests/105')
   await page.getByRole('link', { name: 'Restore', exact: true }).click()
   const backups = page.getByRole('region', { name: 'Backups', exact: true })
@@ -15,7 +15,7 @@ test('a guest gets its backup back in its place, after its name was typed', asyn
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/: done$/, { timeout: 90_000 })
 })
 
-test('a guest that was deleted comes back from its backup, on another node and with its old VMID', async ({
+test('a deleted guest is restored from its backup, on another node and with its old VMID', async ({
   page,
   signIn,
   simulator,

@@ -12,7 +12,7 @@ const isWanted = (process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('cer
 
 test.use({ serviceWorkers: 'allow' })
 
-test('a browser that trusts the root alone opens Steward without a warning, and also offline', async ({
+test('a browser that trusts only the root certificate opens Steward without a warning, even offline', async ({
   simulator,
   signInByForm,
   launchOptions,

@@ -22,7 +22,7 @@ async function proveAttic(page: Page) {
   await expect(attic.getByRole('heading', { level: 3 })).toHaveText(/Steward runs the listed commands/)
 }
 
-test('a node is set up, and a left-over lock of a container goes by SSH without a user', async ({
+test('SSH access is set up, and a container’s leftover lock is removed without manual steps', async ({
   page,
   openSignedIn,
 }) => {
@@ -70,7 +70,7 @@ test('a node is set up, and a left-over lock of a container goes by SSH without 
   await expect(headline(page)).toHaveText('Unlock ct-backup: done')
 })
 
-test('a key that changed is refused with what to check, and a run waits for a user again', async ({
+test('a changed host key is refused with advice, and a run waits for a user again', async ({
   page,
   signIn,
   simulator,

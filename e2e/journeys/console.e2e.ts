@@ -19,10 +19,7 @@ test('the screen of a guest is shown, and what is typed arrives there', async ({
   await expect(page.getByRole('status').filter({ hasText: 'connected' })).toBeVisible()
 })
 
-test('a text console draws colours, follows its size, copies, pastes and reconnects', async ({
-  page,
-  openSignedIn,
-}) => {
+test('a text console shows colors, resizes, copies, pastes and reconnects', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/nodes/alder/shell')
   const text = page.locator('.xterm-rows')
   const run = async (command: string) => {

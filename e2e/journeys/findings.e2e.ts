@@ -1,6 +1,6 @@
 import { calm, expect, test } from '../world.ts'
 
-test.describe('a shutdown that nobody hears', () => {
+test.describe('a shutdown that the guest ignores', () => {
   test.use({ scenario: 'hung-shutdown', speed: 4 })
 
   test('is shown on the overview, explained on the guest, and can be ignored with a reason', async ({
@@ -73,7 +73,7 @@ for (const [scenario, list] of [
   test.describe(`the list of ${list}`, () => {
     test.use({ scenario })
 
-    test('marks what has a problem, and the mark opens that very one, in view', async ({ page, openSignedIn }) => {
+    test('marks rows that have a problem, and the mark scrolls to that problem', async ({ page, openSignedIn }) => {
       await openSignedIn(page, `/c/${scenario}/${list}`)
       const mark = page.getByRole('link', { name: /^\d+ problems?$/ }).last()
       await expect(mark).toBeVisible({ timeout: 60_000 })

@@ -3,7 +3,7 @@ import { expect, test } from '../world.ts'
 
 test.use({ scenario: 'healthy' })
 
-test('a form keeps what was typed, over a reload and on another device, until its change is made', async ({
+test('a form keeps its draft across reloads and devices until the change is made', async ({
   page,
   browser,
   baseURL,

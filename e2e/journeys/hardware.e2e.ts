@@ -38,7 +38,7 @@ test('a VM is made from an ISO image, and gets one more disk and another network
   await expect(network).toContainText('VLAN tag 20')
 })
 
-test('a USB device is handed to a VM, with what that costs said before', async ({ page, openSignedIn }) => {
+test('a USB device is passed through to a VM, and the consequences are shown first', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests/105/hardware?edit=add-device')
   await page.getByRole('combobox', { name: 'Device' }).selectOption('USB · zigbee · mapping')
   await expect(page.getByText('The guest can be migrated only while stopped, and only to birch')).toBeVisible()

@@ -68,7 +68,7 @@ test('a disk image becomes a VM, and a disk of another one, without a shell', as
   })
 })
 
-test('an ISO image is fetched by its address, from the page of the storage', async ({ page, openSignedIn }) => {
+test('an ISO image is downloaded from a URL on the storage’s page', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/storage/alder/nas')
   await page.getByRole('link', { name: 'Download from URL' }).click()
   await page.getByLabel('URL', { exact: true }).fill('https://downloads.example.org/redirect/rescue.iso')

@@ -1,10 +1,7 @@
 import { seriousFindings } from '../every-route.ts'
 import { calm, expect, test } from '../world.ts'
 
-test('the parts of the kit work by keyboard, and axe finds nothing serious while they are open', async ({
-  page,
-  signIn,
-}) => {
+test('the components work by keyboard, and axe finds nothing serious while they are open', async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   await page.goto('/kit')

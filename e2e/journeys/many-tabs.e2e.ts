@@ -33,7 +33,7 @@ async function watchHandOver(context: BrowserContext, held: () => Page[]): Promi
   }
 }
 
-test('eight tabs share one live stream, which another tab takes over when its own is closed or hangs', async ({
+test('eight tabs share one live stream, which another tab takes over when its holder closes or hangs', async ({
   context,
   page,
   signIn,

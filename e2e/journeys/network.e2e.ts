@@ -39,7 +39,7 @@ test.describe('with SSH access', () => {
   // The node waits 90 s for the user's confirmation.
   test.use({ speed: 2 })
 
-  test('a change of the network stays only if a user keeps it', async ({ page, signIn, simulator }) => {
+  test('a network change only stays if a user confirms it', async ({ page, signIn, simulator }) => {
     await simulator.event('network-stage', { node: 'birch', iface: 'vmbr0', set: { mtu: '1492' } })
     await signIn(page)
     const [, cluster] = /\/c\/([^/]+)/.exec(page.url()) ?? []

@@ -4,7 +4,7 @@ import { expect, test } from '../world.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
-test('an admin says where problems are reported, tries it, and takes it back', async ({ page, openSignedIn }) => {
+test('an admin adds a notification target, tests it, and removes it', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/settings')
   await page.getByRole('main').getByRole('link', { name: 'Notifications', exact: true }).click()
   await expect(page.getByText('No notification target')).toBeVisible()
@@ -35,7 +35,7 @@ test('an admin says where problems are reported, tries it, and takes it back', a
   await expect(page.getByText('No notification target')).toBeVisible()
 })
 
-test('an address is called while Steward works', async ({ page, openSignedIn }) => {
+test('a heartbeat URL is called while Steward is running', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/settings/notifications/new')
   await page.getByLabel('Service', { exact: true }).selectOption('heartbeat')
   await expect(page.getByLabel('Quiet hours')).toBeHidden()

@@ -1,7 +1,7 @@
 import { seriousFindings } from '../every-route.ts'
 import { calm, expect, test } from '../world.ts'
 
-test('a healthy cluster says so in one sentence, with the age of the facts', async ({ page, signIn }) => {
+test('a healthy cluster says so in one sentence, with the age of the data', async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   await expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
@@ -18,7 +18,7 @@ test('a healthy cluster says so in one sentence, with the age of the facts', asy
 
 test.describe('a large cluster', () => {
   test.use({ scenario: 'large' })
-  test('has the map in place of the columns, and the same as a table', async ({ page, signIn }) => {
+  test('shows a map instead of columns, and the same data as a table', async ({ page, signIn }) => {
     await signIn(page)
     await page.getByText('Table', { exact: true }).click()
     await expect(page.getByRole('table').first().getByRole('link').first()).toBeVisible()
@@ -35,7 +35,7 @@ test('a node that dies while the page is open is shown without a reload', async 
   await expect(page.getByText('unknown').first()).toBeVisible()
 })
 
-test('the strip switches the world, and the same person is still signed in', async ({ page, signIn }) => {
+test('the demo banner switches the scenario, and the same user stays signed in', async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   await page.getByLabel('Demo scenario').selectOption('three-nodes-one-dead')
@@ -73,7 +73,7 @@ test.describe('a single node', () => {
   })
 })
 
-test.describe('a token without rights', () => {
+test.describe('a token without permissions', () => {
   test.use({ scenario: 'poor-token' })
   test('is never shown as an empty, healthy cluster', async ({ page, signIn }) => {
     await signIn(page)

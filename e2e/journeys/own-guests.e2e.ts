@@ -1,7 +1,10 @@
 import { isNotTooWide, seriousFindings } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
-test('who uses two guests sees and starts them, and nothing of nodes or storages', async ({ page, signIn }) => {
+test('a user with access to two guests sees and starts them, and sees no nodes or storages', async ({
+  page,
+  signIn,
+}) => {
   await signIn(page, 'mia@pve')
   await expect(page.getByRole('heading', { name: 'My guests' })).toBeVisible()
   await expect(page.getByText('2 of 2 running')).toBeVisible()

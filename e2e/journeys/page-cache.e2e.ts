@@ -15,7 +15,7 @@ test.use({
 
 const isAlive = (page: Page) => expect(page.getByTitle(/^Data updated/)).toContainText(/just now|\d+\ss ago/)
 
-test('eight addresses one after the other in one tab, and twice back: each page is alive', async ({
+test('after opening eight URLs in one tab and going back twice, each page is still live', async ({
   page,
   signIn,
   simulator,
@@ -47,7 +47,7 @@ test('eight addresses one after the other in one tab, and twice back: each page 
   }
 })
 
-test('a console that was left is connected again', async ({ page, signIn }) => {
+test('a console reconnects when its page is restored', async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   const home = page.url()

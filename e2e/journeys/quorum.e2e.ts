@@ -1,7 +1,7 @@
 import { seriousFindings } from '../every-route.ts'
 import { calm, expect, test } from '../world.ts'
 
-test('in good days: who votes, and that any one node may fail', async ({ page, signIn }) => {
+test('a healthy cluster shows who votes, and that any one node may fail', async ({ page, signIn }) => {
   await signIn(page)
   await page.getByRole('link', { name: 'Cluster', exact: true }).click()
   await page.getByRole('link', { name: 'Quorum', exact: true }).click()
@@ -14,7 +14,7 @@ test('in good days: who votes, and that any one node may fail', async ({ page, s
   await expect(page.getByText('pvecm qdevice setup')).toHaveCount(0)
 })
 
-test('the palette knows the place, and a keyboard is enough to get there', async ({ page, signIn }) => {
+test('the palette finds the quorum page, which can be reached by keyboard alone', async ({ page, signIn }) => {
   await signIn(page)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(calm)
   await page.keyboard.press('Control+k')
@@ -25,7 +25,11 @@ test('the palette knows the place, and a keyboard is enough to get there', async
   await expect(page.getByRole('heading', { level: 1, name: /any 1 node can fail/ })).toBeFocused()
 })
 
-test('a cluster that has gone silent is not called fine by its last values', async ({ page, signIn, simulator }) => {
+test('a cluster that has gone silent is not shown as healthy based on its last values', async ({
+  page,
+  signIn,
+  simulator,
+}) => {
   await signIn(page)
   await page.getByRole('link', { name: 'Cluster', exact: true }).click()
   await expect(page.getByRole('img', { name: 'Status: OK' })).toBeVisible()
@@ -36,7 +40,7 @@ test('a cluster that has gone silent is not called fine by its last values', asy
 
 test.describe('one of two is off', () => {
   test.use({ scenario: 'two-nodes-one-down' })
-  test('what works, what to do, and the QDevice commands for this cluster', async ({ page, signIn }) => {
+  test('the page shows what works, what to do, and the QDevice commands for this cluster', async ({ page, signIn }) => {
     await signIn(page)
     await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toContainText('No quorum')
@@ -56,9 +60,9 @@ test.describe('one of two is off', () => {
   })
 })
 
-test.describe('a network that is cut', () => {
+test.describe('a network split', () => {
   test.use({ scenario: 'split' })
-  test('shows each node’s own view, and calls no node offline that answers', async ({ page, signIn }) => {
+  test('shows each node’s own view, and never shows a responding node as offline', async ({ page, signIn }) => {
     await signIn(page)
     await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByText('Check the network between left, middle ↔ right')).toBeVisible()
@@ -72,7 +76,7 @@ test.describe('a network that is cut', () => {
 
 test.describe('a single node', () => {
   test.use({ scenario: 'single-node' })
-  test('has no votes and wants none', async ({ page, signIn }) => {
+  test('has no votes and needs none', async ({ page, signIn }) => {
     await signIn(page)
     await page.getByRole('link', { name: 'Cluster', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Standalone node')
@@ -80,7 +84,7 @@ test.describe('a single node', () => {
   })
 })
 
-test.describe('an account without rights', () => {
+test.describe('an account without permissions', () => {
   test.use({ scenario: 'poor-token' })
   test('sees which permission is missing, and never that all is well', async ({ page, signIn }) => {
     await signIn(page)

@@ -9,7 +9,7 @@ const headline = (page: Page) => page.getByRole('heading', { level: 1 })
 test.describe('a node is dead, on a phone', () => {
   test.use({ scenario: 'three-nodes-one-dead', viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a guest of it is started on another node, by hand, once the node is declared off', async ({
+  test('one of its guests is started on another node by hand, once the node is declared off', async ({
     page,
     signIn,
     simulator,
@@ -47,7 +47,7 @@ test.describe('a node is dead, on a phone', () => {
 test.describe('one of two nodes is off', () => {
   test.use({ scenario: 'two-nodes-one-down' })
 
-  test('the other one decides alone once the first is declared off', async ({ page, signIn, simulator }) => {
+  test('the other node regains quorum alone once the first is declared off', async ({ page, signIn, simulator }) => {
     await signIn(page)
     await page
       .getByRole('link', { name: /^(Open quorum|What to do)$/ })
@@ -66,10 +66,10 @@ test.describe('one of two nodes is off', () => {
   })
 })
 
-test.describe('a node is dead for good', () => {
+test.describe('a node is permanently dead', () => {
   test.use({ scenario: 'three-nodes-one-dead' })
 
-  test('it is removed, and the lists that named it are put right', async ({ page, signIn }) => {
+  test('it is removed, and the lists that named it are corrected', async ({ page, signIn }) => {
     await signIn(page)
     await page.getByRole('link', { name: 'What to do' }).click()
     await page.getByRole('link', { name: 'Remove from cluster' }).click()
@@ -111,7 +111,7 @@ test.describe('a removed node has left guests', () => {
   })
 })
 
-test.describe('a node is to be opened', () => {
+test.describe('a node needs maintenance', () => {
   test.use({ scenario: 'maintenance' })
 
   test('its guests are moved or shut down, and come back afterwards', async ({ page, openSignedIn, simulator }) => {
@@ -140,7 +140,7 @@ test.describe('a node is to be opened', () => {
 test.describe('corosync.conf', () => {
   test.use({ scenario: 'maintenance' })
 
-  test('votes and links are changed by their fields, with what changes in the plan', async ({
+  test('votes and links are edited in a form, and the plan shows the difference', async ({
     page,
     openSignedIn,
     simulator,
@@ -166,7 +166,7 @@ test.describe('corosync.conf', () => {
 test.describe('corosync does not start', () => {
   test.use({ scenario: 'maintenance' })
 
-  test('its journal says why, and the node gets the file of its cluster', async ({ page, openSignedIn, simulator }) => {
+  test('its journal says why, and the node gets the cluster’s file', async ({ page, openSignedIn, simulator }) => {
     await simulator.event('corosync-file-set', { node: 'hazel', text: 'totem {\n' })
     await simulator.event('corosync-stop', { node: 'hazel' })
     await openSignedIn(page, '/c/maintenance/nodes/hazel')
@@ -188,7 +188,11 @@ test.describe('corosync does not start', () => {
 test.describe('a node dies during a migration, on a phone', () => {
   test.use({ scenario: 'healthy', viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('the change asks, says where the guest is, and leads to the node', async ({ page, openSignedIn, simulator }) => {
+  test('the change asks for a decision, says where the guest is, and links to the node', async ({
+    page,
+    openSignedIn,
+    simulator,
+  }) => {
     await openSignedIn(page, '/c/healthy/nodes/beech')
     await page.getByRole('button', { name: 'More actions: beech' }).tap()
     await page.getByRole('menuitem', { name: 'Migrate all guests' }).tap()

@@ -42,7 +42,7 @@ test.describe('a hung shutdown, on a phone', () => {
     await expect(page.getByText(/Confirmed by PVE at [\d:]+/)).toBeVisible()
   })
 
-  test('a shutdown that is asked for here and not obeyed leads on from there', async ({ page, signIn }) => {
+  test('a shutdown that is requested here and ignored offers the next step', async ({ page, signIn }) => {
     await signIn(page, 'lena@pve')
     await inMainMenu(page, 'Guests').tap()
     await page.waitForURL('**/guests')
@@ -89,7 +89,7 @@ test.describe('locks', () => {
     await expect(page.getByText('PUT /nodes/attic/qemu/101/config')).toBeVisible()
   })
 
-  test("a living backup's lock is refused, and its owner named", async ({ page, openSignedIn }) => {
+  test('a running backup’s lock is not cleared, and its owner is named', async ({ page, openSignedIn }) => {
     await openSignedIn(page, '/c/stale-locks/guests/102')
     await page.getByRole('group', { name: 'Actions' }).getByLabel('More actions').click()
     await page.getByRole('menuitem', { name: 'Unlock' }).click()
@@ -217,7 +217,7 @@ test.describe('several guests', () => {
   })
 })
 
-test('a task that runs is stopped beside its name', async ({ page, openSignedIn, simulator }) => {
+test('a running task can be stopped from its row', async ({ page, openSignedIn, simulator }) => {
   await simulator.event('task-start', { node: simulator.nodes[0]?.name, taskType: 'zfscreate' })
   await openSignedIn(page, '/c/home-lab/activity')
   const row = page.getByRole('row').filter({ hasText: 'zfscreate' }).first()
@@ -257,7 +257,10 @@ test('a harmless change stays on its page, and can be undone there', async ({ pa
   expect(await seriousFindings(page)).toEqual([])
 })
 
-test('a plan that is not the one that was read starts nothing, and the new one is shown', async ({ page, signIn }) => {
+test('a plan that has changed since it was reviewed starts nothing, and the new one is shown', async ({
+  page,
+  signIn,
+}) => {
   await signIn(page)
   // Alters the first plan's identifier, as if something had changed between planning and starting.
   await page.route(

@@ -112,7 +112,7 @@ test('when PVE’s sign-in is down, the code from the terminal opens the last kn
   await server.stop()
 })
 
-test('the address of a cluster that is not there keeps the bar, and a sign-out that fails says so', async ({
+test('the URL of an unknown cluster keeps the top bar, and a failed sign-out is reported', async ({
   page,
   signInByForm,
   context,

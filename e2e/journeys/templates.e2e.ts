@@ -3,7 +3,7 @@ import { expect, test } from '../world.ts'
 
 test.setTimeout(150_000)
 
-test('from a cloud image to a template that has proved to work, without a shell', async ({ page, openSignedIn }) => {
+test('a cloud image becomes a tested template, without a shell', async ({ page, openSignedIn }) => {
   await openSignedIn(page, '/c/home-lab/guests')
   await page.getByRole('button', { name: 'Create', exact: true }).click()
   await page.getByRole('menuitem', { name: 'New template' }).click()
@@ -41,7 +41,7 @@ test('from a cloud image to a template that has proved to work, without a shell'
   await expect(page.getByText('debian-13-test')).toHaveCount(0)
 })
 
-test('the library names what is outdated, who blocks a removal, and rebuilds beside the old one', async ({
+test('the library shows outdated templates and what blocks a removal, and rebuilds next to the old one', async ({
   page,
   openSignedIn,
 }) => {

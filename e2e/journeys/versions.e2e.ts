@@ -2,7 +2,7 @@ import { changeByHand } from '../by-hand.ts'
 import { isNotTooWide, seriousFindings } from '../every-route.ts'
 import { expect, test } from '../world.ts'
 
-test('a network card that was changed by hand is named with its versions and with the problem, and put back', async ({
+test('a manually changed network card is shown in the versions and with the problem, and is reverted', async ({
   page,
   openSignedIn,
   simulator,
@@ -43,7 +43,7 @@ test('a network card that was changed by hand is named with its versions and wit
   await expect(changes.getByRole('link', { name: /^R-/ })).toBeVisible()
 })
 
-test('a backup job that was disabled by hand is found among the versions of the cluster, and put back', async ({
+test('a manually disabled backup job is found in the cluster’s versions, and is reverted', async ({
   page,
   openSignedIn,
   simulator,
@@ -66,7 +66,7 @@ test('a backup job that was disabled by hand is found among the versions of the 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Put back backup job .*: done$/)
 })
 
-test('of a container’s change only the chosen settings are put back, and its raw lines are shown', async ({
+test('only the selected settings of a container’s change are reverted, and its raw lines are shown', async ({
   page,
   openSignedIn,
   simulator,

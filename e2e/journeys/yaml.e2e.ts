@@ -1,6 +1,6 @@
 import { expect, test } from '../world.ts'
 
-test('two guests are edited as one document; given back again it makes no difference', async ({ page, signIn }) => {
+test('two guests are edited as one document, and submitting it again changes nothing', async ({ page, signIn }) => {
   await signIn(page)
   await page.getByRole('navigation').getByRole('link', { name: 'Guests', exact: true }).first().click()
   for (const name of ['jellyfin', 'pihole']) await page.getByRole('checkbox', { name }).check()

@@ -24,7 +24,7 @@ export function edit(root: string): Edit {
   const search = (file: string, mark: RegExp) => {
     const text = changed.get(file) ?? readFileSync(join(root, file), 'utf8')
     const found = mark.exec(text)
-    if (!found) throw new NotPossible(`${file} has no place for it: ${mark.source}`)
+    if (!found) throw new NotPossible(`${file} has no insertion point that matches: ${mark.source}`)
     return { text, found }
   }
   const insert = (file: string, mark: RegExp, put: (found: string) => string) => {
@@ -33,7 +33,7 @@ export function edit(root: string): Edit {
   }
   return {
     create(file, text) {
-      if (existsSync(join(root, file))) throw new NotPossible(`${file} is there already.`)
+      if (existsSync(join(root, file))) throw new NotPossible(`${file} already exists.`)
       changed.set(file, text)
     },
     before: (file, mark, text) => insert(file, mark, (found) => text + found),
@@ -51,7 +51,9 @@ export function edit(root: string): Edit {
         readFileSync(join(root, folder, name), 'utf8').includes(`\n  '${prefix}.`),
       )
       if (file !== undefined)
-        throw new NotPossible(`${folder}/${file} already has texts that begin with "${prefix}.". Choose another name.`)
+        throw new NotPossible(
+          `${folder}/${file} already has strings that begin with "${prefix}.". Choose another name.`,
+        )
     },
     save() {
       for (const [file, text] of changed) {

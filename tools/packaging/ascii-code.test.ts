@@ -2,7 +2,7 @@ import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { asciiCode } from './ascii-code.ts'
 
-test('the program does the same with ASCII alone', () => {
+test('the escaped program behaves the same', () => {
   const code =
     "['…', `“${'客户机'}” 🙂`, /^[’é]$/.test('’'), /^[🙂]$/u.test('🙂'), /[^\\u2018-‟]/.test('“'), { größe: 1 }.größe]"
   const plain = asciiCode(code)

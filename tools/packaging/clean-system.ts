@@ -18,7 +18,7 @@ export type CleanSystem = {
 
 export function makeCleanSystem(): CleanSystem {
   if (process.getuid?.() !== 0) {
-    console.error('A clean system is made by root only.')
+    console.error('Only root can create a clean system.')
     process.exit(1)
   }
   if (spawnSync('mmdebstrap', ['--version']).status !== 0) aptGet('mmdebstrap')

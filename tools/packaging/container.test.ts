@@ -32,7 +32,7 @@ describe('the Dockerfile', () => {
 })
 
 describe('the compose file', () => {
-  test.each(Object.entries(compose.services))('%s has no rights to spare', (_name, service) => {
+  test.each(Object.entries(compose.services))('%s has no unnecessary privileges', (_name, service) => {
     expect(service['read_only']).toBe(true)
     expect(service['cap_drop']).toEqual(['ALL'])
     expect(service['security_opt']).toContain('no-new-privileges:true')

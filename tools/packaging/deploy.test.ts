@@ -68,7 +68,7 @@ describe('the apps for Unraid and TrueNAS', () => {
     expect(template).toContain(`<Repository>steward:${version}</Repository>`)
   })
 
-  test('have no more rights than the container has there', () => {
+  test('have no more privileges than the container has there', () => {
     const { build, image, volumes, ...rights } = compose
     expect([build, image, volumes]).not.toContain(undefined)
     expect(truenas).toMatchObject(rights)

@@ -42,7 +42,7 @@ async function openDemo(prefix: string) {
 
 const opened = { status: 200, type: 'text/javascript; charset=utf-8', left: [] }
 
-test('the package that npm makes of the bundle runs outside of the clone', async () => {
+test('the npm package of the bundle runs outside the clone', async () => {
   await run(process.execPath, [join(import.meta.dirname, '../bundle.ts')])
   const { stdout } = await run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: root, env })
   const [made]: { filename: string; entryCount: number }[] = JSON.parse(stdout)
@@ -52,7 +52,7 @@ test('the package that npm makes of the bundle runs outside of the clone', async
   expect(await openDemo(prefix)).toEqual(opened)
 })
 
-test('so does Steward from the git address of the clone', async () => {
+test('Steward installed from the clone’s git URL runs too', async () => {
   const clone = join(folder, 'clone')
   await run('git', ['clone', '--quiet', root, clone])
   const prefix = join(folder, 'from-git')

@@ -36,7 +36,7 @@ test.each([
   expect(start(given).heapMib).toBe(heapMib)
 })
 
-test('a heap size that is no number is refused with an example', () => {
+test('a heap size that is not a number is refused with an example', () => {
   expect(start({ env: { STEWARD_HEAP_MIB: '2G' } })).toMatchObject({
     status: 1,
     stderr: 'STEWARD_HEAP_MIB is "2G". It must be a number of MiB, at least 128, such as 1024.\n',

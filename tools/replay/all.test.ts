@@ -64,7 +64,7 @@ describe('all recordings', () => {
       .filter((recording) => placeOf('clusterResources', recording) !== null)
       .filter(({ path, body }) => !path.includes('type=bad') && Array.isArray(body?.data))
 
-  test('every state of a guest is known by its word, and every rule survives every list', () => {
+  test('every guest state is recognized, and no rule crashes on any list', () => {
     let seen = 0
     for (const { name } of lists()) {
       const { picture, outcomes } = createWorld().look({ resources: name, series: new RegExp(`^${name}$`), node: '' })
@@ -103,7 +103,7 @@ describe('all recordings', () => {
     ).toEqual([])
   })
 
-  test('a caller without rights gets a warning that it sees nothing, and no all-clear', () => {
+  test('a caller without permissions gets a warning that it sees nothing, not an all-clear', () => {
     for (const prefix of ['reader-privsep', 'perm-nobody-cluster']) {
       const { findings, outcomes } = createWorld().look({
         resources: `${prefix}-resources`,

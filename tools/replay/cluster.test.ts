@@ -16,13 +16,13 @@ const of = (prefix: string, node: string, more: Partial<Moment> = {}): Moment =>
 })
 
 describe('a cluster of three', () => {
-  test('healthy: nothing, for the one link that it has is usual at home', () => {
+  test('healthy: no finding, because a single link is normal at home', () => {
     const look = createWorld().look(of('cl-healthy-from-pve3', 'pve3'))
     expect(look.findings.map(line)).toEqual([])
     expect(look.outcomes.filter((outcome) => outcome.state === 'crashed')).toEqual([])
   })
 
-  test('majority: the lost node is one finding, with what follows from it under it, at once and five minutes later', () => {
+  test('majority: the lost node is one finding with its consequences, immediately and five minutes later', () => {
     const world = createWorld()
     world.look(of('cl-healthy-from-pve3', 'pve3'))
     for (const prefix of ['cl-majority-from-pve3', 'cl-majority-after5min-from-pve3']) {
@@ -76,7 +76,7 @@ describe('a cluster of three', () => {
     expect(running.forecast).toMatchObject({ will: 'likely', why: 'acpi' })
   })
 
-  test('corosync stopped on one node: a split, and no wrong count where the asked node did not say whom it sees', () => {
+  test('corosync stopped on one node: a split, and no wrong count where the queried node did not list its peers', () => {
     // Only the HA status of pve2 was recorded, so the present nodes are unknown.
     const { findings, picture } = createWorld().look(
       of('cl-corosync-stopped-pve4-from-pve2', 'pve2', {
@@ -91,7 +91,7 @@ describe('a cluster of three', () => {
     expect(lines.join()).not.toContain('expected-votes-lowered')
   })
 
-  test('corosync stopped, asked through that node: it calls all others online, and is not believed', () => {
+  test('corosync stopped, queried through that node: it reports all others as online, and is not trusted', () => {
     const { findings, picture } = createWorld().look(of('cl-corosync-stopped-pve4-from-pve4', 'pve4'))
     expect(picture.quorum).toMatchObject({ state: 'lost', present: null, needed: 2 })
     expect(findings.map(line)).toContain('critical quorum-lost cluster/quorum')
@@ -102,7 +102,7 @@ describe('a cluster of three', () => {
       expect(createWorld().look(of(prefix, 'pve2')).findings.map(line)).toContain('critical node-offline node/pve4')
   })
 
-  test('healed: no finding of the cut is left', () => {
+  test('healed: no finding from the split remains', () => {
     for (const node of ['pve2', 'pve3']) {
       const { findings } = createWorld().look(of(`cl-healed-from-${node}`, node))
       expect(findings.filter(({ rule }) => /quorum|offline|votes/.test(rule))).toEqual([])
@@ -135,7 +135,7 @@ describe('a cluster of two, one of which dies', () => {
     expect(confirmed(findings).map(line)).toContain('critical quorum-lost cluster/quorum')
   })
 
-  test('its task is only listed as running for as long as it is away, and folds with it', async () => {
+  test('its task is listed as running while it is away, and is grouped under it', async () => {
     const world = createWorld()
     for (const step of ['before', 't010', 't060']) world.look(dying(step))
     const look = world.look(dying('t360'))
@@ -201,13 +201,13 @@ const device = (step: string, more: Partial<Moment> = {}): Moment => ({
 const linesOf = (step: string, more: Partial<Moment> = {}) => createWorld().look(device(step, more))
 
 describe('two nodes with a QDevice', () => {
-  test('without it: said that one failure stops all', () => {
+  test('without it: reports that one failure stops the cluster', () => {
     const { findings, picture } = linesOf('before')
     expect(picture.quorum).toMatchObject({ state: 'quorate', present: 2, mayFail: 0, qdevice: null })
     expect(findings.map(line)).toContain('warning two-nodes-without-qdevice cluster/qdevice')
   })
 
-  test('connected: three votes, one may fail, nothing to say', () => {
+  test('connected: three votes, one may fail, no finding', () => {
     for (const step of ['after-setup', 'all-back']) {
       const { findings, picture } = linesOf(step)
       expect(picture.quorum).toMatchObject({ state: 'quorate', present: 3, expected: 3, mayFail: 1 })
@@ -215,7 +215,7 @@ describe('two nodes with a QDevice', () => {
     }
   })
 
-  test('one node down: still quorate, and the next failure stops all', () => {
+  test('one node down: still quorate, and the next failure stops the cluster', () => {
     const { findings, picture } = linesOf('node-down-t12')
     expect(picture.quorum).toMatchObject({ state: 'quorate', present: 2, expected: 3, mayFail: 0 })
     const lines = findings.map(line)
@@ -253,13 +253,13 @@ describe('two nodes with a QDevice', () => {
     expect(found.join()).not.toContain('two-nodes-without-qdevice')
   })
 
-  test('only the daemon of the asked node stopped: it reports that there is none, and no other source knows better', () => {
+  test('only the queried node’s daemon stopped: it reports no QDevice, and no other source knows better', () => {
     // PVE answers `{}`, as in a cluster without a QDevice.
     const { picture } = linesOf('daemon-stopped', { instead: { clusterConfigQdevice: 'qdevice-removed-qdevice' } })
     expect(picture.quorum).toMatchObject({ state: 'quorate', qdevice: null })
   })
 
-  test('removed again: no QDevice is missed', () => {
+  test('removed again: no missing QDevice is reported', () => {
     const { findings, picture } = linesOf('removed')
     expect(picture.quorum.qdevice).toBe(null)
     expect(findings.map(line).join()).not.toContain('qdevice-disconnected')

@@ -16,7 +16,7 @@ const textsIn = (value: unknown): string[] =>
       : []
 
 describe('formats', () => {
-  test('every configuration goes through unchanged', () => {
+  test('every configuration survives a round trip', () => {
     const values = allReads
       .filter((recording) => placeOf('qemuConfig', recording) !== null || placeOf('lxcConfig', recording) !== null)
       .flatMap(({ body }) => Object.entries(body?.data ?? {}))
@@ -25,7 +25,7 @@ describe('formats', () => {
     expect(values.map((value) => printProperty(parseProperty(value)))).toEqual(values)
   })
 
-  test('every id of a task is read and written as PVE has it', () => {
+  test('every task ID survives a round trip', () => {
     const ids = allReads
       .flatMap(({ body }) => textsIn(body?.data))
       .filter((text) => text.startsWith('UPID:') && text.endsWith(':'))

@@ -38,7 +38,7 @@ describe('guests under HA', () => {
     expect(confirmed(look('ha-before').findings).filter(({ rule }) => rule.startsWith('ha-'))).toEqual([])
   })
 
-  test('started: nothing to say, and a shutdown would end in a stop', async () => {
+  test('started: no finding, and a shutdown would end in a stop', async () => {
     const started = look('ha-add-first-w4')
     expect(ofHa(started)).toEqual([])
     const reply = await ask(started, '510', { inferred: running(510) })
@@ -133,7 +133,7 @@ describe('guests under HA', () => {
     expect(paused.findings.map(line)).toContain('warning guest-paused guest/510')
   })
 
-  test('fenced: the state has no recording of HA’s own list; the word is known, and nothing else holds the guest', async () => {
+  test('fenced: the state is recognized without a recording of HA’s own list, and nothing else blocks the guest', async () => {
     const base = look('ha-add-first-w4')
     const row = base.readings.ha?.find(({ id }) => id === 'service:vm:510')
     const fenced = (base.readings.ha ?? []).map((one) =>

@@ -75,7 +75,7 @@ describe('a config lock without an owner', () => {
     },
   )
 
-  test('it is not called left over where the tasks of others are hidden, and says that', async () => {
+  test('it is not called left over if other users’ tasks are hidden, and the answer says so', async () => {
     const look = standing(locked('lock-backup-vm-status', 'backup'))
     const reply = await askOf(look, 'backup', { rights: { '/vms/105': { 'VM.Audit': 1 } } })
     expect(reply).toMatchObject({ verdict: 'cannot-tell', missing: ['others-tasks'], fix: null })
@@ -105,7 +105,7 @@ describe('a backup', () => {
     at: secondsOf(recordingOf('vzdump-during-cluster-tasks')),
   }
 
-  test('under way: its lock is held by a living task, which is named', async () => {
+  test('running: its lock is held by a running task, which is named', async () => {
     const world = createWorld()
     world.look(during)
     const look = world.look({ ...during, at: (during.at ?? 0) + 720 })
@@ -138,7 +138,7 @@ describe('a backup', () => {
     })
   })
 
-  test('killed: the very same lock is left over', () => {
+  test('killed: the same lock is left over', () => {
     const killed: Moment = {
       ...during,
       series: /^(single-(?!cluster-tasks)|vzdump-killed-cluster-tasks)/,
@@ -149,7 +149,7 @@ describe('a backup', () => {
   })
 })
 
-describe('a move', () => {
+describe('a migration', () => {
   // The list of tasks equals the previous one, so it was not recorded.
   const during4: Moment = {
     resources: 'more-migrate-running-online-local-during-4-resources',
@@ -211,7 +211,7 @@ describe('a shutdown that the guest ignores', () => {
     expect(await ask(look)).toMatchObject({ verdict: 'shutting-down', params: { user: 'root@pam!full' } })
   })
 
-  test('then it is the finding, and the answer names its owner, the agent that is off, and no lock file to delete', async () => {
+  test('then it is the finding, and the answer names its owner and the disabled agent, but no lock file to delete', async () => {
     const look = createWorld().look(waiting(120))
     expect(look.findings.map(line)).toContain('warning shutdown-stuck guest/104')
     const reply = await ask(look)
@@ -248,7 +248,7 @@ describe('containers', () => {
   const ask = (look: Look, vmid: string, more: Partial<Asking> = {}) =>
     askWhyStuck(look, { vmid, ha: [], answers: [], ...more, inferred: { nodeTasks: [], ...more.inferred } })
 
-  test('running: nothing holds it, and PVE may wait twice the time', async () => {
+  test('running: nothing blocks it, and PVE may wait twice the timeout', async () => {
     const look = createWorld().look(at('lxc-status-current', undefined))
     const reply = await ask(look, '851', { answers: ['lxc-status-current', 'lxc-config'] })
     expect(reply).toMatchObject({ forecast: { will: 'likely', why: 'container', waitsSec: 120 }, missing: [] })
@@ -269,7 +269,7 @@ describe('containers', () => {
     expect(reply).toMatchObject({ verdict: 'left-over-lock', params: { lock: 'backup' }, missing: [] })
   })
 
-  test('mounted is a state and no broken lock', async () => {
+  test('mounted is a state, not a stale lock', async () => {
     // "pct mount" was not recorded. This is the same container with the lock that PVE’s schema names.
     const look = standing(at('lxc-lock-stopped-current', 'mounted'))
     expect(locksOf(look).filter((text) => text.includes('/853'))).toEqual([])

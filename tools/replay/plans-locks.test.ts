@@ -42,7 +42,7 @@ const on = (look: Look, runbook: string, vmid: number, status: string, more: Mor
 describe('a config lock', () => {
   const stale = () => standing(locked('lock-backup-vm-status', 'backup'))
 
-  test('without an owner is proven so, and cleared with the digest by root’s ticket', async () => {
+  test('is proven to have no owner, and is cleared with the digest using root’s ticket', async () => {
     const plan = await on(stale(), 'guest-clear-lock', 105, 'lock-backup-vm-status')
     expect(plan).toMatchObject({ blockedBy: [], needsRoot: true })
     expect(plan.lines).toContain('ok owner')
@@ -99,7 +99,7 @@ describe('a config lock', () => {
     expect(plan.blockedBy).toEqual(['lock'])
   })
 
-  test('of a stopped guest hinders no stop, which there is nothing to do for, and hinders a start', async () => {
+  test('on a stopped guest blocks a start, but not a stop, which has nothing to do', async () => {
     const stop = { input: { vmid: 105, action: 'stop' } }
     expect((await on(stale(), 'guest-power', 105, 'lock-backup-vm-status', stop)).blockedBy).toEqual([])
     expect(ended('lock-backup-stop-stopped')).toBe('OK')
@@ -109,7 +109,7 @@ describe('a config lock', () => {
   })
 })
 
-describe('a backup under way', () => {
+describe('a running backup', () => {
   const upid = 'UPID:pve1:00001460:0004B0D7:6B0301C4:vzdump:121:root@pam!full:'
   const during: Moment = {
     resources: 'single-cluster-resources',
@@ -145,7 +145,7 @@ describe('a backup under way', () => {
     })
   })
 
-  test('is ended politely by who may, and by a signal by who started it', async () => {
+  test('is stopped through the API by an authorized user, and by a signal by the user who started it', async () => {
     const polite = await plan('guest-end-task', { input: { vmid: 121, upid } })
     expect(polite).toMatchObject({ blockedBy: [], missing: [] })
     expect(polite.steps[0]?.act).toMatchObject({

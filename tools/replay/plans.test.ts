@@ -26,7 +26,7 @@ describe('a shutdown that the guest ignores', () => {
       inferred: { qemuConfig: { name: 'stuck01', memory: '32' }, nodeVersion: version, ...more.inferred },
     })
 
-  test('of one’s own: one call overrules it, as it did then', async () => {
+  test('started by the same user: one call overrules it, as in the recording', async () => {
     const plan = await rescue()
     expect(plan.blockedBy).toEqual([])
     expect(plan.lines).toEqual(expect.arrayContaining(['ok task', 'ok way', 'ok own', 'ok answers']))
@@ -39,7 +39,7 @@ describe('a shutdown that the guest ignores', () => {
     expect(ended('stop-overrule-shutdown')).toBe('OK')
   })
 
-  test('of another user: Sys.Modify on the node is missing, without which PVE ignored the request and failed', async () => {
+  test('started by another user: Sys.Modify on the node is missing, without which PVE ignored the request and failed', async () => {
     const op = { '/vms/104': { 'VM.PowerMgmt': 1, 'VM.Audit': 1 }, '/nodes/pve1': { 'Sys.Audit': 1 } }
     const plan = await rescue({ user: 'op@pve', rights: op })
     expect(plan.missing).toEqual(['/nodes/pve1 Sys.Modify'])
@@ -139,14 +139,14 @@ describe('a guest under HA', () => {
     qemuStatus: { vmid, status: 'running', qmpstatus: 'running', 'running-qemu': '10.0.13', ha: { managed: 1, state } },
   })
 
-  test('is shut down HA’s way, which is said to end in a stop', async () => {
+  test('is shut down through HA, and the plan says that this ends in a stop', async () => {
     const plan = await of(look('ha-add-first-w4'), 510, { answers: [], inferred: managed(510, 'started') })
     expect(plan.blockedBy).toEqual([])
     expect(plan.lines).toContain('ok ha')
     expect(plan.impact).toMatchObject({ data: 'unsaved-work', says: { key: 'power.ha-shutdown-forces' } })
   })
 
-  test('that is deaf: two calls, and no overruling, which PVE refuses for HA', async () => {
+  test('that ignores the shutdown: two calls, and no overruling, which PVE refuses for HA', async () => {
     const waiting = look('ha-shutdown-dead-w0', 'ha-shutdown-dead-during')
     const plan = await planFrom(waiting, {
       runbook: 'guest-rescue',
@@ -160,7 +160,7 @@ describe('a guest under HA', () => {
     expect(plan.checks.find(({ id }) => id === 'way')?.says.key).toBe('rescue.by-ha')
   })
 
-  test('in its error state takes nothing but the way out of it, for which Sys.Console is needed', async () => {
+  test('in the error state only accepts clearing that state, which needs Sys.Console', async () => {
     const failed = look('ha-error-after-commands-w0')
     const answers = ['ha-error-current']
     const input = { vmid: 513, action: 'start' }
@@ -211,7 +211,7 @@ describe('a guest that was stopped by a full storage', () => {
     expect((await of('', 800, 'stop')).blockedBy).toEqual([])
   })
 
-  test('is resumed after room was made; before, it is said that it would stop again at once', async () => {
+  test('is resumed once space was freed; before that, the plan warns that it would pause again', async () => {
     expect((await of('', 800, 'resume')).lines).toContain('warning storage')
     const freed = await of('-freed-not-resumed', 810, 'resume')
     expect(freed.blockedBy).toEqual([])

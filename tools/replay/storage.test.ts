@@ -13,11 +13,11 @@ const hanging = (step: string): Moment => ({
 })
 
 describe('a storage that hangs', () => {
-  test('before: nothing to say but that an agent is off', () => {
+  test('before: the only finding is a disabled agent', () => {
     expect(createWorld().look(hanging('before')).findings.map(line)).toEqual(['notice guest-agent-off guest/900'])
   })
 
-  test('metrics that stand still are reported while PVE still calls everything running', () => {
+  test('stalled metrics are reported while PVE still shows everything as running', () => {
     const world = createWorld()
     for (const step of ['before', 't003', 't030']) {
       const { findings } = world.look(hanging(step))
@@ -33,13 +33,13 @@ describe('a storage that hangs', () => {
     expect(findings.map(line).join()).not.toMatch(/storage-unavailable|guest-down|node-offline/)
   })
 
-  test('five minutes on PVE forgets all: one finding, even where the status of the cluster was never read', () => {
+  test('five minutes later PVE forgets everything: one finding, even if the cluster status was never read', () => {
     const { findings, picture } = createWorld().look(hanging('t345'))
     expect(findings.map(line)).toEqual(['warning node-statistics-unknown node/pve9/statistics'])
     expect(picture.nodes.get('pve9')).toMatchObject({ state: 'unknown', unknown: 'statistics-stalled' })
   })
 
-  test('a start that waits for it is named, with its task and the storage; one on another storage is free', async () => {
+  test('a start that waits for it is reported with its task and storage; one on another storage is unaffected', async () => {
     const world = createWorld()
     for (const step of ['before', 't060']) world.look(hanging(step))
     const look = world.look(hanging('t300'))
@@ -128,7 +128,7 @@ describe('a guest whose storage is full', () => {
     expect(findings.filter(({ severity }) => severity !== 'notice')).toEqual([])
   })
 
-  test('hibernating onto it leaves "suspending" behind, which has no owner', async () => {
+  test('hibernating onto it leaves the lock "suspending" behind, without an owner', async () => {
     const world = createWorld()
     const look = world.look({ resources: 'lxc-resources', series: /^lxc-resources$/, node: 'pve8' })
     expect(look.picture.guests.get('801')).toMatchObject({ state: 'running', lock: 'suspending' })

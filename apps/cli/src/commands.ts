@@ -18,7 +18,7 @@ export async function run(args: readonly string[]): Promise<void> {
 
 const port = () => new Option('--port <number>', 'the port of the web page (8088)')
 const host = () => new Option('--host <address>', 'the address to listen on: 0.0.0.0 for all (127.0.0.1)')
-const dataDir = () => new Option('--data-dir <folder>', 'the folder with the database and the key')
+const dataDir = () => new Option('--data-dir <folder>', 'the directory with the database and the key')
 const passwordFile = () => new Option('--password-file <file>', 'a file with the password, instead of typing it')
 
 function createProgram(): Command {
@@ -41,7 +41,7 @@ function createProgram(): Command {
     return `\nOptions of the server:\n${lines.join('\n')}\n\nEnvironment variables such as STEWARD_PORT have the same effect: see "Running Steward".`
   })
 
-  command('demo', 'start a simulated home lab; its data is deleted at the end')
+  command('demo', 'start a simulated home lab; its data is deleted on exit')
     .addOption(port())
     .addOption(host())
     .option('--scenario <name>', 'the simulated cluster (home-lab)')
@@ -70,7 +70,7 @@ function createProgram(): Command {
     )
 
   command('versions', 'write all stored versions of the clusters’ settings as files')
-    .argument('<FOLDER>', 'the folder for the files')
+    .argument('<FOLDER>', 'the directory for the files')
     .addOption(dataDir())
     .action(async (folder: string, options: ServerOptions) => (await import('./versions.ts')).versions(folder, options))
 
@@ -103,7 +103,7 @@ function addDiagnose(command: Command) {
     .option('--url <url>', 'the address of a node; repeat it to compare what each node reports', repeated)
     .option(
       '--fingerprint <sha256>',
-      'of that node’s certificate, one for each --url in the same order (default: certificates that this system trusts)',
+      'the fingerprint of a node’s certificate, one for each --url in the same order (default: certificates that this system trusts)',
       repeated,
     )
     .option('--token-file <file>', 'a file with one line: user@realm!name=secret (PVEAuditor is enough for most rules)')
@@ -112,7 +112,7 @@ function addDiagnose(command: Command) {
     .option('--json', 'print JSON instead of text')
     .option('--lang <language>', 'en or zh-CN (en)')
     .option('--guests <number>', 'check the configuration of at most this many guests (500)')
-    .option('--world <file>', 'also write a copy of the cluster for the demo, with other names and addresses')
+    .option('--world <file>', 'also write a copy of the cluster for the demo, with anonymized names and addresses')
     .option('--quick', 'skip guest configurations, snapshots and guest agents')
     .addHelpText(
       'after',

@@ -62,7 +62,7 @@ async function ask(question: string): Promise<string> {
   const lines = createInterface({ input: process.stdin, output: silent, terminal: process.stdin.isTTY })
   try {
     for await (const line of lines) return line
-    throw new WrongUse('There is no password. Name a file with it: --password-file FILE')
+    throw new WrongUse('No password was given. Pass it in a file: --password-file FILE')
   } finally {
     lines.close()
     process.stderr.write('\n')

@@ -48,7 +48,7 @@ test.each([
   [['demo', '--data-dir', 'here'], "Unknown option '--data-dir'"],
   [['--port', 'high'], 'The port is "high"'],
   [['restore', 'none.backup'], 'There is no file none.backup'],
-  [['backup', '--data-dir', 'none'], 'There is no data of Steward in'],
+  [['backup', '--data-dir', 'none'], 'There is no Steward data in'],
   [['versions'], "Missing required argument 'FOLDER'"],
 ])('steward %j is refused with a sentence', (args, reason) => {
   const { status, stderr } = steward(args)
@@ -101,7 +101,7 @@ describe('backup and restore', () => {
     await database.destroy()
   })
 
-  test('one command writes the data to a file, another puts it back on a new machine', async () => {
+  test('one command writes the data to a file, and another restores it on a new machine', async () => {
     const made = steward(['backup', 'a.backup', '--data-dir', from, '--password-file', password])
     expect(made).toMatchObject({ status: 0, stdout: expect.stringContaining('a.backup is written') })
     const to = join(folder, 'to')
@@ -119,24 +119,24 @@ describe('backup and restore', () => {
   test('an existing file is never replaced, and a short password is refused', () => {
     writeFileSync(join(folder, 'mine'), 'my file')
     const taken = steward(['backup', 'mine', '--data-dir', from, '--password-file', password])
-    expect(taken).toMatchObject({ status: 1, stderr: expect.stringContaining('mine exists already') })
+    expect(taken).toMatchObject({ status: 1, stderr: expect.stringContaining('mine already exists') })
     expect(readFileSync(join(folder, 'mine'), 'utf8')).toBe('my file')
     const short = steward(['backup', 'short.backup', '--data-dir', from], { input: 'horse\n' })
     expect(short).toMatchObject({ status: 1, stderr: expect.stringContaining('at least 8 characters') })
     expect(existsSync(join(folder, 'short.backup'))).toBe(false)
   })
 
-  test('a folder that is missing and a password that nobody types are reported', () => {
+  test('a missing directory and a missing password are reported', () => {
     const nowhere = steward(['backup', 'none/a.backup', '--data-dir', from, '--password-file', password])
-    expect(nowhere).toMatchObject({ status: 1, stderr: expect.stringContaining('There is no folder') })
+    expect(nowhere).toMatchObject({ status: 1, stderr: expect.stringContaining('There is no directory') })
     const silent = steward(['backup', 'a2.backup', '--data-dir', from])
     expect(silent).toMatchObject({ status: 1, stderr: expect.stringContaining('--password-file') })
   })
 
-  test('without a named folder, data in the current one is used, else that in the home folder', () => {
+  test('without --data-dir, data in the current directory is used, or else that in the home directory', () => {
     const home = join(folder, 'share')
     const none = steward(['backup'], { env: { XDG_DATA_HOME: home } })
-    expect(none.stderr).toContain(`There is no data of Steward in ${join(home, 'steward')}`)
+    expect(none.stderr).toContain(`There is no Steward data in ${join(home, 'steward')}`)
     cpSync(from, join(folder, 'data'), { recursive: true })
     const found = steward(['backup', 'b.backup'], { env: { XDG_DATA_HOME: home }, input: 'correct horse\n' })
     expect(found).toMatchObject({ status: 0, stdout: expect.stringContaining('b.backup is written') })

@@ -23,7 +23,7 @@ export function configFor(options: ServerOptions): Config {
 }
 
 export const noData = (dataDir: string): WrongUse =>
-  new WrongUse(`There is no data of Steward in ${dataDir}. Name its folder with --data-dir.`)
+  new WrongUse(`There is no Steward data in ${dataDir}. Specify the directory with --data-dir.`)
 
 /** The default data directory. It does not depend on the working directory, unless that already contains data. */
 function usualFolder(env: NodeJS.ProcessEnv): string {

@@ -10,10 +10,11 @@ import { configFor, noData, WrongUse, type ServerOptions } from './usage.ts'
 export async function versions(folder: string, options: ServerOptions): Promise<void> {
   const { dataDir } = configFor(options)
   if (!existsSync(join(dataDir, 'steward.db'))) throw noData(dataDir)
-  if (existsSync(folder) && !statSync(folder).isDirectory()) throw new WrongUse(`${folder} is a file, not a folder.`)
+  if (existsSync(folder) && !statSync(folder).isDirectory()) throw new WrongUse(`${folder} is a file, not a directory.`)
   const count = await writeVersionFiles(dataDir, folder).catch((error: unknown) => {
     throw explainFileError(error, errorCode(error).startsWith('SQLITE_') ? dataDir : folder)
   })
-  if (count === null) throw new WrongUse(`Start Steward once with the data in ${dataDir}: it has kept no versions yet.`)
-  process.stdout.write(`${folder} has the settings of ${count} guests, nodes, storages and others.\n`)
+  if (count === null)
+    throw new WrongUse(`Start Steward once with the data in ${dataDir}: it has not stored any versions yet.`)
+  process.stdout.write(`Wrote the settings of ${count} guests, nodes, storages and other objects to ${folder}.\n`)
 }

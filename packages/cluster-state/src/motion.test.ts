@@ -3,7 +3,7 @@ import { follow } from './motion.ts'
 
 const counters = { netIn: 0, netOut: 0, diskRead: 0, diskWrite: 0 }
 
-test('the start time is the earliest that was calculated, until the clock is put forward', () => {
+test('the start time is the earliest calculated, until the clock is set forward', () => {
   const first = follow(undefined, 100, counters, 1008)
   expect(first.startedAt).toBe(908)
   const second = follow(first, 110, counters, 1011)

@@ -38,7 +38,7 @@ test('the newest build is used under its own name', async () => {
   expect(storedName(noble, build)).toBe('ubuntu-24.04-20261016.qcow2')
 })
 
-test('if the vendor is just publishing, or lists nothing, the permanent name is used', async () => {
+test('the permanent URL is used if the vendor is in the middle of publishing, or lists nothing', async () => {
   if (!noble) throw new Error('no Ubuntu 24.04')
   const moving = { [`${folder}release/SHA256SUMS`]: `${hash} *${file}` }
   const expected = { url: `${folder}release/${file}`, build: null }

@@ -14,7 +14,7 @@ test('lists of names get the separator of the language, and PVE’s sentences ar
   expect(separateNames('timeout, no answer', 'zh-CN')).toBe('timeout, no answer')
 })
 
-test('texts are returned in the requested language, with plurals', () => {
+test('strings are returned in the requested language, with plurals', () => {
   const i18n = createI18n(() => {})
   addTexts(i18n, 'en', { guests: { n_one: '{{count}} guest', n_other: '{{count}} guests' } })
   addTexts(i18n, 'zh-CN', { guests: { n_other: '{{count}} 台客户机' } })
@@ -49,7 +49,7 @@ test('the parameter marked as plural selects the form, and otherwise count', () 
   expect(say('every', { count: 5 })).toBe('every 5 minutes')
 })
 
-test('a context selects its own text and plurals, and a text for zero takes precedence', () => {
+test('a context selects its own string and plurals, and a string for zero takes precedence', () => {
   const i18n = createI18n((area, key) => expect.fail(`${area}:${key}`))
   const texts = {
     quorum: 'The nodes report quorum',
@@ -77,7 +77,7 @@ test('a context selects its own text and plurals, and a text for zero takes prec
   ])
 })
 
-test('a missing text is reported', () => {
+test('a missing string is reported', () => {
   const missing: string[] = []
   const i18n = createI18n((area, key) => missing.push(`${area}:${key}`))
   addTexts(i18n, 'en', { guests: {} })

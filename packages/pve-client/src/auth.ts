@@ -34,6 +34,6 @@ export function authSecrets(auth: PveAuth): string[] {
 }
 
 function headerSafe(value: string): string {
-  if (!/^[\u0021-\u007e]+$/.test(value)) throw new TypeError('the credential holds characters that cannot be sent')
+  if (!/^[\u0021-\u007e]+$/.test(value)) throw new TypeError('the credential contains characters that cannot be sent')
   return value
 }

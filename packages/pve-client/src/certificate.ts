@@ -75,18 +75,18 @@ function probe(options: {
       ...(isAllowedAddress && { lookup: guardedLookup(isAllowedAddress) }),
     })
     const timer = setTimeout(() => {
-      reject(new ConnectFailure('timeout', 'no connection within the time limit'))
+      reject(new ConnectFailure('timeout', 'the connection timed out'))
       socket.destroy()
     }, timeoutMs)
     socket.once('close', () => {
       clearTimeout(timer)
-      reject(new ConnectFailure('unreachable', 'the connection was closed before it was secure'))
+      reject(new ConnectFailure('unreachable', 'the connection was closed during the TLS handshake'))
     })
     socket.once('error', reject)
     socket.once('secureConnect', () => {
       const seen = readCertificate(socket)
       if (seen) resolve(seen)
-      else reject(new ConnectFailure('unreachable', 'the server shows no certificate'))
+      else reject(new ConnectFailure('unreachable', 'the server presented no certificate'))
       socket.destroy()
     })
   })

@@ -125,7 +125,7 @@ const untrusted =
 export function toConnectFailure(failure: Error): ConnectFailure {
   if (failure instanceof ConnectFailure) return failure
   const code = 'code' in failure && typeof failure.code === 'string' ? failure.code : ''
-  if (code === 'UND_ERR_CONNECT_TIMEOUT') return new ConnectFailure('timeout', 'no connection within the time limit')
+  if (code === 'UND_ERR_CONNECT_TIMEOUT') return new ConnectFailure('timeout', 'the connection timed out')
   if (untrusted.test(code))
     return new ConnectFailure('certificate-untrusted', `the certificate is not trusted (${code})`)
   return new ConnectFailure('unreachable', connectText(code, failure))
@@ -144,7 +144,7 @@ function connectText(code: string, failure: Error): string {
     case 'ETIMEDOUT':
       return 'the connection timed out'
     case 'ECONNRESET':
-      return 'the connection was closed before it was secure'
+      return 'the connection was closed during the TLS handshake'
     default:
       return code === '' ? failure.message : code
   }

@@ -207,7 +207,7 @@ function unpack(packed: Buffer, maxBytes: number): Buffer {
     return gunzipSync(packed, { maxOutputLength: maxBytes })
   } catch (cause) {
     if (cause instanceof RangeError) throw tooLarge(maxBytes)
-    throw new ExchangeFailure('bad-reply', 'the compressed answer is damaged', { sent: true, cause })
+    throw new ExchangeFailure('bad-reply', 'the compressed response is corrupt', { sent: true, cause })
   }
 }
 
@@ -222,7 +222,7 @@ function toExchangeFailure(failure: unknown): ExchangeFailure {
     return new ExchangeFailure('timeout', 'no answer within the time limit', { sent: true, cause: failure })
   }
   if (failure instanceof errors.HTTPParserError || code === 'UND_ERR_HEADERS_OVERFLOW') {
-    return new ExchangeFailure('bad-reply', 'the answer is not HTTP', { sent: true, cause: failure })
+    return new ExchangeFailure('bad-reply', 'the response is not HTTP', { sent: true, cause: failure })
   }
   return new ExchangeFailure('reset', `the connection ended without an answer (${code || message})`, {
     sent: true,

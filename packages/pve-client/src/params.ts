@@ -36,7 +36,7 @@ export function splitArgs(
 }
 
 function written(name: string, kind: ParamKind | 'raw', value: ParamValue): ParamValue {
-  const wrong = new TypeError(`${name} is not of the type this call takes`)
+  const wrong = new TypeError(`${name} has the wrong type for this call`)
   if (typeof kind !== 'string') {
     const choices = 'maybe' in kind ? kind.maybe : kind
     if (typeof value !== 'string' || !choices.includes(value)) throw wrong

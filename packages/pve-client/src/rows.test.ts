@@ -5,7 +5,7 @@ const same = (row: unknown) => row
 const long = (count: number, text = 'x') =>
   Array.from({ length: count }, (_, id) => ({ id, text: `${text}${'y'.repeat(90)}`, list: [{ a: 1 }, { b: [2] }] }))
 
-test('reads the same as JSON.parse, whatever the texts hold', () => {
+test('gives the same result as JSON.parse, whatever the strings contain', () => {
   for (const data of [[], [1], [{}], long(3), long(5000), long(3000, '},{'), long(3000, '"},{"'), long(3000, ']}')]) {
     const body = JSON.stringify({ data })
     const parsed = parseRows(body, same)
@@ -15,7 +15,7 @@ test('reads the same as JSON.parse, whatever the texts hold', () => {
   expect(parseRows(JSON.stringify({ data: flat }), same)).toEqual({ data: flat })
 })
 
-test('leaves other replies to the usual way', () => {
+test('leaves other replies to the normal parser', () => {
   for (const body of [
     '',
     '{"data":null}',

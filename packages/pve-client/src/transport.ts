@@ -321,11 +321,7 @@ export function createTransport(options: TransportOptions): PveTransport {
         if (!mayFailOver(request, failure)) break
       }
     }
-    outcome ??= toError(
-      request,
-      null,
-      new ExchangeFailure('unreachable', 'there is no endpoint to ask', { sent: false }),
-    )
+    outcome ??= toError(request, null, new ExchangeFailure('unreachable', 'no endpoint is available', { sent: false }))
     if (outcome instanceof PveError) throw outcome
     return outcome
   }

@@ -107,7 +107,7 @@ function between(before: Buffer, { file, onPiece }: Upload, after: Buffer): Read
   })
   file.once('error', (error) => body.destroy(error))
   file.once('close', () => {
-    if (!file.readableEnded) body.destroy(new Error('the file ended before its end'))
+    if (!file.readableEnded) body.destroy(new Error('the file ended prematurely'))
   })
   return body
 }

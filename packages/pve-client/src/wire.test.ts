@@ -52,7 +52,7 @@ it('reads the rest of a list with an odd value or an odd row', () => {
   expect(Rows.parse(rows)).toEqual([{ iface: 'vmbr0' }, { iface: 'vmbr1', mtu: 9000 }])
 })
 
-it('does not take a list of something else for an empty or a short one', () => {
+it('does not mistake a list of something else for an empty or short one', () => {
   const other = [{ name: 'vmbr0' }]
   const { error } = Rows.safeParse(other)
   expect(error && describeMismatch(error, other)).toMatch(/^data\[0\]\.iface: /)

@@ -27,7 +27,7 @@ test('only what is newer than the installed version counts', () => {
   expect(newsIn(text, '3.5.4-1')?.lines).toHaveLength(2)
 })
 
-test('of a package that is not installed yet only the newest entry is news', () => {
+test('only the newest entry counts for a package that is not installed yet', () => {
   expect(newsIn(text, undefined)?.lines).toHaveLength(2)
   expect(newsIn('E: Unable to locate package openssl\nRC: 100', undefined)).toBeNull()
 })

@@ -18,7 +18,7 @@ test('the order in which PVE prints a list does not count as a difference', () =
   expect(settingsById([other], 'storage')).toEqual(new Map([['nas', settings]]))
 })
 
-test('a value with parts is written as PVE accepts it, however it was read or stored', () => {
+test('a structured value is written as PVE accepts it, however it was read or stored', () => {
   const spellings = [
     { 'keep-weekly': '4', 'keep-daily': 7 },
     '{"keep-weekly":"4","keep-daily":"7"}',

@@ -34,7 +34,7 @@ export const help = `A simulated Proxmox VE: an HTTPS API per node on 127.0.0.1,
   --pve VERSION        the simulated version: ${pveVersions.join(', ')} (${pveVersions[0]}, or that of the file)
   --dispatcher FILE    opens an SSH port per node that runs this forced command (none)
   --guests N           number of guests in the scenario large (5000)
-  --quiet              nothing happens by itself: no backups, restarts or downloads
+  --quiet              no background activity: no backups, restarts or downloads
   --with-past          the home lab has two weeks of backups at its job's hour, and uptimes that match its tasks
 
 Scenarios: `

@@ -147,7 +147,7 @@ export class Simulator {
   /** Gives a node a new SSH host key, as a reinstallation would. */
   async renewSshKey(name: string): Promise<void> {
     const port = this.#sshPorts.get(name)
-    if (!port) throw new UsageError(`There is no SSH port of "${name}".`)
+    if (!port) throw new UsageError(`Node "${name}" has no SSH port.`)
     await port.renewKey()
   }
 

@@ -35,7 +35,7 @@ export async function startSimulator(args: readonly string[] = []): Promise<Simu
   const ended = new Promise<void>((done) =>
     child.once('exit', (code, signal) => {
       // Report the crash, or the test would only fail with a missing response.
-      if (isWanted && ready) console.error(`the simulator ended by itself (${signal ?? code}): ${complaint}`)
+      if (isWanted && ready) console.error(`the simulator exited unexpectedly (${signal ?? code}): ${complaint}`)
       done()
     }),
   )

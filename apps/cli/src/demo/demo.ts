@@ -39,7 +39,7 @@ export async function demo(args: readonly string[]): Promise<void> {
     process.stdout.write(chunk)
     if (chunk.includes('Steward is at'))
       console.log(
-        '  This is a demo: everything in it is simulated. The sign-in page lists the accounts.\n  Ctrl-C ends it.\n',
+        '  This is a demo: everything in it is simulated. The sign-in page lists the accounts.\n  Press Ctrl-C to stop it.\n',
       )
   })
 }

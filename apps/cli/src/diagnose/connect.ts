@@ -61,7 +61,7 @@ export async function explain(error: PveError, { host, port, fingerprint }: Omit
     case 'certificate-untrusted': {
       const offered = error.seenFingerprint ?? (await offeredBy(host, port))
       return new CannotCheck(
-        `${where} shows ${fingerprint === null ? 'a certificate that this system does not trust' : 'another certificate than the pinned one'}. Nothing was sent.
+        `${where} shows ${fingerprint === null ? 'a certificate that this system does not trust' : 'a certificate that differs from the pinned one'}. Nothing was sent.
   offered: ${offered}
 ${fingerprint === null ? '' : `  pinned:  ${fingerprint}\n`}Compare the offered one on the node itself, and pass it with --fingerprint only if they are equal:
   openssl x509 -noout -fingerprint -sha256 -in /etc/pve/local/pveproxy-ssl.pem   (or pve-ssl.pem, if there is none)`,
@@ -77,7 +77,7 @@ ${fingerprint === null ? '' : `  pinned:  ${fingerprint}\n`}Compare the offered 
       )
     default:
       return new CannotCheck(
-        `${where} cannot be asked: ${safeText(error.reason)}. Check the address, the port (8006 is usual), the node and the network.`,
+        `${where} cannot be reached: ${safeText(error.reason)}. Check the address, the port (8006 is usual), the node and the network.`,
       )
   }
 }

@@ -30,10 +30,10 @@ function writeCopy(source: Source, path: string) {
     writeFileSync(path, `${JSON.stringify(file, null, 2)}\n`, { flag: 'wx', mode: 0o600 })
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error'
-    const why = code === 'EEXIST' ? 'exists already. Choose another name' : `cannot be written (${code})`
+    const why = code === 'EEXIST' ? 'already exists. Choose another name' : `cannot be written (${code})`
     throw new CannotCheck(`${path} ${why}.`)
   }
-  process.stderr.write(`Written to ${path}. To play it: npx -y pnpm@12 demo --world ${path}\n`)
+  process.stderr.write(`Written to ${path}. To load it in the demo: npx -y pnpm@12 demo --world ${path}\n`)
 }
 
 const exitOf = ({ roots }: Judgement) =>

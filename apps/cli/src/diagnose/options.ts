@@ -71,7 +71,7 @@ function profileOf(text: string): Options['profile'] {
 
 function count(text: string): number {
   const number = Number(text)
-  if (!Number.isInteger(number) || number < 0) throw new CannotCheck('--guests takes a number from 0 up.')
+  if (!Number.isInteger(number) || number < 0) throw new CannotCheck('--guests takes a whole number, 0 or more.')
   return number
 }
 

@@ -14,7 +14,7 @@ test.each([
   `http://nas/${'a'.repeat(500)}`,
 ])('%j is not a web page', (text) => expect(toWebPage(text)).toBeNull())
 
-test('a link is brought into a form that cannot leave its line of the notes', () => {
+test('a link is normalized so that it cannot break out of its line in the notes', () => {
   expect(toWebPage('HTTP://NAS.local:80/照片?q=<b>')).toBe('http://nas.local/%E7%85%A7%E7%89%87?q=%3Cb%3E')
 })
 
@@ -30,7 +30,7 @@ test.each(['', 'one line', '  <div>\r\n100% 备注 %0A $& </div>\r\n\r\nend', 'W
   },
 )
 
-test('a link in the middle of the notes is changed where it stands', () => {
+test('a link in the middle of the notes is changed in place', () => {
   const notes = 'above\r\nWeb page: <http://old/>\r\nbelow\n'
   expect(withWebPage(notes, link)).toBe(`above\r\nWeb page: <${link}>\r\nbelow\n`)
   expect(withWebPage(notes, null)).toBe('above\r\nbelow\n')

@@ -99,7 +99,7 @@ describe('the second factor', () => {
   })
 })
 
-describe('rights', () => {
+describe('permissions', () => {
   it('returns empty lists silently and refuses other calls', async () => {
     const tasks = await bench.ask('GET', '/cluster/tasks', { as: 'nobody@pve' })
     expect([tasks.status, tasks.data]).toEqual([200, []])
@@ -135,7 +135,7 @@ describe('rights', () => {
     expect([reply.status, reply.reason]).toEqual([403, 'Permission check failed (user != root@pam)'])
   })
 
-  it('gives a separated token no access until it has its own rights', async () => {
+  it('gives a privilege-separated token no access until it has its own permissions', async () => {
     const made = await bench.ask('POST', '/access/users/auditor@pve/token/sep', { as: 'root' })
     const token = `auditor@pve!sep=${(made.data as { value: string }).value}`
     expect((await bench.ask('GET', '/cluster/status', { as: token })).status).toBe(403)

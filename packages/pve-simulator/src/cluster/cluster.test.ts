@@ -185,7 +185,7 @@ describe('HA', () => {
     expect(bench.world.nodes.get('alder')?.bootedAt).not.toBe(booted)
   })
 
-  it('lets the watchdog go ten minutes after the last service', async () => {
+  it('releases the watchdog ten minutes after the last service', async () => {
     bench = await testBench({ speed: 1 })
     await bench.ask('POST', '/cluster/ha/resources', { as: 'root', form: { sid: 'vm:111' } })
     await bench.advance(40)

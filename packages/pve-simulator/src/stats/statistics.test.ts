@@ -66,7 +66,7 @@ describe('statistics', () => {
 })
 
 describe('the list of tasks', () => {
-  it('shows a new task without, and an ended one with a number, until it is written again', async () => {
+  it('shows a new task without a number and a finished one with a number, until the list is rewritten', async () => {
     bench = await testBench({ scenario: 'single-node', speed: 1 })
     const upid = bench.world.tasks.start({ node: 'attic', type: 'imgcopy', id: '', authid: 'root@pam' }, (worker) =>
       worker.sleep(1),
@@ -81,7 +81,7 @@ describe('the list of tasks', () => {
   })
 })
 
-describe('activity by itself', () => {
+describe('background activity', () => {
   it('always has a running task with progress in its log', async () => {
     bench = await testBench({ scenario: 'home-lab', speed: 1 })
     await bench.advance(180)

@@ -57,7 +57,7 @@ describe('views of tasks', () => {
   })
 })
 
-describe('the start of a guest with cloud-init files of its own', () => {
+describe('starting a guest with custom cloud-init files', () => {
   it('fails where a file is missing', async () => {
     bench = await testBench({ scenario: 'neglected' })
     const { node } = [...bench.world.guests.values()].find(({ vmid }) => vmid === 211) ?? {}
@@ -82,7 +82,7 @@ describe('the lock of a waiting shutdown', () => {
     expect((await lines('attic', data))[0]).toBe('trying to acquire lock...')
   })
 
-  it('is released when a user with the right to do so overrules the shutdown', async () => {
+  it('is released when an authorized user overrules the shutdown', async () => {
     bench = await testBench({ scenario: 'hung-shutdown' })
     const form = { 'overrule-shutdown': 1 }
     const { data } = await bench.ask('POST', '/nodes/attic/qemu/101/status/stop', { as: 'root', form })

@@ -102,7 +102,7 @@ describe('replication', () => {
 })
 
 describe('a neglected cluster', () => {
-  it('shows in the repositories, the processor and a guest without the usual options', async () => {
+  it('shows in the repositories, the CPU and a guest without the default options', async () => {
     bench = await testBench({ scenario: 'neglected' })
     const broken = (await bench.ask('GET', '/nodes/dusty/apt/repositories')).data as Row
     expect(broken.errors).toEqual([
@@ -113,7 +113,7 @@ describe('a neglected cluster', () => {
     expect((await bench.ask('GET', '/nodes/dusty/qemu/115/config')).data).not.toHaveProperty('net0')
   })
 
-  it('cannot be a disarmed HA on 8', async () => {
+  it('cannot have HA disarmed on PVE 8', async () => {
     bench = await testBench({ scenario: 'half-repaired', pve: '8.4', speed: 1 })
     expect(bench.world.haArmed).toBe('armed')
     expect(bench.world.services.get('vm:101')?.crm).toBe('started')

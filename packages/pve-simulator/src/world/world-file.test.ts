@@ -35,14 +35,14 @@ function complaints(content: unknown): string[] {
 const wrong = (world: object) => complaints({ ...envelope, world }).slice(1)
 
 describe('a world file', () => {
-  it.each(Object.entries(scenarios))('can say all of the scenario %s', (_, scenario) => {
+  it.each(Object.entries(scenarios))('can express everything in the scenario %s', (_, scenario) => {
     const description = scenario({ pve: '9.2', guests: 20 })
     const { world, warnings } = read({ ...envelope, world: description })
     expect(warnings).toEqual([])
     expect(world.description).toEqual(JSON.parse(JSON.stringify(description)))
   })
 
-  it('is the one in the manual', async () => {
+  it('matches the example in the manual', async () => {
     const manual = readFileSync(new URL('../../../../docs/world-file.md', import.meta.url), 'utf8')
     const { world: given, warnings } = read(/```json\n([^]*?)```/.exec(manual)?.[1] ?? '')
     expect(warnings).toEqual([])
@@ -79,16 +79,16 @@ describe('a world file', () => {
     expect(named(`${'a'.repeat(90)}.json`)).toMatch(/^a{34}$/)
   })
 
-  it('is played as the closest version of PVE', () => {
+  it('is simulated as the closest version of PVE', () => {
     const played = (pve: string) => read({ ...envelope, pve, world: { nodes } })
     expect(played(`${pveVersions[0]}.3`)).toMatchObject({ world: { pve: pveVersions[0] }, warnings: [] })
     expect(played('8.0.2')).toMatchObject({ world: { pve: '8.4' }, warnings: ['pve: 8.0.2 is played as 8.4'] })
-    expect(complaints({ ...envelope, pve: '7.4', world: { nodes } })[0]).toMatch(/7\.4 cannot be played/)
+    expect(complaints({ ...envelope, pve: '7.4', world: { nodes } })[0]).toMatch(/7\.4 cannot be simulated/)
   })
 })
 
-describe('a file that is wrong', () => {
-  it('reports each error with its place', () => {
+describe('an invalid file', () => {
+  it('reports each error with its location', () => {
     const world = {
       nodes: [{ name: 'pve1', memory: '32G' }, { name: 'pve 2' }, {}],
       guests: [
@@ -129,13 +129,13 @@ describe('a file that is wrong', () => {
   })
 
   it('reports a file of another kind', () => {
-    expect(complaints('{\n  "format": steward }')[0]).toMatch(/^is no valid JSON: .*steward/)
-    expect(complaints('{\n  "format": "a" "b" }')[0]).toMatch(/^is no valid JSON: .*line 2 column 17/)
-    expect(complaints('{"format":')[0]).toMatch(/^is no valid JSON: .*end/)
+    expect(complaints('{\n  "format": steward }')[0]).toMatch(/^is not valid JSON: .*steward/)
+    expect(complaints('{\n  "format": "a" "b" }')[0]).toMatch(/^is not valid JSON: .*line 2 column 17/)
+    expect(complaints('{"format":')[0]).toMatch(/^is not valid JSON: .*end/)
     expect(complaints(Buffer.from([0xff, 0xfe, 0x7b, 0x00]))[0]).toMatch(/^is no text in UTF-8/)
     expect(complaints({ hello: 1 })).toContain('format: is missing')
     expect(complaints([])).toContain('takes an object { … }, not a list')
-    expect(complaints({ ...envelope, version: '2.0', world: { nodes } })[0]).toMatch(/reads 1\.x: take a newer one/)
+    expect(complaints({ ...envelope, version: '2.0', world: { nodes } })[0]).toMatch(/reads 1\.x: use a newer one/)
   })
 
   it('reports at most twenty errors', () => {

@@ -43,13 +43,13 @@ export function readWorldFile(
   const [major] = envelope.version.split('.')
   if (Number(major) !== format.major)
     throw new UsageError(
-      `${file} has version ${envelope.version} of the format. This Steward reads ${format.major}.x: take ${Number(major) > format.major ? 'a newer' : 'an older'} one.`,
+      `${file} has version ${envelope.version} of the format. This Steward reads ${format.major}.x: use ${Number(major) > format.major ? 'a newer' : 'an older'} one.`,
     )
   const description = checkWorld(envelope.world, file, tell)
   const played = pve ?? nearest(envelope.pve)
   if (played === undefined)
     throw new UsageError(
-      `${file}: pve: ${envelope.pve} cannot be played. There are ${pveVersions.join(', ')}; choose one with --pve.`,
+      `${file}: pve: ${envelope.pve} cannot be simulated. The simulated versions are ${pveVersions.join(', ')}; choose one with --pve.`,
     )
   if (pve === undefined && !`${envelope.pve}.`.startsWith(`${played}.`))
     tell({ path: ['pve'], text: `${envelope.pve} is played as ${played}` })
@@ -81,7 +81,7 @@ function parse(text: string, file: string): unknown {
   } catch (error) {
     // The parser's error gives the location by line or content.
     const why = error instanceof Error ? harmless(error.message) : ''
-    throw new UsageError(`${file} is no valid JSON: ${why}`)
+    throw new UsageError(`${file} is not valid JSON: ${why}`)
   }
 }
 
@@ -124,7 +124,7 @@ const shown = 20
 function complaint(file: string, problems: readonly Problem[]): UsageError {
   const more = problems.length - shown
   const lines = problems.slice(0, shown).map((problem) => `  ${sayProblem(problem)}`)
-  return new UsageError([`${file} cannot be played:`, ...lines, ...(more > 0 ? [`  and ${more} more`] : [])].join('\n'))
+  return new UsageError([`${file} cannot be loaded:`, ...lines, ...(more > 0 ? [`  and ${more} more`] : [])].join('\n'))
 }
 
 /** The closest simulated PVE version with the same major release. */

@@ -30,7 +30,7 @@ async function prove(node: string): Promise<ChannelNode> {
 }
 
 describe('setting it up', () => {
-  test('shows the commands with a key that is made once, and never returns its private part', async () => {
+  test('shows the commands with a key that is generated once, and never returns the private key', async () => {
     const node = world.steward.browser()
     expect((await node.get(installScriptPath)).status).toBe(404)
     const first = await world.root.call('readChannel', { params })
@@ -53,7 +53,7 @@ describe('setting it up', () => {
       expect(readFileSync(join(world.steward.dataDir, file), 'latin1'), file).not.toContain('PRIVATE KEY')
   })
 
-  test('leads from the shown host key and its confirmation to the proof, and every step is audited', async () => {
+  test('goes from showing and confirming the host key to verifying access, and audits every step', async () => {
     const shown = await setUp('attic')
     expect(shown).toMatchObject({ state: 'unconfirmed', hostKey: null, problem: null })
     expect((await world.root.refusal('proveChannel', at('attic'))).code).toBe('channel-unconfirmed')
@@ -71,7 +71,7 @@ describe('setting it up', () => {
     expect(nodeOf(await world.root.call('readChannel', { params }), 'attic').state).toBe('off')
   })
 
-  test('needs the right to change settings, an existing node and an allowed address', async () => {
+  test('needs permission to change settings, an existing node and an allowed address', async () => {
     const auditor = world.steward.browser()
     await auditor.signIn(cluster, 'auditor@pve')
     expect((await auditor.refusal('readChannel', { params })).code).toBe('forbidden')
@@ -85,7 +85,7 @@ describe('setting it up', () => {
     expect((await world.root.refusal('proveChannel', at('attic'))).code).toBe('channel-unknown')
   })
 
-  test('reports that nothing answers, and proves nothing', async () => {
+  test('reports an unreachable server, and does not count it as verified', async () => {
     expect((await setUp('attic', 1)).problem).toMatch(/^unreachable: /)
     await prove('attic')
     await world.simulator.event('node-power-off', { node: 'attic' })
@@ -96,7 +96,7 @@ describe('setting it up', () => {
     })
   })
 
-  test('a changed host key blocks everything until a user has confirmed it and the channel was proven again', async () => {
+  test('a changed host key blocks everything until a user has confirmed it and access was verified again', async () => {
     await prove('attic')
     await world.simulator.event('ssh-host-key-renew', { node: 'attic' })
     expect((await world.root.refusal('proveChannel', at('attic'))).code).toBe('host-key-changed')
@@ -155,7 +155,7 @@ describe('a service that has stopped', () => {
 describe('a run', () => {
   const input = { vmid: 108 }
 
-  test('clears a container’s lock over a proven channel, as planned, and audits the command', async () => {
+  test('clears a container’s lock over verified SSH access, as planned, and audits the command', async () => {
     await prove('attic')
     const { id, plan } = await world.start('guest-clear-lock', input)
     const act = { kind: 'shell', node: 'attic', command: 'pct unlock 108', by: 'ssh' }
@@ -201,7 +201,7 @@ describe('a run', () => {
     await eventually(async () => (await world.read(id)).pausedFor === 'person', 'the run to wait for a person')
   })
 
-  test('is planned by hand if a reading for its plan meets another host key', async () => {
+  test('is planned as a manual step if the host key differs while planning', async () => {
     await prove('attic')
     await world.simulator.event('ssh-host-key-renew', { node: 'attic' })
     const { plan } = await world.start('guest-clear-lock', input)
@@ -233,7 +233,7 @@ describe('a run', () => {
     expect(refused.steps[0]?.words).toContain("can't lock file '/run/lock/lxc/pve-config-108.lock' - got timeout")
   })
 
-  test('still asks a user if its plan was made before the channel was proven', async () => {
+  test('still asks a user if its plan was made before SSH access was verified', async () => {
     const { id } = await world.start('guest-clear-lock', input)
     await eventually(async () => (await world.read(id)).pausedFor === 'person', 'the run to wait for a person')
     await prove('attic')

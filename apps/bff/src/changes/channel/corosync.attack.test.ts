@@ -103,7 +103,7 @@ describe.each(['/bin/sh', '/bin/bash'])('under %s', (shell) => {
   })
 })
 
-test('the file is not replaced by a text that was cut, is empty or huge, or belongs to another file', () => {
+test('the file is not replaced by text that is truncated, empty, huge or from another file', () => {
   expect(send(next.slice(0, -20), { bytes: next.length }).status).toBe(1)
   expect(send('').status).toBe(126)
   expect(send(`${next}${'#\n'.repeat(20_000)}`).status).toBe(126)

@@ -31,8 +31,8 @@ const all: readonly ShellCommand[] = Object.values(samples).flat()
 /** The fixed prefixes of the accepted commands, as the script lists them. */
 const taken = [...dispatcherText.matchAll(/^ {2}'([^']+)'\*?\) /gm)].map((found) => found[1] ?? '')
 
-describe('the list', () => {
-  test('is the same in the script and in the commands of runs', () => {
+describe('the list of allowed commands', () => {
+  test('is the same in the dispatcher and in the runbooks', () => {
     expect(Object.keys(samples).toSorted()).toEqual([...shellCommandNames].toSorted())
     const beginnings = all.map((command) => {
       const line = commandWords(command).join(' ')
@@ -58,7 +58,7 @@ describe('the list', () => {
     },
   )
 
-  test('of services is the same there, too', () => {
+  test('has the same services on both sides', () => {
     for (const service of pveServices) expect(send({ name: 'service-state', service }).status).toBe(0)
     const inScript = /service\(\) \{\n {2}case \$1 in\n([\s\S]*?) {4}\*\)/.exec(dispatcherText)?.[1] ?? ''
     expect(new Set(inScript.match(/[a-z-]+/g))).toEqual(new Set(pveServices))

@@ -70,7 +70,7 @@ test('a confirmed change stays, also if it is confirmed twice or an old timer st
   expect([node.read(file), reloads()]).toEqual([wrong, 0])
 })
 
-test('a reboot does not end the wait: the timer is on disk, and finishes what it had begun', () => {
+test('a reboot does not cancel the rollback: the timer is on disk, and finishes what it started', () => {
   hold()
   node.write(file, wrong)
   // The power fails while the files are being restored.

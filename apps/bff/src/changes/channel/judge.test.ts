@@ -29,6 +29,6 @@ test('the output of a successful command is kept', () => {
   expect(judge(restart, end(0, 'active'))).toEqual({ kind: 'done', status: 0, words: 'active' })
 })
 
-test('there is always a text to show', () => {
+test('there is always a message to show', () => {
   expect(judge(unlock, end(1))).toMatchObject({ words: 'exit status 1', status: 1 })
 })

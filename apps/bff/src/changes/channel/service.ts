@@ -60,7 +60,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
   }
   async function get(cluster: Cluster, node: string): Promise<StoredChannel> {
     const channel = await find(cluster.record.id, node)
-    if (!channel) throw new AppError('channel-unknown', `The channel is not set up for ${node}.`)
+    if (!channel) throw new AppError('channel-unknown', `SSH access is not set up for ${node}.`)
     return channel
   }
   const targetOf = async ({ host, port, user, hostKey }: StoredChannel): Promise<SshTarget> => {
@@ -151,7 +151,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
       const channel = await get(cluster, node)
       // Only the key on screen can be confirmed. Either it has changed since, or none was shown.
       if (channel.seenHostKey !== fingerprint)
-        throw new AppError('host-key-changed', 'This is not the key that the server showed last. Look again.')
+        throw new AppError('host-key-changed', 'The host key has changed since it was shown. Check it again.')
       await store.save({ ...fresh(cluster.record.id, node, channel), hostKey: fingerprint, seenHostKey: fingerprint })
       await note(cluster, actor, { action: 'channel-host-key', detail: `${node} ${fingerprint}` })
       return read(cluster)
@@ -193,7 +193,7 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
       return ended.sent ? { kind: 'doubt', words: ended.message, status: null } : { kind: 'by-hand', status: null }
     },
     async ask(cluster, node, command) {
-      if (riskOf(command) !== 'read') throw new Error(`${command.name} is no question`)
+      if (riskOf(command) !== 'read') throw new Error(`${command.name} is not a read-only command`)
       const ended = await runListed(cluster, node, command)
       return ended instanceof SshFailure ? null : ended
     },

@@ -53,7 +53,7 @@ export async function lookAtHostKey(address: SshAddress): Promise<string> {
     if (error instanceof SshFailure && error.seen !== null) return error.seen
     throw error
   }
-  throw new SshFailure('unreachable', 'the server showed no key')
+  throw new SshFailure('unreachable', 'the server presented no host key')
 }
 
 /**
@@ -67,7 +67,7 @@ export async function openSsh(target: SshTarget, agent: ssh2.BaseAgent | null = 
   const client = new ssh2.Client()
   let seen: string | null = null
   await new Promise<void>((resolve, reject) => {
-    const timer = setTimeout(() => fail(new SshFailure('timeout', 'no sign-in within the time limit')), connectMs)
+    const timer = setTimeout(() => fail(new SshFailure('timeout', 'the sign-in timed out')), connectMs)
     function fail(failure: SshFailure) {
       clearTimeout(timer)
       client.destroy()
@@ -122,7 +122,7 @@ function openSocket({ host, port }: SshAddress): Promise<Socket> {
     const socket = connectSocket({ host, port, lookup: guardedLookup(isAllowedAddress) })
     const timer = setTimeout(() => {
       socket.destroy()
-      reject(new SshFailure('unreachable', 'no connection within the time limit'))
+      reject(new SshFailure('unreachable', 'the connection timed out'))
     }, connectMs)
     socket.once('error', (error) => {
       clearTimeout(timer)
@@ -141,7 +141,7 @@ function openSocket({ host, port }: SshAddress): Promise<Socket> {
 function failureOf(error: Error & { level?: string }, target: SshTarget, seen: string | null): SshFailure {
   const words = cleanText(error.message, 300)
   if (seen !== null && seen !== target.hostKey)
-    return new SshFailure('host-key-changed', 'the server shows another key', { seen })
+    return new SshFailure('host-key-changed', 'the server presented a different host key', { seen })
   if (error.level === 'client-authentication') return new SshFailure('key-refused', words)
   return new SshFailure('unreachable', words)
 }
@@ -149,7 +149,7 @@ function failureOf(error: Error & { level?: string }, target: SshTarget, seen: s
 function exec(client: Client, command: string, { input = null, timeoutMs = answerMs, env }: SshOptions) {
   return new Promise<SshEnd>((resolve, reject) => {
     const timer = setTimeout(() => fail('timeout', 'no answer within the time limit'), timeoutMs)
-    const hungUp = () => fail('lost', 'the connection broke off')
+    const hungUp = () => fail('lost', 'the connection was lost')
     client.once('close', hungUp)
     function done() {
       clearTimeout(timer)
@@ -170,7 +170,7 @@ function exec(client: Client, command: string, { input = null, timeoutMs = answe
         void collect(stream, () => fail('lost', 'it sent more than any command does')).then((end) => {
           done()
           if (end) resolve(end)
-          else reject(new SshFailure('lost', 'the connection broke off', { sent: true }))
+          else reject(new SshFailure('lost', 'the connection was lost', { sent: true }))
         })
         stream.end(input ?? '')
       })

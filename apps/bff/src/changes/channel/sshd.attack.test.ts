@@ -72,7 +72,7 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
     expect(node.read('/etc/pve/corosync.conf')).toBe(content)
   })
 
-  test('the proof holds: the listed commands work and everything else is refused', async () => {
+  test('verification passes: the allowed commands work and everything else is refused', async () => {
     const probes = await proveChannel(sshd.target)
     expect(probes.filter((probe) => !probe.ok)).toEqual([])
     const tried = probes.map((probe) => probe.what)
@@ -81,7 +81,7 @@ describe.runIf(sshdIsHere())('over a real sshd', () => {
     expect(new Set(node.calls())).toEqual(new Set(['systemctl is-active pveproxy', 'pvecm status']))
   })
 
-  describe('the proof fails', () => {
+  describe('verification fails', () => {
     const failing = async () =>
       (await proveChannel(sshd.target)).filter((probe) => !probe.ok).map((probe) => probe.what)
 

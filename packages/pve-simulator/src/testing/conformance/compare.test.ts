@@ -79,7 +79,7 @@ describe('answers', () => {
     expect(firstDifference(list, data([ended]), data([ended, running]))).toMatch(/row kind \+running task/)
   })
 
-  it('compare the texts of errors', () => {
+  it('compare the error messages', () => {
     const error = (errors: object): Reply => reply({ data: null, message: 'Parameter verification failed.\n', errors })
     expect(firstDifference(list, error({ a: 'too long' }), error({ a: 'too short' }))).toMatch(/errors.a/)
     expect(firstDifference(list, error({ a: 'x' }), error({ a: 'x', b: 'y' }))).toMatch(/errors.b/)

@@ -40,7 +40,7 @@ function count(inTable: number, outcomes: readonly Outcome[]): typeof total {
   return { inTable, compared, agreeing }
 }
 
-describe('the simulator answers as PVE did', () => {
+describe('the simulator responds as PVE did', () => {
   it.each(stories)('in the story %s', async (story) => {
     const recordings = readStory(story).filter(isInTable)
     const { outcomes, factsSet } = await replay(settingOf(story), recordings)

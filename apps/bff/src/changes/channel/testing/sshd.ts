@@ -14,8 +14,8 @@ import type { FakeNode } from './node.ts'
 export const sshdIsHere = (): boolean => {
   if (findProgram('sshd') !== null) return true
   if ((process.env['STEWARD_REQUIRE'] ?? '').split(',').includes('sshd'))
-    throw new Error('there is no sshd, and STEWARD_REQUIRE wants one: node tools/find-sshd.ts')
-  process.stdout.write('skipped: there is no sshd (node tools/find-sshd.ts gets one)\n')
+    throw new Error('sshd is missing, but STEWARD_REQUIRE requires it: node tools/find-sshd.ts')
+  process.stdout.write('skipped: sshd is missing (node tools/find-sshd.ts installs it)\n')
   return false
 }
 
