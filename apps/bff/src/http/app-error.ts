@@ -25,7 +25,10 @@ export class AppError extends Error {
     this.code = code
     this.fields = extra.fields
     this.says = extra.says
-    this.reason = extra.reason
+    const [name] = Object.keys(extra.fields ?? {})
+    // `bad-input` alone would not tell the user what to correct.
+    const firstField: ErrorBody['reason'] = name === undefined ? undefined : { key: 'field-invalid', params: { name } }
+    this.reason = extra.reason ?? (code === 'bad-input' ? firstField : undefined)
     this.pve = extra.pve
     this.node = extra.node
   }

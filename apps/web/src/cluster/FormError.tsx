@@ -11,7 +11,9 @@ export function FormError({ error }: { error: ApiError | null }) {
   if (!error) return null
   if (isBack) return <p className="text-sm text-ink-2">{t('serverBack')}</p>
   const said = error.body?.pve?.message
-  const fields = error.body?.reason ? [] : Object.entries(error.body?.fields ?? {})
+  // Every other reason already says what is wrong with the field.
+  const isExplained = error.body?.reason && error.body.reason.key !== 'field-invalid'
+  const fields = isExplained ? [] : Object.entries(error.body?.fields ?? {})
   return (
     <div className="flex gap-1.75 text-sm leading-[1.45] text-critical *:[svg]:mt-[0.25em]" role="alert">
       <Mark name="critical" />

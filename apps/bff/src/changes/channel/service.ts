@@ -151,7 +151,9 @@ export function createChannelService({ clock, store, audit, suggest }: Deps): Ch
       const channel = await get(cluster, node)
       // Only the key on screen can be confirmed. Either it has changed since, or none was shown.
       if (channel.seenHostKey !== fingerprint)
-        throw new AppError('host-key-changed', 'The host key has changed since it was shown. Check it again.')
+        throw new AppError('host-key-changed', 'The host key has changed since it was shown. Check it again.', {
+          reason: { key: 'host-key-outdated' },
+        })
       await store.save({ ...fresh(cluster.record.id, node, channel), hostKey: fingerprint, seenHostKey: fingerprint })
       await note(cluster, actor, { action: 'channel-host-key', detail: `${node} ${fingerprint}` })
       return read(cluster)

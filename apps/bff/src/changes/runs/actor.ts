@@ -31,7 +31,9 @@ export const tokenActor = ({ token, ...access }: TokenAccess): Actor => ({
   kind: 'token',
   auth: { kind: 'token', token },
   elsewhere() {
-    throw new AppError('forbidden', 'An API token is valid in one cluster, and this change needs two.')
+    throw new AppError('forbidden', 'An API token is valid in one cluster, and this change needs two.', {
+      reason: { key: 'token-one-cluster' },
+    })
   },
 })
 

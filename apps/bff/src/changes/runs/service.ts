@@ -150,7 +150,9 @@ export function createRunService(deps: Deps): RunService {
   async function assertMayDecide(actor: Actor, record: RunRecord, what: Decision): Promise<void> {
     if (!mayDecide(record, actor, what)) throw tooLate()
     if (record.user !== actor.user && !(await hasNow(actor, needsOf(record))))
-      throw new AppError('forbidden', `You lack the permissions in PVE that R-${record.id} needs.`)
+      throw new AppError('forbidden', `You lack the permissions in PVE that R-${record.id} needs.`, {
+        reason: { key: 'run-permissions' },
+      })
   }
 
   const logDecision = (actor: Actor, id: number, what: Decision) =>
@@ -212,7 +214,8 @@ export function createRunService(deps: Deps): RunService {
       if (forecast !== undefined) refuseOtherForm(made, forecast)
       await onPlanned?.()
       // If the run was cancelled while this plan was made, this part has not been cancelled yet.
-      if (executor.live(parent)?.cancelling) throw new AppError('run-blocked', 'The parent run was cancelled.')
+      if (executor.live(parent)?.cancelling)
+        throw new AppError('run-blocked', 'The parent run was cancelled.', { reason: { key: 'parent-cancelled' } })
       return begin(actor, made, { key, parent })
     },
     async scheduleCleanUp(actor, { at, follows, ...wanted }) {

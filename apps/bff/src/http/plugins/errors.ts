@@ -3,6 +3,7 @@ import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from
 import { hasZodFastifySchemaValidationErrors } from 'fastify-type-provider-zod'
 import { DataError, errorCode, explainFileError } from '../../data/store/file-errors.ts'
 import { AppError, TooManyAttempts, toAppError } from '../app-error.ts'
+import { reasonForIssue } from '../invalid-field.ts'
 
 /** Turns every error into a reply. Unknown errors become `internal`: their details stay in the log. */
 export function installErrors(
@@ -59,17 +60,24 @@ export function toKnown(error: FastifyError, request: FastifyRequest): AppError 
   const known = toAppError(error)
   if (known) return known
   if (hasZodFastifySchemaValidationErrors(error)) {
-    const fields = Object.fromEntries(
-      error.validation.map((issue) => [
-        issue.instancePath.split('/').filter(Boolean).join('.') || 'body',
-        issue.message ?? 'invalid',
-      ]),
-    )
-    return new AppError('bad-input', 'The request has a value that cannot be used.', { fields })
+    const issues = error.validation.map(({ instancePath, keyword, message, params }) => ({
+      ...params,
+      path: instancePath.split('/').filter(Boolean).join('.') || 'body',
+      code: keyword,
+      message,
+    }))
+    const fields = Object.fromEntries(issues.map(({ path, message }) => [path, message ?? 'invalid']))
+    const [first] = issues
+    return new AppError('bad-input', 'The request has an invalid value.', {
+      fields,
+      reason: first && reasonForIssue(first),
+    })
   }
   if (error.statusCode === 429) return new TooManyAttempts()
   if (error.statusCode !== undefined && error.statusCode >= 400 && error.statusCode < 500)
-    return new AppError('bad-input', error.message, error.statusCode === 413 ? { reason: { key: 'too-large' } } : {})
+    return new AppError('bad-input', error.message, {
+      reason: { key: error.statusCode === 413 ? 'too-large' : 'request-malformed' },
+    })
   request.log.error({ err: error, route: request.routeOptions.url }, 'a request failed unexpectedly')
   return new AppError('internal', 'Something went wrong inside Steward. The log has the details under this request id.')
 }

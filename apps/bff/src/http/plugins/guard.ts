@@ -20,11 +20,14 @@ export function installGuard(app: FastifyInstance, config: Config, isCertified: 
   const behindProxy = config.tls.mode === 'off' && !isLoopback(config.host)
   app.addHook('onRequest', async (request) => {
     if (behindProxy && !isTrusted(config, request.socket.remoteAddress))
-      throw new AppError('origin-refused', 'Without TLS Steward only talks to its trusted proxy.')
+      throw new AppError('origin-refused', 'Without TLS, Steward only accepts requests from its trusted proxy.', {
+        reason: { key: 'proxy-only' },
+      })
     if (!isVouched(config, request) && !isOwn(request.host))
       throw new AppError(
         'origin-refused',
         'Steward does not know this host name as its own. Add it to STEWARD_NAMES, or use the IP address.',
+        { reason: { key: 'host-unknown' } },
       )
     // The method decides, not the address: "/%61pi/…" finds the same route.
     const writes = request.method !== 'GET' && request.method !== 'HEAD'
@@ -32,7 +35,9 @@ export function installGuard(app: FastifyInstance, config: Config, isCertified: 
     const streams = request.routeOptions.url === routes.live.path || request.headers.upgrade !== undefined
     // A browser never adds a PVE token by itself, so that header needs a preflight just as ours does.
     if (writes && request.headers[ownHeader] === undefined && apiTokenOf(request) === null)
-      throw new AppError('origin-refused', `Writes need the header ${ownHeader}.`)
+      throw new AppError('origin-refused', `Writes need the header ${ownHeader}.`, {
+        reason: { key: 'header-missing' },
+      })
     if (writes || streams) checkOrigin(request)
   })
 }

@@ -91,7 +91,10 @@ export function installBackupRoute(
   app.get<{ Params: { id: string } }>(backupPath(':id'), (request, reply) => {
     requestAuth.requireAllSettings(request)
     const file = backups.find(request.params.id)
-    if (file === null) throw new AppError('not-found', 'This backup was fetched already. Make another one.')
+    if (file === null)
+      throw new AppError('not-found', 'This backup has already been downloaded. Create another one.', {
+        reason: { key: 'backup-downloaded' },
+      })
     const stream = createReadStream(file)
     stream.once('close', () => rmSync(file, { force: true }))
     return reply

@@ -69,7 +69,9 @@ export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Hand
       const { cluster, user } = requestAuth.ticket(request, params.cluster)
       // Requires the right to restart the node's services. A wrong confirmation blocks one of the node's workers.
       if (!may(cluster.userAccess.get(user)?.rights ?? {}, `/nodes/${params.node}`, 'Sys.Modify'))
-        throw new AppError('forbidden', `This needs the right Sys.Modify on /nodes/${params.node}.`)
+        throw new AppError('forbidden', `This needs the permission Sys.Modify on /nodes/${params.node}.`, {
+          reason: { key: 'permission-missing', params: { privilege: 'Sys.Modify', path: `/nodes/${params.node}` } },
+        })
       cluster.guard.forget(params.node)
       cluster.transport.reopen(params.node, true)
       return { ok: true }
@@ -127,7 +129,9 @@ export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
   app.get<{ Params: { cluster: string } }>(routes.live.path, (request, reply) => {
     const { session, cluster, clusterView } = deps.requestAuth.clusterView(request, request.params.cluster)
     if (deps.hub.isFull(session.idHash))
-      throw new AppError('too-many-requests', 'This session has too many live streams open. Close some pages.')
+      throw new AppError('too-many-requests', 'This session has too many live streams open. Close some pages.', {
+        reason: { key: 'too-many-streams' },
+      })
     const user = session.holders.get(cluster.record.id)?.user
     const gzip = mayCompress(request)
     reply.hijack()
@@ -187,7 +191,9 @@ function plainQuery(query: Record<string, unknown>): Record<string, string> {
   return Object.fromEntries(
     Object.entries(query).map(([key, value]) => {
       if (typeof value !== 'string')
-        throw new AppError('bad-input', `The parameter "${key.slice(0, 40)}" may occur once.`)
+        throw new AppError('bad-input', `The parameter "${key.slice(0, 40)}" may occur only once.`, {
+          fields: { [key.slice(0, 40)]: 'repeated' },
+        })
       return [key, value]
     }),
   )

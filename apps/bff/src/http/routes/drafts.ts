@@ -21,7 +21,8 @@ export function draftHandlers({ requestAuth, clock, drafts }: Deps): Pick<Handle
     listDrafts: ({ params }, { request }) => drafts.list(ownerOf(request, params.cluster)),
     async readDraft({ params }, { request }) {
       const draft = await drafts.find(ownerOf(request, params.cluster), params.draft)
-      if (!draft) throw new AppError('not-found', 'There is no such draft, or it has expired.')
+      if (!draft)
+        throw new AppError('not-found', 'There is no such draft, or it has expired.', { reason: { key: 'draft-gone' } })
       return draft
     },
     async saveDraft({ params, body }, { request }) {

@@ -35,7 +35,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     const actor = requestAuth.requireSettings(request, cluster)
     const { clusterView } = requestAuth.clusterView(request, cluster)
     const held = clusterView.diagnosis.findings().get(id)
-    if (!held) throw new AppError('not-found', 'This finding is not there any more.')
+    if (!held) throw new AppError('not-found', 'This problem no longer exists.', { reason: { key: 'problem-gone' } })
     const { action, detail, ...values } = change(held, actor.user)
     await clusterView.diagnosis.change(id, values)
     clusterView.refresh()

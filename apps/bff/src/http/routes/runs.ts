@@ -131,7 +131,9 @@ export function runHandlers({
     startRun: async ({ params, body: { root, ...body } }, { request }) => {
       const actor = await actorOf(request, params.cluster)
       if (root && actor.kind === 'token')
-        throw new AppError('forbidden', 'An API token only has its own permissions. Omit the password of root@pam.')
+        throw new AppError('forbidden', 'An API token only has its own permissions. Omit the password of root@pam.', {
+          reason: { key: 'token-no-root' },
+        })
       const auth = root && (await signInAsRoot(actor, root, body.runbook))
       return runs.start(actor, { ...body, ...(auth && { root: auth }) })
     },

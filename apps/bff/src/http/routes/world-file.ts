@@ -11,8 +11,12 @@ export const worldFileHandlers = ({ requestAuth, clock }: Deps): Pick<Handlers, 
     // Configurations are shown only to people with their own ticket.
     requestAuth.ticket(request, params.cluster)
     const { view, poller } = requestAuth.clusterView(request, params.cluster).clusterView
-    if (view.access.key !== 'all') throw new AppError('pve-refused', 'This needs PVEAuditor on / of the cluster.')
-    if (poller.readAt() === null) throw new AppError('pve-away', 'This cluster has not been read yet.')
+    if (view.access.key !== 'all')
+      throw new AppError('pve-refused', 'This needs PVEAuditor on / of the cluster.', {
+        reason: { key: 'auditor-needed' },
+      })
+    if (poller.readAt() === null)
+      throw new AppError('pve-away', 'This cluster has not been read yet.', { reason: { key: 'not-read-yet' } })
     return writeWorld(poller, seconds(clock)).file
   },
 })

@@ -50,7 +50,9 @@ function read(body: string): z.infer<typeof Sent> {
   try {
     return Sent.parse(JSON.parse(body))
   } catch {
-    throw new AppError('bad-input', 'This is not a notification as Steward has asked PVE for it.')
+    throw new AppError('bad-input', 'The notification does not have the format that Steward configured in PVE.', {
+      reason: { key: 'request-malformed' },
+    })
   }
 }
 

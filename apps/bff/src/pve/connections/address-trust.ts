@@ -106,6 +106,7 @@ async function signInAsRoot(
     throw new AppError(
       'second-factor-refused',
       'This account has a second factor: enter the current six digits or a recovery key too.',
+      { reason: { key: 'second-factor-needed' } },
     )
   return cluster.api(result.auth)
 }

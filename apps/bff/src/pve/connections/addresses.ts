@@ -36,7 +36,9 @@ export const connectedAs = (registry: Registry, fingerprint: string) =>
 export function refuseKnown(registry: Registry, fingerprint: string) {
   const known = connectedAs(registry, fingerprint)
   if (known)
-    throw new AppError('cluster-known', `This node belongs to "${known.record.name}", which is already connected.`)
+    throw new AppError('cluster-known', `This node belongs to "${known.record.name}", which is already connected.`, {
+      reason: { key: 'cluster-known-as', params: { name: known.record.name } },
+    })
 }
 
 /** Two clusters with the same name could not be distinguished where the password is typed. */

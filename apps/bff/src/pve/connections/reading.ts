@@ -156,6 +156,7 @@ async function signInAdmin(cluster: Cluster, { username, realm, password, otp }:
       throw new AppError(
         'second-factor-refused',
         'This account has a second factor: enter the current six digits or a recovery key too.',
+        { reason: { key: 'second-factor-needed' } },
       )
     return result
   } catch (error) {

@@ -262,7 +262,7 @@ export function createDiagnosis({ cluster, clock, log, remembered, own }: Deps):
     },
     async change(id, change) {
       const held = life.rows.get(id)
-      if (!held) throw new AppError('not-found', 'This finding is not there any more.')
+      if (!held) throw new AppError('not-found', 'This problem no longer exists.', { reason: { key: 'problem-gone' } })
       const row = { ...held, ...change }
       life = { ...life, rows: new Map(life.rows).set(id, row) }
       await store?.save(cluster, [row], [])

@@ -53,7 +53,9 @@ export function createConsoles(clock: Clock): Consoles {
       for (const [id, { untilMs }] of offered) if (untilMs < clock.monotonic()) offered.delete(id)
       const waiting = [...offered.values()].filter((one) => one.session === session)
       if ((shown.get(session)?.size ?? 0) + waiting.length >= perSession)
-        throw new AppError('too-many-requests', `At most ${perSession} consoles can be open at a time. Close one.`)
+        throw new AppError('too-many-requests', `At most ${perSession} consoles can be open at a time. Close one.`, {
+          reason: { key: 'too-many-consoles', params: { max: perSession } },
+        })
       const { node } = subject
       const { password, ...offer } = await (asked.isText ? askForText(asked) : askForScreen(asked))
       const path = subject.kind === 'node' ? `/nodes/${node}` : `/nodes/${node}/${subject.kind}/${subject.vmid}`

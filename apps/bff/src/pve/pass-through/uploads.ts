@@ -112,7 +112,9 @@ export function createUploads({ clock, audit }: { clock: Clock; audit: AuditLog 
       const { cluster, user } = actor
       const open = [...all.values()].filter(({ upload }) => !isOver(upload))
       if (open.length >= inAll || open.filter((one) => one.user === user).length >= perPerson)
-        throw new AppError('too-many-requests', 'Other files are being uploaded. Wait until they have arrived.')
+        throw new AppError('too-many-requests', 'Other files are being uploaded. Wait until they have arrived.', {
+          reason: { key: 'too-many-uploads' },
+        })
       if (cluster.freeze) throw new AppError('frozen', 'All changes to this cluster are paused.')
       const name = uploadName(wish.name)
       await checkPlace(actor, { ...wish, name })
@@ -238,7 +240,12 @@ async function checkPlace(actor: Actor, { node, storage, content, name, bytes }:
   const free = seen.free ?? (await readUsage(cluster.api(auth), node)).get(storage)?.free ?? null
   if (free !== null && free < bytes) throw refused('storage', say('upload.full', { storage }))
   if (!hasPrivilege(actor, { path: `/storage/${storage}`, privilege: 'Datastore.AllocateTemplate' }))
-    throw new AppError('forbidden', `This needs the right Datastore.AllocateTemplate on /storage/${storage}.`)
+    throw new AppError('forbidden', `This needs the permission Datastore.AllocateTemplate on /storage/${storage}.`, {
+      reason: {
+        key: 'permission-missing',
+        params: { privilege: 'Datastore.AllocateTemplate', path: `/storage/${storage}` },
+      },
+    })
 }
 
 /** The node itself if it answers: any other node would copy the file there by SSH. */

@@ -30,6 +30,53 @@ test('a change that is scheduled eight days ahead is refused with its reason', a
   })
 })
 
+test.each([
+  [{ id: 'x' }, { key: 'field-missing', params: { name: 'reason' } }],
+  [
+    { id: 'x', reason: '' },
+    { key: 'field-missing', params: { name: 'reason' } },
+  ],
+  [
+    { id: 'x', reason: 'x'.repeat(501) },
+    { key: 'field-too-long', params: { name: 'reason', max: 500 } },
+  ],
+  [
+    { id: 7, reason: 'x' },
+    { key: 'field-invalid', params: { name: 'id' } },
+  ],
+])('a body that violates its schema is refused with a reason that names the field (%#)', async (body, reason) => {
+  const refusal = await world.root.refusal('markFinding', { params, body: body as { id: string; reason: string } })
+  expect(refusal).toMatchObject({ code: 'bad-input', reason })
+})
+
+test.each([
+  ['changes?days=32', { key: 'field-too-large', params: { name: 'days', max: 31 } }],
+  ['changes?days=0', { key: 'field-too-small', params: { name: 'days', min: 1 } }],
+  ['versions?group=pets', { key: 'field-choice', params: { name: 'group' } }],
+  ['pve/pools?colour=red', { key: 'field-invalid', params: { name: 'colour' } }],
+])('the query of %s is refused with a reason that names the parameter', async (path, reason) => {
+  expect(JSON.parse((await world.root.get(`/api/clusters/${cluster}/${path}`)).text).reason).toEqual(reason)
+})
+
+test('an invalid input of a runbook is refused with a reason that names the field', async () => {
+  const body = { runbook: 'guest-power', input: { vmid: 100, action: 'explode' } }
+  expect((await world.root.refusal('planRun', { params, body })).reason).toEqual({
+    key: 'field-choice',
+    params: { name: 'action' },
+  })
+})
+
+test('a body that is not JSON is refused with a reason', async () => {
+  const headers = { 'x-steward': 'used', 'content-type': 'application/json' }
+  const response = await world.steward.app.inject({
+    method: 'POST',
+    url: '/api/session/sign-in',
+    headers,
+    payload: '{',
+  })
+  expect(response.json()).toMatchObject({ code: 'bad-input', reason: { key: 'request-malformed' } })
+})
+
 test('twenty sign-ins from one address within a minute all succeed', async () => {
   const office = world.steward.browser()
   for (let count = 0; count < 20; count += 1) expect(await office.signIn(cluster)).toMatchObject({ kind: 'signed-in' })

@@ -106,7 +106,9 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
       const identity = token.split('=')[0] ?? ''
       const { id } = cluster.record
       if (!isBoardToken(identity))
-        throw new AppError('token-refused', 'A board takes a token that was made with the lines above.')
+        throw new AppError('token-refused', 'A board only accepts a token that was created with the commands shown.', {
+          reason: { key: 'board-token-foreign' },
+        })
       const rights = await cluster
         .api({ kind: 'token', token })
         .call('accessPermissions', {})
@@ -120,7 +122,9 @@ export async function createBoardTokens({ clock, registry, store }: Deps): Promi
         })
       const { excess } = compare(rights.data, guestsOf(board).get(id) ?? [])
       if (excess.length > 0)
-        throw new AppError('token-refused', `This token may do more than the board needs: ${excess.join(', ')}`)
+        throw new AppError('token-refused', `This token may do more than the board needs: ${excess.join(', ')}`, {
+          reason: { key: 'board-token-excess', params: { excess: excess.join(', ') } },
+        })
       await save({ board: board.id, cluster: id, identity, token })
       newIds.delete(`${board.id} ${id}`)
       return identity

@@ -197,7 +197,9 @@ export function createDevices({ store, clock, seal, onRollback }: Deps): Devices
     const now = seconds(clock)
     const device = (await store.devices()).find((one) => one.board === null && one.code === typed)
     if (!device || now - device.createdAt > waitsSec)
-      throw new AppError('not-found', 'No device shows this code. Open /board there again.')
+      throw new AppError('not-found', 'No device shows this code. Open /board there again.', {
+        reason: { key: 'device-code-unknown' },
+      })
     const approved = { ...device, name, board }
     await store.saveDevice(approved)
     return approved

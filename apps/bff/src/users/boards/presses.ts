@@ -62,7 +62,8 @@ export function createPresses({ clock, log, tokens, service, runs, live, seen }:
 
   async function startOne({ board, key, address }: Asked, cluster: string, input: { vmid: number; action: string }) {
     const actor = await tokens.actorOf(board, { cluster, address })
-    if (!actor) throw new AppError('forbidden', 'This board has no token for the cluster.')
+    if (!actor)
+      throw new AppError('forbidden', 'This board has no token for the cluster.', { reason: { key: 'board-no-token' } })
     const wanted = { runbook: 'guest-power', input }
     const plan = await service.plan(actor, wanted)
     // HA ends a shutdown with a stop, whose consequences a person at a tablet cannot judge.

@@ -73,6 +73,7 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
     throw new AppError(
       'signed-out',
       'This cluster is read with each user’s own sign-in; scripts need a cluster with a reading token.',
+      { reason: { key: 'token-unsupported' } },
     )
   }
 
@@ -86,7 +87,10 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
       if (token === null) return null
       // PVE decodes percent escapes first, so it could see another token id in such a header than Steward does.
       const user = /^([^%]+@[\w.-]+![\w.-]+)=[^%=]+$/.exec(token)?.[1]
-      if (user === undefined) throw new AppError('signed-out', 'Write the token as user@realm!name=secret, unescaped.')
+      if (user === undefined)
+        throw new AppError('signed-out', 'Write the token as user@realm!name=secret, unescaped.', {
+          reason: { key: 'token-invalid' },
+        })
       const access = await accessFor(cluster, token)
       const clusterView = viewFor(cluster, access)
       await cluster.setUserAccess({ ...access, user }, false)
@@ -96,5 +100,5 @@ export function createScriptTokens(clock: Clock): ScriptTokens {
 }
 
 function refuse(): never {
-  throw new AppError('signed-out', 'PVE does not accept this token.')
+  throw new AppError('signed-out', 'PVE does not accept this token.', { reason: { key: 'token-invalid' } })
 }

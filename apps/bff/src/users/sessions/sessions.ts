@@ -177,7 +177,9 @@ export async function createSessions(deps: {
     async open(holder, previous, place) {
       await api.expire()
       if (sessions.size >= sessionLimits.total)
-        throw new AppError('too-many-sessions', 'Too many people are signed in at once. Try again later.')
+        throw new AppError('too-many-sessions', 'Too many people are signed in at once. Try again later.', {
+          reason: { key: 'sessions-full' },
+        })
       const id = randomBytes(32).toString('base64url')
       const now = clock.now()
       const session: LiveSession = {

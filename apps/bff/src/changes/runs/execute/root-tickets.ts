@@ -44,7 +44,9 @@ export function createRootTickets(clock: Clock): RootTickets {
         throw new AppError('sign-in-refused', 'PVE did not accept this password of root@pam.')
       })
       if (result.kind === 'tfa')
-        throw new AppError('second-factor-refused', 'root@pam has a second factor: give its code too.')
+        throw new AppError('second-factor-refused', 'root@pam has a second factor: give its code too.', {
+          reason: { key: 'second-factor-needed' },
+        })
       guessing.accepted(account, address)
       return result.auth
     },

@@ -147,7 +147,9 @@ export function createRunExecutor(deps: ExecutorDeps): RunExecutor {
     const node = error instanceof PveAway ? error.node : null
     const row = node === null ? null : deps.findCluster(cluster)?.clusterView(user)?.poller.picture().nodes.get(node)
     if (row?.state === 'offline' || row?.state === 'cut-off')
-      throw new AppError('run-blocked', `${row.name} is offline.`)
+      throw new AppError('run-blocked', `${row.name} is offline.`, {
+        reason: { key: 'node-offline', params: { node: row.name } },
+      })
     throw error
   }
 

@@ -12,7 +12,10 @@ export async function refuseOverride(actor: Actor): Promise<void> {
     (await hasNow(actor, [need]).catch((error: unknown) => {
       throw asTrouble(error)
     }))
-  if (!isAllowed) throw new AppError('forbidden', 'Only a signed-in user with Sys.Modify on / can override a block.')
+  if (!isAllowed)
+    throw new AppError('forbidden', 'Only a signed-in user with Sys.Modify on / can override a block.', {
+      reason: { key: 'override-forbidden' },
+    })
 }
 
 /** The keys of all blocks that were overridden. */

@@ -22,6 +22,7 @@ import {
 import type { Moment, RunStore } from '../../../data/store/tables/runs.ts'
 import type { VersionStore } from '../../../data/store/tables/versions.ts'
 import { AppError } from '../../../http/app-error.ts'
+import { reasonForIssue } from '../../../http/invalid-field.ts'
 import { isOfPresent } from '../../../pve/clusters/guest-identities.ts'
 import type { Clock } from '../../../runtime/clock.ts'
 import { may } from '../../../users/access/visibility.ts'
@@ -302,5 +303,7 @@ function parse(schema: Runbook['input'], input: unknown): unknown {
       return [name || 'input', says[name] ? inEnglish(says[name]) : message]
     }),
   )
-  throw new AppError('bad-input', 'The run was asked for with values that cannot be used.', { fields, says })
+  const [first] = parsed.error.issues
+  const reason = first && reasonForIssue({ ...first, path: first.path.map(String).join('.') || 'input' })
+  throw new AppError('bad-input', 'The input of the runbook has an invalid value.', { fields, says, reason })
 }

@@ -187,7 +187,9 @@ export function createHangGuard(deps: Deps): HangGuard {
       const queue = queues.get(call.node) ?? new PQueue({ concurrency: 1 })
       queues.set(call.node, queue)
       if (!call.own && queue.sizeBy({ priority: 0 }) >= maxWaiting)
-        throw new AppError('too-many-requests', `Several slow calls to ${call.node} are already waiting.`)
+        throw new AppError('too-many-requests', `Several slow calls to ${call.node} are already waiting.`, {
+          reason: { key: 'node-slow', params: { node: call.node } },
+        })
       // A call that waited behind one that hung is judged again in its turn.
       return queue.add(() => attempt(call), { priority: call.own ? 1 : 0 })
     },
