@@ -53,7 +53,7 @@ test('every button and page that the guide names in italics exists in the app', 
 test('every source file that the documents name exists', () => {
   const missing = documents.flatMap((from) =>
     [...read(from).matchAll(/`([\w/][\w./-]*\.(?:tsx?|sh|mjs|css))`/g)]
-      .filter(([, named = '']) => !code.some((file) => `/${file}`.endsWith(`/${named}`)))
+      .filter(([, named = '']) => !named.startsWith('/api/') && !code.some((file) => `/${file}`.endsWith(`/${named}`)))
       .map(([, named]) => `${from}: ${named}`),
   )
   expect(missing).toEqual([])

@@ -1,6 +1,7 @@
 import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, sep } from 'node:path'
-import { errorCodes, passThrough, routes } from '@steward/contracts'
+import { errorCodes, passThrough } from '@steward/contracts'
+import { listEndpoints, type RouteAccess } from '@steward/contracts/schemas'
 import { calls, innerChecks, versionDifferences } from '@steward/pve-client'
 import { joinDispatcher } from './generate/dispatcher.ts'
 import { code, page, table } from './generate/markdown.ts'
@@ -13,6 +14,16 @@ import { runbookInputs } from './generate/runbook-inputs.ts'
  */
 const root = join(import.meta.dirname, '..')
 
+const accessLabels: Record<RouteAccess, string> = {
+  public: 'anyone',
+  session: 'session',
+  token: 'API token or session',
+  admin: 'administrator’s session',
+  board: 'board device',
+  embed: 'embed key',
+  webhook: 'PVE’s notification key',
+}
+
 const pages: Record<string, string> = {
   'errors.md': page(
     'Error codes',
@@ -24,11 +35,11 @@ const pages: Record<string, string> = {
   ),
   'endpoints.md': page(
     'Endpoints',
-    'Writes need the header `x-steward` and the own origin. Everything but the session and set-up routes needs a session.',
+    'Requests other than GET must not come from another site, and need the header `x-steward` unless they have an API token. An administrator has Sys.Modify on `/`; during the initial setup, the setup code is enough. See [API](../api.md).',
     `${table(
-      ['Name', 'Method', 'Path'],
-      Object.entries(routes).map(([name, route]) => [name, route.method, code(route.path)]),
-    )}\n\n## Passed on to PVE\n\n\`GET /api/clusters/:cluster/pve/…\` with the person’s own ticket.\n\n${table(
+      ['Name', 'Method', 'Path', 'Access', 'Summary'],
+      listEndpoints().map((one) => [one.name, one.method, code(one.path), accessLabels[one.access], one.summary]),
+    )}\n\n## Passed on to PVE\n\n\`GET /api/clusters/:cluster/pve/…\` with the user’s own ticket.\n\n${table(
       ['Name', 'Path'],
       Object.entries(passThrough).map(([name, entry]) => [name, code(entry.path)]),
     )}`,

@@ -2,3 +2,5 @@
 export const shortestBackupPassword = 8
 
 export const backupPath = (id: string) => `/api/about/backups/${id}`
+
+export const openApiPath = '/api/openapi.json'

@@ -156,6 +156,7 @@ export const routes = {
 } as const satisfies Record<string, { method: 'GET' | 'POST' | 'PUT' | 'DELETE'; path: `/api/${string}` }>
 
 export type RouteName = keyof typeof routes
+export const isRouteName = (name: string): name is RouteName => name in routes
 
 /** The header that carries the key of an embedded board, which has no cookie. */
 export const boardKeyHeader = 'x-board-key'

@@ -13,6 +13,7 @@ import { openDatabase } from '../data/store/database.ts'
 import { openSeal } from '../data/store/seal.ts'
 import { openCertificate } from '../http/certificate/service.ts'
 import { createLog } from '../runtime/log.ts'
+import { checkResponse } from './check-response.ts'
 import { testClock, type TestClock } from './clock.ts'
 import { servers } from './time.ts'
 
@@ -116,6 +117,7 @@ function createBrowser(steward: Steward, initialCookie: string): Browser {
       headers: { 'x-steward': 'used', cookie: cookieHeader() },
       ...(args.body === undefined ? {} : { payload: args.body }),
     })
+    checkResponse(route.method, path, response)
     for (const { name: cookie, value } of response.cookies) {
       if (value === '') jar.delete(cookie)
       else jar.set(cookie, value)
@@ -141,6 +143,7 @@ function createBrowser(steward: Steward, initialCookie: string): Browser {
         remoteAddress,
         headers: { cookie: cookieHeader() },
       })
+      checkResponse('GET', url, response)
       return { status: response.statusCode, text: response.body }
     },
     signIn(cluster, username = 'root@pam', password = 'steward-demo') {

@@ -1,4 +1,12 @@
-import { boardKeyHeader, byItself, type ErrorBody, type ErrorCode, type RouteName, routes } from '@steward/contracts'
+import {
+  boardKeyHeader,
+  byItself,
+  type ErrorBody,
+  type ErrorCode,
+  isRouteName,
+  type RouteName,
+  routes,
+} from '@steward/contracts'
 import type { CallArgs, Reply } from '@steward/contracts/schemas'
 import { ownPath } from './own-path.ts'
 
@@ -133,8 +141,6 @@ type Caller<N extends RouteName> =
     ? (args?: CallArgs<N>, signal?: AbortSignal) => Promise<Reply<N>>
     : (args: CallArgs<N>, signal?: AbortSignal) => Promise<Reply<N>>
 type Api = { readonly [N in RouteName]: Caller<N> }
-
-const isRouteName = (name: string): name is RouteName => name in routes
 
 // The array overload of fromEntries is untyped, and so the table needs no assertion: its keys are those of `routes`.
 const callers = Object.keys(routes)

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 
 export const GuestBackup = z.object({
+  vmid: z.int().describe("The guest's current VMID."),
   volid: z.string(),
   storage: z.string(),
   node: z.string().describe('A node with access to the storage.'),

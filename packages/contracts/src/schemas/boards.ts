@@ -13,7 +13,7 @@ const origin = z
   .max(200)
   .regex(/^https?:\/\/(\[[0-9a-f:]+\]|[a-z0-9]([a-z0-9.-]*[a-z0-9])?)(:[1-9]\d{0,4})?$/)
 
-const embedParams = z.object({ embed: z.string().regex(/^[0-9a-f]{24}$/) })
+export const embedParams = z.object({ embed: z.string().regex(/^[0-9a-f]{24}$/) })
 const boardParams = z.object({ board: madeId })
 const moment = z.int().min(0)
 

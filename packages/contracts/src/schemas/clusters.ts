@@ -153,6 +153,7 @@ export const clusters = {
     summary: 'Follow changes as server-sent events',
     access: 'session',
     params: cluster,
+    mediaType: 'text/event-stream',
     response: (r) => r.LiveMessage,
   },
 } as const satisfies Routes

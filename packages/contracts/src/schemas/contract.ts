@@ -27,6 +27,7 @@ export const routeAreas = {
   connections,
   server,
 }
+export type RouteArea = keyof typeof routeAreas
 
 /** The request and response of each route. The keys are those of `routes`; a missing one does not compile. */
 export const contract = {

@@ -3,7 +3,8 @@ import type { RouteName } from '../index.ts'
 import type * as replies from '../replies/index.ts'
 
 /**
- * Who may call a route. Handlers enforce it; this only describes them, and a test compares the two.
+ * Who may call a route. The server discards an API token unless the route declares `token`. Handlers check sessions and
+ * permissions themselves, and a test compares their refusals with this declaration.
  *
  * - `public`: anyone.
  * - `session`: a signed-in user.
@@ -11,8 +12,9 @@ import type * as replies from '../replies/index.ts'
  * - `admin`: a signed-in user with Sys.Modify on `/`.
  * - `board`: a board device, by its cookie.
  * - `embed`: an embedded board, by its key.
+ * - `webhook`: a PVE node, by the key in its notification target.
  */
-export type RouteAccess = 'public' | 'session' | 'token' | 'admin' | 'board' | 'embed'
+export type RouteAccess = 'public' | 'session' | 'token' | 'admin' | 'board' | 'embed' | 'webhook'
 
 export type RouteSchema = {
   /** One line for the API reference. */
@@ -21,6 +23,12 @@ export type RouteSchema = {
   params?: z.ZodObject
   query?: z.ZodObject
   body?: z.ZodObject
+  /** The media type of a body that the handler reads itself. */
+  rawBody?: string
+  /** The media type of the response, if it is not JSON. */
+  mediaType?: string
+  /** The HTTP statuses with which `response` is sent. Default: 200. */
+  statuses?: readonly number[]
   /**
    * Builds the schema of the response from the shared ones. This is a function because only the OpenAPI document needs
    * the result: the server sends its responses unchecked, and would otherwise keep all their schemas in memory.

@@ -60,6 +60,7 @@ export const forms = {
     summary: 'Send the content of an announced upload',
     access: 'session',
     params: uploadParams,
+    rawBody: 'application/octet-stream',
     response: (r) => r.Upload,
   },
   readUpload: {

@@ -1,2 +1,3 @@
 export * from './contract.ts'
+export * from './endpoints.ts'
 export type { RouteAccess, RouteSchema } from './fields.ts'

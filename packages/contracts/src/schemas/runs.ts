@@ -14,7 +14,7 @@ const override = z
 export const runs = {
   listRunbooks: {
     summary: 'List the IDs of the runbooks that the user’s permissions allow',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: () => z.array(z.string()),
   },
@@ -42,27 +42,27 @@ export const runs = {
   },
   listRuns: {
     summary: 'List active and recent runs',
-    access: 'session',
+    access: 'token',
     params: cluster,
     response: (r) => z.array(r.RunRow),
   },
   planRun: {
     summary: 'Plan a change without sending anything',
-    access: 'session',
+    access: 'token',
     params: cluster,
     body: wanted.extend({ override }),
     response: (r) => r.RunPlan,
   },
   exportRun: {
     summary: 'Export a plan as a script or playbook',
-    access: 'session',
+    access: 'token',
     params: cluster,
     body: wanted.extend({ form: z.enum(['shell', 'curl', 'ansible', 'terraform', 'pulumi', 'python']) }),
     response: (r) => r.ExportReply,
   },
   startRun: {
     summary: 'Start or schedule a planned change',
-    access: 'session',
+    access: 'token',
     params: cluster,
     body: wanted.extend({
       hash: z.string().max(64).describe('The plan’s `hash`. The run is refused if the plan has changed since.'),
@@ -79,20 +79,20 @@ export const runs = {
         .object({ from: z.number().int(), until: z.number().int() })
         .optional()
         .describe(
-          'Schedules the run to start at `from`, and no later than `until`. The user’s sign-in is kept for it.',
+          'Schedules the run to start at `from`, and no later than `until`. The sign-in or API token is kept for it.',
         ),
     }),
     response: () => z.object({ id: z.int() }),
   },
   readRun: {
     summary: 'Read the state, steps and log of a run',
-    access: 'session',
+    access: 'token',
     params: runParams,
     response: (r) => r.RunReply,
   },
   decideRun: {
     summary: 'Confirm, cancel, retry, undo or abort a run',
-    access: 'session',
+    access: 'token',
     params: runParams,
     body: z.object({
       what: z

@@ -5,6 +5,7 @@ export const cookies = (secure: boolean) => {
   const name = (base: string) => (secure ? `__Host-${base}` : base)
   const options = { path: '/', httpOnly: true, sameSite: 'strict' as const, secure }
   return {
+    names: { session: name('steward'), board: name('steward-board') },
     session: (request: FastifyRequest) => request.cookies[name('steward')],
     setSession: (reply: FastifyReply, id: string, maxAgeSec: number) =>
       reply.setCookie(name('steward'), id, { ...options, maxAge: maxAgeSec }),

@@ -22,6 +22,7 @@ import { installHeaders } from './headers.ts'
 import { addressBelow } from './own-path.ts'
 import { createRefusalNotes } from './refusals.ts'
 import { installSlowBodies } from './slow-bodies.ts'
+import { installTokenScope } from './token-scope.ts'
 import { installUsedAddress } from './used-address.ts'
 import { installUserRateLimit } from './user-rate-limit.ts'
 
@@ -54,6 +55,7 @@ export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<
   await installHeaders(app, config.tls.mode === 'files' && config.port === 443)
   installCompression(app)
   installGuard(app, config, (host) => certificate?.isFor(host) ?? false)
+  installTokenScope(app)
   installFullDisk(app, deps.ownData.disk, config.dataDir)
   installSlowBodies(app)
   installDepthLimit(app)

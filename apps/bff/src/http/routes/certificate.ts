@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import { rootFilePath, rootFiles, type RootFile } from '@steward/contracts'
+import { rootFilePath, rootFiles, rootFileTypes } from '@steward/contracts'
 import type { FastifyInstance } from 'fastify'
 import type { SettingsNotes } from '../../data/store/tables/settings-notes.ts'
 import { AppError } from '../app-error.ts'
@@ -53,12 +53,6 @@ export function certificateHandlers({
   }
 }
 
-const types: Readonly<Record<RootFile, string>> = {
-  crt: 'application/x-x509-ca-cert',
-  pem: 'application/x-pem-file',
-  mobileconfig: 'application/x-apple-aspen-config',
-}
-
 /** The root certificate in file formats that systems can install. */
 export function installRootFiles(app: FastifyInstance, certificate: ServerCertificate | null) {
   for (const kind of rootFiles)
@@ -67,7 +61,7 @@ export function installRootFiles(app: FastifyInstance, certificate: ServerCertif
       if (!root) throw new AppError('not-found', 'Steward has no certificate authority of its own here.')
       const body = { crt: root.raw, pem: root.toString(), mobileconfig: mobileConfig(root) }[kind]
       return reply
-        .type(types[kind])
+        .type(rootFileTypes[kind])
         .header('content-disposition', `attachment; filename="steward-root.${kind}"`)
         .send(body)
     })

@@ -1,4 +1,4 @@
-import { routes, type RouteName } from '@steward/contracts'
+import { isRouteName, routes, type RouteName } from '@steward/contracts'
 import { contract, type HandlerArgs, type Reply } from '@steward/contracts/schemas'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 
@@ -43,7 +43,7 @@ const rateLimitOf = (name: RouteName) =>
 /** Registers all routes of the contract; a missing handler does not compile. */
 export function implement(app: FastifyInstance, handlers: Handlers) {
   for (const name of Object.keys(handlers)) {
-    if (!isRoute(name) || name === 'live' || name === 'sendFile') continue
+    if (!isRouteName(name) || name === 'live' || name === 'sendFile') continue
     const schemas: { params?: unknown; query?: unknown; body?: unknown; response: unknown } = contract[name]
     app.route({
       method: routes[name].method,
@@ -62,8 +62,6 @@ export function implement(app: FastifyInstance, handlers: Handlers) {
     })
   }
 }
-
-const isRoute = (name: string): name is RouteName => name in routes
 
 function call(handlers: Handlers, name: keyof Handlers, context: Context): unknown {
   const { params, query, body } = context.request

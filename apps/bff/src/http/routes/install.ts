@@ -47,6 +47,7 @@ import { implement } from './implement.ts'
 import { installMetricsRoute } from './metrics.ts'
 import { nodeLogHandlers } from './node-log.ts'
 import { notificationHandlers } from './notifications.ts'
+import { installOpenApiRoute } from './openapi.ts'
 import { installOpenIdReturn } from './openid.ts'
 import { ownDataHandlers } from './own-data.ts'
 import { installPveNotificationsRoute } from './pve-notifications.ts'
@@ -139,6 +140,7 @@ export async function installRoutes(app: FastifyInstance, parts: Parts): Promise
   installBoardSummary(app, boards)
   installBackupRoute(app, parts)
   installMetricsRoute(app, parts)
+  installOpenApiRoute(app, parts)
   await installFileRoute(app, parts)
   installHealth(app, parts)
 }

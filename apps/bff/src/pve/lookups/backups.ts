@@ -15,7 +15,7 @@ type Asked = {
   /** Whether PVE silently leaves out the backups on this storage for lack of rights. */
   isHidden?: (storage: string) => boolean
 }
-export type Backups = { rows: (GuestBackup & { vmid: number })[]; unread: string[] }
+export type Backups = { rows: GuestBackup[]; unread: string[] }
 
 /** The backups on each storage, read from a node that can use it, as far as the person may see them. */
 export async function readBackups(asked: Asked): Promise<Backups> {

@@ -1,3 +1,4 @@
+import { checkResponse } from '../../../testing/check-response.ts'
 import { callAsRoot } from '../../../testing/steward.ts'
 import { cluster, pressKey, type RunWorld } from './world.ts'
 
@@ -21,6 +22,7 @@ export async function openScript(world: RunWorld, roles: Readonly<Record<string,
       headers: { authorization: `PVEAPIToken=${id}=${secret}` },
       ...(payload && { payload }),
     })
+    checkResponse(payload ? 'POST' : 'GET', `/api/clusters/${cluster}${url}`, response)
     return { status: response.statusCode, body: response.json() }
   }
 

@@ -1,0 +1,145 @@
+import type { z } from 'zod'
+import { errorCodes } from '../errors.ts'
+import * as replies from '../replies/index.ts'
+import { areaNames, listEndpoints, type Endpoint, type RouteArea } from '../schemas/index.ts'
+import { schemaRef, toJsonSchemas } from './json-schemas.ts'
+import { securityOf, securitySchemes, type CookieNames } from './security.ts'
+import type { ApiOperation, ApiParameter, ApiResponse, JsonSchema, OpenApiDocument } from './types.ts'
+
+export type OpenApiOptions = {
+  version: string
+  /** The path below which a proxy serves Steward; empty if there is none. */
+  basePath: string
+  cookies: CookieNames
+  /** The input schema of each runbook, by ID. */
+  runbookInputs: Readonly<Record<string, z.ZodType>>
+}
+
+const areaDescriptions: Readonly<Record<RouteArea, string>> = {
+  clusters: 'Live data and history of a cluster.',
+  diagnosis: 'Problems, and the rules that find them.',
+  runs: 'Planning, starting and following changes.',
+  images: 'Templates, cloud images and package mirrors.',
+  forms: 'Drafts of forms, and uploads to a storage.',
+  channel: 'Consoles, node logs and SSH access.',
+  notifications: 'Notifications and their targets.',
+  boards: 'Boards, the devices that show them, and pages that embed them.',
+  session: 'Signing in, and the sessions of a user.',
+  connections: 'Initial setup, and the connections to clusters.',
+  server: 'Steward itself: certificate, releases, backups, audit log and demo.',
+}
+
+const json = 'application/json'
+const endpointParts = ['params', 'query', 'body', 'response'] as const
+type EndpointSchemas = { [Part in (typeof endpointParts)[number]]?: JsonSchema | undefined }
+
+/** Generates the OpenAPI document from the same schemas that validate requests and define the types of responses. */
+export function buildOpenApi({ version, basePath, cookies, runbookInputs }: OpenApiOptions): OpenApiDocument {
+  const endpoints = listEndpoints()
+  const named: Record<string, z.ZodType> = { ...replies }
+  for (const [id, input] of Object.entries(runbookInputs)) named[inputName(id)] = input
+  // An endpoint's own schemas are converted in the same pass, so that they refer to the named ones.
+  const own = endpoints.flatMap((endpoint) =>
+    endpointParts.flatMap((part) => {
+      const schema = part === 'response' ? endpoint.response(replies) : endpoint[part]
+      return schema ? [{ key: `${endpoint.name}.${part}`, schema }] : []
+    }),
+  )
+  const converted = toJsonSchemas(named, own)
+
+  const paths: OpenApiDocument['paths'] = {}
+  for (const endpoint of endpoints) {
+    const schemas = Object.fromEntries(endpointParts.map((part) => [part, converted.own[`${endpoint.name}.${part}`]]))
+    const path = endpoint.path.replaceAll(/:(\w+)/g, '{$1}').replace('*', '{path}')
+    paths[path] = { ...paths[path], [endpoint.method.toLowerCase()]: operationOf(endpoint, schemas) }
+  }
+  return {
+    openapi: '3.1.0',
+    info: {
+      title: 'Steward',
+      version,
+      description:
+        'The API of Steward, a dashboard for Proxmox VE. Later releases may add fields and enum values, so ignore ' +
+        'unknown ones. Times are Unix seconds and sizes are bytes, unless a description says otherwise.',
+      license: { name: 'MIT', identifier: 'MIT' },
+    },
+    servers: [{ url: basePath || '/' }],
+    tags: areaNames.map((name) => ({ name, description: areaDescriptions[name] })),
+    paths,
+    components: {
+      schemas: { ...converted.named, RunRequest: runRequest(Object.keys(runbookInputs)) },
+      responses: {
+        BadRequest: errorResponse(400),
+        Unauthorized: errorResponse(401),
+        Forbidden: errorResponse(403),
+        Error: errorResponse(),
+      },
+      securitySchemes: securitySchemes(cookies),
+    },
+  }
+}
+
+/** `guest-clone` becomes `GuestCloneInput`. */
+const inputName = (id: string) => `${id.replaceAll(/(?:^|-)(\w)/g, (_, letter: string) => letter.toUpperCase())}Input`
+
+const runRequest = (ids: readonly string[]): JsonSchema => ({
+  description: 'A runbook and its input.',
+  oneOf: ids.toSorted().map((id) => ({
+    type: 'object',
+    properties: { runbook: { type: 'string', const: id }, input: schemaRef(inputName(id)) },
+    required: ['runbook', 'input'],
+  })),
+})
+
+function errorResponse(status?: number): ApiResponse {
+  const codes = Object.entries(errorCodes).flatMap(([code, entry]) => (entry.status === status ? `\`${code}\`` : []))
+  return {
+    description: status === undefined ? 'Any other error.' : `An error with one of these codes: ${codes.join(', ')}.`,
+    content: { [json]: { schema: schemaRef('ErrorBody') } },
+  }
+}
+
+function operationOf(endpoint: Endpoint, { params, query, body, response = {} }: EndpointSchemas): ApiOperation {
+  const { name, summary, area, access, method, rawBody, mediaType = json, statuses = [200] } = endpoint
+  const error = (component: string) => ({ $ref: `#/components/responses/${component}` })
+  const content = body ? { [json]: { schema: withRunRequest(body) } } : rawBody && { [rawBody]: { schema: {} } }
+  const responseFor = (status: number): ApiResponse =>
+    bodiless[status] ?? {
+      description: status === 200 ? 'Success.' : 'The check failed.',
+      content: { [mediaType]: { schema: response } },
+    }
+  return {
+    operationId: name,
+    summary,
+    tags: [area],
+    ...securityOf(endpoint),
+    parameters: [...parametersOf('path', params), ...parametersOf('query', query)],
+    ...(content && { requestBody: { required: true, content } }),
+    responses: {
+      ...Object.fromEntries(statuses.map((status) => [status, responseFor(status)])),
+      ...((params || query || body) && { 400: error('BadRequest') }),
+      ...(access !== 'public' && { 401: error('Unauthorized') }),
+      ...((access !== 'public' || method !== 'GET') && { 403: error('Forbidden') }),
+      default: error('Error'),
+    },
+  }
+}
+
+const bodiless: Readonly<Record<number, ApiResponse>> = {
+  101: { description: 'The connection is upgraded to a WebSocket.' },
+  302: { description: 'A redirect.' },
+}
+
+/** The route's schema accepts any `input`, which the runbook validates later. Clients get both schemas at once. */
+function withRunRequest(body: JsonSchema): JsonSchema {
+  const { runbook, input, ...properties } = body.properties ?? {}
+  if (!runbook || !input) return body
+  const required = body.required?.filter((name) => name in properties) ?? []
+  return { allOf: [schemaRef('RunRequest'), { ...body, properties, required }] }
+}
+
+const parametersOf = (place: ApiParameter['in'], { properties = {}, required = [] }: JsonSchema = {}): ApiParameter[] =>
+  Object.entries(properties).map(([name, field]) => {
+    const { description, ...schema } = typeof field === 'object' ? field : {}
+    return { name, in: place, required: required.includes(name), ...(description && { description }), schema }
+  })

@@ -1,0 +1,2 @@
+export { buildOpenApi, type OpenApiOptions } from './document.ts'
+export type * from './types.ts'
