@@ -66,6 +66,7 @@ export const routes = [
   '/settings/backup',
   '/settings/audit',
   '/about',
+  '/about/api',
   '/kit',
   '/certificate',
   '/sign-in',

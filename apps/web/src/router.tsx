@@ -202,6 +202,7 @@ const pages = [
   page('settings/backup', () => import('./pages/settings/backup/BackupPage.tsx'), 'BackupPage'),
   page('settings/audit', () => import('./pages/settings/AuditPage.tsx'), 'AuditPage'),
   page('about', () => import('./pages/about/AboutPage.tsx'), 'AboutPage'),
+  page('about/api', () => import('./pages/api-reference/ApiReferencePage.tsx'), 'ApiReferencePage'),
   kit,
 ] as const
 

@@ -1,6 +1,7 @@
 import type { Locale } from '@steward/messages'
 import { addTexts, createI18n, type TextTree } from '@steward/messages/i18n'
 import type { TFunction } from 'i18next'
+import type { apiReference } from './en/api-reference.ts'
 import type { channel } from './en/channel.ts'
 import type { history } from './en/history.ts'
 import type { pages } from './en/pages.ts'
@@ -10,6 +11,7 @@ import type { en } from './en/texts.ts'
 import type { versions } from './en/versions.ts'
 
 type Late = {
+  apiReference: typeof apiReference
   channel: typeof channel
   history: typeof history
   quorum: typeof quorum

@@ -1,6 +1,7 @@
 export type { ActionName } from './en/actions.ts'
 export type { T } from './i18n.ts'
 export {
+  loadApiReferenceTexts,
   loadChannelTexts,
   loadHelpTexts,
   loadHistoryTexts,

@@ -97,3 +97,8 @@ export const loadRunTexts = later(async (locale) => {
   const [{ run }, { en }] = await Promise.all([import('./en/run.ts'), import('@steward/runbooks/messages/en')])
   return { run, ...en }
 })
+
+export const loadApiReferenceTexts = later(async (locale) => ({
+  apiReference: (await (locale === 'zh-CN' ? import('./zh-CN/api-reference.ts') : import('./en/api-reference.ts')))
+    .apiReference,
+}))

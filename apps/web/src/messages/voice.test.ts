@@ -6,12 +6,14 @@ import { zhCN as chineseRules } from '@steward/diagnostics/messages/zh-CN'
 import { en as runs } from '@steward/runbooks/messages/en'
 import { zhCN as chineseRuns } from '@steward/runbooks/messages/zh-CN'
 import { describe, expect, test } from 'vitest'
+import { apiReference } from './en/api-reference.ts'
 import { channel } from './en/channel.ts'
 import { pages } from './en/pages.ts'
 import { quorum } from './en/quorum.ts'
 import { run } from './en/run.ts'
 import { en } from './en/texts.ts'
 import { versions } from './en/versions.ts'
+import { apiReference as chineseApiReference } from './zh-CN/api-reference.ts'
 import { channel as chineseChannel } from './zh-CN/channel.ts'
 import { pages as chinesePages } from './zh-CN/pages.ts'
 import { quorum as chineseQuorum } from './zh-CN/quorum.ts'
@@ -20,10 +22,11 @@ import { zhCN } from './zh-CN/texts.ts'
 import { versions as chineseVersions } from './zh-CN/versions.ts'
 
 const texts: Readonly<Record<(typeof locales)[number], TextTree>> = {
-  en: { ...en, ...pages, channel, quorum, run, versions, ...rules, ...runs },
+  en: { ...en, ...pages, apiReference, channel, quorum, run, versions, ...rules, ...runs },
   'zh-CN': {
     ...zhCN,
     ...chinesePages,
+    apiReference: chineseApiReference,
     channel: chineseChannel,
     quorum: chineseQuorum,
     run: chineseRun,

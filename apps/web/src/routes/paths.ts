@@ -85,4 +85,5 @@ export const paths = {
   ownBackup: () => ({ to: '/settings/backup' }) as const,
   audit: () => ({ to: '/settings/audit' }) as const,
   about: () => ({ to: '/about' }) as const,
+  apiReference: () => ({ to: '/about/api' }) as const,
 }

@@ -79,6 +79,9 @@ export const about = {
   keyFind: 'find guests, nodes, storages, pages',
   keyMove: 'move between controls',
   keyClose: 'close dialogs and menus',
+  api: 'API',
+  apiWhat: 'Scripts can use the same API as these pages',
+  apiReference: 'API reference',
   safe: 'Security',
   safe1:
     'Passwords are sent to PVE and not stored. Login sessions are kept in memory, and stored encrypted only for a scheduled change.',

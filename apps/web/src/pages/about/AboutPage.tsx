@@ -1,6 +1,8 @@
 import type { Session, SessionState } from '@steward/contracts'
+import { Link } from '@tanstack/react-router'
 import { useSession } from '../../api/index.ts'
 import { useT } from '../../messages/index.ts'
+import { paths } from '../../routes/index.ts'
 import { KeyValues, Level, PageHead, Section, State } from '../../ui/index.ts'
 import { CopyCommand, CopyDownload } from '../../world-file/index.ts'
 import { ServerSections } from './ServerSections.tsx'
@@ -55,6 +57,14 @@ export function AboutPage() {
             { label: 'Esc', value: t('about:keyClose') },
           ]}
         />
+      </Section>
+      <Section label={t('about:api')}>
+        <div className="grid max-w-[68ch] content-start justify-items-start gap-2">
+          <p>{t('about:apiWhat')}</p>
+          <Link className="link tap" {...paths.apiReference()}>
+            {t('about:apiReference')}
+          </Link>
+        </div>
       </Section>
       <Section label={t('about:safe')}>
         <div className="grid content-start gap-2 max-w-[68ch]">
