@@ -10,7 +10,7 @@ type Extra = {
   cause?: unknown
 }
 
-/** An error that people and scripts may see. All others become `internal` and stay in the log. */
+/** An error that may be shown to users and scripts. Any other error is reported as `internal`, and only logged. */
 export class AppError extends Error {
   override readonly name = 'AppError'
   readonly code: ErrorCode
@@ -39,8 +39,8 @@ export class AppError extends Error {
 }
 
 /**
- * So many requests that it may be an attack. Other errors with this code only mean that enough is open or waiting
- * already, which happens to all users.
+ * A rate limit was exceeded, which may be an attack. Other errors with the code `too-many-requests` only mean that a
+ * capacity is used up, which can happen to any user.
  */
 export class TooManyAttempts extends AppError {
   constructor(message = 'Too many requests. Wait a moment and try again.') {
@@ -68,7 +68,7 @@ const codeOfKind: Record<PveErrorKind, ErrorCode> = {
   'no-quorum': 'pve-no-quorum',
 }
 
-/** Converts an error of PVE, keeping PVE's own text. */
+/** Converts a PVE error to an `AppError`, keeping PVE's own message. */
 export function fromPve(error: PveError): AppError {
   const pve = { status: error.status, path: error.path, message: error.reason }
   return new AppError(codeOfKind[error.kind], error.reason, {
@@ -79,7 +79,7 @@ export function fromPve(error: PveError): AppError {
   })
 }
 
-/** Converts any error; null if it is a defect. */
+/** Converts an expected error to an `AppError`. Returns null for anything else, which is a bug. */
 export function toAppError(error: unknown): AppError | null {
   if (error instanceof AppError) return error
   if (error instanceof PveError) return fromPve(error)

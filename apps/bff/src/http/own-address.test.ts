@@ -25,7 +25,7 @@ test('an address that works only on this machine is not given to others, in any 
   expect(own.forOthers('http://192.168.1.5:8088')).toBe('http://192.168.1.5:8088')
 })
 
-test("an address that others can use is learnt from people's requests, and kept across a restart", async () => {
+test("an address that others can use is learnt from users' requests, and kept across a restart", async () => {
   const { own, clock, again } = await open()
   await own.note('https://steward.lan')
   await own.note('https://10.0.0.5:8088')
@@ -37,7 +37,7 @@ test("an address that others can use is learnt from people's requests, and kept 
   expect(own.forOthers()).toBe('https://10.0.0.5:8088')
 })
 
-test('a configured address is used for everybody', async () => {
+test('a configured address is always used', async () => {
   const { own } = await open('https://home.example/steward')
   await own.note('https://steward.lan')
   expect(own.forOthers('https://10.0.0.5:8088')).toBe('https://home.example/steward')

@@ -2,17 +2,19 @@ import { isLoopback } from '../config.ts'
 import type { OwnAddressStore } from '../data/store/tables/own-address.ts'
 import { seconds, type Clock } from '../runtime/clock.ts'
 
-/** The address at which other devices find Steward: links in messages and on pages begin with it. */
+/** Tracks the URL at which other devices reach Steward, which is the base of links in notifications and on pages. */
 export type OwnAddresses = {
-  /** `found`: the address in the person's own browser. null: no address is known that others could open. */
+  /**
+   * Returns a URL that other devices can open, or null if none is known. `found` is the one in the user's own browser.
+   */
   forOthers(found?: string | null): string | null
-  /** Notes an address that a signed-in person has used. */
+  /** Records a URL that a signed-in user has used. */
   note(address: string): Promise<void>
 }
 
 type Deps = { clock: Clock; store: OwnAddressStore; /** The configured address; null: none. */ url: string | null }
 
-/** If there are several addresses, the one in use is kept, so that links do not change between messages. */
+/** The recorded URL is replaced only after this long without use, so that links do not change between notifications. */
 const staleSec = 7 * 86_400
 const savedEverySec = 86_400
 

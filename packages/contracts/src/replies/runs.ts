@@ -188,7 +188,7 @@ export const PlannedStep = z.object({
       'How the step can be undone; null if there is nothing to undo. `onlyIfFailed`: it cannot be undone once ' +
         'the whole run has succeeded.',
     ),
-  always: z.literal(true).exactOptional().describe('The step also runs after a failure or a cancel.'),
+  always: z.literal(true).exactOptional().describe('The step also runs after the run has failed or was cancelled.'),
   wayBack: ScreenCommands.exactOptional(),
   waitsSec: z
     .number()
@@ -233,7 +233,7 @@ export const RunPlan = z
       'What the user declares by typing `confirm`, where Steward cannot verify it: for example, that a node is ' +
         'powered off.',
     ),
-    rollback: Said.exactOptional().describe('When the run undoes itself without asking, and what that loses.'),
+    rollback: Said.exactOptional().describe('When the run rolls itself back without asking, and what is lost then.'),
     needsRoot: z.boolean(),
     missing: z
       .array(z.object({ path: z.string(), privilege: z.string(), command: z.string(), on: z.string().exactOptional() }))

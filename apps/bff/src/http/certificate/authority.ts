@@ -1,4 +1,4 @@
-// The library needs it when it loads.
+// @peculiar/x509 needs this polyfill at load time.
 import 'reflect-metadata'
 import { createPrivateKey, KeyObject, randomBytes, webcrypto } from 'node:crypto'
 import { isIP } from 'node:net'
@@ -28,7 +28,7 @@ const dayMs = 86_400_000
 const rootDays = 3650
 /** Browsers and Apple's systems reject certificates that are valid for longer. */
 const leafDays = 397
-/** The clock of a tablet may be slow. */
+/** Certificates are backdated, because a tablet's clock may be slow. */
 const earlyMs = dayMs
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
@@ -36,13 +36,13 @@ const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 export type Pair = { cert: string; key: string }
 
 /**
- * A certificate authority that is limited to names and addresses of the home network: a stolen key cannot imitate a
- * bank on the family's phones.
+ * Creates a certificate authority that is constrained to the names and addresses of the home network, so that a stolen
+ * key cannot be used to impersonate public sites on devices that trust it.
  */
 export async function makeRoot(host: string, permitted: readonly string[], now: number): Promise<Pair> {
   const keys = await makeKeys()
   const cert = await X509CertificateGenerator.createSelfSigned({
-    // Devices list the root by this name, so a later one of the same server must differ.
+    // Devices list roots by name, so a replacement root needs a different one.
     name: [{ CN: [`Steward ${host} ${randomBytes(2).toString('hex')}`] }],
     notBefore: new Date(now - earlyMs),
     notAfter: new Date(now + rootDays * dayMs),
@@ -57,7 +57,7 @@ export async function makeRoot(host: string, permitted: readonly string[], now: 
   return inPem(cert, keys)
 }
 
-/** The server's own certificate; the root must permit all of its names. */
+/** Issues the server's certificate. The root must permit all of `names`. */
 export async function issue(root: Pair, names: readonly string[], now: number): Promise<Pair> {
   const [keys, authority] = [await makeKeys(), new X509Certificate(root.cert)]
   const signingKey = await webcrypto.subtle.importKey(

@@ -8,7 +8,7 @@ import { openOwn, serve, visit } from './testing/helpers.ts'
 
 const dayMs = 86_400_000
 
-/** A data folder from a release without a certificate authority. */
+/** Creates a data directory as a release without a certificate authority left it. */
 async function withoutRoot(dataDir: string): Promise<string> {
   const { cert, key } = await makeRoot('nas', ['nas.lan'], Date.now())
   writeFileSync(join(dataDir, 'steward-cert.pem'), cert)
@@ -32,7 +32,7 @@ test('a device that trusts only the root accepts the server and its later certif
     await certificate.look()
     expect(await visit(server, root, 'localhost')).not.toBe(first)
     expect(certificate.root()).toBe(root)
-    // As after a restart.
+    // Reopening simulates a restart.
     const again = await openOwn({}, dataDir)
     expect(again.certificate.root()).toBe(root)
   } finally {

@@ -17,7 +17,7 @@ export function readGivenPair(certFile: string, keyFile: string): Pair {
       certFile,
       'has its certificates in the wrong order. Put the one of the server first, then the authorities.',
     )
-  // While the files are being renewed, one may be newer than the other.
+  // During a renewal, one file may be newer than the other.
   if (position < 0)
     throw new ConfigError(
       `${certFile} and ${keyFile} are not a certificate and its key: the key belongs to another certificate. Check STEWARD_TLS.`,
@@ -35,14 +35,14 @@ function readPem(file: string): string {
   const text = decodeTextFile(bytes)
   if (text?.trim() === '') throw refuse(file, 'is empty. Copy it again.')
   if (text !== null) return text
-  // The text around the blocks, such as names from an export, may be in any code page.
+  // Text outside the PEM blocks, such as names added by an export, may be in any code page.
   if (bytes.includes('-----BEGIN ')) return bytes.toString('latin1')
   throw refuse(file, describeBinary(bytes, file))
 }
 
 function describeBinary(bytes: Buffer, file: string): string {
   if (bytes[0] !== 0x30) return 'is not UTF-8 text. Save it as UTF-8, in PEM format.'
-  // After the length, PKCS #12 begins with the version 3 (RFC 7292, section 4).
+  // In PKCS #12, the length is followed by the version number 3 (RFC 7292, section 4).
   if (bytes.subarray(2, 8).includes(Buffer.from([0x02, 0x01, 0x03])))
     return `is a PKCS #12 (.pfx) file. Convert it to PEM: openssl pkcs12 -in ${file} -noenc -out both.pem`
   const tool = succeeds(() => new X509Certificate(bytes)) ? 'x509' : 'pkey'

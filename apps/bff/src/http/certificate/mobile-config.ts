@@ -1,6 +1,9 @@
 import { createHash, type X509Certificate } from 'node:crypto'
 
-/** The root as a profile for iPhone, iPad and Mac. Installing it again replaces the earlier one. */
+/**
+ * Wraps the root certificate in a configuration profile for iPhone, iPad and Mac. Installing the profile again replaces
+ * the earlier copy.
+ */
 export function mobileConfig(root: X509Certificate): string {
   const name = root.subject.replace(/^CN=/, '')
   const id = (what: string) => {

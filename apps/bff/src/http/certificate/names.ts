@@ -3,7 +3,7 @@ import { hostname, networkInterfaces } from 'node:os'
 
 /** Names with these endings cannot be registered on the internet (RFC 6761, 6762, 8375; ICANN: .internal). */
 export const homeDomains = ['localhost', 'local', 'internal', 'home.arpa', 'lan', 'home']
-/** Addresses of private networks, also those of Tailscale and similar networks. */
+/** Private address ranges, including those of Tailscale and similar networks. */
 const homeRanges = [
   '10.0.0.0/8',
   '172.16.0.0/12',
@@ -16,13 +16,13 @@ const homeRanges = [
 
 const isHostName = (name: string) => /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/.test(name)
 
-/** A host as certificates write it; null if a certificate cannot contain it. */
+/** Normalizes a host name or IP address for use in a certificate. Returns null if it is neither. */
 export function certifiable(host: string): string | null {
   const name = host.toLowerCase().replace(/^\[|\]$|%.*$|\.$/g, '')
   return isIP(name) !== 0 || isHostName(name) ? name : null
 }
 
-/** All names and addresses of this machine that it knows itself. */
+/** Lists this machine's host names and IP addresses, plus the configured names in `given`. */
 export function ownNamesNow(given: readonly string[]): string[] {
   const host = hostname().toLowerCase()
   const addresses = Object.values(networkInterfaces())
@@ -41,7 +41,7 @@ export function permittedFor(names: readonly string[]): string[] {
   return [...homeDomains, ...homeRanges, ...more.map(asRange)]
 }
 
-/** Judged as browsers do it: a name covers itself and everything below it. */
+/** Whether the name constraints allow a name. As in browsers, a domain covers itself and all its subdomains. */
 export function permitsName(permitted: readonly string[], name: string): boolean {
   const kind = isIP(name)
   if (kind === 0) return permitted.some((one) => name === one || name.endsWith(`.${one}`))

@@ -10,34 +10,37 @@ import type { Pair } from './authority.ts'
 import { readGivenPair } from './given-files.ts'
 import { certifiable, ownNamesNow, permitsName, permittedFor } from './names.ts'
 
-/** The certificate of this server. */
+/** The TLS certificate of this server, which may be renewed while it runs. */
 export type ServerCertificate = {
   shown(): Pair
   isFor(host: string): boolean
-  /** Steward's own root in PEM; null if the certificate was given. */
+  /** Steward's own root certificate in PEM; null if an administrator supplied the certificate. */
   root(): string | null
-  /** Whether the certificate comes from a release without an authority; `replaceRoot` makes one. */
+  /** Whether the certificate was created by a release without a certificate authority. `replaceRoot` creates one. */
   isEarlier(): boolean
-  /** Follows changes of files, addresses and time. `host`: a name that a visitor has just used. */
+  /**
+   * Reloads or renews the certificate if its files or the machine's addresses have changed, or it expires soon. `host`
+   * is a name that a visitor has just used.
+   */
   look(host?: string): Promise<void>
-  /** Makes a new root, which must then be installed on every device. */
+  /** Creates a new root certificate, which must then be installed on every device. */
   replaceRoot(host: string): Promise<void>
   onChange(listener: (pair: Pair) => void): void
 }
 
-/** The origin of the certificate: given files, or Steward's own authority. */
+/** Where the certificate comes from: supplied files, or Steward's own certificate authority. */
 type Source = {
   read(host: string | null): Promise<Pair>
   root(): string | null
   replaceRoot(host: string): Promise<void>
 }
 
-/** null if this server does not use TLS. */
+/** Loads or creates the server's certificate. Returns null if this server does not use TLS. */
 export async function openCertificate(config: Config, clock: Clock): Promise<ServerCertificate | null> {
   const { tls } = config
   if (tls.mode === 'off') return null
   const source = tls.mode === 'files' ? givenFiles(tls) : ownAuthority(config, clock)
-  // Two calls at a time would each make a certificate.
+  // Concurrent calls would each issue a certificate.
   const turns = new PQueue({ concurrency: 1 })
   const listeners: ((pair: Pair) => void)[] = []
   let pair = await source.read(null)
@@ -81,10 +84,12 @@ function givenFiles({ certFile, keyFile }: { certFile: string; keyFile: string }
 
 const dayMs = 86_400_000
 const renewMs = 30 * dayMs
-/** Earlier names are kept, because behind NAT only visitors reveal them, but not without limit. */
+/**
+ * A renewed certificate keeps up to this many earlier names, because behind NAT they can only be learnt from visitors.
+ */
 const namesAtMost = 40
 
-/** The library that makes certificates takes 25 MB of memory and is needed once a year. */
+/** Loaded on demand: the X.509 library takes 25 MB of memory and is needed once a year. */
 const authority = () => import('./authority.ts')
 
 type Root = Pair & { permitted: readonly string[] }
@@ -131,7 +136,7 @@ function ownAuthority({ dataDir, names }: Config, clock: Clock): Source {
   }
 }
 
-/** A line before the certificate in its file: the names that the root may sign. */
+/** The prefix of the first line in the root's file, which lists the names that the root may sign. */
 const permits = 'permits '
 
 function openRoot(file: string): Root | null {
@@ -142,11 +147,11 @@ function openRoot(file: string): Root | null {
 
 const leftMs = ({ cert }: Pair, clock: Clock): number => new X509Certificate(cert).validToDate.getTime() - clock.now()
 
-/** Node lists them as "DNS:nas, IP Address:192.0.2.1". */
+/** Node formats alternative names as "DNS:nas, IP Address:192.0.2.1". */
 const namesOf = ({ subjectAltName = '' }: X509Certificate): string[] =>
   subjectAltName.split(', ').flatMap((part) => certifiable(part.replace(/^[^:]*:/, '')) ?? [])
 
-/** Writes both to one file, so that neither can exist without the other. */
+/** Writes the certificate and its key to one file, so that neither can exist without the other. */
 function keep(file: string, { cert, key }: Pair, about = '') {
   writeFileSync(`${file}.new`, about + cert + key, { mode: 0o600 })
   renameSync(`${file}.new`, file)
@@ -161,8 +166,8 @@ function open(file: string): Pair | null {
 }
 
 /**
- * The certificate of releases without an authority. Programs have pinned it, so it is used until it expires or is
- * replaced, but not beside a root, which devices may have installed.
+ * Loads the certificate from a release without a certificate authority. Clients may have pinned it, so it stays in use
+ * until it expires or is replaced. It is ignored once there is a root, which devices may have installed.
  */
 function openEarlier(dataDir: string): Pair | null {
   const [certFile, keyFile] = [join(dataDir, 'steward-cert.pem'), join(dataDir, 'steward-key.pem')]

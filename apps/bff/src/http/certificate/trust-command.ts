@@ -1,4 +1,7 @@
-/** A command for root's shell on a PVE node or any Debian. It contains the certificate, so nothing has to be downloaded. */
+/**
+ * Builds a root shell command that makes a PVE node, or any Debian system, trust a certificate. The certificate is
+ * inlined, so nothing has to be downloaded.
+ */
 export function trustCommand(pem: string): string {
   const der = pem.replaceAll(/-----[A-Z ]+-----|\s/g, '')
   const file = '/usr/local/share/ca-certificates/steward.crt'

@@ -19,7 +19,7 @@ afterAll(() => app.close())
 const get = (url: string, headers: Record<string, string>, method: 'GET' | 'HEAD' = 'GET') =>
   app.inject({ method, url, headers })
 
-test('a reply is compressed for a browser that accepts it', async () => {
+test('a response is compressed for a browser that accepts it', async () => {
   const { headers, rawPayload } = await get('/list', { 'accept-encoding': 'gzip, deflate, br, zstd' })
   expect(headers).toMatchObject({
     'content-encoding': 'gzip',
@@ -52,12 +52,12 @@ test.each([
   expect(reply.rawPayload).toEqual(list)
 })
 
-test('small and huge replies, pictures, and files with a tag are sent as they are', async () => {
+test('small and huge responses, images, and files with an ETag are not compressed', async () => {
   for (const url of ['/small', '/huge', '/picture', '/file'])
     expect((await get(url, { 'accept-encoding': 'gzip' })).headers['content-encoding'], url).toBeUndefined()
 })
 
-test('replies to another site are not compressed, because their length would reveal their content', async () => {
+test('responses to another site are not compressed, because their length would reveal their content', async () => {
   const encodingFor = async (site: string) =>
     (await get('/list', { 'accept-encoding': 'gzip', 'sec-fetch-site': site })).headers['content-encoding']
   expect(await encodingFor('same-origin')).toBe('gzip')

@@ -6,17 +6,18 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 
 const compress = promisify<Buffer | string, Buffer>(gzip)
 
-/** A smaller reply fits into one packet anyway. */
+/** A smaller response fits into one packet anyway. */
 const smallestBytes = 1024
-/** Several such replies at once would keep the processor busy for longer than a connection may last. */
+/** Compressing several larger responses at once would keep the CPU busy until connections time out. */
 const largestBytes = 16 * 1024 ** 2
 const compressible = /^text\/|[/+](json|xml|javascript)\b/
 
-/**
- * Compresses replies on their way. Files of the web app have compressed copies and pass unchanged, and so do streams.
- */
+/** Compresses responses with gzip. Streams and the web app's precompressed files pass through unchanged. */
 export function installCompression(app: FastifyInstance) {
-  /** Lists are kept as bytes until they change, and so is their compressed form: a thousand requests need one. */
+  /**
+   * Lists are cached as bytes until they change. Caching their compressed form too lets all requests share one
+   * compression.
+   */
   const kept = new WeakMap<Buffer, Promise<Buffer>>()
   const compressOnce = (bytes: Buffer) => {
     const known = kept.get(bytes) ?? compress(bytes)
@@ -27,7 +28,7 @@ export function installCompression(app: FastifyInstance) {
     if (typeof payload !== 'string' && !Buffer.isBuffer(payload)) return payload
     const bytes = Buffer.byteLength(payload)
     if (bytes < smallestBytes || bytes > largestBytes || reply.hasHeader('content-encoding')) return payload
-    // The tag of a file stands for exactly these bytes.
+    // An ETag identifies exactly these bytes.
     if (reply.hasHeader('etag')) return payload
     if (!compressible.test(String(reply.getHeader('content-type') ?? ''))) return payload
     varyByEncoding(reply)
@@ -43,19 +44,19 @@ function varyByEncoding(reply: FastifyReply) {
   reply.header('vary', vary === undefined ? 'accept-encoding' : `${String(vary)}, accept-encoding`)
 }
 
-/** Sends a text that is too large to be held at once. The next piece is made when the client has room for it. */
+/** Streams a text that is too large to build in memory. Each piece is generated when the client is ready for it. */
 export function sendPieces(reply: FastifyReply, pieces: Iterable<string>): FastifyReply {
   const text = Readable.from(pieces, { objectMode: false })
   varyByEncoding(reply)
   if (!mayCompress(reply.request)) return reply.send(text)
-  // An error destroys both streams, and Fastify reports that of the second.
+  // An error destroys both streams, and Fastify reports it from the gzip stream.
   return reply.header('content-encoding', 'gzip').send(pipeline(text, createGzip(), () => {}))
 }
 
 /**
- * Whether the reply to this request may be compressed. The length of a compressed reply tells whether a guess repeats a
- * part of it (BREACH). An attacker who reads the lengths on the network needs a page that sends many requests with guesses
- * in the name of a signed-in person, and browsers mark requests of other pages.
+ * Whether the response to this request may be compressed. The length of a compressed response reveals whether a guess
+ * matches part of it (BREACH). That attack needs another site's page to send many guesses with the user's cookies, and
+ * browsers mark such requests in `Sec-Fetch-Site`.
  */
 export function mayCompress({ headers }: FastifyRequest): boolean {
   const site = headers['sec-fetch-site']

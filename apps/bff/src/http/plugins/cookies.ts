@@ -1,6 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
-/** Names of Steward's cookies. The __Host- prefix binds a cookie to this host, and needs TLS. */
+/** Reads, sets and clears Steward's cookies. The __Host- prefix binds a cookie to this host, and requires TLS. */
 export const cookies = (secure: boolean) => {
   const name = (base: string) => (secure ? `__Host-${base}` : base)
   const options = { path: '/', httpOnly: true, sameSite: 'strict' as const, secure }
@@ -13,7 +13,7 @@ export const cookies = (secure: boolean) => {
     board: (request: FastifyRequest) => request.cookies[name('steward-board')],
     setBoard: (reply: FastifyReply, key: string) =>
       reply.setCookie(name('steward-board'), key, { ...options, maxAge: 400 * 86_400 }),
-    /** The browser that has started a sign-in at another provider. */
+    /** Identifies the browser that started an OpenID sign-in. */
     openId: (request: FastifyRequest) => request.cookies[name('steward-openid')],
     setOpenId: (reply: FastifyReply, id: string, maxAgeSec: number) =>
       reply.setCookie(name('steward-openid'), id, { ...options, maxAge: maxAgeSec }),

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { AppError } from '../app-error.ts'
 
-/** Far more than any route takes, and far less than overflows the stack of code that walks the input. */
+/** Far deeper than any valid request, but far too shallow to overflow the stack of code that walks the input. */
 const maxDepth = 64
 
 const isNested = (value: unknown): value is object =>

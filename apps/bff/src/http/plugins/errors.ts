@@ -5,7 +5,7 @@ import { DataError, errorCode, explainFileError } from '../../data/store/file-er
 import { AppError, TooManyAttempts, toAppError } from '../app-error.ts'
 import { reasonForIssue } from '../invalid-field.ts'
 
-/** Turns every error into a reply. Unknown errors become `internal`: their details stay in the log. */
+/** Turns every error into a JSON response. Unexpected errors become `internal`, and their details are only logged. */
 export function installErrors(
   app: FastifyInstance,
   onRefused: (error: AppError, request: FastifyRequest) => void,
@@ -27,7 +27,7 @@ const dataErrorCodes: Record<FileProblem, ErrorCode> = {
   other: 'data-unwritable',
 }
 
-/** Errors of the system are not blamed on the data folder unless they say so: they also come from sockets. */
+/** Converts errors about the data directory. Other system errors are left alone, because they may come from sockets. */
 function toDataError(error: unknown, request: FastifyRequest, dataDir: string): AppError | null {
   const isOfData = error instanceof DataError || /^(SQLITE_|ENOSPC|EDQUOT|EROFS)/.test(errorCode(error))
   const explained = isOfData ? explainFileError(error, dataDir) : null
@@ -37,10 +37,11 @@ function toDataError(error: unknown, request: FastifyRequest, dataDir: string): 
   return new AppError(dataErrorCodes[explained.problem], explained.message)
 }
 
-/** For addresses without a route or file. */
+/** The error for a URL that matches no route or file. */
 export const notFound = (request: FastifyRequest) =>
   new AppError('not-found', `There is nothing at ${request.method} ${request.url.split('?')[0]}.`)
 
+/** Sends an error as a JSON response. */
 export function answer(error: AppError, request: FastifyRequest, reply: FastifyReply) {
   const body: ErrorBody = {
     code: error.code,
@@ -52,10 +53,11 @@ export function answer(error: AppError, request: FastifyRequest, reply: FastifyR
     ...(error.pve ? { pve: error.pve } : {}),
     ...(error.node === undefined ? {} : { node: error.node }),
   }
-  // Bypasses the route's serialiser, because errors have the same format everywhere.
+  // Bypasses the route's serializer, because errors have the same format everywhere.
   return reply.code(error.status).type('application/json').send(JSON.stringify(body))
 }
 
+/** Converts any error to one that the client may see. Unexpected errors are logged. */
 export function toKnown(error: FastifyError, request: FastifyRequest): AppError {
   const known = toAppError(error)
   if (known) return known

@@ -7,8 +7,8 @@ import type { RequestAuth } from '../routes/auth.ts'
 const OfCluster = z.object({ cluster: z.string() })
 
 /**
- * Reads a person's rights again before a reply if they are too old, or if objects have appeared since that the person
- * may not see.
+ * Reloads a user's permissions before a request is handled, if they are stale or if objects that the user may not see
+ * have appeared since they were read.
  */
 export function installFreshAccess(
   app: FastifyInstance,

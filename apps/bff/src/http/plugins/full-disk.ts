@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify'
 import type { DiskMonitor } from '../../data/own-data/disk-monitor.ts'
 import { diskFull } from '../../data/store/file-errors.ts'
 
-/** These need no free space: they only read, or their records can be written later. */
+/** Routes that work on a full disk, because they only read or their records can be written later. */
 const allowed: readonly RouteName[] = [
   'signIn',
   'answerSecondFactor',
@@ -22,7 +22,9 @@ const allowed: readonly RouteName[] = [
   'makeBackup',
 ]
 
-/** Refuses a write before it begins: otherwise it could change something in PVE and then fail to record it. */
+/**
+ * Refuses writes while the disk is full. Otherwise Steward could change something in PVE and then fail to record it.
+ */
 export function installFullDisk(app: FastifyInstance, disk: DiskMonitor, dataDir: string): void {
   const writes = new Set(
     Object.values(routes).flatMap(({ method, path }) => (method === 'GET' ? [] : `${method} ${path}`)),

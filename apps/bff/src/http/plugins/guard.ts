@@ -6,14 +6,14 @@ import { AppError } from '../app-error.ts'
 import { ownNames } from './own-names.ts'
 
 /**
- * The web app sends this header with every request. A foreign page cannot send it without a preflight, which Steward
- * does not answer.
+ * The web app sends this header with every request. Another site's page cannot send it without a CORS preflight, which
+ * Steward never grants.
  */
 const ownHeader = 'x-steward'
 
 /**
- * Refuses requests that a foreign page could send in a signed-in person's name: writes and event streams must come from
- * Steward's own origin. Without TLS, only the trusted proxy may connect from outside loopback.
+ * Prevents cross-site request forgery: writes and event streams must come from Steward's own origin. Without TLS, only
+ * the trusted proxy may connect from outside loopback.
  */
 export function installGuard(app: FastifyInstance, config: Config, isCertified: (host: string) => boolean) {
   const isOwn = ownNames(config.names, isCertified)
@@ -29,13 +29,13 @@ export function installGuard(app: FastifyInstance, config: Config, isCertified: 
         'Steward does not know this host name as its own. Add it to STEWARD_NAMES, or use the IP address.',
         { reason: { key: 'host-unknown' } },
       )
-    // The method decides, not the address: "/%61pi/…" finds the same route.
+    // Decided by method rather than by path, because "/%61pi/…" matches the same route.
     const writes = request.method !== 'GET' && request.method !== 'HEAD'
-    // Event streams and consoles: browsers let any page open them, older ones with Steward's cookies.
+    // Browsers let any page open an event stream or a WebSocket, and older ones send Steward's cookies along.
     const streams = request.routeOptions.url === routes.live.path || request.headers.upgrade !== undefined
     // A browser never adds a PVE token by itself, so that header needs a preflight just as ours does.
     if (writes && request.headers[ownHeader] === undefined && apiTokenOf(request) === null)
-      throw new AppError('origin-refused', `Writes need the header ${ownHeader}.`, {
+      throw new AppError('origin-refused', `Write requests need the ${ownHeader} header.`, {
         reason: { key: 'header-missing' },
       })
     if (writes || streams) checkOrigin(request)
@@ -53,8 +53,8 @@ function checkOrigin(request: FastifyRequest) {
 }
 
 /**
- * Over TLS no foreign name can lead here, because there is no certificate for it. A trusted proxy is responsible for
- * the names that it forwards, until they are listed.
+ * Whether the host name needs no check. With TLS, another site's name cannot point here, because Steward has no
+ * certificate for it. A trusted proxy is responsible for the names that it forwards, unless STEWARD_NAMES is set.
  */
 const isVouched = (config: Config, { socket }: FastifyRequest) =>
   config.tls.mode !== 'off' || (config.names.length === 0 && isTrusted(config, socket.remoteAddress))

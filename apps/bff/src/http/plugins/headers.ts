@@ -2,9 +2,9 @@ import helmet from '@fastify/helmet'
 import type { FastifyInstance } from 'fastify'
 
 /**
- * Security headers. Inline scripts and styles are never allowed. HSTS applies to every port of a host and does not let
- * people continue past a warning, so it is not sent next to other services, nor with an authority that devices may not
- * know yet.
+ * Adds the security headers. Inline scripts and styles are never allowed. HSTS applies to every port of a host and
+ * stops users from bypassing a certificate warning, so it must stay off if the host may run other services, or if
+ * devices may not trust the certificate yet.
  */
 export async function installHeaders(app: FastifyInstance, hasHsts: boolean) {
   await app.register(helmet, {

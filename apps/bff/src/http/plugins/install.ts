@@ -39,7 +39,10 @@ type Deps = {
   ownData: Pick<OwnDataArea, 'disk'>
 }
 
-/** The checks that each request passes before its route. The order matters: errors, limits, guards, rights. */
+/**
+ * Installs the hooks that every request passes before its route. The order matters: errors, limits, guards,
+ * permissions.
+ */
 export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<void> {
   const { config, clock, certificate, requestAuth, registry, access, ownAddresses } = deps
   installErrors(app, createRefusalNotes(deps), config.dataDir)
@@ -48,7 +51,7 @@ export async function installPlugins(app: FastifyInstance, deps: Deps): Promise<
     global: true,
     max: 900,
     timeWindow: '1 minute',
-    // The app's own files cost little, and a household behind one address may open it on every screen at once.
+    // Static files are cheap, and a household behind one IP address may open the app on all its screens at once.
     allowList: (request) => !request.url.startsWith('/api/'),
     errorResponseBuilder: () => new TooManyAttempts(),
   })

@@ -3,8 +3,8 @@ import { hostname } from 'node:os'
 import { homeDomains } from '../certificate/names.ts'
 
 /**
- * Whether a name belongs to this server. A foreign page can make its own name lead here (DNS rebinding) and would then
- * have the same origin, but it cannot take an address, a local name, or a name in the certificate.
+ * Returns a check of whether a host name belongs to this server. With DNS rebinding, another site can point its own
+ * name here and become same-origin, but it cannot do so with an IP address, a local name, or a name in the certificate.
  */
 export function ownNames(names: readonly string[], isCertified: (host: string) => boolean): (host: string) => boolean {
   const set = new Set([...names, hostname()].map((name) => name.toLowerCase()))

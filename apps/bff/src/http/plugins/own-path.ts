@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 
-/** Removes the path below which a proxy serves Steward; the proxy may forward requests with or without it. */
+/** Strips Steward's base path from a request's URL. A proxy may forward requests with or without it. */
 export const withoutPath =
   (path: string) =>
   ({ url = '/' }: { url?: string | undefined }): string => {
@@ -11,10 +11,7 @@ export const withoutPath =
 
 export type OwnAddress = (request: FastifyRequest) => string
 
-/**
- * The address under which the browser has opened Steward, without a `/` at the end. Links for other people begin with
- * it.
- */
+/** Returns the base URL at which a request's browser has opened Steward, without a trailing slash. */
 export const addressBelow =
   (path: string): OwnAddress =>
   ({ protocol, host }) =>

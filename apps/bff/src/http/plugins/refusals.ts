@@ -6,7 +6,7 @@ import { seconds, type Clock } from '../../runtime/clock.ts'
 import type { Log } from '../../runtime/log.ts'
 import { TooManyAttempts, type AppError } from '../app-error.ts'
 
-/** Errors that guessing or a foreign page causes. */
+/** Error codes that suggest password guessing or a cross-site request. */
 const watched = new Set<ErrorCode>([
   'sign-in-refused',
   'second-factor-refused',
@@ -15,8 +15,8 @@ const watched = new Set<ErrorCode>([
   'origin-refused',
 ])
 /**
- * At most this many a minute are written to the audit log. A flood appears only in the server's log and must not fill
- * the disk.
+ * At most this many refusals a minute go to the audit log, so that a flood cannot fill the disk. The server's log gets
+ * all of them.
  */
 const auditedPerMinute = 60
 
@@ -27,8 +27,8 @@ const accountIn = (body: unknown) => {
 }
 
 /**
- * Records refused access: a line in the log that fail2ban reads (docs/fail2ban), and a row in the audit log. A
- * locked-out person is recorded once a minute.
+ * Records refused access in the server's log, which fail2ban reads (docs/fail2ban), and in the audit log. A
+ * rate-limited address is recorded once a minute.
  */
 export function createRefusalNotes({ clock, log, audit }: { clock: Clock; log: Log; audit: AuditLog }) {
   let minute = 0
@@ -49,13 +49,14 @@ export function createRefusalNotes({ clock, log, audit }: { clock: Clock; log: L
       lockedOut.add(address)
     }
     const user = accountIn(request.body)
-    // The order matters: the filter reads the line from its beginning, which must not contain text from the request.
+    // Keep the fields in this order: the fail2ban filter matches the start of the line, which must not contain text
+    // from the request.
     log.warn({ refused: error.code, address, user }, 'access refused')
     audited += 1
     if (audited > auditedPerMinute) return
     const entry = { at: seconds(clock), cluster: null, user, address, action: error.code, calls: [] }
     audit
       .append({ ...entry, outcome: 'refused', detail: `${request.method} ${request.routeOptions.url ?? ''}`.trim() })
-      .catch((failure: unknown) => log.error({ err: failure }, 'a refusal could not be written down'))
+      .catch((failure: unknown) => log.error({ err: failure }, 'a refusal could not be written to the audit log'))
   }
 }

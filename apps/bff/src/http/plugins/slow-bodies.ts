@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify'
 
 const limitMs = 60_000
 
-/** A short body that arrives very slowly would block a connection. Files may take as long as they need. */
+/** Closes connections whose request body takes too long to arrive. File uploads have no time limit. */
 export function installSlowBodies(app: FastifyInstance) {
   app.addHook('onRequest', async ({ raw, routeOptions }) => {
     const hasBody = Number(raw.headers['content-length'] ?? 0) > 0 || raw.headers['transfer-encoding'] !== undefined

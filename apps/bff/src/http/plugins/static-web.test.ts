@@ -9,7 +9,7 @@ import { withoutPath } from './own-path.ts'
 import { installStaticWeb } from './static-web.ts'
 import { openWebFiles, packWebFiles } from './web-files.ts'
 
-/** A web app of a few files. */
+/** Packs a small web app from these files. */
 async function webOf(texts: Readonly<Record<string, string>>) {
   const folder = mkdtempSync(join(tmpdir(), 'steward-web-'))
   mkdirSync(join(folder, 'assets'))
@@ -64,7 +64,7 @@ test('pages below a path load their files from there', async () => {
   await app.close()
 })
 
-test('a browser gets the compressed copy that it accepts, and asks for it again with its own tag', async () => {
+test('a browser gets the compressed copy that it accepts, and revalidates it with that copy’s ETag', async () => {
   const files = await webOf({ 'index.html': 'the page', 'assets/app.js': 'the program' })
   const app = Fastify()
   installStaticWeb(app, { files, path: '', framedBy: () => Promise.resolve([]) })

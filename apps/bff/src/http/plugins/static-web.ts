@@ -3,17 +3,17 @@ import { answer, notFound } from './errors.ts'
 import type { WebFiles } from './web-files.ts'
 
 type Options = {
-  /** Null: only the API is served. */
+  /** If null, only the API is served. */
   files: WebFiles | null
-  /** Steward's path on its host. */
+  /** The base path below which a proxy serves Steward; empty if there is none. */
   path: string
   /** The sites that may frame an embedded board. */
   framedBy: (embed: string) => Promise<readonly string[]>
 }
 
 /**
- * Serves the built web app. Files with a hash in their name may be cached for ever, pages are requested each time.
- * Addresses of pages that only the browser knows return the start page.
+ * Serves the built web app. Files with a hash in their name may be cached forever; HTML is revalidated each time.
+ * Client-side routes return the app's HTML.
  */
 export function installStaticWeb(app: FastifyInstance, { files, path, framedBy }: Options) {
   const pages = new Map(files && path !== '' ? pageNames.map((name) => [name, below(path, files, name)]) : [])
@@ -46,7 +46,7 @@ export function installStaticWeb(app: FastifyInstance, { files, path, framedBy }
 
 const pageNames = ['index.html', 'board.html']
 
-/** Adapts a page, which is built for the top of a host, to this path. */
+/** Prefixes the absolute URLs in an HTML file with the base path. */
 const below = (path: string, files: WebFiles, name: string) =>
   Buffer.from(
     files
@@ -55,7 +55,7 @@ const below = (path: string, files: WebFiles, name: string) =>
       .replaceAll(/(?<= (?:href|src)=")(?=\/)/g, path),
   )
 
-/** No page may be framed, except embedded boards by the sites that an administrator allowed. */
+/** Lets these origins frame an embedded board. No other page may be framed. */
 function allowFrames(reply: FastifyReply, origins: readonly string[]) {
   const policy = String(reply.getHeader('content-security-policy') ?? '')
   if (origins.length === 0) return
@@ -66,13 +66,13 @@ function allowFrames(reply: FastifyReply, origins: readonly string[]) {
   )
 }
 
-/** The household board is a small page of its own; all other addresses belong to the console. */
+/** Boards have a small HTML page of their own; every other URL belongs to the main app. */
 const pageOf = ({ url }: FastifyRequest) =>
   /^\/(board|embed\/[^/?]+)\/?(\?|$)/.test(url) ? 'board.html' : 'index.html'
 
 function isPage(request: FastifyRequest): boolean {
   const path = request.url.split('?')[0] ?? ''
-  // Files are at the top or under /assets/. Deeper addresses are pages, whose names may contain dots ("backup.nas").
+  // Files are at the root or under /assets/. Deeper paths are pages, whose names may contain dots ("backup.nas").
   const isFile = path.startsWith('/assets/') || /^\/[^/]*\.[a-z0-9]+$/i.test(path)
   return request.method === 'GET' && !path.startsWith('/api/') && !isFile
 }

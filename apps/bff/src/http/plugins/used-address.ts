@@ -5,7 +5,7 @@ import type { OwnAddress } from './own-path.ts'
 
 type Deps = { requestAuth: RequestAuth; ownAddresses: OwnAddresses; addressOf: OwnAddress }
 
-/** Learns the addresses that people use, only from signed-in people, because anybody can send any host name. */
+/** Records the URL at which Steward is opened. Only signed-in users count, because anyone can send any host name. */
 export function installUsedAddress(app: FastifyInstance, { requestAuth, ownAddresses, addressOf }: Deps): void {
   app.addHook('preHandler', async (request) => {
     if (requestAuth.session(request)) await ownAddresses.note(addressOf(request))

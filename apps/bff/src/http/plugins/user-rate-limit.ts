@@ -3,7 +3,9 @@ import type { Clock } from '../../runtime/clock.ts'
 import { TooManyAttempts } from '../app-error.ts'
 import type { RequestAuth } from '../routes/auth.ts'
 
-/** A person with ten open pages needs a tenth of this. The limit by address does not stop a person with many addresses. */
+/**
+ * A user with ten open pages needs a tenth of this. The limit per IP address would not stop a user with many addresses.
+ */
 const perMinute = 1200
 
 export function installUserRateLimit(
@@ -13,7 +15,7 @@ export function installUserRateLimit(
   let minute = 0
   const counts = new Map<string, number>()
   app.addHook('preHandler', async (request) => {
-    // A browser with an empty cache loads about two hundred of the app's files, which cost little.
+    // A browser with an empty cache loads about two hundred static files, which are cheap to serve.
     if (!request.routeOptions.url?.startsWith('/api/')) return
     const session = requestAuth.session(request)
     const [holder] = session?.holders.values() ?? []

@@ -6,10 +6,6 @@ import { brotliCompress, constants, gunzipSync, gzip, type ZlibOptions } from 'n
 import { negotiate } from '@fastify/accept-negotiator'
 import SQLite from 'better-sqlite3'
 
-/**
- * The built web app as one file: a table with its hundreds of small files, compressed once when it is built. Browsers
- * accept brotli over TLS, and gzip also without it.
- */
 const toBrotli = promisify<Buffer, Buffer>(brotliCompress)
 const toGzip = promisify<Buffer, ZlibOptions, Buffer>(gzip)
 
@@ -24,6 +20,10 @@ const types: Readonly<Record<string, string>> = {
 
 type Row = { type: string; hash: string; plain: Buffer | null; gzip: Buffer | null; brotli: Buffer | null }
 
+/**
+ * Packs the hundreds of small files of the built web app into one SQLite database, compressed in advance. Browsers accept
+ * brotli only over TLS, so a gzip copy is stored too.
+ */
 export async function packWebFiles(folder: string, file: string): Promise<void> {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll('\\', '/'))
   rmSync(file, { force: true })
@@ -53,16 +53,16 @@ export type WebFiles = {
   names: readonly string[]
   /** Changes with each build, so that an open page can offer to reload itself. */
   build: string
-  /** In the best form that the request accepts. */
+  /** Returns a file in the best encoding that the Accept-Encoding header allows. */
   read(name: string, accepted: string): WebFile
   close(): void
 }
 
-/** Null: the web app is not built. */
+/** Opens the database that `packWebFiles` wrote. Returns null if the web app is not built. */
 export function openWebFiles(file: string): WebFiles | null {
   if (!existsSync(file)) return null
   const sqlite = new SQLite(file, { readonly: true })
-  // Browsers keep the files, so that SQLite need not.
+  // Browsers cache the files, so SQLite does not need to.
   sqlite.pragma('cache_size = 10')
   const find = sqlite.prepare<[string], Row>('select type, hash, plain, gzip, brotli from files where name = ?')
   const names = sqlite.prepare<[], string>('select name from files order by name').pluck().all()

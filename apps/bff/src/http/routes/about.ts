@@ -44,7 +44,7 @@ export function aboutHandlers({
   let cpu = 0
   function load(): number {
     const at = performance.now()
-    // Two requests at the same time must not share an interval that is too short to measure.
+    // Reuses the last value if the interval since then is too short to measure.
     if (at - last.at < 2000) return cpu
     const { user, system } = process.cpuUsage(last.used)
     cpu = (user + system) / 1000 / (at - last.at)
@@ -83,7 +83,7 @@ export function aboutHandlers({
   }
 }
 
-/** The browser downloads the backup as a file, once. */
+/** Serves a backup as a download, and then deletes it. */
 export function installBackupRoute(
   app: FastifyInstance,
   { requestAuth, backups, clock }: Pick<Deps, 'requestAuth' | 'backups' | 'clock'>,

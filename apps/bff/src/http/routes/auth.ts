@@ -22,38 +22,40 @@ export type RequestAuthDeps = {
   privateHosts: readonly string[]
 }
 
-/** Identifies the person behind a request and checks their rights. Every check is made for the cluster of the object. */
+/**
+ * Identifies the user behind a request and checks their permissions, always in the cluster that the request is about.
+ */
 export type RequestAuth = {
   session(request: FastifyRequest): LiveSession | null
   require(request: FastifyRequest): LiveSession
-  /** The cluster as this person may see it; throws if they are not signed in to it. */
+  /** Returns the cluster as this user may see it. Throws if they are not signed in to it. */
   clusterView(
     request: FastifyRequest,
     clusterId: string,
   ): { session: LiveSession; cluster: Cluster; clusterView: ClusterView }
-  /** As `clusterView`, for routes that scripts may also read with their own PVE token. */
+  /** Like `clusterView`, but also accepts a PVE API token if the route's contract declares `access: 'token'`. */
   readingView(request: FastifyRequest, clusterId: string): Promise<ClusterView>
   /** The PVE token of a script as an actor; null if the request has none. */
   scriptActor(request: FastifyRequest, clusterId: string): Promise<Actor | null>
-  /** The person's own ticket; throws for read-only sessions. */
+  /** Returns the user's own PVE ticket. Throws for read-only sessions. */
   ticket(request: FastifyRequest, clusterId: string): { cluster: Cluster; user: string; auth: TicketAuth }
   /**
-   * Requires the right to change Steward's settings for this cluster: Sys.Modify on `/` there, or the set-up code at
-   * the first start.
+   * Requires the permission to change Steward's settings for this cluster: Sys.Modify on `/` there, or the setup code
+   * during the initial setup.
    */
   requireSettings(request: FastifyRequest, clusterId: string | null): Requester
-  /** Settings for all clusters require the right to administer each of them. */
+  /** Requires the permission to administer every cluster, for settings that affect all of them. */
   requireAllSettings(request: FastifyRequest): Requester
-  /** As `requireSettings`, but returns the result. */
+  /** Whether the user administers this cluster. Unlike `requireSettings`, it does not throw. */
   maySet(request: FastifyRequest, clusterId: string): boolean
   /**
-   * Requires the right to confirm a node's certificate: the right to change the cluster's settings, or the code from
-   * the terminal, which proves access to the machine. While every address shows a new certificate, signing in to PVE to
-   * confirm it is impossible.
+   * Requires the permission to confirm a node's certificate: that of changing the cluster's settings, or the terminal
+   * code, which proves access to the machine. The code is needed when every node has a new certificate, because users
+   * cannot sign in to PVE then.
    */
   requireTrust(request: FastifyRequest, clusterId: string): Requester
   /**
-   * The clusters whose settings may be shown: those that this person administers, or whose certificate they may
+   * Returns the clusters whose settings this user may see: those that they administer, or whose certificate they may
    * confirm.
    */
   settled(request: FastifyRequest): readonly Cluster[]
@@ -61,7 +63,7 @@ export type RequestAuth = {
   facts(session: LiveSession): Session
 }
 
-/** Changes need the person's own ticket in each cluster that they affect. */
+/** Returns the user on whose behalf a change runs. They need their own ticket in each cluster that it affects. */
 export function signedInActor(requestAuth: RequestAuth, request: FastifyRequest, clusterId: string): Actor {
   const { cluster, user, auth } = requestAuth.ticket(request, clusterId)
   const { clusterView } = requestAuth.clusterView(request, clusterId)
@@ -70,8 +72,8 @@ export function signedInActor(requestAuth: RequestAuth, request: FastifyRequest,
 }
 
 /**
- * Requests that a page sends by itself are marked. Its live stream cannot be marked, and is reopened for as long as the
- * page exists.
+ * Whether a request counts as user activity, which keeps the session alive. Background requests are marked by a header.
+ * The live stream cannot be marked, and reconnects for as long as the page is open.
  */
 const isUse = ({ method, headers, routeOptions }: FastifyRequest) =>
   method !== 'GET' || (headers['x-steward'] !== byItself && routeOptions.url !== routes.live.path)
@@ -91,24 +93,24 @@ export function createRequestAuth({
   }
   const userOf = (session: LiveSession) => [...session.holders.values()][0]?.user ?? 'terminal'
   /**
-   * A connection that is still being set up belongs to people who may add clusters, a working one to its own
+   * A connection that is still being set up is administered by users who may add clusters; a working one by its own
    * administrators.
    */
   const administers = (session: LiveSession, cluster: Cluster) =>
     holds(session, cluster.record.reading === null ? registry.first() : cluster, 'Sys.Modify')
-  /** Without a ticket, such as after a restart, the user's rights are unknown rather than missing. */
+  /** Without a ticket, such as after a restart, the user's permissions are unknown rather than missing. */
   const refusal = (session: LiveSession, cluster: Cluster | null) =>
     !session.terminal && (!hasTicket(session) || session.holders.get(cluster?.record.id ?? '')?.auth === null)
       ? new AppError('signed-out', 'Sign in to see or change settings.')
       : new AppError(
           'forbidden',
-          `This needs the right Sys.Modify on / of ${cluster?.record.name ?? 'the first cluster'}.`,
+          `This needs the permission Sys.Modify on / of ${cluster?.record.name ?? 'the first cluster'}.`,
         )
   const hasOwnGuests = (session: LiveSession, { record, userAccess }: Cluster) => {
     const rights = userAccess.get(session.holders.get(record.id)?.user ?? '')?.rights
     return rights !== undefined && !Object.values(rights).some((held) => 'Sys.Audit' in held)
   }
-  /** Whether the person has a privilege anywhere in the cluster. PVE checks the exact path when the console is opened. */
+  /** Whether the user has a privilege anywhere in the cluster. PVE checks the exact path when the console is opened. */
   const holdsAnywhere = (session: LiveSession, { record, userAccess }: Cluster, privilege: string) => {
     const holder = session.holders.get(record.id)
     const rights = holder?.auth ? userAccess.get(holder.user)?.rights : undefined
@@ -133,11 +135,11 @@ export function createRequestAuth({
       const cluster = registry.get(clusterId)
       const holder = session.holders.get(clusterId)
       if (!session.terminal && !holder) throw new AppError('signed-out', 'Sign in to this cluster first.')
-      // If the way of reading changed while a person was signed in, their own reading starts here.
+      // Starts polling with the user's own ticket, in case the cluster switched to that mode after they signed in.
       if (holder?.auth) cluster.attend(holder.user)
       const clusterView = session.terminal || !holder ? cluster.terminalView() : cluster.clusterView(holder.user)
       if (!clusterView)
-        throw new AppError('signed-out', 'This cluster is read with each person’s own sign-in. Sign in to see it.')
+        throw new AppError('signed-out', 'This cluster is read with each user’s own sign-in. Sign in to see it.')
       return { session, cluster, clusterView }
     },
     async readingView(request, clusterId) {
@@ -154,8 +156,9 @@ export function createRequestAuth({
       const cluster = registry.get(clusterId)
       const holder = session.holders.get(clusterId)
       if (session.terminal)
-        throw new AppError('read-only', 'A session opened with the terminal code only sees the last known facts.')
-      if (!holder?.auth) throw new AppError('signed-out', 'Sign in to this cluster to read this with your own rights.')
+        throw new AppError('read-only', 'A session opened with the terminal code can only see the last known state.')
+      if (!holder?.auth)
+        throw new AppError('signed-out', 'Sign in to this cluster to read this with your own permissions.')
       return { cluster, user: holder.user, auth: holder.auth }
     },
     requireSettings(request, clusterId) {

@@ -31,14 +31,14 @@ type Deps = { requestAuth: RequestAuth; registry: Registry; cookies: Cookies; bo
 
 const keyOf = (request: FastifyRequest) => String(request.headers[boardKeyHeader] ?? '')
 
-/** Used by other dashboards, never by Steward's own pages. */
+/** Serves a board's summary, for widgets in other dashboards. Steward's own pages do not use it. */
 export function installBoardSummary(app: FastifyInstance, boards: BoardService) {
   app.get<{ Params: { embed: string } }>(boardSummaryPath(':embed'), (request) =>
     boards.summary(request.params.embed, keyOf(request)),
   )
 }
 
-/** The first three routes are for tablets, which have a key instead of a session. */
+/** Handlers for boards. The first three serve tablets, which have a device key instead of a session. */
 export function boardHandlers({ requestAuth, registry, cookies, boards, embeds }: Deps): Pick<Handlers, Names> {
   const admin = (request: FastifyRequest) => requestAuth.requireAllSettings(request)
   return {
@@ -84,7 +84,7 @@ export function boardHandlers({ requestAuth, registry, cookies, boards, embeds }
       await boards.pasteToken(params.board, { cluster: registry.get(params.cluster), token: body.token }, actor)
       return { ok: true }
     },
-    // No cookie: a page that frames the board must not be able to use this browser's session.
+    // Ignores cookies, so that a page that frames the board cannot use this browser's session.
     readEmbed: ({ params, query }, { request }) => boards.readEmbed(params.embed, keyOf(request), query.photos),
     listEmbeds({ params }, { request }) {
       admin(request)

@@ -23,10 +23,11 @@ export function certificateHandlers({
   note,
 }: Deps): Pick<Handlers, 'readCertificate' | 'replaceRoot'> {
   return {
-    // Without a sign-in: a phone needs the root certificate first, and it contains no secret.
+    // Needs no sign-in, because a new phone must install the root certificate first. The response contains no secret.
     async readCertificate(_args, { request }) {
       if (!certificate) return { source: 'none', endsAt: null, isForHere: false, root: null }
-      // Behind NAT or in a container only visitors show the address. It is accepted only from signed-in people.
+      // Behind NAT or in a container, the public host name is only known from requests. Only signed-in users may add
+      // one.
       if (requestAuth.session(request)) await certificate.look(request.hostname)
       const root = rootOf(certificate)
       return {
@@ -45,7 +46,7 @@ export function certificateHandlers({
     async replaceRoot(_args, { request }) {
       const actor = requestAuth.requireAllSettings(request)
       if (!certificate?.root() && !certificate?.isEarlier())
-        throw new AppError('not-found', 'Steward has no certificate authority of its own here.')
+        throw new AppError('not-found', 'Steward has no certificate authority of its own.')
       await certificate.replaceRoot(request.hostname)
       await note('root-certificate-replaced', actor, rootOf(certificate)?.fingerprint256 ?? '')
       return { ok: true }
@@ -53,12 +54,12 @@ export function certificateHandlers({
   }
 }
 
-/** The root certificate in file formats that systems can install. */
+/** Serves the root certificate in the file formats that operating systems can install. */
 export function installRootFiles(app: FastifyInstance, certificate: ServerCertificate | null) {
   for (const kind of rootFiles)
     app.get(rootFilePath(kind), (_request, reply) => {
       const root = rootOf(certificate)
-      if (!root) throw new AppError('not-found', 'Steward has no certificate authority of its own here.')
+      if (!root) throw new AppError('not-found', 'Steward has no certificate authority of its own.')
       const body = { crt: root.raw, pem: root.toString(), mobileconfig: mobileConfig(root) }[kind]
       return reply
         .type(rootFileTypes[kind])

@@ -21,7 +21,7 @@ export function channelHandlers({
   ownAddress: OwnAddress
   ownAddresses: OwnAddresses
 }): Pick<Handlers, Names> {
-  /** Requires a signed-in person who may change the cluster's settings: the code of the first start is not enough here. */
+  /** Requires a signed-in user who may change the cluster's settings. The setup code is not enough here. */
   const admin = (request: FastifyRequest, id: string) => {
     const { cluster } = requestAuth.ticket(request, id)
     return { cluster, actor: requestAuth.requireSettings(request, id) }
@@ -52,7 +52,9 @@ export function channelHandlers({
   }
 }
 
-/** Without a sign-in, because a node downloads it: the script holds the dispatcher and the public key, and no secret. */
+/**
+ * Serves the installation script. Nodes download it without a sign-in: it holds only the dispatcher and the public key.
+ */
 export function installChannelScript(app: FastifyInstance, channel: ChannelService) {
   app.get(installScriptPath, async (_request, reply) => {
     const publicKey = await channel.publicKey()

@@ -55,7 +55,7 @@ export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Hand
     listTasks: list('tasks'),
     async readLoad({ params }, { request }) {
       const clusterView = await requestAuth.readingView(request, params.cluster)
-      // The filter returns the same row object if its figures may be seen, and a shorter copy otherwise.
+      // The filter returns the same row object if the user may see its metrics, and a reduced copy otherwise.
       return clusterView.poller.history().filter((history) => {
         const node = clusterView.poller.picture().nodes.get(history.node)
         return node !== undefined && clusterView.view.access.row.nodes(node) === node
@@ -67,7 +67,8 @@ export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Hand
     },
     askNodeAgain({ params }, { request }) {
       const { cluster, user } = requestAuth.ticket(request, params.cluster)
-      // Requires the right to restart the node's services. A wrong confirmation blocks one of the node's workers.
+      // Requires the permission to restart the node's services, because a wrong confirmation blocks one of its API
+      // workers.
       if (!may(cluster.userAccess.get(user)?.rights ?? {}, `/nodes/${params.node}`, 'Sys.Modify'))
         throw new AppError('forbidden', `This needs the permission Sys.Modify on /nodes/${params.node}.`, {
           reason: { key: 'permission-missing', params: { privilege: 'Sys.Modify', path: `/nodes/${params.node}` } },
@@ -124,7 +125,7 @@ export function pictureHandlers({ requestAuth, service, runs }: Deps): Pick<Hand
   }
 }
 
-/** The event stream and the pass-through: both answer in ways of their own. */
+/** Registers the event stream and the pass-through to PVE, which do not fit the pattern of `implement`. */
 export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
   app.get<{ Params: { cluster: string } }>(routes.live.path, (request, reply) => {
     const { session, cluster, clusterView } = deps.requestAuth.clusterView(request, request.params.cluster)
@@ -178,7 +179,7 @@ export function installClusterStateRoutes(app: FastifyInstance, deps: Deps) {
           },
         })
       } catch (error) {
-        // The ticket has ended for PVE: forget it, so that the person is asked to sign in once and nothing is retried.
+        // PVE no longer accepts the ticket. Dropping it prompts the user to sign in once, instead of causing retries.
         if (error instanceof Error && 'kind' in error && error.kind === 'unauthorized')
           deps.sessions.dropTicket(cluster.record.id, auth)
         throw error

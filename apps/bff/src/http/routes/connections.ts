@@ -68,7 +68,7 @@ export function connectionHandlers({
     },
     removeConnection({ params, body }, { request }) {
       const actor = requestAuth.requireSettings(request, params.cluster)
-      // Without its simulated cluster, a demo would only have a set-up page that leads nowhere.
+      // Without its simulated cluster, the demo would be stuck on the setup page.
       if (isDemo) throw new AppError('demo-keeps-cluster', 'The demo has only this cluster; it cannot be disconnected.')
       const auth = requestAuth.session(request)?.holders.get(params.cluster)?.auth ?? null
       return service.remove(params.cluster, body.removeReader, { actor, auth })

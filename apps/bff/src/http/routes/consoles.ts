@@ -28,19 +28,19 @@ const consolePath = '/api/clusters/:cluster/consoles/:console'
 
 export async function installConsoleRoute(app: FastifyInstance, { requestAuth, consoles }: Deps) {
   await app.register(websocket, { options: { maxPayload: 1024 * 1024 } })
-  // The plugin would accept a websocket at every address that can be read.
+  // Without this hook, the plugin would accept a WebSocket on every GET route.
   app.addHook('onRequest', async (request) => {
     if (request.headers.upgrade !== undefined && request.routeOptions.url !== consolePath) throw notFound(request)
   })
-  // Node no longer manages a connection that asked for another protocol, so a refusal must close it here.
+  // Node no longer manages a connection that requested an upgrade, so it must be closed here after a refusal.
   app.addHook('onResponse', async (request) => {
     if (request.headers.upgrade !== undefined) request.raw.socket.destroySoon()
   })
-  // In its own scope, because the plugin must be loaded before its routes.
+  // The route needs its own scope, because the plugin must be loaded first.
   await app.register(async (scope) => {
     scope.get<{ Params: { cluster: string; console: string } }>(
       consolePath,
-      // Refused before there is a websocket, so that the browser gets the reason.
+      // Checks the session before the upgrade, so that the browser gets an HTTP error with the reason.
       { websocket: true, preValidation: async (request) => void requestAuth.require(request) },
       (socket, request) => consoles.connect(request.params.console, requestAuth.require(request).idHash, socket),
     )

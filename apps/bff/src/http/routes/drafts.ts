@@ -32,10 +32,10 @@ export function draftHandlers({ requestAuth, clock, drafts }: Deps): Pick<Handle
         throw new AppError('bad-input', `There is no form called "${body.runbook}".`, {
           reason: { key: 'unknown-name', params: { name: body.runbook } },
         })
-      // Also removes secrets that a browser with another release has sent.
+      // Removes secrets on the server too, in case the browser runs another release.
       const typed = withoutSecrets(form, body.typed)
       if (JSON.stringify(typed).length > largest)
-        throw new AppError('bad-input', `A draft has at most ${largest / 1024} KiB.`, {
+        throw new AppError('bad-input', `A draft may not exceed ${largest / 1024} KiB.`, {
           reason: { key: 'draft-too-large', params: { max: largest / 1024 } },
         })
       const guest = typeof typed['vmid'] === 'string' && typed['vmid'] !== '' ? typed['vmid'].slice(0, 20) : null

@@ -22,7 +22,9 @@ type Names =
 type Deps = { requestAuth: RequestAuth; clock: Clock; audit: AuditLog; channel: Pick<ChannelService, 'ask'> }
 
 export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): Pick<Handlers, Names> {
-  /** Notes about a finding are visible to everybody, so they need the right to change settings. */
+  /**
+   * Snoozes, ignores or reopens a problem. That affects all users, so it requires the permission to change settings.
+   */
   async function note(
     request: FastifyRequest,
     cluster: string,
@@ -52,7 +54,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     return { ok: true as const }
   }
 
-  /** Names of nodes and guests that could not be checked are shown only to people who may see everything. */
+  /** Hides the names of unchecked nodes and guests, and the problem counts, from users who may not see everything. */
   function forAccess({ diagnosis, view }: ClusterView): RulesReply {
     const reply = diagnosis.rules()
     if (view.access.key === 'all') return reply
@@ -83,7 +85,7 @@ export function findingHandlers({ requestAuth, clock, audit, channel }: Deps): P
     async listRules({ params }, { request }) {
       const clusterView = await requestAuth.readingView(request, params.cluster)
       const reply = forAccess(clusterView)
-      // The exceptions name guests and tags that other people may not see.
+      // Exclusions name guests and tags that other users may not see.
       return clusterView.view.access.key === 'all' || requestAuth.maySet(request, params.cluster)
         ? reply
         : { ...reply, settings: { ...reply.settings, ignores: [] } }

@@ -3,16 +3,16 @@ import { contract, type HandlerArgs, type Reply } from '@steward/contracts/schem
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 
 export type Context = { request: FastifyRequest; reply: FastifyReply }
-/** A handler gets parsed arguments and returns the reply of the contract, or bytes that were serialised before. */
+/** Handles one route. It receives parsed arguments, and returns the contract's response or already serialized JSON. */
 export type Handler<N extends RouteName> = (
   args: HandlerArgs<N>,
   context: Context,
 ) => Promise<Reply<N> | Buffer> | Reply<N> | Buffer
-/** These two routes stream their reply or body. */
+/** These routes stream their response or body, and are registered separately. */
 type Streamed = 'live' | 'sendFile'
 export type Handlers = { [N in Exclude<RouteName, Streamed>]: Handler<N> }
 
-/** Real people rarely call these routes; more calls are an attempt to guess. Per address and minute. */
+/** Routes with a strict rate limit per IP address. Users rarely call them, so frequent calls suggest guessing. */
 const strict = new Set<RouteName>([
   'signInForRun',
   'useTerminalCode',
@@ -28,10 +28,12 @@ const strict = new Set<RouteName>([
   'proveChannel',
 ])
 
-/** Their failures have a strict limit of their own: see sessions/address-limit.ts. */
+/** Failed sign-ins have a strict limit of their own: see sessions/address-limit.ts. */
 const signIns = new Set<RouteName>(['signIn', 'answerSecondFactor', 'startOpenId', 'finishOpenId'])
 
-/** Routes with serialised replies: cheap to send, requested by every open page, and only with a session. */
+/**
+ * Routes without a rate limit. Every open page requests them, and their responses are cached and need authentication.
+ */
 const keptBytes = new Set<RouteName>(['listGuests', 'listNodes', 'listStorages', 'listTasks', 'readCluster'])
 
 /** A board may have a picture for each of its tiles. */
@@ -65,7 +67,7 @@ export function implement(app: FastifyInstance, handlers: Handlers) {
 
 function call(handlers: Handlers, name: keyof Handlers, context: Context): unknown {
   const { params, query, body } = context.request
-  // The schemas that define each handler's type have parsed its arguments.
+  // Fastify has parsed the arguments with the same schemas that define the handler's type.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const handler = handlers[name] as (
     args: { params: unknown; query: unknown; body: unknown },

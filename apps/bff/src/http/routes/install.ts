@@ -149,7 +149,9 @@ function installHealth(app: FastifyInstance, { registry, ownData }: Parts) {
   app.get('/healthz', { config: { rateLimit: false } }, () => ({ ok: true }))
   app.get('/readyz', { config: { rateLimit: false } }, (_request, reply) => {
     if (ownData.disk.isFull())
-      return reply.code(503).send({ ready: false, reason: 'The disk of the data folder is full. Free some space.' })
+      return reply
+        .code(503)
+        .send({ ready: false, reason: 'The disk that holds the data directory is full. Free some space.' })
     const ready = registry
       .all()
       .some((cluster) => cluster.sharedPoller()?.readAt() || cluster.record.reading === 'sign-in')

@@ -6,7 +6,7 @@ import { seconds, type Clock } from '../../runtime/clock.ts'
 import { sendPieces } from '../plugins/compression.ts'
 import type { RequestAuth } from './auth.ts'
 
-/** For Prometheus, which signs in with a PVE token and gets the data that this token may see. */
+/** Serves metrics to Prometheus, which authenticates with a PVE API token and gets what that token may see. */
 export function installMetricsRoute(
   app: FastifyInstance,
   { requestAuth, clock }: { requestAuth: RequestAuth; clock: Clock },

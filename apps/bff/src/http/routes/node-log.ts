@@ -13,7 +13,7 @@ export function nodeLogHandlers({ requestAuth, sessions }: Deps): Pick<Handlers,
       try {
         return await readLog({ api: cluster.api(auth), node: params.node, unit: query.unit }, query)
       } catch (error) {
-        // Otherwise an open log would send the expired ticket again and again.
+        // Otherwise an open log page would keep sending the expired ticket.
         if (error instanceof PveError && error.kind === 'unauthorized') sessions.dropTicket(cluster.record.id, auth)
         throw error
       }

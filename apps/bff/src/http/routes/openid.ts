@@ -11,8 +11,8 @@ const Query = z.object({
 })
 
 /**
- * The address to which the provider sends people back. They come from another site, so the browser does not send
- * Steward's cookies yet: the sign-in page takes the answer and sends it itself.
+ * Handles the redirect from an OpenID provider. It comes from another site, so the browser omits Steward's cookies. The
+ * provider's response is therefore handed to the sign-in page, which submits it.
  */
 export function installOpenIdReturn(app: FastifyInstance, path: string) {
   app.get(openIdReturnPath, (request, reply) => {
@@ -41,4 +41,6 @@ export function readOpenIdAnswer(text: string): OpenIdAnswer {
 }
 
 const invalidAnswer = () =>
-  new AppError('bad-input', 'This is not a response of an OpenID provider.', { reason: { key: 'openid-answer' } })
+  new AppError('bad-input', 'This is not a valid response from an OpenID provider.', {
+    reason: { key: 'openid-answer' },
+  })

@@ -28,7 +28,7 @@ export const ownDataHandlers = ({ requestAuth, ownData, note }: Deps): Pick<Hand
     await (params.notice === 'rollback' ? ownData.rollbacks.dismiss() : ownData.dismissLostSecrets())
     return { ok: true }
   },
-  // While the key is missing, own-data/key-recovery.ts answers instead.
+  // While the key is missing, own-data/key-recovery.ts handles this route instead.
   replaceKey(_args, { request }) {
     requestAuth.require(request)
     throw new AppError('not-found', 'Steward has its key, so there is nothing to replace.')

@@ -5,7 +5,10 @@ import type { PveMessages } from '../../outbound/notifications/pve-messages.ts'
 /** PVE includes the whole log of a backup in its message. */
 const bodyLimit = 4 * 1024 * 1024
 
-/** Without a sign-in: PVE sends the key that it was given, which is checked before the body is read. */
+/**
+ * Receives PVE's notifications. Instead of a session, PVE sends the key from its target's configuration, which is
+ * checked before the body is read.
+ */
 export async function installPveNotificationsRoute(app: FastifyInstance, messages: PveMessages) {
   await app.register(async (scope) => {
     scope.removeAllContentTypeParsers()

@@ -58,7 +58,7 @@ export function runHandlers({
   const actorOf = async (request: FastifyRequest, id: string): Promise<Actor> =>
     (await requestAuth.scriptActor(request, id)) ?? signedInActor(requestAuth, request, id)
 
-  /** Recorded in the audit log, whatever the result. */
+  /** Signs in as root@pam for a run, and records the attempt in the audit log. */
   async function signInAsRoot({ cluster, user, address }: Actor, given: RootSignIn, detail: string) {
     const note = (outcome: 'done' | 'refused') =>
       audit.append({
@@ -124,7 +124,7 @@ export function runHandlers({
         }),
       )
       const configs = Object.fromEntries(read)
-      // Few people export, and the libraries for it would stay in memory.
+      // Loaded on demand, because few users export plans and the libraries would stay in memory.
       const { exportPlan } = await import('@steward/runbooks/export')
       return { form, ...exportPlan(form, { title, runbook, steps, words: inEnglish, input, configs }) }
     },
@@ -159,7 +159,7 @@ export function runHandlers({
       const id = Number(params.run)
       const { record, plan } = await runs.find(actor, id)
       if (!decisionsFor(record, actor).signInAsRoot)
-        throw new AppError('run-decision-late', 'This run does not wait for root.')
+        throw new AppError('run-decision-late', 'This run is not waiting for a sign-in as root@pam.')
       roots.put(treeOf(record), user, await signInAsRoot(actor, body, `R-${id}`))
       executor.go(record, plan)
       // Other steps of the same run may wait for the same sign-in.
@@ -170,11 +170,11 @@ export function runHandlers({
       listSavePoints({ actor: signedInActor(requestAuth, request, params.cluster), store }),
     changeFreeze: async ({ params, body }, { request }) => {
       const { address } = requestAuth.requireSettings(request, params.cluster)
-      // A person may be signed in to several clusters with different names.
+      // A user may have a different name in each cluster.
       const { cluster, user } = requestAuth.ticket(request, params.cluster)
       const now = seconds(clock)
       if (body.frozen && body.until !== undefined && body.until !== null && body.until <= now)
-        throw new AppError('bad-input', 'The end of the freeze is already past.', {
+        throw new AppError('bad-input', 'The end of the pause must be in the future.', {
           reason: { key: 'end-in-past' },
           fields: { until: 'past' },
         })

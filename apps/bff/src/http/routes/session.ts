@@ -50,7 +50,7 @@ type Names =
   | 'endSession'
   | 'unlockSetup'
 
-/** The beginning of the hash, which does not open a session either. */
+/** A session's public ID: a prefix of its hash, which cannot be used to sign in. */
 const shortId = ({ idHash }: LiveSession) => idHash.slice(0, 16)
 
 export function sessionHandlers(deps: Deps): Pick<Handlers, Names> {

@@ -26,7 +26,7 @@ export const templateHandlers = ({
     return listTemplates({ clusterView, api: cluster.api(auth) })
   },
   readImageNews({ params, query }, { request }) {
-    // Only people who are signed in to PVE may make Steward send requests to the internet.
+    // Only users who are signed in to PVE may make Steward send requests to the internet.
     requestAuth.ticket(request, params.cluster)
     return imageNews.read(params.image, query)
   },

@@ -17,7 +17,7 @@ export const uploadHandlers = (deps: Deps): Pick<Handlers, Names> => ({
     deps.uploads.cancel(deps.requestAuth.ticket(request, params.cluster), params.upload),
 })
 
-/** Other bodies are short and read before the route runs; this route gets the data as it arrives. */
+/** Registers the upload route, which streams its body. All other routes read the whole body first. */
 export async function installFileRoute(app: FastifyInstance, deps: Deps) {
   await app.register(async (scope) => {
     scope.removeAllContentTypeParsers()

@@ -15,7 +15,8 @@ export function versionHandlers(deps: Deps): Pick<Handlers, 'readVersions' | 'li
     const { user = '', auth } = requestAuth.session(request)?.holders.get(id) ?? {}
     const rights = cluster.userAccess.get(user)?.rights
     const mayReadLog = may(rights ?? {}, '/', 'Sys.Syslog')
-    // PVE always lists these paths, unless the person has no right there. So nothing is inherited from "/".
+    // PVE lists these paths whenever the user has any permission on them, so inheritance from "/" need not be
+    // considered.
     const seesAccess = !rights || ['/access', '/access/groups'].every((path) => 'Sys.Audit' in (rights[path] ?? {}))
     return { cluster, clusterView, seesAccess, logReader: auth && mayReadLog ? cluster.api(auth) : null }
   }

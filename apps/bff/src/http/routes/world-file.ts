@@ -8,7 +8,7 @@ type Deps = { requestAuth: RequestAuth; clock: Clock }
 
 export const worldFileHandlers = ({ requestAuth, clock }: Deps): Pick<Handlers, 'readWorld'> => ({
   readWorld({ params }, { request }) {
-    // Configurations are shown only to people with their own ticket.
+    // Only users with their own ticket may see configurations.
     requestAuth.ticket(request, params.cluster)
     const { view, poller } = requestAuth.clusterView(request, params.cluster).clusterView
     if (view.access.key !== 'all')

@@ -18,7 +18,7 @@ export async function openOwn(env: Record<string, string> = {}, dataDir = mkdtem
   return { certificate, clock, dataDir }
 }
 
-/** A server with this certificate, which follows its changes as Steward does. */
+/** Starts a TLS server that picks up renewed certificates, as Steward does. */
 export async function serve(shown: Pair, certificate?: ServerCertificate): Promise<Server> {
   const server = createServer(shown)
   certificate?.onChange((pair) => server.setSecureContext(pair))
