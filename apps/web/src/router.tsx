@@ -8,7 +8,15 @@ import {
   redirect,
 } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
-import { notePageChange, onSignedOut, ownPath, readSession, refreshSession, resumeAfterSignIn } from './api/index.ts'
+import {
+  loadReasonsWith,
+  notePageChange,
+  onSignedOut,
+  ownPath,
+  readSession,
+  refreshSession,
+  resumeAfterSignIn,
+} from './api/index.ts'
 import { currentCluster, readAhead, rememberCluster } from './cluster/index.ts'
 import { withPageTexts } from './messages/index.ts'
 import { rememberLastPage, paths, resume, search } from './routes/index.ts'
@@ -246,4 +254,5 @@ router.subscribe('onResolved', ({ toLocation, pathChanged }) => {
 onSignedOut(() => {
   if (!['/sign-in', '/setup'].includes(router.state.location.pathname)) void refreshSession().catch(() => undefined)
 })
+loadReasonsWith(withPageTexts(async () => null))
 resumeAfterSignIn()

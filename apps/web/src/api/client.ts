@@ -47,6 +47,12 @@ export function onSignedOut(handler: (() => void) | null): void {
   signedOut = handler
 }
 
+let loadReasons: (() => Promise<unknown>) | null = null
+/** Sets the loader for the strings of error reasons, which the first page starts without. Set once by the router. */
+export function loadReasonsWith(load: () => Promise<unknown>): void {
+  loadReasons = load
+}
+
 async function readError(response: Response, call: string): Promise<ApiError> {
   let body: Partial<ErrorBody> | null = null
   try {
@@ -55,6 +61,8 @@ async function readError(response: Response, call: string): Promise<ApiError> {
     // Not from Steward: a proxy's page, or a connection cut in the middle.
   }
   if (!isFromSteward(body)) return new ApiError(response.status >= 500 ? 'steward-away' : 'internal', call)
+  // If the strings cannot be loaded, the error is shown by its code.
+  if (body.reason) await loadReasons?.().catch(() => null)
   return new ApiError(body.code, call, body)
 }
 

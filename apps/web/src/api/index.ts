@@ -1,4 +1,4 @@
-export { api, ApiError, bringBoardKey, onSignedOut, send, sendFile, toApiError } from './client.ts'
+export { api, ApiError, bringBoardKey, loadReasonsWith, onSignedOut, send, sendFile, toApiError } from './client.ts'
 export { serverNow, useAsTimeGoes, useNow } from './clock.ts'
 export { lastReadOf } from './last-read.ts'
 export { useHasReconnected, useLiveStream, useStreamState } from './live.ts'

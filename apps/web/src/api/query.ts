@@ -3,7 +3,6 @@ import type { CallArgs, Reply } from '@steward/contracts/schemas'
 import { QueryClient, queryOptions } from '@tanstack/react-query'
 import { request, toApiError } from './client.ts'
 import { keepNewestStatus } from './newest-status.ts'
-import { rethrowWithReasonStrings } from './reason-strings.ts'
 
 type ReadName = Extract<RouteName, `${'read' | 'list' | 'check' | 'plan'}${string}`>
 type Args<N extends ReadName> = {} extends CallArgs<N> ? [args?: CallArgs<N>] : [args: CallArgs<N>]
@@ -31,7 +30,7 @@ const keyOf = (name: ReadName, args: unknown) => [name, args ?? {}] as const
 export function q<N extends ReadName>(name: N, ...[args]: Args<N>) {
   return queryOptions({
     queryKey: keyOf(name, args),
-    queryFn: ({ signal }): Promise<Reply<N>> => request(name, args, signal).catch(rethrowWithReasonStrings),
+    queryFn: ({ signal }): Promise<Reply<N>> => request(name, args, signal),
   })
 }
 

@@ -1,13 +1,15 @@
 import { useMutation } from '@tanstack/react-query'
 import { type ApiError, toApiError } from './client.ts'
 import { queryClient } from './query.ts'
-import { rethrowWithReasonStrings } from './reason-strings.ts'
 
 /** One action of a form, with its progress and its last error. */
 export function useSubmit<Args extends readonly unknown[]>(action: (...args: Args) => Promise<void>) {
   const { isPending, error, mutate, reset } = useMutation<void, ApiError, Args>(
     {
-      mutationFn: (args) => action(...args).catch((error: unknown) => rethrowWithReasonStrings(toApiError(error))),
+      mutationFn: (args) =>
+        action(...args).catch((error: unknown) => {
+          throw toApiError(error)
+        }),
       // Steward can be reachable without an internet connection.
       networkMode: 'always',
     },
