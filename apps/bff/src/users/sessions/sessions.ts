@@ -43,7 +43,7 @@ export const ticketLifeMs = 2 * 60 * minute
 /**
  * Server-side sessions. The browser has a random 256-bit id, of which only the hash is stored here. The PVE tickets of
  * browsers are kept only in memory; after a restart the person is still known, but read-only. A session for a planned
- * run survives with its ticket, sealed (docs/decisions/0020-planned-changes-keep-a-sign-in.md).
+ * run survives with its ticket, sealed (docs/dev/decisions/0020-scheduled-changes-keep-a-sign-in.md).
  */
 export type Sessions = {
   /**

@@ -36,7 +36,7 @@ const againMs = 60_000
 
 /**
  * Missing clean-ups are found by comparing ended runs with the schedules, so none is lost if Steward stops right after
- * a run. It is scheduled once the run's user is signed in again (docs/decisions/0022-clean-ups-are-planned-changes.md).
+ * a run. It is scheduled once the run's user is signed in again (docs/dev/decisions/0022-clean-ups-are-schedules.md).
  */
 export function createCleanUps({ clock, log, store, service, scheduler, makePlan, credentials }: Deps): CleanUps {
   let dueAtMs = 0
