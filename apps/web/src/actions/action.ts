@@ -1,4 +1,4 @@
-import type { FindingRow, NodeRow, StorageRow } from '@steward/contracts'
+import type { FindingRow, NodeRow, StorageRow, RunbookId } from '@steward/contracts'
 import type { LinkOptions } from '@tanstack/react-router'
 import type { T } from '../messages/index.ts'
 import type { RunRequest } from '../runs/index.ts'
@@ -33,7 +33,7 @@ export type ActionContext = {
   t: T
   cluster: string
   /** The runbooks that the user may use. */
-  offered: ReadonlySet<string>
+  offered: ReadonlySet<RunbookId>
   isSignedIn: boolean
   /** The user only sees their own guests. */
   hasOwnGuests: boolean
@@ -48,7 +48,7 @@ export type ActionContext = {
 }
 
 /** Why the user may not use a runbook. Its plan checks the permissions on the object itself. */
-export function whyForbidden({ t, isSignedIn, offered }: ActionContext, runbook: string): string | null {
+export function whyForbidden({ t, isSignedIn, offered }: ActionContext, runbook: RunbookId): string | null {
   if (!isSignedIn) return t('actions:off-signed-out')
   return offered.has(runbook) ? null : t('actions:off-forbidden')
 }

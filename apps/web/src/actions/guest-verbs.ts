@@ -1,4 +1,4 @@
-import type { GuestRow } from '@steward/contracts'
+import type { GuestRow, RunbookId, InputOf, RunRequest } from '@steward/contracts'
 import { suggestSnapshotName } from '@steward/pve-format'
 import { type GuestTab, paths } from '../routes/index.ts'
 import { fixFor, manySearch, toSearch } from '../runs/index.ts'
@@ -14,7 +14,7 @@ export type GuestVerb = {
   icon: IconName
   group: ActionGroup
   /** Absent if it only opens a page. */
-  runbook?: string
+  runbook?: RunbookId
   target: Of<Target>
   /** The same for several guests. */
   bulk?: OfMany
@@ -46,24 +46,26 @@ const hasStaleLock: Of<boolean> = (guest, { findingsOf, offered }) =>
   )
 const usualUnlessHanging: Of<Action['head']> = (guest, context) => (hangs(guest, context) ? undefined : 'usual')
 
-const runOf = (runbook: string, { vmid }: GuestRow, more: object = {}) => ({ runbook, input: { vmid, ...more } })
 const many =
   (action: Parameters<typeof manySearch>[0], word?: string): OfMany =>
   (vmids, { cluster }) => ({ link: paths.planRun(cluster, manySearch(action, vmids, word)) })
 const formOfMany =
-  (runbook: string): OfMany =>
+  (runbook: RunbookId): OfMany =>
   (vmids, { cluster }) => ({ link: paths.askRun(cluster, { runbook, vmid: vmids.join(',') }) })
 
 type Opens = Pick<GuestVerb, 'runbook' | 'target'>
-const power = (action: string, how: 'start' | 'confirm' = 'confirm'): Opens & { group: 'power' } => ({
+const power = (
+  action: InputOf<'guest-power'>['action'],
+  how: 'start' | 'confirm' = 'confirm',
+): Opens & { group: 'power' } => ({
   group: 'power',
   runbook: 'guest-power',
   target: (guest) => {
-    const wanted = runOf('guest-power', guest, { action })
-    return how === 'start' ? { start: wanted } : { confirm: wanted }
+    const request: RunRequest = { runbook: 'guest-power', input: { vmid: guest.vmid, action } }
+    return how === 'start' ? { start: request } : { confirm: request }
   },
 })
-const form = (runbook: string): Opens => ({
+const form = (runbook: RunbookId): Opens => ({
   runbook,
   target: ({ vmid }, context) => formOfMany(runbook)([vmid], context),
 })
@@ -92,8 +94,8 @@ export const guestVerbs: readonly GuestVerb[] = [
     // Once PVE has given up waiting, no task is left to end.
     target: (guest, { isShutdownOverdue }) => ({
       confirm: isShutdownOverdue(guest.id)
-        ? runOf('guest-rescue', guest, { after: 'off' })
-        : runOf('guest-power', guest, { action: 'stop' }),
+        ? { runbook: 'guest-rescue', input: { vmid: guest.vmid, after: 'off' } }
+        : { runbook: 'guest-power', input: { vmid: guest.vmid, action: 'stop' } },
     }),
     bulk: many('rescue'),
     fits: hangs,
@@ -139,7 +141,9 @@ export const guestVerbs: readonly GuestVerb[] = [
     icon: 'camera',
     group: 'backup',
     runbook: 'guest-snapshot',
-    target: (guest) => ({ confirm: runOf('guest-snapshot', guest, { name: suggestSnapshotName(new Date()) }) }),
+    target: (guest) => ({
+      confirm: { runbook: 'guest-snapshot', input: { vmid: guest.vmid, name: suggestSnapshotName(new Date()) } },
+    }),
     bulk: (vmids, context) => many('snapshot', suggestSnapshotName(new Date()))(vmids, context),
     forOwners: true,
   },
@@ -175,9 +179,9 @@ export const guestVerbs: readonly GuestVerb[] = [
       choices: [
         ...onlineNodes(context)
           .filter((target) => target !== guest.node)
-          .map((target) => ({
+          .map((target): { label: string; target: Target } => ({
             label: toNode(context, target),
-            target: { start: runOf('guest-migrate', guest, { target }) },
+            target: { start: { runbook: 'guest-migrate', input: { vmid: guest.vmid, target } } },
           })),
         { label: context.t('actions:moreOptions'), target: form('guest-migrate').target(guest, context) },
       ],
@@ -215,7 +219,7 @@ export const guestVerbs: readonly GuestVerb[] = [
     icon: 'lock',
     group: 'change',
     runbook: 'guest-clear-lock',
-    target: (guest) => ({ confirm: runOf('guest-clear-lock', guest) }),
+    target: (guest) => ({ confirm: { runbook: 'guest-clear-lock', input: { vmid: guest.vmid } } }),
     bulk: many('clear-lock'),
     fits: ({ lock }) => lock !== null && lock !== 'suspended',
     head: (guest, context) => (hasStaleLock(guest, context) ? 'fix' : undefined),
@@ -240,7 +244,9 @@ export const guestVerbs: readonly GuestVerb[] = [
     icon: 'x',
     group: 'rare',
     runbook: 'guest-delete',
-    target: (guest, { cluster }) => ({ link: paths.planRun(cluster, toSearch(runOf('guest-delete', guest))) }),
+    target: (guest, { cluster }) => ({
+      link: paths.planRun(cluster, toSearch({ runbook: 'guest-delete', input: { vmid: guest.vmid } })),
+    }),
     off: (guest, { t }) => (!isUnknown(guest) && mayBeOn(guest) ? t('actions:off-running') : null),
     templates: 'too',
   },

@@ -1,4 +1,4 @@
-import type { NodeRow, StorageRow } from '@steward/contracts'
+import type { NodeRow, StorageRow, RunbookId, RunRequest } from '@steward/contracts'
 import { keepsFiles } from '@steward/pve-format'
 import type { ActionName } from '../messages/index.ts'
 import { paths } from '../routes/index.ts'
@@ -10,7 +10,7 @@ type Verb = {
   id: ActionName
   icon: IconName
   group: ActionGroup
-  runbook?: string
+  runbook?: RunbookId
   target: Target
   head?: 'usual'
   fits?: boolean
@@ -33,9 +33,9 @@ function toActions(verbs: readonly Verb[], context: ActionContext): Action[] {
 /** Changes of a node affect all its guests, so each opens the full plan. */
 export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, context: ActionContext): Action[] {
   const { cluster, nodes, mayOpenShell } = context
-  const plan = (runbook: string, more: object = {}) => ({
-    runbook,
-    target: { link: paths.planRun(cluster, toSearch({ runbook, input: { node, ...more } })) },
+  const plan = (request: RunRequest) => ({
+    runbook: request.runbook,
+    target: { link: paths.planRun(cluster, toSearch(request)) },
   })
   const isOnline = state === 'online'
   const isMember = isOnline && nodes.length > 1
@@ -52,7 +52,7 @@ export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, 
       id: 'node-reboot',
       icon: 'restart',
       group: 'power',
-      ...plan('node-power', { command: 'reboot' }),
+      ...plan({ runbook: 'node-power', input: { node, command: 'reboot' } }),
       head: 'usual',
       fits: isOnline,
     },
@@ -60,23 +60,47 @@ export function nodeActions({ name: node, state, maintenance, ghost }: NodeRow, 
       id: 'node-shutdown',
       icon: 'power',
       group: 'power',
-      ...plan('node-power', { command: 'shutdown' }),
+      ...plan({ runbook: 'node-power', input: { node, command: 'shutdown' } }),
       head: 'usual',
       fits: isOnline,
     },
-    { id: 'node-wake', icon: 'power', group: 'power', ...plan('node-wake'), fits: state === 'offline' && !ghost },
-    { id: 'node-update', icon: 'download', group: 'change', ...plan('node-update'), fits: isOnline },
-    { id: 'node-empty', icon: 'arrow', group: 'change', ...plan('node-empty'), fits: isMember && !maintenance },
+    {
+      id: 'node-wake',
+      icon: 'power',
+      group: 'power',
+      ...plan({ runbook: 'node-wake', input: { node } }),
+      fits: state === 'offline' && !ghost,
+    },
+    {
+      id: 'node-update',
+      icon: 'download',
+      group: 'change',
+      ...plan({ runbook: 'node-update', input: { node } }),
+      fits: isOnline,
+    },
+    {
+      id: 'node-empty',
+      icon: 'arrow',
+      group: 'change',
+      ...plan({ runbook: 'node-empty', input: { node } }),
+      fits: isMember && !maintenance,
+    },
     {
       id: 'node-maintenance-end',
       icon: 'check',
       group: 'change',
-      ...plan('node-maintenance', { on: false }),
+      ...plan({ runbook: 'node-maintenance', input: { node, on: false } }),
       fits: isMember && Boolean(maintenance),
     },
     { id: 'versions', icon: 'clock', group: 'rare', target: { link: paths.versions(cluster, 'node', node) } },
   ]
-  const retire: Verb = { id: 'node-retire', icon: 'x', group: 'rare', ...plan('node-retire'), fits: isMember }
+  const retire: Verb = {
+    id: 'node-retire',
+    icon: 'x',
+    group: 'rare',
+    ...plan({ runbook: 'node-retire', input: { node } }),
+    fits: isMember,
+  }
   return [...toActions(verbs, context), openInPve(context, node, `node/${node}`), ...toActions([retire], context)]
 }
 
@@ -108,7 +132,7 @@ export function storageActions({ node, storage, kind, unknown }: StorageRow, con
 }
 
 export function createActions(context: ActionContext): Action[] {
-  const form = (id: ActionName, icon: IconName, runbook: string): Verb => ({
+  const form = (id: ActionName, icon: IconName, runbook: RunbookId): Verb => ({
     id,
     icon,
     group: 'rare',

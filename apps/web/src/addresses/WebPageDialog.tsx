@@ -20,7 +20,7 @@ export function WebPageDialog({ guest, onClose }: { guest: GuestRow; onClose: ()
   const [isInvalid, setInvalid] = useState(false)
   const title = t('webPage:title', { name: inSentence(guest.name ?? guest.id, 63) })
   const submit = useSubmit(async (url: string | null) => {
-    const wanted = { runbook: 'guest-web-page', input: { vmid: guest.vmid, url } }
+    const wanted = { runbook: 'guest-web-page', input: { vmid: guest.vmid, url } } as const
     const id = await startIfHarmless(cluster, wanted)
     onClose()
     if (id === null) confirmRun(cluster, wanted, title)

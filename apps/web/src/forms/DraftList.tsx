@@ -1,4 +1,4 @@
-import type { DraftRow } from '@steward/contracts'
+import type { DraftRow, RunbookId } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { api, invalidate, q } from '../api/index.ts'
 import { useClusterId, useGuests } from '../cluster/index.ts'
@@ -6,7 +6,7 @@ import { formatMoment } from '../format/index.ts'
 import { useSpeech } from '../messages/index.ts'
 import { Button, Notice, Quote } from '../ui/index.ts'
 
-type Props = { runbook: string; guest: string | undefined; onOpen: (id: string) => void }
+type Props = { runbook: RunbookId; guest: string | undefined; onOpen: (id: string) => void }
 
 /** Unfinished drafts of this form, from all of the user's devices. */
 export function DraftList({ runbook, guest, onOpen }: Props) {

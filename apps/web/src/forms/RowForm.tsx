@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import {
   type About,
   fieldsOf,
@@ -25,7 +26,7 @@ export type RowFormState = {
 }
 
 type Props = {
-  runbook: string
+  runbook: RunbookId
   /** The fields to show; by default all, with the rare ones folded away. */
   names: readonly string[] | undefined
   config: About['config']

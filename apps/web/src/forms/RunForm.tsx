@@ -1,5 +1,5 @@
 import { findForm, needsConfig, type RunForm as Form } from '@steward/runbooks/forms'
-import type { GuestRow } from '@steward/contracts'
+import type { GuestRow, RunbookId } from '@steward/contracts'
 import { readInterface } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
@@ -15,7 +15,7 @@ import { guestField } from './known.ts'
 import { useGiven } from './use-way.ts'
 
 type Props = {
-  runbook: string
+  runbook: RunbookId
   /** The guest that the form is about, where a link has chosen it. */
   vmid: string | undefined
   Plan: Shared['Plan']

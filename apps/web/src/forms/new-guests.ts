@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import { addressAfter } from '@steward/pve-format'
 import { type About, cloneName } from '@steward/runbooks/forms'
 
@@ -15,7 +16,7 @@ export type NewGuest = { name: string; node: string | null; address: string | nu
 const countAtMost = 50
 
 /** The guests that the typed values would make, also while other fields are still wrong. */
-export function newGuestsOf(runbook: string, { typed, guest: source }: Pick<About, 'typed' | 'guest'>): NewGuest[] {
+export function newGuestsOf(runbook: RunbookId, { typed, guest: source }: Pick<About, 'typed' | 'guest'>): NewGuest[] {
   const text = (name: string) => {
     const value = typed[name]
     return typeof value === 'string' && value.trim() !== '' ? value.trim() : null

@@ -1,3 +1,4 @@
+import { uncheckedRequest } from '@steward/contracts'
 import { fieldsOf, fillIn, isShown, type FormField, type RunForm } from '@steward/runbooks/forms'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { api, q, queryClient, toApiError, useSubmit } from '../api/index.ts'
@@ -96,7 +97,7 @@ function useAskedPlan({ form, way, state }: Omit<Options, 'vmid'>) {
     try {
       const made = await api.planRun({ params: { cluster }, body: { runbook: form.runbook, input } })
       // From here on the plan's own input is asked with: secrets are sealed in it, and sealed once.
-      const next = { runbook: form.runbook, input: made.input }
+      const next = uncheckedRequest(made)
       queryClient.setQueryData(q('planRun', { params: { cluster }, body: next }).queryKey, made)
       await keeper.flush()
       setWanted(next)

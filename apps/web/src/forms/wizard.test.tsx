@@ -136,7 +136,7 @@ async function open(address = '/') {
   const page = createRoute({
     getParentRoute: () => root,
     path: '/',
-    component: () => <RunForm runbook="toy" vmid={undefined} Plan={Plan} />,
+    component: () => <RunForm runbook={'toy' as never} vmid={undefined} Plan={Plan} />,
   })
   const history = createMemoryHistory({ initialEntries: [address] })
   const router = createRouter({ routeTree: root.addChildren([page]), history })

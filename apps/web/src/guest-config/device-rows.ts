@@ -1,9 +1,10 @@
+import type { RunbookId } from '@steward/contracts'
 import { numbered, parseProperty } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
 import { type Network, readNetworks } from './networks.ts'
 import { type Edit, joined, type RowGroup, type RowSource, type SettingRow } from './row.ts'
 
-const remove = (t: T, slot: string, runbook: string, part: 'nic' | 'key'): Edit => ({
+const remove = (t: T, slot: string, runbook: RunbookId, part: 'nic' | 'key'): Edit => ({
   id: `${slot}-remove`,
   verb: t('guestSettings:remove'),
   button: t('guestSettings:remove'),
@@ -12,7 +13,7 @@ const remove = (t: T, slot: string, runbook: string, part: 'nic' | 'key'): Edit 
   given: { [part]: slot },
 })
 
-const add = (t: T, id: 'add-network' | 'add-device', runbook: string): Edit => ({
+const add = (t: T, id: 'add-network' | 'add-device', runbook: RunbookId): Edit => ({
   id,
   verb: t('guestSettings:addDevice'),
   button: t(id === 'add-network' ? 'guestSettings:add-network' : 'guestSettings:addDevice'),

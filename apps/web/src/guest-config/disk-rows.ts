@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import { isOn, parseProperty } from '@steward/pve-format'
 import { formatSize } from '../format/index.ts'
 import type { T } from '../messages/index.ts'
@@ -9,7 +10,7 @@ const cdRoles = new Set<Disk['role']>(['cdrom', 'emptyCdrom', 'hostCdrom'])
 export function disksGroup(source: RowSource): RowGroup {
   const { t, guest, config } = source
   const disks = readDisks(config, guest.kind).filter(({ role }) => role !== 'efi' && role !== 'tpm')
-  const add = (id: 'add-disk' | 'add-folder', runbook: string): Edit => ({
+  const add = (id: 'add-disk' | 'add-folder', runbook: RunbookId): Edit => ({
     id,
     verb: t(`guestSettings:${id}`),
     button: t(`guestSettings:${id}`),
@@ -63,7 +64,7 @@ const insert = (t: T, id: string, drive?: string): Edit => ({
 type Verb = 'detach' | 'attach' | 'remove' | 'eject' | 'regenerate'
 
 /** A change of a disk that needs no field. */
-const direct = (t: T, slot: string, verb: Verb, runbook: string, given: Edit['given'] = { disk: slot }): Edit => ({
+const direct = (t: T, slot: string, verb: Verb, runbook: RunbookId, given: Edit['given'] = { disk: slot }): Edit => ({
   id: `${slot}-${verb}`,
   verb: t(`guestSettings:${verb}`),
   button: t(`guestSettings:${verb}`),
@@ -97,7 +98,7 @@ function editsOf({ slot, role, size, storage, volume }: Disk, { t, guest }: RowS
   const edit = { verb: t('guestSettings:edit'), mayWait: true } as const
   if (role === 'mount' && storage === null && !volume.startsWith('/dev/'))
     return [{ ...edit, id: slot, runbook: 'guest-folder', given: { key: slot } }, detach]
-  const options = { ...edit, id: `${slot}-options`, runbook: 'guest-disk-options', given }
+  const options: Edit = { ...edit, id: `${slot}-options`, runbook: 'guest-disk-options', given }
   if (storage === null) return role === 'root' ? [] : [options, detach]
   const resize: Edit = {
     id: slot,

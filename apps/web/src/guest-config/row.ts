@@ -1,4 +1,4 @@
-import type { GuestRow } from '@steward/contracts'
+import type { GuestRow, RunbookId } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import type { T } from '../messages/index.ts'
 import type { SettingId } from './settings.ts'
@@ -20,7 +20,7 @@ export type Edit = {
   verb: string
   /** The text of the button that starts it, if that is not "Apply". */
   button?: string
-  runbook: string
+  runbook: RunbookId
   /** The fields of the runbook's form to show; by default all. */
   fields?: readonly string[]
   /** Values that are not asked for. With `fields: []` they are the whole input, and the runbook needs no form. */

@@ -1,3 +1,4 @@
+import type { RunRequest } from '@steward/contracts'
 import { useRouter } from '@tanstack/react-router'
 import { useState } from 'react'
 import { api, invalidate, useSubmit } from '../api/index.ts'
@@ -21,8 +22,11 @@ export function NotesEditor({ of, notes, onClose, onChanged }: Props) {
   const [before, setBefore] = useState(notes)
   const [isOther, setOther] = useState(false)
   const submit = useSubmit(async () => {
-    const { runbook, ...what } = of
-    const wanted = { runbook, input: { ...what, notes: text, before } }
+    const edit = { notes: text, before }
+    const wanted: RunRequest =
+      of.runbook === 'guest-notes'
+        ? { runbook: of.runbook, input: { vmid: of.vmid, ...edit } }
+        : { runbook: of.runbook, input: { node: of.node, ...edit } }
     const plan = await api.planRun({ params: { cluster }, body: wanted })
     if (plan.checks.some(({ id, level }) => id === 'notes' && level === 'block')) {
       setOther(true)

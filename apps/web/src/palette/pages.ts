@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import type { LinkOptions } from '@tanstack/react-router'
 import { createActions } from '../actions/index.ts'
 import type { T } from '../messages/index.ts'
@@ -20,7 +21,7 @@ function listIn(t: T, { context }: Source, { administers, isFrozen }: User): Res
   const tabs = (place: string, list: readonly PageTab[]) =>
     list.map(({ label, link }) => page(`${place} › ${label}`, 'paper', link))
   const setting = (name: string, link: LinkOptions) => page(`${t('shell:settings')} › ${name}`, 'settings', link)
-  const run = (runbook: string, name: string, link: LinkOptions) =>
+  const run = (runbook: RunbookId, name: string, link: LinkOptions) =>
     offered.has(runbook) ? [page(name, 'plus', link, 'action')] : []
   const own = [
     ...placesOf(cluster, hasOwnGuests)

@@ -1,9 +1,9 @@
-import type { VersionKind } from '@steward/contracts'
+import type { VersionKind, RunbookId } from '@steward/contracts'
 import type { planSearch } from './search.ts'
 import type { GuestTab, NodeTab, StorageTab } from './tabs.ts'
 
 type PlanSearch = ReturnType<typeof planSearch>
-type AskSearch = { runbook: string; vmid?: string; from?: string; given?: Readonly<Record<string, string>> }
+type AskSearch = { runbook: RunbookId; vmid?: string; from?: string; given?: Readonly<Record<string, string>> }
 
 /** The summary has the object's own address. */
 const segmentOf = (tab: string | undefined): string | undefined => (tab === 'summary' ? undefined : tab)

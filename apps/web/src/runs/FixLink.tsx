@@ -42,7 +42,7 @@ function Way(props: Props) {
         <Icon name="arrow" size={14} />
       </ButtonLink>
       {wanted.act === 'rescue' && (
-        <ButtonLink {...paths.planRun(cluster, toSearch({ runbook: wanted.runbook, input: { vmid, after: 'start' } }))}>
+        <ButtonLink {...paths.planRun(cluster, toSearch({ runbook: 'guest-rescue', input: { vmid, after: 'start' } }))}>
           {t('actions:rescue-start')}
           <Icon name="arrow" size={14} />
         </ButtonLink>

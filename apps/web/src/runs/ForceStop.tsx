@@ -14,7 +14,7 @@ export function ForceStop({ guest }: { guest: string }) {
   const signedIn = useSession()?.session?.mode === 'signed-in'
   const offered = useOffered()
   if (!task || !signedIn || !offered.has('guest-rescue')) return null
-  const wanted = { runbook: 'guest-rescue', input: { vmid: Number(guest), after: 'off' } }
+  const wanted = { runbook: 'guest-rescue', input: { vmid: Number(guest), after: 'off' } } as const
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 py-4">
       <Button look="primary" icon="stop" onClick={() => confirmRun(cluster, wanted, t('actions:rescue'))}>

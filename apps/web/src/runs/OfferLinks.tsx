@@ -1,3 +1,4 @@
+import { uncheckedRequest } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { q } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
@@ -28,7 +29,7 @@ export function OfferLinks({ fixes: [guide, rule], about, snapshot }: Props) {
   return (
     <div className="flex flex-wrap items-center gap-2">
       {data.map((offer) => (
-        <ButtonLink key={JSON.stringify(offer)} wrap {...paths.planRun(cluster, toSearch(offer))}>
+        <ButtonLink key={JSON.stringify(offer)} wrap {...paths.planRun(cluster, toSearch(uncheckedRequest(offer)))}>
           {sayRun(t, offer.title)}
           <Icon name="arrow" size={14} />
         </ButtonLink>

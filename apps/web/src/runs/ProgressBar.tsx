@@ -1,4 +1,4 @@
-import type { RunRow } from '@steward/contracts'
+import { type RunRow, uncheckedRequest } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, Navigate, useLocation, useParams } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
@@ -78,7 +78,10 @@ function Followed({ followed }: { followed: FollowedRun }) {
           </span>
         </span>
         {isOver(run) && (
-          <AfterRun run={run} onNext={(next) => void startOrConfirm(cluster, next, sayRun(t, next.title))} />
+          <AfterRun
+            run={run}
+            onNext={(next) => void startOrConfirm(cluster, uncheckedRequest(next), sayRun(t, next.title))}
+          />
         )}
         <Link {...paths.run(cluster, id)} className="link-action tap">
           {t('run:details')}

@@ -127,10 +127,12 @@ function Acts({ row: { name, label, guests } }: { row: SavePointRow }) {
   const cluster = useClusterId()
   const offered = useOffered()
   const input = { name, vmids: guests.map(({ vmid }) => vmid) }
-  const acts = [
-    { runbook: 'save-point-return', word: t('run:savePointReturn') },
-    { runbook: 'save-point-remove', word: t('run:savePointRemove') },
-  ].filter(({ runbook }) => offered.has(runbook))
+  const acts = (
+    [
+      { runbook: 'save-point-return', word: t('run:savePointReturn') },
+      { runbook: 'save-point-remove', word: t('run:savePointRemove') },
+    ] as const
+  ).filter(({ runbook }) => offered.has(runbook))
   return (
     <span className="flex flex-wrap gap-2">
       {acts.map(({ runbook, word }) => (

@@ -1,3 +1,4 @@
+import type { RunRequest } from '@steward/contracts'
 import { useState } from 'react'
 import { useAdministers, useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
@@ -29,7 +30,7 @@ function Stop({ task: { upid }, guest }: Props) {
   const [asked, setAsked] = useState(false)
   // A run that then needs a decision opens its page by itself.
   const here = useRunHere()
-  const wanted =
+  const wanted: RunRequest =
     guest === null
       ? { runbook: 'node-end-task', input: { upid } }
       : { runbook: 'guest-end-task', input: { vmid: Number(guest), upid } }

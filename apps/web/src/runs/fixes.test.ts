@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { fixFor } from './fixes.ts'
 
-const offered = new Set(['guest-rescue'])
+const offered = new Set(['guest-rescue'] as const)
 
 test('a guide leads to the run that does it', () => {
   expect(fixFor('end-waiting-shutdown', 101, offered)).toMatchObject({

@@ -1,27 +1,33 @@
-import type { RunRequest } from './run-request.ts'
+import type { RunbookId, RunRequest } from '@steward/contracts'
 
-const power = (action: string) => (vmid: number) => ({ vmid, action })
-const only = (vmid: number) => ({ vmid })
-
-/** The run that fixes what the stuck walk or a finding found, by the guide (or the rule) it names. */
-export function fixFor(fix: string, vmid: number, offered: ReadonlySet<string>): (RunRequest & { act: FixAct }) | null {
-  const found = fixes[fix]
-  return found && offered.has(found.runbook) ? { ...found, input: found.input(vmid) } : null
-}
 export type FixAct = 'rescue' | 'clear-lock' | 'unmount' | 'resume'
 
-const fixes: Readonly<Record<string, { act: FixAct; runbook: string; input(vmid: number): unknown }>> = {
-  'end-waiting-shutdown': {
-    act: 'rescue',
-    runbook: 'guest-rescue',
-    input: (vmid) => ({ vmid, after: 'off' }),
-  },
-  'lock-left-over': { act: 'clear-lock', runbook: 'guest-clear-lock', input: only },
-  'clear-left-over-lock': { act: 'clear-lock', runbook: 'guest-clear-lock', input: only },
-  'unmount-container': { act: 'unmount', runbook: 'guest-clear-lock', input: only },
-  'unmount-mounted': { act: 'unmount', runbook: 'guest-clear-lock', input: only },
-  'resume-paused': { act: 'resume', runbook: 'guest-power', input: power('resume') },
-  'resume-hibernated': { act: 'resume', runbook: 'guest-power', input: power('resume') },
-  'resume-hibernated-guest': { act: 'resume', runbook: 'guest-power', input: power('resume') },
-  'resume-or-stop': { act: 'resume', runbook: 'guest-power', input: power('resume') },
+/** The run that fixes a guest's problem, by the name of its guide or rule; null if the user is not offered one. */
+export function fixFor(
+  fix: string,
+  vmid: number,
+  offered: ReadonlySet<RunbookId>,
+): (RunRequest & { act: FixAct }) | null {
+  const act = acts[fix]
+  if (!act) return null
+  const request = requestFor(act, vmid)
+  return offered.has(request.runbook) ? { ...request, act } : null
+}
+
+function requestFor(act: FixAct, vmid: number): RunRequest {
+  if (act === 'rescue') return { runbook: 'guest-rescue', input: { vmid, after: 'off' } }
+  if (act === 'resume') return { runbook: 'guest-power', input: { vmid, action: 'resume' } }
+  return { runbook: 'guest-clear-lock', input: { vmid } }
+}
+
+const acts: Readonly<Record<string, FixAct>> = {
+  'end-waiting-shutdown': 'rescue',
+  'lock-left-over': 'clear-lock',
+  'clear-left-over-lock': 'clear-lock',
+  'unmount-container': 'unmount',
+  'unmount-mounted': 'unmount',
+  'resume-paused': 'resume',
+  'resume-hibernated': 'resume',
+  'resume-hibernated-guest': 'resume',
+  'resume-or-stop': 'resume',
 }

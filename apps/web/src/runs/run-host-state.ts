@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
 import type { RunRequest } from './run-request.ts'
 
-export type AskedRun = RunRequest & { cluster: string; title: string }
+export type AskedRun = { cluster: string; request: RunRequest; title: string }
 export type FollowedRun = { cluster: string; id: number }
 type State = { asked: AskedRun | null; followed: readonly FollowedRun[] }
 
@@ -24,8 +24,8 @@ function subscribe(listener: () => void): () => void {
 export const useRunHostState = (): State => useSyncExternalStore(subscribe, () => state)
 
 /** Opens the plan in a dialog. `title` is shown until the plan has arrived. */
-export const confirmRun = (cluster: string, { runbook, input }: RunRequest, title: string): void =>
-  change({ asked: { cluster, runbook, input, title } })
+export const confirmRun = (cluster: string, request: RunRequest, title: string): void =>
+  change({ asked: { cluster, request: request, title } })
 
 export const closeConfirmation = (): void => change({ asked: null })
 

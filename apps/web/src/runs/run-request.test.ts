@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { manySearch, newKey, toSearch, toRunRequest } from './run-request.ts'
 
 test('a requested change survives the round trip through the URL', () => {
-  const wanted = { runbook: 'guest-rescue', input: { vmid: 101, after: 'start' } }
+  const wanted = { runbook: 'guest-rescue', input: { vmid: 101, after: 'start' } } as const
   expect(toRunRequest(toSearch(wanted))).toEqual(wanted)
 })
 

@@ -1,7 +1,7 @@
+import { uncheckedRequest, type RunRequest } from '@steward/contracts'
 import type { planSearch } from '../routes/index.ts'
 
-/** The run to plan, as search parameters of an address. */
-export type RunRequest = { runbook: string; input: unknown }
+export type { RunRequest }
 
 type PowerOfMany = 'start' | 'shutdown' | 'reboot' | 'stop'
 
@@ -54,12 +54,12 @@ export function toRunRequest({ runbook, input, action, guests, perNode, word = '
       : isPlain(action)
         ? plain[action]
         : (vmid: number) => ({ runbook: 'guest-power', input: { vmid, action } })
-    const runs = vmids.map(toRun)
+    const runs = vmids.map((vmid) => toRun(vmid))
     const atATime = Number(perNode)
-    return { runbook, input: { runs, ...(atATime >= 1 ? { perNode: atATime } : {}) } }
+    return uncheckedRequest({ runbook, input: { runs, ...(atATime >= 1 ? { perNode: atATime } : {}) } })
   }
   try {
-    return { runbook, input: JSON.parse(input ?? '') }
+    return uncheckedRequest({ runbook, input: JSON.parse(input ?? '') })
   } catch {
     return null
   }

@@ -1,4 +1,4 @@
-import type { RunRow } from '@steward/contracts'
+import type { RunRow, RunbookId } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { q, toApiError, useAdministers, useSession } from '../api/index.ts'
 import { useClusterId } from '../cluster/index.ts'
@@ -25,7 +25,7 @@ export function useNeedsMe(): (run: RunRow) => boolean {
 }
 
 /** Which runbooks this server knows: nothing else is offered. */
-export function useOffered(): ReadonlySet<string> {
+export function useOffered(): ReadonlySet<RunbookId> {
   const query = useQuery({
     ...q('listRunbooks', { params: { cluster: useClusterId() } }),
     staleTime: Infinity,
@@ -33,5 +33,5 @@ export function useOffered(): ReadonlySet<string> {
   })
   return query.data ?? nothing
 }
-const nothing: ReadonlySet<string> = new Set()
-const toSet = (ids: readonly string[]): ReadonlySet<string> => new Set(ids)
+const nothing: ReadonlySet<RunbookId> = new Set()
+const toSet = (ids: readonly RunbookId[]): ReadonlySet<RunbookId> => new Set(ids)

@@ -38,7 +38,10 @@ export function revertInput(whole: Version, omitted: readonly string[] = []): Ru
 function runFor({ kind, subject, changes, settings }: Version): RunRequest | null {
   const lines = Object.fromEntries(changes.map(({ key, from }) => [key, from]))
   const former = { lines, replaced: Object.fromEntries(changes.map(({ key, to }) => [key, to])) }
-  const ofList = { runbook: 'settings-put-back', input: { kind, id: subject, ...former } }
+  const ofList = (list: 'ha' | 'job' | 'storage'): RunRequest => ({
+    runbook: 'settings-put-back',
+    input: { kind: list, id: subject, ...former },
+  })
   const isGone = Object.keys(settings).length === 0
   switch (kind) {
     case 'guest':
@@ -49,10 +52,10 @@ function runFor({ kind, subject, changes, settings }: Version): RunRequest | nul
       return { runbook: 'access-put-back', input: { path: subject, ...former } }
     case 'ha':
     case 'job':
-      return isGone && cameOrWent(kind, changes) !== 'removed' ? null : ofList
+      return isGone && cameOrWent(kind, changes) !== 'removed' ? null : ofList(kind)
     // A storage may need a password, which is not kept.
     case 'storage':
-      return isGone || cameOrWent(kind, changes) ? null : ofList
+      return isGone || cameOrWent(kind, changes) ? null : ofList(kind)
     // Members come and go by their own wizards.
     case 'corosync':
       return changes.some(({ key }) => key.endsWith('.nodeid'))

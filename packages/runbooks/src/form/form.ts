@@ -17,7 +17,7 @@ export type FormField = Field & {
 
 /** The form of a runbook: the fields of its schema, in the steps that the runbook defines. */
 export type RunForm = {
-  runbook: string
+  runbook: Runbook['id']
   title: RunKey
   steps: readonly { title: RunKey; fields: readonly FormField[] }[]
   schema: z.ZodType

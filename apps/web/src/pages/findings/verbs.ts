@@ -1,4 +1,4 @@
-import type { FindingRow } from '@steward/contracts'
+import type { FindingRow, RunbookId } from '@steward/contracts'
 import { type Offer, offersFor } from '@steward/runbooks/offers'
 import type { LinkOptions } from '@tanstack/react-router'
 import type { ActionName } from '../../messages/index.ts'
@@ -10,7 +10,7 @@ type Place = 'wayOut' | 'freeSpace' | 'snapshots' | 'log' | 'settings' | 'jobs' 
 type Label = `actions:${ActionName}` | `findings:verb-${Own | Place}`
 
 /** The one button of a problem. `runbook`: what the user must be allowed to use. */
-export type Verb = { label: Label } & ({ plan: RunRequest } | { link: LinkOptions; runbook?: string })
+export type Verb = { label: Label } & ({ plan: RunRequest } | { link: LinkOptions; runbook?: RunbookId })
 
 const offerLabels: Record<Offer['runbook'], Label> = {
   'guest-rescue': 'actions:rescue',

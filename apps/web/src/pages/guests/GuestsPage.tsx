@@ -1,3 +1,4 @@
+import type { RunbookId } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
@@ -105,7 +106,7 @@ export function GuestsPage() {
   )
 }
 
-function useIsOffered(runbook: string): boolean {
+function useIsOffered(runbook: RunbookId): boolean {
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
   return useOffered().has(runbook) && isSignedIn
 }

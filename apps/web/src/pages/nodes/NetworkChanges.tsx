@@ -11,7 +11,8 @@ type Props = { node: string; changes: string; canChange: boolean }
 export function NetworkChanges({ node, changes, canChange }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const planOf = (runbook: string) => paths.planRun(cluster, toSearch({ runbook, input: { node } }))
+  const planOf = (runbook: 'network-apply' | 'network-discard') =>
+    paths.planRun(cluster, toSearch({ runbook, input: { node } }))
   return (
     <div className="grid content-start gap-3">
       <p className="text-sm">

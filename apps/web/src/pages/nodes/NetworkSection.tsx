@@ -254,7 +254,7 @@ function Create({ node, layout: { all } }: { node: string; layout: Layout }) {
     { runbook: 'network-bridge', words: t('node:netBridge'), given: { node, name: nextName('vmbr', all) } },
     { runbook: 'network-bond', words: t('node:netBond'), given: { node, name: nextName('bond', all) } },
     { runbook: 'network-vlan', words: t('node:netVlan'), given: { node } },
-  ]
+  ] as const
   return (
     <p className="flex flex-wrap gap-2">
       {made.map(({ runbook, words, given }) => (

@@ -24,5 +24,5 @@ export const isGone = (life: NodeLoss['life']): boolean => life === 'silent' || 
 /** The usual form looks for backups by the guest's VMID, and would not find one from before a join has changed it. */
 export const restoreForm = (vmid: string, { archive, node }: NonNullable<LostGuest['backup']>) =>
   archive === undefined
-    ? { runbook: 'guest-restore-elsewhere', vmid }
-    : { runbook: 'backup-restore', given: { archive, from: node } }
+    ? ({ runbook: 'guest-restore-elsewhere', vmid } as const)
+    : ({ runbook: 'backup-restore', given: { archive, from: node } } as const)

@@ -1,4 +1,4 @@
-import type { RunReply } from '@steward/contracts'
+import { type RunReply, uncheckedRequest } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
 import { q, toApiError, useNow } from '../../api/index.ts'
@@ -199,7 +199,7 @@ function NextRuns({ run }: { run: RunReply }) {
             wrap
             {...(ask
               ? paths.askRun(cluster, { runbook, ...givenIn(input) })
-              : paths.planRun(cluster, toSearch({ runbook, input })))}
+              : paths.planRun(cluster, toSearch(uncheckedRequest({ runbook, input }))))}
           >
             {sayRun(t, title)}
             <Icon name="arrow" size={14} />

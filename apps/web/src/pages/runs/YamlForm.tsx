@@ -1,4 +1,4 @@
-import { decodeTextFile, type GuestRow, type RunPlan, type Said } from '@steward/contracts'
+import { decodeTextFile, type GuestRow, type RunPlan, type Said, uncheckedRequest } from '@steward/contracts'
 import { mostGuests, stateOf } from '@steward/runbooks/forms'
 import { useQueries } from '@tanstack/react-query'
 import { useRouter, useSearch } from '@tanstack/react-router'
@@ -63,7 +63,7 @@ function Filled({ guests, first }: { guests: readonly GuestRow[]; first: () => s
     const wrong = same ? [] : wrongIn(plan, now)
     setTold({ same: same?.says ?? null, wrong })
     if (same || wrong.length > 0) return
-    const next = { runbook: asked.runbook, input: plan.input }
+    const next = uncheckedRequest(plan)
     queryClient.setQueryData(q('planRun', { params: { cluster }, body: next }).queryKey, plan)
     setWanted(next)
     // A place of its own: the browser's way back leads to the document as it was left.

@@ -75,7 +75,10 @@ function Head({ found, isLoading, choice }: { found: Updates; isLoading: boolean
       : t('updates:nodesHave', { count })
   const packages = `${t('updates:count', { count: updates.length })}${secure > 0 ? t('updates:secure', { count: secure }) : ''}`
   // A node fetches its package lists by itself only once a day.
-  const refresh = { label: t('updates:refresh'), target: { start: { runbook: 'packages-refresh', input: {} } } }
+  const refresh = {
+    label: t('updates:refresh'),
+    target: { start: { runbook: 'packages-refresh', input: {} } },
+  } as const
   return (
     <>
       <Crumbs label={t('updates:title')}>{t('updates:title')}</Crumbs>

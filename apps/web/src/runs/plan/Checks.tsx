@@ -1,4 +1,4 @@
-import type { RunCheck } from '@steward/contracts'
+import { type RunCheck, uncheckedRequest } from '@steward/contracts'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import { useClusterId, useGuests } from '../../cluster/index.ts'
@@ -58,7 +58,7 @@ function Check({ line }: { line: CheckLine }) {
         <CheckText check={line} />
         {of.length > 0 && <SaidOf ids={of} />}
         {command !== undefined && <CodeLine command={command} />}
-        {instead && <Instead wanted={instead} of={of} />}
+        {instead && <Instead wanted={uncheckedRequest(instead)} of={of} />}
       </span>
     </li>
   )

@@ -7,16 +7,13 @@ import type { RunRequest } from '../run-request.ts'
 
 type Props = { wanted: RunRequest; formId: string; onChange: (wanted: RunRequest) => void }
 
-const fieldsOf = ({ input }: RunRequest): Readonly<Record<string, unknown>> =>
-  typeof input === 'object' && input !== null ? { ...input } : {}
-
 /** The field that a dialog shows above its plan. */
 export function PlanField({ wanted, formId, onChange }: Props) {
   const t = useT()
   const cluster = useClusterId()
-  const input = fieldsOf(wanted)
   if (wanted.runbook !== 'guest-snapshot') return null
-  const name = String(input['name'])
+  const { input } = wanted
+  const { name = '' } = input
   return (
     <div className="grid gap-1.5">
       <TextField
@@ -30,7 +27,7 @@ export function PlanField({ wanted, formId, onChange }: Props) {
         onChange={({ target }) => onChange({ ...wanted, input: { ...input, name: target.value } })}
       />
       <Link
-        {...paths.askRun(cluster, { runbook: wanted.runbook, vmid: String(input['vmid']), given: { name } })}
+        {...paths.askRun(cluster, { runbook: wanted.runbook, vmid: String(input.vmid), given: { name } })}
         className="link-action justify-self-start text-sm"
       >
         {t('actions:moreOptions')}
@@ -42,12 +39,12 @@ export function PlanField({ wanted, formId, onChange }: Props) {
 /** The choice that a dialog shows above its button. */
 export function PlanChoice({ wanted, onChange }: Omit<Props, 'formId'>) {
   const t = useT()
-  const input = fieldsOf(wanted)
   if (wanted.runbook !== 'guest-rescue') return null
+  const { input } = wanted
   return (
     <CheckField
       label={t('run:startAfter')}
-      checked={input['after'] === 'start'}
+      checked={input.after === 'start'}
       onChange={({ target }) => onChange({ ...wanted, input: { ...input, after: target.checked ? 'start' : 'off' } })}
     />
   )

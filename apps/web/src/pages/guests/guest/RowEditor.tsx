@@ -1,4 +1,4 @@
-import type { GuestRow, RunPlan } from '@steward/contracts'
+import { type GuestRow, type RunPlan, uncheckedRequest } from '@steward/contracts'
 import type { ConfigValues } from '@steward/pve-format'
 import { Link } from '@tanstack/react-router'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
@@ -115,7 +115,10 @@ function Columns({ guest, config, edit, fields, input, isTouched, onClose }: Pro
       <div className="grid grid-cols-1 content-start gap-3 border-line max-lg:border-t max-lg:pt-3 lg:ms-3 lg:border-s lg:ps-7">
         {asked ? (
           <RowPlan
-            wanted={{ runbook: edit.runbook, input: { ...asked, ...(moment !== 'pending' && { reboot: true }) } }}
+            wanted={uncheckedRequest({
+              runbook: edit.runbook,
+              input: { ...asked, ...(moment !== 'pending' && { reboot: true }) },
+            })}
             {...{ label, formId, cancel, onClose }}
             startAt={moment === 'tonight' ? night : undefined}
           />
@@ -168,7 +171,7 @@ function RowPlan({ wanted, cancel, onClose, ...start }: PlanProps) {
       </>
     )
   // The plan's own input has a reference in place of a password.
-  const fullPlan = paths.planRun(cluster, toSearch(plan))
+  const fullPlan = paths.planRun(cluster, toSearch(uncheckedRequest(plan)))
   return (
     <>
       {view.isOther && <Notice tone="warn">{t('run:planChanged')}</Notice>}

@@ -1,4 +1,4 @@
-import type { GuestRow } from '@steward/contracts'
+import { type GuestRow, uncheckedRequest } from '@steward/contracts'
 import type { ConfigValues, PendingRow } from '@steward/pve-format'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { lazy, type ReactNode, Suspense, useId } from 'react'
@@ -101,7 +101,9 @@ function Row({ row, ...shared }: Shared & { row: SettingRow }) {
   const [first, ...others] = row.edits.filter(({ runbook }) => mayRun(runbook))
   const choose = ({ id, runbook, given, opensPlan }: Edit) =>
     opensPlan
-      ? void navigate(paths.planRun(cluster, toSearch({ runbook, input: { vmid: guest.vmid, ...given } })))
+      ? void navigate(
+          paths.planRun(cluster, toSearch(uncheckedRequest({ runbook, input: { vmid: guest.vmid, ...given } }))),
+        )
       : onOpen(id)
   if (open && row.edits.includes(open))
     return (

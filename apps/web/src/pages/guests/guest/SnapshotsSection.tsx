@@ -1,4 +1,4 @@
-import type { GuestRow } from '@steward/contracts'
+import type { GuestRow, RunRequest } from '@steward/contracts'
 import { suggestSnapshotName } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
@@ -88,27 +88,27 @@ function Acts({ guest, name, hasMemory }: { guest: GuestRow; name: string; hasMe
   const t = useT()
   const cluster = useClusterId()
   const offered = useOffered()
-  const acts = [
-    // With its memory the guest goes on by itself; without, it would be off.
-    {
-      runbook: 'guest-rollback',
-      word: t('actions:rollback'),
-      more: hasMemory ? {} : { start: guest.state === 'running' },
-    },
-    { runbook: 'guest-snapshot-delete', word: t('actions:snapshot-delete'), more: {} },
-  ].filter(({ runbook }) => offered.has(runbook))
+  const input = { vmid: guest.vmid, name }
+  // A snapshot with memory resumes by itself; without, the guest would be off.
+  const start = hasMemory ? {} : { start: guest.state === 'running' }
+  const acts: { request: RunRequest; word: string }[] = [
+    { request: { runbook: 'guest-rollback', input: { ...input, ...start } }, word: t('actions:rollback') },
+    { request: { runbook: 'guest-snapshot-delete', input }, word: t('actions:snapshot-delete') },
+  ]
   return (
     <span className="flex flex-wrap gap-x-3 max-sm:col-start-2 sm:ps-3">
-      {acts.map(({ runbook, word, more }) => (
-        <Link
-          key={runbook}
-          {...paths.planRun(cluster, toSearch({ runbook, input: { vmid: guest.vmid, name, ...more } }))}
-          className="link-action tap"
-          aria-label={`${word}: ${name}`}
-        >
-          {word}
-        </Link>
-      ))}
+      {acts
+        .filter(({ request }) => offered.has(request.runbook))
+        .map(({ request, word }) => (
+          <Link
+            key={request.runbook}
+            {...paths.planRun(cluster, toSearch(request))}
+            className="link-action tap"
+            aria-label={`${word}: ${name}`}
+          >
+            {word}
+          </Link>
+        ))}
     </span>
   )
 }

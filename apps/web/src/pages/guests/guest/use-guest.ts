@@ -1,4 +1,4 @@
-import type { GuestRow, PassThroughReply } from '@steward/contracts'
+import type { GuestRow, PassThroughReply, RunbookId } from '@steward/contracts'
 import type { ConfigValues, PendingRow } from '@steward/pve-format'
 import { useQuery } from '@tanstack/react-query'
 import { useParams } from '@tanstack/react-router'
@@ -51,7 +51,7 @@ export function usePending(guest: GuestRow): PendingRow[] {
 }
 
 /** Whether the user is offered a runbook. Its plan checks the permissions on the guest itself. */
-export function useMayRun(): (runbook: string) => boolean {
+export function useMayRun(): (runbook: RunbookId) => boolean {
   const isSignedIn = useSession()?.session?.mode === 'signed-in'
   const offered = useOffered()
   return (runbook) => isSignedIn && offered.has(runbook)

@@ -1,20 +1,18 @@
-// @vitest-environment node
 import { globSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import { __unstable__loadDesignSystem as loadDesignSystem } from 'tailwindcss'
 import { expect, test } from 'vitest'
 
 const read = (path: string) => readFileSync(path, 'utf8')
-const here = import.meta.dirname
+const here = join(import.meta.dirname, '../apps/web/src/styles')
+const fromWeb = createRequire(join(here, 'index.css'))
+const { __unstable__loadDesignSystem: loadDesignSystem } = fromWeb('tailwindcss')
 
 /** The theme removes Tailwind's defaults, and Tailwind silently ignores a class that needs one of them. */
 test('every class in the source produces CSS', async () => {
   const tailwind = await loadDesignSystem(read(join(here, 'index.css')), {
-    async loadStylesheet(id) {
-      const path = id.startsWith('.')
-        ? join(here, id)
-        : createRequire(import.meta.url).resolve(id.replace(/^tailwindcss$/, '$&/index.css'))
+    async loadStylesheet(id: string) {
+      const path = id.startsWith('.') ? join(here, id) : fromWeb.resolve(id.replace(/^tailwindcss$/, '$&/index.css'))
       return { path, base: here, content: read(path) }
     },
   })
