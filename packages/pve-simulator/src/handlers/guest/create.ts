@@ -235,7 +235,7 @@ function archivedConfig(call: Call, type: Guest['type'], { config, held }: Resto
   const anew = places.map(({ key, to, size, volid }) => [
     key,
     // Directories and devices of the node are not in a backup, and their lines are restored as they were.
-    volid.startsWith('/') ? kept[key] : `${to}:${Math.max(1, Math.round(size / 1024 ** 3))}`,
+    volid.startsWith('/') ? kept[key] : [`${to}:${size / 1024 ** 3 || 1}`, ...optionsOf(kept[key])].join(','),
   ])
   // A cloud-init drive is not in the backup either, and is created for the new VMID.
   const cloudInit = drivesOf(kept)
@@ -243,6 +243,13 @@ function archivedConfig(call: Call, type: Guest['type'], { config, held }: Resto
     .map(({ key, storage }) => [key, `${call.text('storage') ?? storage}:cloudinit`])
   return { ...others, ...Object.fromEntries([...anew, ...cloudInit]) }
 }
+
+/** A restore keeps a disk's options (qemu-server: src/PVE/QemuServer.pm, restore_update_config_line). */
+const optionsOf = (line: Config[string] | undefined): string[] =>
+  String(line)
+    .split(',')
+    .slice(1)
+    .filter((option) => !/^(size|format)=/.test(option))
 
 const placeOf = (type: Guest['type'], storage: string | undefined): string =>
   type === 'lxc' ? 'local' : (storage ?? 'local')
