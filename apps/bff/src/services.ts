@@ -179,7 +179,9 @@ export async function createServices(deps: AppDeps) {
   })
   const signIn = createSignIn({ clock, registry, sessions, log })
   const demo: Demo | null =
-    config.demoControlUrl === null ? null : createDemo(config.demoControlUrl, { registry, sessions, clock, database })
+    config.demoControlUrl === null
+      ? null
+      : createDemo(config.demoControlUrl, { registry, sessions, clock, database, forgetRuns: (id) => runs.forget(id) })
   await demo?.start()
   const door = createSetupDoor(
     () => registry.first() !== null,

@@ -70,9 +70,16 @@ const troubles: Readonly<Record<DemoTrouble, readonly object[]>> = {
   'unplug-node': [{ type: 'node-power-off', node: 'cedar' }],
 }
 
-type Deps = { registry: Registry; sessions: Sessions; clock: Clock; database: Database }
+type Deps = {
+  registry: Registry
+  sessions: Sessions
+  clock: Clock
+  database: Database
+  /** Ends and removes the runs of a lab that has been reset. */
+  forgetRuns: (cluster: string) => Promise<void>
+}
 
-export function createDemo(controlUrl: string, { registry, sessions, clock, database }: Deps): Demo {
+export function createDemo(controlUrl: string, { registry, sessions, clock, database, forgetRuns }: Deps): Demo {
   let world: World | null = null
 
   async function send(path: string, body?: unknown): Promise<unknown> {
@@ -119,6 +126,7 @@ export function createDemo(controlUrl: string, { registry, sessions, clock, data
     for (const cluster of left) {
       await sessions.forgetCluster(cluster.record.id)
       await registry.remove(cluster.record.id)
+      await forgetRuns(cluster.record.id)
     }
     const entered = { ...next, scenarios }
     world = entered
@@ -128,13 +136,16 @@ export function createDemo(controlUrl: string, { registry, sessions, clock, data
 
   async function addPast(entered: World) {
     for (let tries = 0; tries < 240 && world === entered; tries += 1) {
-      if (await writeDemoChanges(database, homeLab, clock)) return
+      if (await writeDemoChanges(database, homeLab, clock)) return registry.find(homeLab)?.publishChange('versions')
       await setTimeout(500, undefined, { ref: false })
     }
   }
 
   async function connect(record: StoredConnection) {
-    if (registry.find(record.id)) await registry.remove(record.id)
+    if (registry.find(record.id)) {
+      await registry.remove(record.id)
+      await forgetRuns(record.id)
+    }
     const cluster = await registry.add(record)
     for (const session of sessions.all()) {
       const holder = [...session.holders.values()].find((held) => held.auth !== null)

@@ -47,7 +47,9 @@ export function stateDuringShutdown(
       ...words,
       mark: 'warn',
       tone: 'warn',
-      word: t(task ? 'facts:guestHangs' : 'facts:guestNotShutDown'),
+      word: t(
+        !task ? 'facts:guestNotShutDown' : task.type.endsWith('reboot') ? 'facts:guestRebootHangs' : 'facts:guestHangs',
+      ),
       since,
     }
   if (!task) return { ...words, since: guest.startedAt }

@@ -20,7 +20,7 @@ afterEach(() => {
 })
 
 const form = formOf({
-  id: 'toy',
+  id: 'toy' as never,
   input: z.object({ link0: ownAddress({ node: () => 'ash', label: 'cluster.link0' }) }),
   form: { title: 'cluster.create-form' },
 })

@@ -7,7 +7,7 @@ import type { Known } from './known.ts'
 import { suggestAll } from './use-run-form.ts'
 
 const form = formOf({
-  id: 'toy',
+  id: 'toy' as never,
   form: { title: 'config.title' },
   input: z.object({
     node: node({ suggest: ({ nodes }) => nodes[0]?.name ?? null }),

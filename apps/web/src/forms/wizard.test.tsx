@@ -26,7 +26,7 @@ const Toy = z.object({
   password: secret({ min: 5 }).optional(),
 })
 const toy: Form | null = formOf({
-  id: 'toy',
+  id: 'toy' as never,
   input: Toy,
   form: {
     title: 'config.title',

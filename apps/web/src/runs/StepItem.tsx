@@ -33,6 +33,7 @@ export function StepItem({ step, children, ...place }: Props) {
       {step.confirmWithinSec !== undefined && (
         <p className="mt-2 text-xs text-ink-3">{t('run:stepConfirm', { seconds: step.confirmWithinSec })}</p>
       )}
+      {step.always && <p className="mt-2 text-xs text-ink-3">{t('run:stepAlways')}</p>}
       {step.undo !== null && (
         <p className="mt-2 text-xs text-ink-3">
           {step.undo.possible

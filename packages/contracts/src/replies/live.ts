@@ -51,7 +51,7 @@ export type Patch<Row> = Omit<z.infer<typeof ListPatch>, 'added' | 'changed'> & 
   changed: RowChange<Row>[]
 }
 
-export const ChangedTopic = z.enum(['clusters', 'session', 'history', 'permissions', 'rules', 'runs'])
+export const ChangedTopic = z.enum(['clusters', 'session', 'history', 'permissions', 'rules', 'runs', 'versions'])
 export type ChangedTopic = z.infer<typeof ChangedTopic>
 
 export const LiveMessage = z

@@ -16,7 +16,7 @@ export const runs = {
     summary: 'List the IDs of the runbooks that the user’s permissions allow',
     access: 'token',
     params: cluster,
-    response: () => z.array(RunbookName),
+    response: (r) => z.array(r.RunbookName),
   },
   listOffers: {
     summary: 'List the runs that can fix a problem',

@@ -42,7 +42,7 @@ const Toy = z
   })
   .refine(({ keys, password }) => keys.length > 0 || password !== undefined, wrong(say('rule.keys'), 'keys'))
 const toy = formOf({
-  id: 'toy',
+  id: 'toy' as never,
   input: Toy,
   form: {
     title: 'config.title',
@@ -96,7 +96,7 @@ test('browser and server report the same problems', () => {
 
 test('choices from the cluster become PVE’s values', () => {
   const schema = z.object({ friends: guests({ max: 2 }), net: bridge({ node: () => 'ash' }), pool: pool().optional() })
-  const form = formOf({ id: 'chosen', input: schema, form: { title: 'config.title' } })
+  const form = formOf({ id: 'chosen' as never, input: schema, form: { title: 'config.title' } })
   if (!form) throw new Error('no form')
   const chosen = { friends: ['101', '102'], net: 'vmbr0', pool: '' }
   expect(fillIn(form, { ...nothing, typed: chosen })).toEqual({

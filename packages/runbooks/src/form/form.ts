@@ -24,7 +24,7 @@ export type RunForm = {
   like: NonNullable<Runbook['form']>['like']
 }
 
-export function formOf({ id, form, input }: Pick<Runbook, 'form' | 'input'> & { id: string }): RunForm | null {
+export function formOf({ id, form, input }: Pick<Runbook, 'form' | 'input'> & { id: Runbook['id'] }): RunForm | null {
   if (!form || !(input instanceof z.ZodObject)) return null
   const shape: Readonly<Record<string, z.core.$ZodType>> = input.shape
   const all = Object.entries(shape).flatMap(([name, schema]) => describe(name, schema))

@@ -43,7 +43,7 @@ test('of two storages with the same free space, the first by name is suggested, 
 
 test('a suggestion is kept while free space changes, and follows the choices before it', () => {
   const form = formOf({
-    id: 'toy',
+    id: 'toy' as never,
     form: { title: 'config.title' },
     input: z.object({
       node: node({ suggest: bestNode }),

@@ -1,4 +1,12 @@
-import type { ClusterStatus, Connection, ConnectionNews, FindingRow, Freeze, Realm } from '@steward/contracts'
+import type {
+  ClusterStatus,
+  Connection,
+  ConnectionNews,
+  FindingRow,
+  Freeze,
+  Realm,
+  ChangedTopic,
+} from '@steward/contracts'
 import type { OwnInput } from '@steward/diagnostics'
 import {
   createApi,
@@ -125,6 +133,8 @@ export type Cluster = {
   showChange(): void
   /** Sends a changed run to everybody who has this cluster open. */
   publishRun(record: RunRecord): void
+  /** Tells open pages to reload this data. */
+  publishChange(topic: ChangedTopic): void
   prune(): void
   savePicture(): Promise<void>
   stop(): Promise<void>
@@ -369,6 +379,7 @@ export async function createCluster(deps: ClusterDeps, initial: StoredConnection
       for (const poller of pollers.all()) poller.showNow()
     },
     publishRun: createRunNews((message) => views.publish('', message)),
+    publishChange: (topic) => views.publish('', { type: 'changed', topic }),
     prune() {
       views.prune()
       if (clock.monotonic() - savedAtMs <= pictureSaveMs) return

@@ -93,4 +93,7 @@ export const about = {
   newSearch: 'Search finds actions and settings, in English and Chinese',
   newTerminal: 'A text console with copy and paste, and the system log of each node',
   newClusters: 'All clusters on one page',
+  newApi: 'The API has an OpenAPI document and a reference page',
+  newScriptChanges: 'Scripts can plan, start and follow changes with their own PVE API token',
+  newReasons: 'A refused request says why, in your language',
 } as const

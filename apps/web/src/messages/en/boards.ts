@@ -116,7 +116,8 @@ export const boards = {
   removeLead: 'Paired devices show nothing any more',
   devices: 'Devices',
   noDevices: 'No device paired',
-  noDevicesHere: 'So far, only this computer can open Steward. A tablet has to open its page /board.',
+  noDevicesHere:
+    'So far, only this computer can open Steward. A tablet must be able to reach it, and open its address followed by /board.',
   noDevicesWhy: 'Open {{address}} on the tablet. It shows a code.',
   device: 'Device',
   board: 'Board',

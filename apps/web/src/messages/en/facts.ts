@@ -49,4 +49,5 @@ export const facts = {
   kindQemu: 'virtual machine',
   kindLxc: 'container',
   storageUnknown: 'unknown',
+  guestRebootHangs: 'reboot hangs',
 } as const

@@ -88,4 +88,5 @@ export const history = {
   'settings-changed': '{{name}}: {{what}} changed',
   'settings-added': '{{name}} added',
   'settings-removed': '{{name}} removed',
+  runDone: 'Done: {{title}}',
 } as const

@@ -131,7 +131,7 @@ export const notifications = {
   heldSent: 'Sent within a minute, except to targets in quiet hours',
   sendNow: 'Send now',
   sent: 'Sent notifications',
-  noneSent: 'No notification sent yet',
+  noneSent: 'No problem has been reported yet',
   message: 'Message',
   target: 'Target',
   state: 'Result',

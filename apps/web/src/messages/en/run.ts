@@ -357,4 +357,5 @@ export const run = {
   thaw: 'Resume changes',
   thawTitle: 'Resume changes to {{name}}',
   thawLead: 'Waiting changes continue automatically',
+  stepAlways: 'Also runs if the change fails or is cancelled',
 } as const

@@ -44,4 +44,6 @@ export const updates = {
   'phase-install': 'install',
   'phase-reboot': 'reboot',
   noHistory: 'Steward has seen no updates being installed yet',
+  manual: 'On {{nodes}}, the update waits until you run one command in the node’s shell. To automate that,',
+  manualLink: 'set up SSH access',
 } as const

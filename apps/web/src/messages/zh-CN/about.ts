@@ -88,4 +88,7 @@ export const about = translationOf<typeof english>()({
   newSearch: '搜索可查找操作和设置，支持中英文',
   newTerminal: '支持复制粘贴的文本控制台，以及每个节点的系统日志',
   newClusters: '在一个页面查看所有集群',
+  newApi: 'API 提供 OpenAPI 文档和参考页面',
+  newScriptChanges: '脚本可以用自己的 PVE API 令牌规划、启动和跟踪操作',
+  newReasons: '请求被拒绝时，会用你的语言说明原因',
 })

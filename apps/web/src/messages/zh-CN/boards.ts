@@ -113,7 +113,7 @@ export const boards = translationOf<typeof en>()({
   removeLead: '已配对的设备将不再显示内容',
   devices: '设备',
   noDevices: '没有已配对的设备',
-  noDevicesHere: '目前只有这台电脑可以打开 Steward。平板需要打开其 /board 页面。',
+  noDevicesHere: '目前只有这台电脑可以打开 Steward。平板必须能访问 Steward，并打开其地址后加 /board 的页面。',
   noDevicesWhy: '在平板上打开 {{address}}，屏幕会显示一个代码。',
   device: '设备',
   board: '看板',

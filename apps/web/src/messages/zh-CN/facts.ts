@@ -52,4 +52,5 @@ export const facts = translationOf<typeof english>()({
   kindQemu: '虚拟机',
   kindLxc: '容器',
   storageUnknown: '未知',
+  guestRebootHangs: '重启卡住',
 })

@@ -85,4 +85,5 @@ export const history = translationOf<typeof english>()({
   'settings-changed': '{{name}}：{{what}} 已更改',
   'settings-added': '已添加 {{name}}',
   'settings-removed': '已删除 {{name}}',
+  runDone: '已完成：{{title}}',
 })

@@ -127,7 +127,7 @@ export const notifications = translationOf<typeof en>()({
   heldSent: '将在一分钟内发送，处于免打扰时段的目标除外',
   sendNow: '立即发送',
   sent: '已发送的通知',
-  noneSent: '尚未发送通知',
+  noneSent: '尚未通知过任何问题',
   message: '消息',
   target: '目标',
   state: '结果',

@@ -335,4 +335,5 @@ export const run = translationOf<typeof english>()({
   thaw: '恢复操作',
   thawTitle: '恢复 {{name}} 的操作',
   thawLead: '等待中的操作会自动继续',
+  stepAlways: '即使操作失败或被取消，也会执行此步骤',
 })

@@ -43,4 +43,6 @@ export const updates = translationOf<typeof english>()({
   'phase-install': '安装',
   'phase-reboot': '重启',
   noHistory: 'Steward 尚未记录到已安装的更新',
+  manual: '更新 {{nodes}} 时，需要你在节点的 Shell 中运行一条命令。如需自动执行，请',
+  manualLink: '设置 SSH 访问',
 })

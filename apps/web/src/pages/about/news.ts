@@ -1,5 +1,6 @@
 /** The changes that users notice, newest version first. Each version of `package.json` has an entry. */
 export const news = [
+  { version: '0.4.0', keys: ['newApi', 'newScriptChanges', 'newReasons'] },
   {
     version: '0.3.0',
     keys: ['newConsole', 'newEditInPlace', 'newAddresses', 'newSearch', 'newTerminal', 'newClusters'],

@@ -6,7 +6,8 @@ import { formatMoment } from '../../format/index.ts'
 import { ProblemLine } from '../../history/index.ts'
 import { loadHistoryTexts, useSpeech, useT } from '../../messages/index.ts'
 import { useAddress } from '../../routes/index.ts'
-import { LateTexts, Loading, RuleTexts, Section, Segmented } from '../../ui/index.ts'
+import { useRuns } from '../../runs/index.ts'
+import { LateTexts, Loading, RuleTexts, RunTexts, Section, Segmented } from '../../ui/index.ts'
 import { ActivityHead } from '../activity/index.ts'
 import { RecentList } from '../overview/index.ts'
 import { StorageGrowth } from './StorageGrowth.tsx'
@@ -64,12 +65,15 @@ const shownAtMost = 500
 
 function All({ found, days }: { found: Changes; days: number }) {
   const t = useT()
+  const runs = useRuns().rows
   const now = useAsTimeGoes((time) => Math.floor(time / 60) * 60)
   return (
     <>
       <Section label={t('history:changes')}>
         <div className="text-sm">
-          <RecentList now={now} since={now - days * 86_400} days={days} atMost={shownAtMost} />
+          <RunTexts>
+            <RecentList now={now} since={now - days * 86_400} days={days} atMost={shownAtMost} runs={runs} />
+          </RunTexts>
         </div>
         {found.more > 0 && <p className="pt-2 text-sm text-ink-2">{t('history:more', { count: found.more })}</p>}
       </Section>

@@ -1,3 +1,4 @@
+import type { RunRow } from '@steward/contracts'
 import { useQuery } from '@tanstack/react-query'
 import { Link, type LinkOptions } from '@tanstack/react-router'
 import { q } from '../../api/index.ts'
@@ -62,7 +63,14 @@ function Lines({
   )
 }
 
-type Props = { now: number; since: number; days: number; atMost: number }
+type Props = {
+  now: number
+  since: number
+  days: number
+  atMost: number
+  /** Listed instead of their tasks. The caller has loaded their messages. */
+  runs?: readonly RunRow[]
+}
 
 /** Changed settings, what users did to guests, and other changes of state. `days` reach back to `since` or further. */
 export const RecentList = (props: Props) => (
@@ -83,7 +91,7 @@ export const SinceYesterday = ({ now }: { now: number }) => (
   />
 )
 
-function RecentLines({ now, since, days, atMost }: Props) {
+function RecentLines({ now, since, days, atMost, runs }: Props) {
   const tasks = useTasks().rows
   const guests = useGuests().rows
   const t = useT()
@@ -94,7 +102,7 @@ function RecentLines({ now, since, days, atMost }: Props) {
   const changes = useQuery({ ...q('listEvents', { params, query: { days } }), refetchInterval: 300_000 })
   if (versions.isPending || changes.isPending) return null
   const recent = recentOf(
-    { versions: versions.data?.versions ?? [], changes: changes.data?.changes ?? [], tasks },
+    { versions: versions.data?.versions ?? [], changes: changes.data?.changes ?? [], tasks, ...(runs && { runs }) },
     since,
   )
   const describe = (one: Recent): Omit<Line, 'at' | 'aside'> => {
@@ -104,6 +112,10 @@ function RecentLines({ now, since, days, atMost }: Props) {
         text: sayVersion(t, one.version, nameOf(one.version)),
         link: pageOf(one.version),
       }
+    if ('run' in one) {
+      const { id, title } = one.run
+      return { key: `run ${id}`, text: t('history:runDone', { title: sayRun(t, title) }), link: paths.run(cluster, id) }
+    }
     if ('task' in one) {
       const { task } = one
       return {
@@ -137,6 +149,7 @@ function RecentLines({ now, since, days, atMost }: Props) {
         now={now}
         empty={t(versions.error || changes.error ? 'facts:why-read-failed' : 'history:none')}
       />
+      {recent.length > atMost && <p className="text-ink-3">{t('history:more', { count: recent.length - atMost })}</p>}
       <OwnTasksNote />
     </>
   )

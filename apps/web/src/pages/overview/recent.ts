@@ -1,13 +1,21 @@
-import { cameOrWent, type GuestRow, type ObjectVersion, type HistoryEvent, type TaskRow } from '@steward/contracts'
+import {
+  cameOrWent,
+  type GuestRow,
+  type ObjectVersion,
+  type HistoryEvent,
+  type TaskRow,
+  type RunRow,
+} from '@steward/contracts'
 import { guestNames, nameInTask } from '../../cluster/index.ts'
 import { sizeFigure } from '../../format/index.ts'
 import type { T } from '../../messages/index.ts'
 import { inSentence } from '../../ui/index.ts'
 import { momentOf, sayWhat, shownChanges } from '../../versions/index.ts'
 
-/** Something that has happened, from one of three sources. */
+/** Something that has happened, from one of four sources. */
 export type Recent = { at: number; user: string | null } & (
   | { version: ObjectVersion }
+  | { run: RunRow }
   | { task: TaskRow }
   | { change: HistoryEvent }
 )
@@ -32,10 +40,22 @@ const isRoutine = ({ type }: TaskRow) => /^(vnc|spice|termproxy|vzdump$)/.test(t
 /** Steward sees the result of a task this much later at most. */
 const seenWithinSec = 300
 
-type Sources = { versions: readonly ObjectVersion[]; tasks: readonly TaskRow[]; changes: readonly HistoryEvent[] }
+type Sources = {
+  versions: readonly ObjectVersion[]
+  tasks: readonly TaskRow[]
+  changes: readonly HistoryEvent[]
+  runs?: readonly RunRow[]
+}
 
-/** Newest first. A change of state that a listed task explains is left out, and so is the start within a reboot. */
-export function recentOf({ versions, tasks, changes }: Sources, since: number): Recent[] {
+/** Newest first. Omits what another entry explains: a run's tasks, a task's change of state, a reboot's start. */
+export function recentOf({ versions, tasks, changes, runs = [] }: Sources, since: number): Recent[] {
+  // PVE lists only the latest 25 tasks of each node, so an older restore is only known from its run.
+  const done = runs.filter(({ state }) => state === 'succeeded')
+  const isByRun = (vmid: string, at: number, marginSec = 0) =>
+    done.some(
+      ({ subject, startedAt, endedAt }) =>
+        subject.kind === 'guest' && subject.id === vmid && at >= startedAt && at <= (endedAt ?? startedAt) + marginSec,
+    )
   const isNear = (task: TaskRow, id: string, at: number) =>
     task.subject === id && at >= task.startedAt && at <= (task.endedAt ?? at) + seenWithinSec
   const reboots = tasks.filter((task) => verbOf(task) === 'reboot')
@@ -50,14 +70,20 @@ export function recentOf({ versions, tasks, changes }: Sources, since: number): 
         !reboots.some((reboot) => isNear(reboot, task.subject, task.startedAt)),
     )
   const isExplained = ({ kind, id, at, what }: HistoryEvent) =>
-    kind === 'guest' && what !== 'new' && what !== 'gone' && told.some((task) => isNear(task, id, at))
+    kind === 'guest' &&
+    what !== 'new' &&
+    what !== 'gone' &&
+    (told.some((task) => isNear(task, id, at)) || isByRun(id, at, 30))
   return [
     ...versions.map((version) => ({
       at: momentOf(version),
       user: version.by?.user ?? version.partlyBy?.[0]?.user ?? null,
       version,
     })),
-    ...told.map((task) => ({ at: task.startedAt, user: task.user, task })),
+    ...done.map((run) => ({ at: run.endedAt ?? run.startedAt, user: run.user, run })),
+    ...told
+      .filter((task) => task.state === 'failed' || !isByRun(task.subject, task.startedAt))
+      .map((task) => ({ at: task.startedAt, user: task.user, task })),
     ...changes.filter((change) => !isExplained(change)).map((change) => ({ at: change.at, user: null, change })),
   ]
     .filter(({ at }) => at >= since)

@@ -3,6 +3,7 @@ import { useClusterId } from '../../cluster/index.ts'
 import { useT } from '../../messages/index.ts'
 import { cx, DataTable, State } from '../../ui/index.ts'
 import { minutesOf } from './estimate.ts'
+import { ManualInstallNote } from './ManualInstallNote.tsx'
 import { nodeColumns, phaseLooks } from './node-columns.tsx'
 import { type GuestChoice, useNodeLines } from './use-node-lines.ts'
 import type { Updates } from './use-updates.ts'
@@ -47,6 +48,7 @@ export function NodeTable({ nodes, found, choice }: Props) {
           ))}
         </p>
       )}
+      <ManualInstallNote nodes={lines.flatMap(({ node, estimate }) => (estimate ? node.name : []))} />
     </div>
   )
 }

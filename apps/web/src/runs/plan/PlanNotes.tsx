@@ -39,6 +39,7 @@ export function PlanNotes({ plan }: { plan: RunPlan }) {
           </Link>
         </Notice>
       )}
+      {plan.rollback && <Notice>{sayRun(t, plan.rollback)}</Notice>}
       {needsRoot && <Notice>{t('run:needsRoot')}</Notice>}
       {missing.length > 0 && (
         <Card>

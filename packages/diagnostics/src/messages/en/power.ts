@@ -4,6 +4,8 @@ export const power = {
   'shutdown-stuck.says': '{{name}}: shutdown hangs',
   'shutdown-stuck.detail': '{{user}} requested the shutdown {{minutes}} min ago, and {{name}} is still running',
   'shutdown-stuck.detail_first': '{{user}} requested the shutdown less than 1 min ago, and {{name}} is still running',
+  'shutdown-stuck.says_reboot': '{{name}}: reboot hangs',
+  'shutdown-stuck.detail_reboot': '{{user}} requested a reboot, and {{name}} has not shut down for it',
   'shutdown-stuck.cost': 'Other actions fail until the shutdown times out',
   'shutdown-stuck.says_ended': '{{name}} did not shut down',
   'shutdown-stuck.detail_ended':

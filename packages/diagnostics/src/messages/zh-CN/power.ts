@@ -3,6 +3,8 @@ export const power = {
   'shutdown-stuck.says': '{{name}} 关机卡住',
   'shutdown-stuck.detail': '{{user}} 在 {{minutes}} 分钟前请求关机，{{name}} 仍在运行',
   'shutdown-stuck.detail_first': '{{user}} 在不到 1 分钟前请求关机，{{name}} 仍在运行',
+  'shutdown-stuck.says_reboot': '{{name}} 重启卡住',
+  'shutdown-stuck.detail_reboot': '{{user}} 请求了重启，但 {{name}} 一直没有关机',
   'shutdown-stuck.cost': '关机超时之前，其他操作都会失败',
   'shutdown-stuck.says_ended': '{{name}} 未能关机',
   'shutdown-stuck.detail_ended': '{{user}} 在 {{minutes}} 分钟前请求关机。关机已超时，{{name}} 仍在运行。',

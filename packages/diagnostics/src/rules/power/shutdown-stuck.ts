@@ -1,4 +1,4 @@
-import { shutdownPatienceSec } from '@steward/contracts'
+import { shutdownPatienceSec, type TaskRow } from '@steward/contracts'
 import { defineRule } from '../../engine/define-rule.ts'
 import { seen } from '../../engine/evidence.ts'
 import { guestParams, guestSubject } from '../../helpers/guests.ts'
@@ -36,7 +36,7 @@ export const shutdownStuck = defineRule({
             minutes: Math.max(1, Math.floor(waited / 60)),
             user: last.user,
             type: last.type,
-            ...(last.state !== 'running' ? { context: 'ended' } : waited < 60 && { context: 'first' }),
+            ...contextOf(last, waited),
           },
           evidence: [
             seen(tasks, 'task', last.id),
@@ -47,3 +47,9 @@ export const shutdownStuck = defineRule({
       ]
     }),
 })
+
+function contextOf({ state, type }: TaskRow, waitedSec: number): { context?: string } {
+  if (state !== 'running') return { context: 'ended' }
+  if (type.endsWith('reboot')) return { context: 'reboot' }
+  return waitedSec < 60 ? { context: 'first' } : {}
+}
