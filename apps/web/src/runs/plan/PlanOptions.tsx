@@ -13,7 +13,7 @@ export function PlanField({ wanted, formId, onChange }: Props) {
   const cluster = useClusterId()
   if (wanted.runbook !== 'guest-snapshot') return null
   const { input } = wanted
-  const { name = '' } = input
+  const { name } = input
   return (
     <div className="grid gap-1.5">
       <TextField
