@@ -4,10 +4,13 @@ import type { Json } from './text.ts'
 /** The earlier form of a type, in which the fields `Added` may be missing. */
 export type Before<Value, Added extends keyof Value> = Omit<Value, Added> & Partial<Pick<Value, Added>>
 
-/** `Runbook.stored` for readings that only gained fields. The defaults must mean "this was not read". */
+/**
+ * `Runbook.stored` for readings that only gained fields. Stored values are kept. A default must mean "not read": null,
+ * or an empty list that leads to no check and no step.
+ */
 export const withDefaults = <Readings extends object>(
   version: number,
-  defaults: Partial<Readings>,
+  defaults: NoInfer<Partial<Readings>>,
 ): StoredReadings<unknown, Readings> => ({ version, upgrade: (old: Readings) => ({ ...defaults, ...old }) })
 
 export const readingsVersionOf = (book: Pick<Runbook, 'stored'> | null): number => book?.stored?.version ?? 1
@@ -18,7 +21,7 @@ export function upgradeReadings(
   readings: Json,
   from: { version: number; input: unknown },
 ): Json {
-  if (!stored || from.version >= stored.version) return readings
+  if (!stored || readings === null || from.version >= stored.version) return readings
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only the runbook knows its earlier types
   return stored.upgrade(readings as never, from)
 }

@@ -8,6 +8,7 @@ import { leftOutChecks, leftOutIn, type LeftOutDisks } from '../guest/backup/exc
 import { quorum } from '../guest/shared/checks.ts'
 import type { BackupJobNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { call } from '../template/calls.ts'
 import { path } from '../text.ts'
 
@@ -63,8 +64,8 @@ type Readings = {
   /** Nodes without access to the storage. */
   without: readonly string[]
   same: string | null
-  /** Guests whose backups will lack disks. Not stored by earlier releases. */
-  partial?: readonly (LeftOutDisks & { vmid: number })[]
+  /** Guests whose backups will lack disks. */
+  partial: readonly (LeftOutDisks & { vmid: number })[]
 }
 
 /** Creates a job with which PVE makes backups on a schedule. */
@@ -92,6 +93,7 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
       partial: partialOf(input, pve),
     }
   },
+  stored: withDefaults(2, { partial: [] }),
   title: ({ storage: name }) => say('job.title', { storage: name }),
   checks: checksOf,
   steps(input, { id }) {
@@ -182,7 +184,7 @@ function partialOf({ which, guests: some = [] }: Input, pve: PveReader): NonNull
 const mostNamed = 30
 
 function checksOf({ storage: name }: Input, readings: Readings): RunCheck[] {
-  const { content, without, same, partial = [] } = readings
+  const { content, without, same, partial } = readings
   return [
     quorum(readings),
     content?.includes('backup')

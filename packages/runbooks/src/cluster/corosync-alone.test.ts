@@ -11,7 +11,7 @@ const member = (name: string, id: number) => ({
   online: false,
 })
 const members = [member('pve1', 1), member('pve10', 10), member('pve3', 3)]
-const alone: Alone = { reached: ['pve1', 'pve10'], version: 8, files: null }
+const alone: Alone = { reached: ['pve1', 'pve10'], version: 8, addresses: [], files: null }
 const blocks = (wanted: Parameters<typeof aloneChecks>[0], now = alone) =>
   aloneChecks(wanted, { members, alone: now }).flatMap(({ id, level }) => (level === 'block' ? [id] : []))
 

@@ -5,6 +5,7 @@ import type { MemberNow, PveReader } from '../pve-reader.ts'
 import { isGone } from '../repair/off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { Before } from '../stored-readings.ts'
 import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
 
 /**
@@ -17,10 +18,12 @@ export type Alone = {
   /** Higher than in every file and every running corosync: an older corosync exits when it meets a newer one. */
   version: number
   /** The address of each member on each link, from the file. */
-  addresses?: readonly { name: string; links: Readonly<Record<string, string>> }[]
+  addresses: readonly { name: string; links: Readonly<Record<string, string>> }[]
   /** With SSH access: the present files, and their new text. null: by hand. */
   files: { own: readonly { node: string; digest: string }[]; shared: string; text: string } | null
 }
+
+export const upgradeDirectEdit = (old: Before<Alone, 'addresses'>): Alone => ({ addresses: [], ...old })
 
 export async function readAlone(
   wanted: readonly LinkedMember[],
@@ -206,7 +209,7 @@ const handStep = (wanted: readonly LinkedMember[], alone: Alone): Step => ({
 })
 
 /** Finds a node by its address: in a file that was written by hand, the address may come before the name. */
-export const editsFor = (wanted: readonly LinkedMember[], { version, addresses = [] }: Alone): string =>
+export const editsFor = (wanted: readonly LinkedMember[], { version, addresses }: Alone): string =>
   [
     `s/^\\([[:space:]]*config_version:\\).*/\\1 ${version}/`,
     ...wanted.flatMap((member) => {

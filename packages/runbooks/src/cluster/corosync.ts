@@ -7,7 +7,8 @@ import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { nodeName } from '../repair/off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
-import { type Alone, aloneChecks, aloneSteps, readAlone } from './corosync-alone.ts'
+import type { Before } from '../stored-readings.ts'
+import { aloneChecks, aloneSteps, readAlone, upgradeDirectEdit, type Alone } from './corosync-alone.ts'
 import { movesAddress, readRestart, restartChecks, restartSteps, type Restart } from './corosync-restart.ts'
 import { editCorosync, needsEditByHand, linksOf, versionOf, type LinkedMember } from './corosync-text.ts'
 import { membershipLock } from './create.ts'
@@ -40,8 +41,8 @@ type Readings = {
   alone: Alone | null
   /** With quorum, if a link gets another address. */
   restart?: Restart
-  /** The file has lines that SSH access may not write. Not stored by earlier releases. */
-  hasOtherLines?: boolean
+  /** The file has lines that SSH access may not write. */
+  hasOtherLines: boolean | null
 }
 
 /** Changes links and votes in corosync.conf for all members at once, with the next version. */
@@ -69,6 +70,15 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
     const foreign = await findForeign(input, there, pve)
     const hasOtherLines = printed?.status === 0 && !isWritable
     return { members, quorate, version, file, foreign, alone, hasOtherLines, ...(restart && { restart }) }
+  },
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'hasOtherLines'>) => ({
+      hasOtherLines: null,
+      ...old,
+      alone: old.alone && upgradeDirectEdit(old.alone),
+      ...(old.restart && { restart: { ...old.restart, ...upgradeDirectEdit(old.restart) } }),
+    }),
   },
   title: () => say('corosync.title'),
   checks: checksFor,

@@ -110,10 +110,10 @@ const restoreInCluster = (moving: MovingGuest): Step =>
     contents: contentsOf(moving, moving.pool?.isKept === true),
   })
 
-const contentsOf = ({ places = {}, hasFolders = false, pool, storages }: MovingGuest, hasPool: boolean) => ({
+const contentsOf = ({ places, hasFolders, pool, storages }: MovingGuest, hasPool: boolean) => ({
   storages,
   places: { ...places, ...(pool && hasPool && { pool: pool.name }) },
-  hasFolders,
+  hasFolders: hasFolders === true,
 })
 
 /** Guests of different joining nodes may have the same VMID. */
@@ -204,7 +204,7 @@ const isBack = async (pve: PveReader, moving: MovingGuest): Promise<boolean> => 
   for (const { name: at, online } of await pve.cluster.nodes()) {
     const alike = online ? (await pve.node.guests(at)).filter((one) => one.name === name && one.lock === null) : []
     for (const one of alike)
-      if (isSameGuest((await pve.guest.config(one)).values, moving.identity ?? { name }) === true) return true
+      if (isSameGuest((await pve.guest.config(one)).values, moving.identity) === true) return true
   }
   return false
 }

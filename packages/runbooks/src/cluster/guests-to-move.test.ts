@@ -58,6 +58,7 @@ async function look({ guests, configs, own = [settings('local', 'dir|/var/lib/vz
             content,
             shared: false,
             free: 1e12,
+            filled: null,
             active: true,
             kind: 'dir',
           })),

@@ -5,6 +5,7 @@ import { diskContent, isUnsaved, placesFor, storagesOf } from '../guest/backup/b
 import { readBackupProblems } from '../guest/backup/backup-start.ts'
 import type { GuestNow, PveReader, StorageSettings } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Before } from '../stored-readings.ts'
 
 /** A guest of a node that joins: PVE accepts only a node without guests, so each is backed up, removed and restored. */
 export type MovingGuest = {
@@ -13,28 +14,25 @@ export type MovingGuest = {
   vmid: number
   /** Storages that hold its disks. */
   storages: string[]
-  /**
-   * Those of them that do not accept such disks after the node has joined. Absent in older records, like the five
-   * below.
-   */
-  refused?: string[]
+  /** Its storages that no longer accept such disks after the node has joined. */
+  refused: string[]
   /** The storages for its disks when it is restored. */
-  places?: Readonly<Record<string, string>>
+  places: Readonly<Record<string, string>>
   /** It uses directories of the node, so only root may restore it. */
-  hasFolders?: boolean
+  hasFolders: boolean | null
   /** `isKept`: the cluster has a pool of that name. PVE removes a deleted guest from its pool. */
-  pool?: { name: string; isKept: boolean } | null
+  pool: { name: string; isKept: boolean } | null
   /** Directories of the node that it uses, which stay on the node. */
-  folders?: string[]
+  folders: string[]
   /** Identifies the guest even if it was restored with another VMID. */
-  identity?: ConfigValues
+  identity: ConfigValues
   /** Disks that backups leave out. */
   unsaved: string[]
   snapshots: number
   /** The protection flag, with which PVE refuses to remove it. */
   isProtected: boolean
-  /** Missing parts that keep PVE from starting it for its backup. Absent in older records. */
-  hinders?: string[]
+  /** Missing parts that keep PVE from starting it for its backup. */
+  hinders: string[]
 }
 
 export type GuestsToMove = {
@@ -46,9 +44,29 @@ export type GuestsToMove = {
   storage: string | null
   /** Storages that are the same in the cluster. */
   kept: string[]
-  /** Upper limit of the backups' size and the free space, in bytes. Absent in older records. */
-  room?: { needed: number; free: number }
+  /** Upper limit of the backups' size and the free space, in bytes. */
+  room: { needed: number; free: number } | null
 }
+
+const unread = {
+  refused: [],
+  places: {},
+  hasFolders: null,
+  pool: null,
+  folders: [],
+  hinders: [],
+} satisfies Partial<MovingGuest>
+
+export const upgradeGuestsToMove = (old: Before<GuestsToMove, 'room'>): GuestsToMove => ({
+  room: null,
+  ...old,
+  passengers: old.passengers.map((moving: Before<MovingGuest, 'identity' | keyof typeof unread>) => ({
+    ...unread,
+    // Before its identity was read, a guest was recognized by its name.
+    identity: { name: moving.guest.name },
+    ...moving,
+  })),
+})
 
 /** The guests are already off. */
 export const backupMode = 'stop'
@@ -100,7 +118,7 @@ export async function readGuestsToMove({ joining, cluster, node, taken }: Sides)
     passengers,
     storage: best?.storage ?? null,
     kept: kept.map(({ storage }) => storage),
-    ...(best && { room: { needed, free: freeOn(best) } }),
+    room: best ? { needed, free: freeOn(best) } : null,
   }
 }
 
@@ -144,18 +162,7 @@ export function guestsToMoveChecks({ passengers, storage, kept, room }: GuestsTo
       ? [warn('room', say('bring.room', { storage, free: toGib(room.free), needed: toGib(room.needed) }))]
       : []),
     ...passengers.flatMap((moving) => {
-      const {
-        guest,
-        vmid,
-        storages,
-        refused = [],
-        unsaved,
-        snapshots,
-        isProtected,
-        folders = [],
-        pool,
-        hinders = [],
-      } = moving
+      const { guest, vmid, storages, refused, unsaved, snapshots, isProtected, folders, pool, hinders } = moving
       const { vmid: old, name, lock } = guest
       const missing = storages.filter((id) => !kept.includes(id))
       const unfit = refused.filter((id) => kept.includes(id))

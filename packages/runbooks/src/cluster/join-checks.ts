@@ -56,7 +56,7 @@ const clockBlocksSec = 60
 const clockWarnsSec = 5
 
 function nodeChecks(joining: Joining, { peer, versions }: JoinReadings): RunCheck[] {
-  const { name: node, corosync, ahead, storages, restricted = [], settings = {} } = joining
+  const { name: node, corosync, ahead, storages, restricted, settings } = joining
   const seconds = Math.abs(ahead)
   return [
     corosync === 'running'
@@ -89,7 +89,7 @@ const listOf = (vmids: readonly number[]): string =>
     .join(', ') + (vmids.length > 8 ? ' …' : '')
 
 /** PVE counts each configuration in /etc/pve/nodes (pve-cluster: src/PVE/Cluster/Setup.pm, assert_joinable). */
-function guestChecks({ name: node, guests, filed = [], luggage }: Joining): RunCheck[] {
+function guestChecks({ name: node, guests, filed, luggage }: Joining): RunCheck[] {
   const former = filed.length === 0 ? [] : [block('filed', say('join.filed', { node, vmids: listOf(filed) }))]
   if (guests.length === 0) return former.length > 0 ? former : [ok('guests', say('join.no-guests', { node }))]
   const params = { node, count: guests.length, names: namesOf(guests) }

@@ -1,6 +1,7 @@
 import { PveAway, ReadRefused } from '../engine/ports.ts'
 import type { AddressNow, MemberNow, OwnSettings, OwnSettingsKind, PveReader, StorageSettings } from '../pve-reader.ts'
-import { type GuestsToMove, isSame, readGuestsToMove, usableOn } from './guests-to-move.ts'
+import type { Before } from '../stored-readings.ts'
+import { isSame, readGuestsToMove, upgradeGuestsToMove, usableOn, type GuestsToMove } from './guests-to-move.ts'
 import { readOther, unconnectedOf, type JoinInput } from './join-input.ts'
 import { isAddress, isBeside } from './links.ts'
 import { qdeviceHost } from './qdevice.ts'
@@ -12,21 +13,21 @@ export type Joining = {
   ahead: number
   /** Name of the cluster that it already belongs to. */
   member: string | null
-  /** It was removed from this cluster but still has the old configuration. Absent in older records. */
-  former?: boolean
+  /** It was removed from this cluster but still has the old configuration. */
+  former: boolean | null
   corosync: 'running' | 'stopped' | 'unknown'
   addresses: AddressNow[]
   guests: { vmid: number; name: string }[]
-  /** Guests of former members whose files remain on it: PVE counts them as guests. Absent in older records. */
-  filed?: number[]
+  /** Guests of former members whose files remain on it: PVE counts them as guests. */
+  filed: number[]
   /** Only read if its guests are to move too. */
   luggage: GuestsToMove | null
   /** Storages that only it has: the cluster's list replaces its own. */
   storages: string[]
-  /** Those that the cluster has for other nodes only. Absent in older records. */
-  restricted?: string[]
-  /** Other settings that the cluster does not have. Absent in older records. */
-  settings?: Partial<Record<OwnSettingsKind, string[]>>
+  /** Those that the cluster has for other nodes only. */
+  restricted: string[]
+  /** Other settings that the cluster does not have. */
+  settings: Partial<Record<OwnSettingsKind, string[]>>
   /** Whether each side can connect to the other. */
   reaches: boolean | null
   reached: boolean | null
@@ -53,6 +54,21 @@ type Arrival = {
   /** Guests whose configuration remains from a removed node of the same name. */
   left: string[]
 }
+
+export const upgradeJoin = (old: JoinReadings): JoinReadings => ({
+  ...old,
+  joining: old.joining && upgradeJoining(old.joining),
+  others: old.others.map((other) => ({ ...other, joining: other.joining && upgradeJoining(other.joining) })),
+})
+
+const upgradeJoining = (old: Before<Joining, 'former' | 'filed' | 'restricted' | 'settings'>): Joining => ({
+  former: null,
+  filed: [],
+  restricted: [],
+  settings: {},
+  ...old,
+  luggage: old.luggage && upgradeGuestsToMove(old.luggage),
+})
 
 export async function readJoin(input: JoinInput, pve: PveReader): Promise<JoinReadings> {
   const cluster = await pve.cluster.membership()
@@ -147,7 +163,7 @@ export function lostStorages(
 export const settingsKinds = ['users', 'groups', 'roles', 'permissions', 'pools', 'jobs'] as const
 
 /** The cluster's files replace all of the node's in `/etc/pve` (pve-cluster: src/PVE/Cluster/Setup.pm, finish_join). */
-export const lostSettings = (own: OwnSettings, cluster: OwnSettings): NonNullable<Joining['settings']> =>
+export const lostSettings = (own: OwnSettings, cluster: OwnSettings): Joining['settings'] =>
   Object.fromEntries(
     settingsKinds.flatMap((kind) => {
       const lost = own[kind].filter((name) => !cluster[kind].includes(name)).toSorted()

@@ -11,7 +11,7 @@ import { membershipLock } from './create.ts'
 import { moveInSteps, moveOutSteps } from './guests-to-move-steps.ts'
 import { arrivalChecks, clusterChecks } from './join-checks.ts'
 import { Input, readOther, unconnectedOf, type JoinInput } from './join-input.ts'
-import { type JoinReadings, type Joining, linksFor, readJoin } from './join-readings.ts'
+import { linksFor, readJoin, upgradeJoin, type Joining, type JoinReadings } from './join-readings.ts'
 
 /** Each joining node with the facts for its turn: those before it are members by then. */
 function arrivalsOf(input: JoinInput, readings: JoinReadings): { input: JoinInput; facts: JoinReadings }[] {
@@ -70,6 +70,7 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
       (joining?.luggage?.passengers ?? []).map(({ vmid }) => ({ kind: 'guest' as const, id: String(vmid) })),
     ),
   read: readJoin,
+  stored: { version: 2, upgrade: upgradeJoin },
   title: ({ address }, readings) =>
     say('join.title', { node: namesIn(readings) || address, cluster: readings.cluster ?? '?' }),
   checks: (input, readings) => [

@@ -4,7 +4,7 @@ import type * as z from 'zod'
 import { block, defineRunbook, warn, type Permission } from '../define-runbook.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { orderStep } from '../guest/config/boot-order.ts'
-import { configBook, configChecks, readChange, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, configChecks, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withoutSizes, onlyNew } from '../guest/config/config-change.ts'
 import { isDrive } from '../guest/config/config-keys.ts'
 import { growthChecks, growthSteps, readGrowing, type Growing } from '../guest/config/disk.ts'
@@ -15,6 +15,7 @@ import { spaceForDisk, storageChecks } from '../hardware/add-disk.ts'
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { Before } from '../stored-readings.ts'
 import { differenceOf, needsRestart, type Difference, type NewDisk } from './difference.ts'
 import { WantedGuest } from './schema.ts'
 import { stateOf } from './state.ts'
@@ -32,6 +33,15 @@ export type DesiredStateReadings = ConfigReadings & {
   /** Lines that a running guest only applies at its next start. */
   later: readonly string[]
 }
+
+export const upgradeDesiredState = (
+  old: Before<DesiredStateReadings, keyof typeof unreadConfig>,
+): DesiredStateReadings => ({
+  ...unreadConfig,
+  ...old,
+  grow: old.grow.map((disk: Before<DesiredStateReadings['grow'][number], 'inside'>) => ({ inside: null, ...disk })),
+})
+
 const book = configBook<Wanted>()
 
 /** Changes a guest to match a document, with the same steps as the forms for each part. */
@@ -40,6 +50,7 @@ export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
   id: 'guest-wanted',
   input: WantedGuest,
   read: readDesiredState,
+  stored: { version: 2, upgrade: upgradeDesiredState },
   title: ({ vmid }, { guest }) => say('wanted.title', titleParams(vmid, guest)),
   checks: (_, readings) => [...configChecks(readings).filter(({ id }) => id !== 'same'), ...differenceChecks(readings)],
   steps: (_, readings) => stepsOf(readings),

@@ -1,7 +1,7 @@
 import type * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { say } from '../say.ts'
-import { isDifferent, readDesiredState, type DesiredStateReadings } from './guest.ts'
+import { isDifferent, readDesiredState, upgradeDesiredState, type DesiredStateReadings } from './guest.ts'
 import { WantedGuests } from './schema.ts'
 
 type Input = z.output<typeof WantedGuests>
@@ -19,6 +19,13 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
       found: await readDesiredState({ ...wanted, vmid: Number(vmid) }, pve),
     }))
     return { different: read.filter(({ found }) => !found.guest || isDifferent(found)), count: read.length }
+  },
+  stored: {
+    version: 2,
+    upgrade: (old: Readings) => ({
+      ...old,
+      different: old.different.map((one) => ({ ...one, found: upgradeDesiredState(one.found) })),
+    }),
   },
   title: (_, { different }) => say('wanted.title-many', { count: different.length }),
   checks: (_, { different, count }) =>

@@ -10,7 +10,8 @@ import type { Step } from '../step.ts'
 import { allowContent } from '../storage/content.ts'
 import { fetchNeeds } from '../storage/fetch-right.ts'
 import { download, fetchedVolume, placeOf } from '../storage/files.ts'
-import { isFetched } from '../template/image-source.ts'
+import type { Before } from '../stored-readings.ts'
+import { isFetched, upgradeImageSource } from '../template/image-source.ts'
 import type { Known } from '../text.ts'
 import { checksOf, neededOn, spaceFor } from './checks.ts'
 import { Input } from './input.ts'
@@ -49,6 +50,15 @@ export const diskImport = defineRunbook<Input, ImportReadings>({
   ],
   read: readImport,
   resolveInput: (input, { unpackOn }) => ({ ...input, ...(unpackOn !== null && { unpackOn }) }),
+  stored: {
+    version: 2,
+    upgrade: (old: Before<ImportReadings, 'hvm' | 'number'>) => ({
+      hvm: null,
+      number: null,
+      ...old,
+      fetched: old.fetched && upgradeImageSource(old.fetched),
+    }),
+  },
   title: (input, readings) =>
     input.to === 'existing'
       ? say('import.title-add', titleParams(input.vmid ?? 0, readings.guest))

@@ -23,9 +23,8 @@ export type ImportReadings = GuestReadings & {
   online: boolean
   version: string | null
   cpus: Cpu[]
-  /** Absent in older records. */
-  hvm?: boolean | null
-  number?: VmidReadings | null
+  hvm: boolean | null
+  number: VmidReadings | null
   /** The configuration of the guest that gets the disk. */
   config: Record<string, string>
   digest: string
@@ -149,6 +148,7 @@ async function ofSystem(
         bytes,
         via,
         there: false,
+        renamed: false,
         mirrorLacks: false,
       },
       disks: [{ volume: `${source}:import/${file}${from.disk === null ? '' : `/${from.disk}`}`, bytes: null }],

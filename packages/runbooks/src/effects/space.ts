@@ -1,7 +1,7 @@
 import type { RunCheck } from '@steward/contracts'
 import { sizeText } from '@steward/pve-format'
 import { block, ok, warn } from '../define-runbook.ts'
-import type { StorageNow } from '../pve-reader.ts'
+import type { StorageWithUsage } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { SpaceUse, TakesSpace } from './effect.ts'
 import { overridable, type Context, type EffectResult, type SafetyCheck } from './result.ts'
@@ -42,7 +42,11 @@ export async function checkSpace(effect: TakesSpace, context: Context): Promise<
   return now ? checkSpaceOn({ ...row, ...now }, effect, context) : result
 }
 
-async function checkSpaceOn(row: StorageNow | undefined, effect: TakesSpace, context: Context): Promise<EffectResult> {
+async function checkSpaceOn(
+  row: StorageWithUsage | undefined,
+  effect: TakesSpace,
+  context: Context,
+): Promise<EffectResult> {
   const { node, storage, use } = effect
   const { pve } = context
   const isThin = (row?.kind ?? pve.storage.kind(node, storage)) === 'lvmthin'
@@ -94,7 +98,7 @@ function metadataChecks({ node, storage, use }: TakesSpace, filled: number): Saf
   return [overridable(id, node, says, metadataRules)]
 }
 
-function amountChecks({ node, storage, use, bytes }: TakesSpace, row: StorageNow | undefined): RunCheck[] {
+function amountChecks({ node, storage, use, bytes }: TakesSpace, row: StorageWithUsage | undefined): RunCheck[] {
   const free = row?.free ?? null
   if (free !== null) return amounts[use]({ storage, name: row?.shared ? storage : `${storage} (${node})`, free }, bytes)
   if (bytes === null) return []

@@ -7,8 +7,9 @@ import { PveAway, ReadRefused } from '../engine/ports.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { path } from '../text.ts'
-import { clearStep, creationLocks, readLock, type LockReadings } from './power/clear-lock.ts'
+import { clearStep, creationLocks, readLock, unreadLock, type LockReadings } from './power/clear-lock.ts'
 import { exists, lockFileChecks, unlocked } from './shared/checks.ts'
 import { beforeRemoval, isStill, type BeforeRemoval } from './shared/identity.ts'
 import { displayName, nameWithVmid, present, Vmid } from './shared/read-guest.ts'
@@ -22,8 +23,7 @@ const Input = z.object({
 type Readings = LockReadings & {
   protectedNow: boolean
   tasks: readonly LiveTask[]
-  /** Absent in older records. */
-  doomed?: BeforeRemoval
+  doomed: BeforeRemoval | null
   /** Linked clones that depend on this template's disks. */
   neededBy: readonly string[]
 }
@@ -37,7 +37,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   async read({ vmid }, pve) {
     const readings = await readLock(vmid, pve)
     const { guest } = readings
-    if (!guest) return { ...readings, protectedNow: false, tasks: [], neededBy: [] }
+    if (!guest) return { ...readings, doomed: null, protectedNow: false, tasks: [], neededBy: [] }
     const config = await pve.guest.config(guest)
     const { values } = config
     const storages = parseDisks(values).flatMap((disk) => (isDataDisk(disk) ? (disk.storage ?? []) : []))
@@ -50,6 +50,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
       neededBy: guest.template ? await clonesOn(guest, storages, pve) : [],
     }
   },
+  stored: withDefaults(2, { ...unreadLock, doomed: null }),
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest), vmid }),
   checks: (input, readings) => [
     exists(readings),
@@ -133,7 +134,7 @@ async function isGone(pve: PveReader, guest: GuestNow): Promise<boolean> {
 }
 
 /** `doomed`: the guest when its removal was decided; another guest, or one with other disks, is not touched. */
-export function destroyStep(guest: GuestNow, doomed?: BeforeRemoval): Step {
+export function destroyStep(guest: GuestNow, doomed: BeforeRemoval | null = null): Step {
   const { node, kind, vmid } = guest
   return {
     id: 'destroy',

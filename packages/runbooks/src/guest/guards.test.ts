@@ -92,7 +92,7 @@ test('a failed hibernation leaves a lock, so the run never reports that nothing 
 })
 
 test('a restored guest is not removed while another guest uses its disk, or without quorum', async () => {
-  const step = restoreStep(guest, 'nas:backup/vzdump-qemu-101-2026_12_01-00_00_00.vma.zst', { contents: undefined })
+  const step = restoreStep(guest, 'nas:backup/vzdump-qemu-101-2026_12_01-00_00_00.vma.zst', { contents: null })
   const undo = withSafetyChecks([step], {})[0]?.undo
   const pve = (users: number[], quorate = true) =>
     readerWith(lookAt(guest), {

@@ -53,6 +53,7 @@ function holding(values: ConfigValues, more: Partial<GuestNow> = {}, others: Rea
           cpus: 8,
           version: '9.2.1',
           maintenance: false,
+          hvm: null,
         })),
       usedAddresses: async () => ({ used: [], unread: [] }),
       storedTags: async (tags) => tags,
@@ -190,6 +191,7 @@ test('an uncompressed container template can be downloaded from PVE 9 on', async
   const readings = {
     found: null,
     trouble: null,
+    other: null,
     isThere: false,
     now: null,
     content: ['vztmpl'],

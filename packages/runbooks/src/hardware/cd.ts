@@ -5,11 +5,12 @@ import { choice, file, guest as guestField, storage as storageField, text, toggl
 import { wrong } from '../form/form.ts'
 import { bestStorage, chosen } from '../form/suggest.ts'
 import { bootFirst, orderStep } from '../guest/config/boot-order.ts'
-import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange } from '../guest/config/config-change.ts'
 import { freeSlots } from '../guest/config/slots.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 
 const inserts = (about: Parameters<typeof chosen>[0]) => chosen(about, 'media') !== 'none'
 
@@ -83,6 +84,7 @@ export const guestCd = defineRunbook<Wanted, Readings>({
     changeStep(present(readings), readings),
     ...(readings.order === null ? [] : [orderStep(present(readings), readings.order, say('hardware.cd-boot-why'))]),
   ],
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, media }, { guest }) =>
     say(media === 'iso' ? 'hardware.cd-title' : 'hardware.cd-out-title', titleParams(vmid, guest)),
   checks: (input, readings) => [

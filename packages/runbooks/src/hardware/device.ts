@@ -3,12 +3,13 @@ import type { Device } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { device as deviceField, guest as guestField } from '../form/fields.ts'
-import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
 import { freeDevice } from '../guest/config/slots.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { withDefaults } from '../stored-readings.ts'
 
 const ofVm = guestField({ fits: ({ kind, template }) => kind === 'qemu' && !template })
 const Input = z.object({
@@ -58,6 +59,7 @@ export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
     )
     return { ...readings, key, device: device && { ...device }, group: group.map(({ name }) => name) }
   },
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid }, { guest, device }) =>
     say('device.title', { ...titleParams(vmid, guest), device: device?.name ?? '?' }),
   checks: (input, readings) => [...book.checks(input, readings), ...(readings.guest ? deviceChecks(readings) : [])],
@@ -128,6 +130,7 @@ export const guestDeviceRemove = defineRunbook<Removing, ConfigReadings>({
     // No permission allows it: a container's devices are for root@pam.
     return readings.guest?.kind === 'lxc' && key.startsWith('dev') ? { ...readings, impossible: [] } : readings
   },
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, key }, { guest }) => say('device.remove', { ...titleParams(vmid, guest), key }),
   steps: ({ key }, readings) => [
     asOwner(changeStep(present(readings), readings), !/mapping=|spice/.test(readings.before[key] ?? '')),

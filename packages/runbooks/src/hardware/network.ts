@@ -11,12 +11,13 @@ import {
   toggle,
 } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
-import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { noChange } from '../guest/config/config-change.ts'
 import { freeCard, isWindows } from '../guest/config/slots.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { textOf, withProperties } from '../settings/lines.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { addressParts, addressShape, cardIn, hasItsAddresses } from './card-addresses.ts'
 
 const Input = z
@@ -116,6 +117,7 @@ export const guestNetwork = defineRunbook<Wanted, Readings>({
     )
     return { ...readings, key }
   },
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, nic }, { guest }) =>
     nic === undefined
       ? say('hardware.network-add-title', titleParams(vmid, guest))
@@ -164,6 +166,7 @@ export const guestNetworkRemove = defineRunbook<Removing, ConfigReadings>({
   input: RemoveInput,
   form: { title: 'hardware.network-remove' },
   read: ({ vmid, nic }, pve) => readChange(vmid, () => ({ ...noChange, remove: [nic] }), pve),
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, nic }, { guest }) => say('hardware.network-remove-title', { ...titleParams(vmid, guest), nic }),
   impact: () => ({ downtime: 'none', data: 'none', says: say('hardware.network-gone') }),
 })

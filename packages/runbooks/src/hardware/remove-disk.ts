@@ -2,7 +2,7 @@ import { bootDevices, isOn, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../form/fields.ts'
-import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { noChange, writeLines } from '../guest/config/config-change.ts'
 import { becomesUnused } from '../guest/config/drive-line.ts'
 import { busOf, freeSlots, usualOptions } from '../guest/config/slots.ts'
@@ -11,6 +11,7 @@ import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings 
 import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { withDefaults } from '../stored-readings.ts'
 
 const DetachInput = z.object({ vmid: guestField({ fits: ({ template }) => !template }), disk: diskField() })
 type Detaching = z.infer<typeof DetachInput>
@@ -38,6 +39,7 @@ export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
     )
     return { ...readings, boots, isProtected }
   },
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, disk }, { guest }) => say('hardware.detach-title', { ...titleParams(vmid, guest), disk }),
   checks: (input, readings) => [
     ...detachBook.checks(input, readings),
@@ -78,6 +80,7 @@ export const guestDiskAttach = defineRunbook<Attaching, ConfigReadings>({
       },
       pve,
     ),
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, disk }, { guest }) => say('hardware.attach-title', { ...titleParams(vmid, guest), disk }),
   checks: ({ disk, ...input }, readings) => [
     ...attachBook.checks({ disk, ...input }, readings),

@@ -6,6 +6,7 @@ import { node as nodeField } from '../form/fields.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { call } from '../template/calls.ts'
 import { path } from '../text.ts'
 import { someOf } from './change.ts'
@@ -33,8 +34,8 @@ type Input = z.infer<typeof Input>
 type Readings = NetworkReadings & {
   self: boolean
   timer: Timer
-  /** The cluster has HA resources and other nodes. Absent in older records. */
-  hasHa?: boolean
+  /** The cluster has HA resources and other nodes. */
+  hasHa: boolean | null
 }
 
 const changesOf = ({ changes }: NetworkReadings): InterfaceChange[] => readNetworkChanges(changes ?? '')
@@ -114,6 +115,7 @@ export const networkApply = defineRunbook<Input, Readings>({
     const hasHa = side !== null && side.ha.length > 0 && side.members.length > 1
     return { ...network, self: pve.self.node === node, timer, hasHa }
   },
+  stored: withDefaults(2, { timer: null, hasHa: null }),
   title: ({ node }) => say('network.apply-title', { node }),
   checks({ node }, readings) {
     if (!readings.online) return [onlineCheck(node, readings)]

@@ -14,7 +14,9 @@ type Prints = Partial<Record<ShellCommand['name'], string>>
 
 const readerOf = (prints: Prints, diff = changes): ReaderOverrides => ({
   cluster: {
-    nodes: async () => [{ name: node, online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false }],
+    nodes: async () => [
+      { name: node, online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false, hvm: null },
+    ],
   },
   node: {
     network: async () => ({ interfaces: [], changes: diff, address: null, guests: {} }),

@@ -15,7 +15,7 @@ export const returnedSec = 240
 
 /**
  * Whether the node can take the change back by itself, with the digest of its present file. `old`: its SSH script is of
- * an earlier release; null: Steward has no SSH access. Absent in runs of earlier releases.
+ * an earlier release; null: Steward has no SSH access.
  */
 export type Timer = { digest: string; waits: boolean } | 'old' | null
 

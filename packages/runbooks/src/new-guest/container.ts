@@ -21,9 +21,10 @@ import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { isThere, type FileLocation, volidOf } from '../storage/files.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { call } from '../template/calls.ts'
 import { path, text } from '../text.ts'
-import { placeChecks, readPlacement, spaceForGuest, type PlacementReadings } from './placement.ts'
+import { placeChecks, readPlacement, spaceForGuest, unreadPlacement, type PlacementReadings } from './placement.ts'
 
 const nodeOf = (about: About) => chosen(about, 'node')
 const fromList = (about: About) => chosen(about, 'from') !== 'file'
@@ -120,8 +121,8 @@ const Input = z
 type Input = z.infer<typeof Input>
 type Readings = PlacementReadings & {
   there: boolean
-  /** null: the container uses DHCP. Absent in older records. */
-  addresses?: AddressReadings | null
+  /** null: the container uses DHCP. */
+  addresses: AddressReadings | null
 }
 
 const templateOf = ({ node, source, listed, file }: Input): FileLocation => ({
@@ -161,6 +162,7 @@ export const containerCreate = defineRunbook<Input, Readings>({
       addresses: input.network === 'fixed' ? await readAddresses([input.address ?? ''], pve) : null,
     }
   },
+  stored: withDefaults(2, { ...unreadPlacement, addresses: null }),
   title: ({ name }) => say('new.ct-title', { name }),
   checks: (input, readings) => [
     ...placeChecks(input, readings),

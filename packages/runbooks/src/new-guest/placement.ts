@@ -9,16 +9,19 @@ import { say } from '../say.ts'
 /** The present state of the node and storage for a new guest. */
 export type PlacementReadings = {
   online: boolean
-  /** CPU threads of the node. Absent in older records. */
-  threads?: number | null
+  /** CPU threads of the node. */
+  threads: number | null
   quorate: boolean | null
   to: StorageNow | null
-  /** Absent in older records. */
-  hvm?: boolean | null
-  number?: VmidReadings | null
+  hvm: boolean | null
+  number: VmidReadings | null
   /** YYYY-MM-DD */
   today: string
 }
+
+/** The readings of a new guest's place that version 1 may lack. */
+export const unreadPlacement = { threads: null, hvm: null, number: null } satisfies Partial<PlacementReadings>
+
 type Place = { node: string; storage: string; gib: number; newid?: number | undefined }
 type Machine = { node: string; cores: number }
 

@@ -22,14 +22,23 @@ import {
   nameIn,
   placeIn,
   readDownload,
+  upgradeDownload,
   type Download,
   type DownloadReadings,
 } from '../storage/download.ts'
 import { fetchedVolume } from '../storage/files.ts'
 import { takesTpmFormat } from '../storage/versions.ts'
+import type { Before } from '../stored-readings.ts'
 import { cpuFor, readCpus, type Cpu } from '../template/read.ts'
 import { text, type Known, type Output, type Text } from '../text.ts'
-import { coresCheck, placeChecks, readPlacement, spaceForGuest, type PlacementReadings } from './placement.ts'
+import {
+  coresCheck,
+  placeChecks,
+  readPlacement,
+  spaceForGuest,
+  unreadPlacement,
+  type PlacementReadings,
+} from './placement.ts'
 
 const nodeOf = (about: About) => chosen(about, 'node')
 const isWindows = (about: About) => chosen(about, 'system') === 'windows'
@@ -163,8 +172,8 @@ type Input = z.infer<typeof Input>
 type Readings = PlacementReadings & {
   cpus: Cpu[]
   version: string | null
-  /** The ISO image that PVE downloads first. Absent in older records. */
-  download?: DownloadReadings | null
+  /** The ISO image that PVE downloads first. */
+  download: DownloadReadings | null
 }
 
 /** null: the image already exists, or none is used. */
@@ -206,6 +215,14 @@ export const vmCreate = defineRunbook<Input, Readings>({
       version: place.online ? await pve.node.version(input.node) : null,
       download: asked && place.online ? await readDownload(asked, pve) : null,
     }
+  },
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'download' | keyof typeof unreadPlacement>) => ({
+      ...unreadPlacement,
+      ...old,
+      download: old.download ? upgradeDownload(old.download) : null,
+    }),
   },
   title: ({ name }) => say('new.vm-title', { name }),
   checks: (input, readings) => [

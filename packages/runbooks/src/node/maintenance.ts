@@ -6,6 +6,7 @@ import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName, whenNodeFails } from '../repair/off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { findHaMoves, stayChecks, type Move } from './moves.ts'
 
 const Input = z.object({ node: nodeName, on: z.boolean() })
@@ -15,10 +16,10 @@ type Readings = {
   quorate: boolean | null
   /** Guests that HA moves off the node. */
   guests: readonly GuestNow[]
-  /** HA guests that cannot be moved. Absent in older records. */
-  staying?: readonly Move[]
-  /** Guests that HA moves back. Absent in older records. */
-  returning?: readonly GuestNow[]
+  /** HA guests that cannot be moved. */
+  staying: readonly Move[]
+  /** Guests that HA moves back. */
+  returning: readonly GuestNow[]
 }
 
 /**
@@ -33,7 +34,7 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
   async read({ node: name, on }, pve) {
     const [nodes, quorate] = await Promise.all([pve.cluster.nodes(), pve.cluster.quorate()])
     const node = nodes.find((one) => one.name === name) ?? null
-    const readings = { node: node && { ...node }, quorate, guests: [] }
+    const readings = { node: node && { ...node }, quorate, guests: [], staying: [], returning: [] }
     if (!node?.online) return readings
     if (!on) {
       const away = await Promise.all((await pve.node.awayForMaintenance(name)).map((vmid) => pve.guest.find(vmid)))
@@ -44,8 +45,9 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
     const { moving, staying } = await findHaMoves(managed, others, pve)
     return { ...readings, guests: moving, staying }
   },
+  stored: withDefaults(2, { staying: [], returning: [] }),
   title: ({ node, on }) => say(on ? 'maintenance.title' : 'maintenance.title-end', { node }),
-  checks: ({ node: name }, { node, quorate, guests, staying = [], returning = [] }) => [
+  checks: ({ node: name }, { node, quorate, guests, staying, returning }) => [
     node?.online
       ? ok('node', say('node-power.online', { node: name }))
       : block('node', say(node ? 'node-power.away' : 'node-power.missing', { node: name })),
@@ -55,12 +57,12 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
     ),
     ...stayChecks(staying),
   ],
-  steps: (input, { guests, returning = [] }) => [
+  steps: (input, { guests, returning }) => [
     modeStep(input),
     ...(input.on ? [emptiedStep(input, guests)] : []),
     ...(returning.length > 0 ? [returnedStep(input.node, returning)] : []),
   ],
-  impact: (_, { guests, returning = [] }) => ({
+  impact: (_, { guests, returning }) => ({
     downtime: [...guests, ...returning].some(({ kind, status }) => kind === 'lxc' && status === 'running')
       ? 'restart'
       : 'none',

@@ -6,8 +6,9 @@ import { listOf } from '../guest/shared/read-guest.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { Before } from '../stored-readings.ts'
 import { path, type Json } from '../text.ts'
-import { cephChecks, cephSteps, readCephBefore, type CephBefore } from '../updates/ceph.ts'
+import { cephChecks, cephSteps, readCephBefore, upgradeCeph, type CephBefore } from '../updates/ceph.ts'
 
 const Input = z.object({
   node: z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]{0,62}$/),
@@ -24,8 +25,8 @@ type Readings = {
   /** The user may see every guest. */
   allSeen: boolean
   uptime: number | null
-  /** Only for a reboot. Absent in older records. */
-  ceph?: CephBefore | null
+  /** Only for a reboot. */
+  ceph: CephBefore | null
 }
 
 /**
@@ -46,6 +47,7 @@ export const nodePower = defineRunbook<Wanted, Readings>({
         policy: null,
         allSeen: true,
         uptime: null,
+        ceph: null,
       }
     const [guests, tasks, uptime, policy] = await Promise.all([
       pve.node.guests(name),
@@ -62,6 +64,10 @@ export const nodePower = defineRunbook<Wanted, Readings>({
       ceph: command === 'reboot' ? await readCephBefore(name, pve) : null,
       allSeen: pve.may('/vms', 'VM.Audit'),
     }
+  },
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'ceph'>) => ({ ...old, ceph: upgradeCeph(old.ceph) }),
   },
   title: ({ node, command }) => say(`node-power.title-${command}`, { node }),
   checks: (input, readings) => [

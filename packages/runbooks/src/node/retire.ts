@@ -1,6 +1,7 @@
 import type * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { say } from '../say.ts'
+import { upgradeReadings } from '../stored-readings.ts'
 import { emptyingChecks, drainRuns, EmptyInput, readEmptying, type Emptying } from './empty.ts'
 import { targetsOf } from './moves.ts'
 import { nodePower } from './power.ts'
@@ -27,6 +28,13 @@ export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Readings>({
     return { ...emptying, shutdown: { ...Object(shutdown), guests: [], tasks: [] } }
   },
   resolveInput: (input, { moves }) => ({ ...input, targets: targetsOf(moves) }),
+  stored: {
+    version: 2,
+    upgrade: (old: Readings, { version, input }) => ({
+      ...old,
+      shutdown: upgradeReadings(nodePower, old.shutdown, { version, input: { node: input.node, command: 'shutdown' } }),
+    }),
+  },
   title: ({ node }) => say('retire.title', { node }),
   checks: ({ node }, readings) => {
     const stay = readings.moves.filter(({ target }) => target === null).map(({ name }) => name)

@@ -1,6 +1,6 @@
 import type { SettingChange, VersionKind } from '@steward/contracts'
 import type { KeptSettings } from '@steward/pve-format'
-import type { NodeNow } from './node.ts'
+import type { NodeWithKvm } from './node.ts'
 
 /** One of PVE's own backup jobs. */
 export type BackupJobNow = {
@@ -63,7 +63,7 @@ export type OwnSettingsKind = 'users' | 'groups' | 'roles' | 'permissions' | 'po
 export type SavedWith = { networks: Readonly<Record<string, KeptSettings>>; running: readonly number[] }
 
 export type ClusterReader = {
-  nodes(): Promise<readonly NodeNow[]>
+  nodes(): Promise<readonly NodeWithKvm[]>
   /** Whether changes are possible, optionally as one node sees it; null when unknown. */
   quorate(node?: string): Promise<boolean | null>
   /** null when unknown. */

@@ -43,7 +43,7 @@ export type SnapshotNow = {
   takenAt: number | null
   memory: boolean
   state: string | null
-  /** Absent in older records. */
+  /** Left out if it is empty. */
   description?: string
 }
 
@@ -96,8 +96,8 @@ export type FiledGuest = Pick<
   disks: readonly FiledDisk[] | null
   /** Whether it ran when its node was lost, or else whether it starts at boot. null: neither is known. */
   ran: boolean | null
-  /** As it was last read. Runs of earlier releases do not have it. */
-  isProtected?: boolean
+  /** The protection flag in the last configuration that was read. null: not read. */
+  isProtected: boolean | null
 }
 
 /** `syncedAt`: the start of its last successful run. */

@@ -10,9 +10,10 @@ export type NodeNow = {
   cpus: number | null
   version: string | null
   maintenance: boolean
-  /** Whether it can run VMs with KVM. null: unknown. */
-  hvm?: boolean | null
 }
+
+/** A node as it is read. `hvm`: whether it can run VMs with KVM, null if unknown. Stored readings may lack it. */
+export type NodeWithKvm = NodeNow & { hvm: boolean | null }
 
 /** An entry of a node's package sources. `index`: its position in its file, from 0. */
 export type RepositoryNow = {
@@ -60,8 +61,8 @@ export type NodeMentions = {
   replications: readonly string[]
   storages: readonly NodeList[]
   backups: readonly string[]
-  /** Backup jobs that write to a storage which only this node has. Absent in older records. */
-  orphans?: readonly string[]
+  /** Backup jobs that write to a storage which only this node has. */
+  orphans: readonly string[]
   /** HA resources that are on it. */
   services: readonly string[]
   rules: readonly NodeList[]

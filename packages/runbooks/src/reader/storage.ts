@@ -7,12 +7,13 @@ export type StorageNow = {
   content: readonly string[]
   shared: boolean
   free: number | null
-  /** The used part, 0 to 1. Absent in older records. */
-  filled?: number | null
   active: boolean
   /** PVE's type of it (zfspool, nfs …). */
   kind: string | null
 }
+
+/** A storage as it is read, with the used share from 0 to 1. Stored readings may lack that share. */
+export type StorageWithUsage = StorageNow & { filled: number | null }
 
 /** The cluster's settings of a storage. `place`: where its data is, to compare two storages; `nodes`: null for all. */
 export type StorageSettings = {
@@ -44,7 +45,7 @@ type VolumePlace = { node: string; storage: string; volid: string }
 export type StorageReader = {
   settings(): Promise<readonly StorageSettings[]>
   /** The storages of a node. */
-  on(node: string): Promise<readonly StorageNow[]>
+  on(node: string): Promise<readonly StorageWithUsage[]>
   /** PVE's type of a storage, even if the person may not see the storage: it decides what a disk there can do. */
   kind(node: string, storage: string): string | null
   /** The content types that a storage accepts; null when there is none, or the person may not see it. */

@@ -8,6 +8,7 @@ import { quorum } from '../guest/shared/checks.ts'
 import type { MemberNow, MembershipNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { nodeName } from './off.ts'
 
 const Input = z.object({ node: nodeName })
@@ -19,7 +20,7 @@ type Readings = {
   quorate: boolean | null
   files: Files | null
   /** Addresses that the cluster's file gives the node, and that it does not have. */
-  foreign?: readonly string[]
+  foreign: readonly string[]
 }
 
 /**
@@ -46,6 +47,7 @@ export const corosyncRepair = defineRunbook<Wanted, Readings>({
     const foreign = member && !member.online ? await findForeign(member, pve) : []
     return { members, quorate, files: files && { ...files }, foreign }
   },
+  stored: withDefaults(2, { foreign: [] }),
   title: (input) => say('corosync-repair.title', input),
   checks: checksFor,
   steps: (input, { members, files }) =>
@@ -80,7 +82,7 @@ async function isOnlineForOthers(pve: PveReader, node: string): Promise<boolean>
   return now !== null && now.quorate && now.members.some(({ name, online }) => name === node && online)
 }
 
-function checksFor({ node }: Wanted, { members, quorate, files, foreign = [] }: Readings): RunCheck[] {
+function checksFor({ node }: Wanted, { members, quorate, files, foreign }: Readings): RunCheck[] {
   const member = members?.find(({ name }) => name === node)
   if (!member) return [block('member', say('remove.no-member', { node }))]
   if (member.online) return [block('online', say('off.online', { node }))]

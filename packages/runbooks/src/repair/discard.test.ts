@@ -16,7 +16,7 @@ const guest = {
   disks: [{ key: 'mp0', volid: '/srv/media', cdrom: false }],
   ran: true,
 }
-const readings = { guest, life: 'silent', quorate: true, leavesFolder: false }
+const readings = { guest, life: 'silent', quorate: true, leavesFolder: false, unfreeable: [], neededBy: [] }
 
 test('a directory of the old node is not said to be destroyed', () => {
   const keys = guestDiscard.checks(input, readings).map(({ says }) => says.key)

@@ -8,10 +8,12 @@ import { unprotectStep } from '../guest/shared/unprotect.ts'
 import type { FiledGuest, GuestLocation, NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { Before } from '../stored-readings.ts'
 import { path } from '../text.ts'
 import { declaredOff, nodeName, offCheck } from './off.ts'
 import { folderNext } from './remove-folder.ts'
 import { endIncomingSteps, leavesFolder, moveStep, placed, unlockStep } from './start-elsewhere.ts'
+import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({ vmid: Vmid, /** An online node, which removes it. */ by: nodeName })
 type Wanted = z.infer<typeof Input>
@@ -21,9 +23,9 @@ type Readings = {
   quorate: boolean | null
   leavesFolder: boolean
   /** Storages on which PVE fails to free a container's volume that only the old node has. */
-  unfreeable?: readonly string[]
-  /** Linked clones that depend on this template's disks. Not stored by earlier releases. */
-  neededBy?: readonly string[]
+  unfreeable: readonly string[]
+  /** Linked clones that depend on this template's disks. */
+  neededBy: readonly string[]
 }
 
 /**
@@ -61,6 +63,15 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
     const neededBy = guest?.template ? await clonesOn({ ...guest, node: by }, shared, pve) : []
     return { guest: guest && { ...guest }, life, quorate, leavesFolder: leaves, unfreeable, neededBy }
   },
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'unfreeable' | 'neededBy'>) => ({
+      unfreeable: [],
+      neededBy: [],
+      ...old,
+      guest: old.guest && upgradeFiledGuest(old.guest),
+    }),
+  },
   title: ({ vmid }, { guest }) => say('delete.title', { name: nameWithVmid(vmid, guest) }),
   checks: (input, readings) =>
     readings.guest ? checksFor(input, readings, readings.guest) : [block('exists', say('check.guest-missing'))],
@@ -70,7 +81,7 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
     return [
       moveStep(guest, by),
       ...(guest.lock === null ? [] : [unlockStep(there)]),
-      ...(guest.isProtected === undefined ? [] : [...endIncomingSteps(guest, by), unprotect(there)]),
+      ...(guest.isProtected === null ? [] : [...endIncomingSteps(guest, by), unprotect(there)]),
       {
         ...destroyStep(there),
         effects: [{ kind: 'deletes-disks', guest: there, by: 'removal', isElsewhere: true }],
@@ -103,7 +114,7 @@ const unprotect = ({ kind, node, vmid }: GuestLocation): Step =>
   )
 
 function checksFor({ by }: Wanted, readings: Readings, guest: FiledGuest): RunCheck[] {
-  const { life, quorate, unfreeable = [], neededBy = [] } = readings
+  const { life, quorate, unfreeable, neededBy } = readings
   if (guest.node === by) return [block('node', say('migrate.same', { target: by }))]
   return [
     offCheck(guest.node, life),

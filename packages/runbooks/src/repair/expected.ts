@@ -5,6 +5,7 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import type { ClusterSide, NodeLife, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { declaredOff, nodeName, offCheck, stillOff } from './off.ts'
 
 const Input = z.object({
@@ -19,8 +20,8 @@ type Readings = {
   /** The votes on this side, which become the expected number. */
   votes: number
   shared: readonly string[]
-  /** All remaining nodes are in HA's maintenance mode. Not stored by earlier releases. */
-  inMaintenance?: boolean
+  /** All remaining nodes are in HA's maintenance mode. */
+  inMaintenance: boolean | null
 }
 
 /**
@@ -35,7 +36,7 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
   subject: () => membershipLock,
   async read({ node }, pve) {
     const side = await pve.node.side(node)
-    if (!side) return { side, missing: [], votes: 0, shared: [] }
+    if (!side) return { side, missing: [], votes: 0, shared: [], inMaintenance: null }
     const gone = missingFrom(side)
     const [lives, device, storages, nodes] = await Promise.all([
       Promise.all(gone.map((name) => pve.node.life(name))),
@@ -51,6 +52,7 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
       inMaintenance: side.online.every((name) => nodes.some((one) => one.name === name && one.maintenance)),
     }
   },
+  stored: withDefaults(2, { inMaintenance: null }),
   title: (_, { side, votes }) => (side ? say('expected.title', { count: votes }) : say('expected.title-silent')),
   checks: (input, readings) =>
     readings.side ? checksFor(readings, readings.side) : [block('node', say('expected.silent', { node: input.node }))],

@@ -9,6 +9,7 @@ import type { FiledGuest, NodeLife, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { declaredOff, isGone, nodeName, offCheck, stillOff } from './off.ts'
+import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
@@ -55,6 +56,10 @@ export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
       keys,
       left: left.map((one) => ({ ...one })),
     }
+  },
+  stored: {
+    version: 2,
+    upgrade: (old: Readings) => ({ ...old, left: old.left.map(upgradeFiledGuest) }),
   },
   title: ({ node }) => say('folder.title', { node }),
   checks: checksFor,

@@ -7,10 +7,12 @@ import { quorum } from '../guest/shared/checks.ts'
 import type { FiledGuest, MembershipNow, NodeLife, NodeMentions, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { Before } from '../stored-readings.ts'
 import { path } from '../text.ts'
 import { mentionSteps } from './mentions.ts'
 import { declaredOff, nodeName, offCheck, stillOff } from './off.ts'
 import { folderNext } from './remove-folder.ts'
+import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({ node: nodeName })
 type Wanted = z.infer<typeof Input>
@@ -21,8 +23,8 @@ type Readings = {
   mentions: NodeMentions
   left: readonly FiledGuest[]
   qdevice: boolean
-  /** The cluster has HA resources. Absent in older records. */
-  hasHa?: boolean
+  /** The cluster has HA resources. */
+  hasHa: boolean | null
 }
 
 /**
@@ -55,6 +57,12 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
       left: left.map((one) => ({ ...one })),
       qdevice: qdevice !== null,
     }
+  },
+  stored: {
+    version: 2,
+    upgrade: (
+      old: Omit<Before<Readings, 'hasHa'>, 'mentions'> & { mentions: Before<Readings['mentions'], 'orphans'> },
+    ) => ({ hasHa: null, ...old, mentions: { orphans: [], ...old.mentions }, left: old.left.map(upgradeFiledGuest) }),
   },
   title: ({ node }) => say('remove.title', { node }),
   checks: (input, readings) =>
@@ -104,7 +112,7 @@ function leftoverNext({ vmid, name, template }: FiledGuest, members: MembershipN
 
 function checksFor({ node }: Wanted, { members, quorate, life, mentions, left, qdevice, hasHa }: Readings): RunCheck[] {
   const remaining = (members ?? []).filter(({ name }) => name !== node).map(({ name }) => name)
-  const { services, orphans = [] } = mentions
+  const { services, orphans } = mentions
   return [
     offCheck(node, life),
     quorum({ quorate }),

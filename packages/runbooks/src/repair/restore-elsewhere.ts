@@ -4,16 +4,25 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { guest, node, storage } from '../form/fields.ts'
 import { bestNode, chosen } from '../form/suggest.ts'
-import { contentNeeds, ownChecks, readContents, storageChecks, type Contents } from '../guest/backup/backup-contents.ts'
+import {
+  contentNeeds,
+  ownChecks,
+  readContents,
+  storageChecks,
+  upgradeBackupContents,
+  type Contents,
+} from '../guest/backup/backup-contents.ts'
 import { restoreStep } from '../guest/backup/restore.ts'
 import { powerStep } from '../guest/power/power.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import { displayName } from '../guest/shared/read-guest.ts'
 import type { BackupNow, FiledGuest, GuestNow, NodeNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import type { Before } from '../stored-readings.ts'
 import { ageOf } from './age.ts'
 import { nodeBoundDeviceChecks, nodeBoundDevicesIn, withNodeBoundDevices } from './node-bound-devices.ts'
 import { placed } from './start-elsewhere.ts'
+import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({
   vmid: guest({ fits: ({ unknown, template }) => unknown === 'node-offline' && !template }),
@@ -39,12 +48,11 @@ type Readings = {
   backup: BackupNow | null
   ageSec: number
   newid: number
-  /** Absent in older records. */
-  contents?: Contents
-  /** Directories and devices of its former node. Absent in older records. */
-  nodeParts?: readonly string[]
-  /** The network cards in the backup. Absent in older records. */
-  cards?: ConfigValues
+  contents: Contents | null
+  /** Directories and devices of its former node. */
+  nodeParts: readonly string[]
+  /** The network cards in the backup. */
+  cards: ConfigValues
 }
 
 /**
@@ -84,16 +92,26 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
       backup,
       ageSec: backup ? pve.now() - backup.takenAt : 0,
       newid,
-      ...(asked && { contents: await readContents(pve, asked) }),
+      contents: asked && (await readContents(pve, asked)),
     }
+  },
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'contents' | 'nodeParts' | 'cards'>) => ({
+      nodeParts: [],
+      cards: {},
+      ...old,
+      contents: upgradeBackupContents(old.contents),
+      guest: old.guest && upgradeFiledGuest(old.guest),
+    }),
   },
   title: ({ vmid, target }, { guest }) => say('restore.title', { name: displayName(vmid, guest), target }),
   checks: (input, readings) =>
     readings.guest ? checksFor(input, readings, readings.guest) : [block('exists', say('check.guest-missing'))],
-  steps: (input, { guest, backup, newid, contents, nodeParts = [], cards = {} }) => {
+  steps: (input, { guest, backup, newid, contents, nodeParts, cards }) => {
     if (!guest || !backup) return []
     const made = restored(guest, newid, input.target)
-    const chosen = input.storage === undefined ? undefined : { places: { storage: input.storage }, hasFolders: false }
+    const chosen = input.storage === undefined ? null : { places: { storage: input.storage }, hasFolders: false }
     return [
       restoreStep(made, backup.volid, { contents: contents ?? chosen }),
       withNodeBoundDevices(
@@ -122,7 +140,7 @@ function checksFor({ target: name }: Wanted, readings: Readings, guest: FiledGue
     ok('vmid', say('restore.vmid', { vmid: newid })),
     ...ownChecks(contents, guest.name, { isOver: false }),
     ...storageChecks({ contents, kind: guest.kind, node: name }),
-    ...nodeBoundDeviceChecks(readings.nodeParts ?? [], name),
+    ...nodeBoundDeviceChecks(readings.nodeParts, name),
     ...(target.memoryFree !== null && target.memoryFree < guest.memory
       ? [warn('memory', say('migrate.memory', { target: name }))]
       : []),

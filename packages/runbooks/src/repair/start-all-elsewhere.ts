@@ -4,6 +4,7 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { Vmid } from '../guest/shared/read-guest.ts'
 import type { FiledGuest, NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { declaredOff, isGone, nodeName, offCheck } from './off.ts'
 
 const Input = z.object({
@@ -17,11 +18,11 @@ type Wanted = z.infer<typeof Input>
 type Left = Pick<FiledGuest, 'vmid' | 'name' | 'ran'>
 type Readings = {
   life: NodeLife
-  /** Guests that were probably off when the node failed. Absent in older records. */
-  left?: Left[]
+  /** Guests that were probably off when the node failed. */
+  left: Left[]
 }
 
-const startedOf = ({ guests }: Wanted, { left = [] }: Readings): Wanted['guests'] =>
+const startedOf = ({ guests }: Wanted, { left }: Readings): Wanted['guests'] =>
   guests.filter(({ vmid }) => !left.some((one) => one.vmid === vmid))
 
 /**
@@ -39,11 +40,12 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
       .filter(({ ran, template, ha }) => ran !== true && !template && !ha.managed)
       .map(({ vmid, name, ran }) => ({ vmid, name, ran })),
   }),
+  stored: withDefaults(2, { left: [] }),
   title: (input, readings) =>
     say('elsewhere.title-all', { node: input.node, count: startedOf(input, readings).length || input.guests.length }),
   checks(input, readings) {
     const { node } = input
-    const { life, left = [] } = readings
+    const { life, left } = readings
     const off = left.filter(({ ran }) => ran === false)
     const unknown = left.filter(({ ran }) => ran === null)
     return [

@@ -9,9 +9,11 @@ import { displayName } from '../guest/shared/read-guest.ts'
 import type { FiledDisk, FiledGuest, GuestNow, NodeLife, NodeNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { Before } from '../stored-readings.ts'
 import { ageOf } from './age.ts'
 import { declaredOff, offCheck, stillOff } from './off.ts'
 import { folderNext } from './remove-folder.ts'
+import { upgradeFiledGuest } from './upgrade-filed-guest.ts'
 
 const Input = z.object({
   vmid: guest({ fits: ({ unknown, template }) => unknown === 'node-offline' && !template }),
@@ -33,8 +35,8 @@ type Readings = {
   missing: readonly FiledDisk[] | null
   /** For disks on the target's own storages: their age. */
   replica: { ageSec: number | null } | null
-  /** An interrupted migration may have left a half-copied disk on the target. Not stored by earlier releases. */
-  mayBePartial?: boolean
+  /** An interrupted migration may have left a half-copied disk on the target. */
+  mayBePartial: boolean | null
   leavesFolder: boolean
 }
 
@@ -49,7 +51,15 @@ export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
   input: Input,
   form: { title: 'elsewhere.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
-  read: readFacts,
+  read: readForStart,
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'mayBePartial'>) => ({
+      mayBePartial: null,
+      ...old,
+      guest: old.guest && upgradeFiledGuest(old.guest),
+    }),
+  },
   title: ({ vmid, target, start }, { guest }) =>
     say(start ? 'elsewhere.title' : 'elsewhere.title-move', { name: displayName(vmid, guest), target }),
   checks: (input, readings) =>
@@ -104,7 +114,7 @@ export async function leavesFolder(pve: PveReader, { node: from }: FiledGuest): 
   )
 }
 
-async function readFacts({ vmid, target: name }: Wanted, pve: PveReader): Promise<Readings> {
+async function readForStart({ vmid, target: name }: Wanted, pve: PveReader): Promise<Readings> {
   const [guest, nodes, quorate] = await Promise.all([
     pve.guest.filed(vmid),
     pve.cluster.nodes(),
@@ -118,6 +128,7 @@ async function readFacts({ vmid, target: name }: Wanted, pve: PveReader): Promis
       target,
       quorate,
       missing: null,
+      mayBePartial: null,
       replica: null,
       leavesFolder: false,
     }

@@ -9,7 +9,7 @@ import type { GuestNow } from '../pve-reader.ts'
 // pve-container: src/PVE/LXC.pm, check_ct_modify_config_perm).
 
 type Guest = Pick<GuestNow, 'kind' | 'vmid'>
-type Change = Pick<ChangeReadings, 'before' | 'wanted'> & { isPrivileged?: boolean }
+type Change = Pick<ChangeReadings, 'before' | 'wanted'> & { isPrivileged?: boolean | null }
 
 const rootOnly = {
   qemu: /^(affinity|amd-sev|arch|args|hookscript|hugepages|intel-tdx|ivshmem|keephugepages|parallel\d+|spice_enhancements)$/,

@@ -4,8 +4,15 @@ import { block, defineRunbook, ok, type ChildRun } from '../define-runbook.ts'
 import { checkEffects } from '../effects/check.ts'
 import { createContext, type Context } from '../effects/result.ts'
 import { rollsBackToNewestOnly } from '../effects/rollback.ts'
-import { rollbackChecks, readRollback, rollbackSteps, type RollbackReadings } from '../guest/snapshot/rollback.ts'
+import {
+  readRollback,
+  rollbackChecks,
+  rollbackSteps,
+  unreadRollback,
+  type RollbackReadings,
+} from '../guest/snapshot/rollback.ts'
 import { momentOf, say } from '../say.ts'
+import type { Before } from '../stored-readings.ts'
 import {
   judgeEach,
   leftOutOf,
@@ -27,19 +34,18 @@ type Able = {
   vmid: number
   facts: RollbackReadings
   runs: boolean
-  /** It was running at the save point. Absent in older records. */
-  ran?: boolean
+  /** It was running at the save point. */
+  ran: boolean | null
   newer: readonly string[]
-  /** Warnings of the safety checks. Absent in older records. */
-  notes?: readonly Remark[]
+  /** Warnings of the safety checks. */
+  notes: readonly Remark[]
 }
 type Readings = {
   label: string | null
   at: number | null
   able: readonly Able[]
   leftOut: readonly LeftOut[]
-  /** Absent in older records. */
-  networks?: readonly ChangedNetwork[]
+  networks: readonly ChangedNetwork[]
 }
 
 /** Rolls all guests of a save point back to it, and starts those that were running then or are running now. */
@@ -81,6 +87,19 @@ export const savePointReturn = defineRunbook<Input, Readings>({
       networks: await changedNetworks(networks, pve),
     }
   },
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'networks'>) => ({
+      networks: [],
+      ...old,
+      able: old.able.map((one: Before<Able, 'ran' | 'notes'>) => ({
+        ran: null,
+        notes: [],
+        ...one,
+        facts: { ...unreadRollback, ...one.facts },
+      })),
+    }),
+  },
   title: ({ name }, { label }) => say('savepoint.title-return', { label: label ?? name }),
   checks: checksOf,
   steps: () => [],
@@ -92,8 +111,8 @@ export const savePointReturn = defineRunbook<Input, Readings>({
   }),
   needs: () => [],
   confirm: (_, { label }) => label,
-  next: (_, { networks = [] }) => networks.map(networkRevertOf),
-  alternatives: (_, { networks = [] }) => networks.map(networkRevertOf),
+  next: (_, { networks }) => networks.map(networkRevertOf),
+  alternatives: (_, { networks }) => networks.map(networkRevertOf),
 })
 
 type Judging = { vmid: number; name: string; ran: boolean; overrides: readonly string[] }
@@ -127,13 +146,13 @@ async function judge({ vmid, name, ran, overrides }: Judging, context: Context) 
   }
 }
 
-function checksOf(_: Input, { able, leftOut, networks = [] }: Readings): RunCheck[] {
+function checksOf(_: Input, { able, leftOut, networks }: Readings): RunCheck[] {
   return [
     ...(able.length === 0
       ? sayNoneAble(leftOut, say('savepoint.none-there'))
       : [ok('able', say('savepoint.returns', { count: able.length })), ...sayLeftOut(leftOut)]),
     ...networks.map(networkCheck),
-    ...able.flatMap((one) => warnOf(one.vmid, [...lossesOf(one), ...(one.notes ?? [])])),
+    ...able.flatMap((one) => warnOf(one.vmid, [...lossesOf(one), ...one.notes])),
   ]
 }
 
@@ -143,7 +162,7 @@ const lossesOf = ({ newer, runs, ran }: Able): Remark[] => [
   ...(newer.length > 0 ? [{ id: 'newer', says: say('savepoint.newer-removed', { snapshots: newer.join(', ') }) }] : []),
 ]
 
-function partsFor(name: string, { vmid, facts: readings, runs, ran = false, newer }: Able): ChildRun[] {
+function partsFor(name: string, { vmid, facts: readings, runs, ran, newer }: Able): ChildRun[] {
   // The newest first: some storages merge a removed snapshot into the next one.
   const removed = newer.toSorted().toReversed()
   const idOf = (snapshot: string) => `${vmid}/${snapshot}`
@@ -157,7 +176,7 @@ function partsFor(name: string, { vmid, facts: readings, runs, ran = false, newe
     {
       id: String(vmid),
       runbook: 'guest-rollback' as const,
-      input: { vmid, name, start: runs || ran },
+      input: { vmid, name, start: runs || ran === true },
       after: removed.slice(-1).map(idOf),
       forecast: readings,
     },

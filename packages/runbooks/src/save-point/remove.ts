@@ -3,6 +3,7 @@ import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { Vmid } from '../form/fields.ts'
 import { checksToDelete, readSnapshots } from '../guest/snapshot/snapshot.ts'
 import { say } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { judgeEach, leftOutOf, sayLeftOut, type LeftOut } from './each-guest.ts'
 import { momentIn, savePointOf } from './mark.ts'
 import { mostGuests } from './take.ts'
@@ -18,8 +19,8 @@ type Readings = {
   label: string | null
   vmids: readonly number[]
   leftOut: readonly LeftOut[]
-  /** Guests that have its snapshot but cannot be changed now, or that cannot be read. Absent in older records. */
-  later?: readonly number[]
+  /** Guests that have its snapshot but cannot be changed now, or that cannot be read. */
+  later: readonly number[]
 }
 
 /** Removes the snapshots of one save point, and no others. */
@@ -49,7 +50,8 @@ export const savePointRemove = defineRunbook<Input, Readings>({
       later: judged.flatMap(({ vmid, found, reasons }) => (found?.point !== null && reasons.length > 0 ? [vmid] : [])),
     }
   },
-  title: ({ name }, { label, vmids, later = [] }) =>
+  stored: withDefaults(2, { later: [] }),
+  title: ({ name }, { label, vmids, later }) =>
     later.length > 0 && vmids.length > 0
       ? say('savepoint.title-remove-some', {
           label: label ?? name,
@@ -57,7 +59,7 @@ export const savePointRemove = defineRunbook<Input, Readings>({
           all: vmids.length + later.length,
         })
       : say('savepoint.title-remove', { label: label ?? name }),
-  checks: (_, { vmids, leftOut, later = [] }) => [
+  checks: (_, { vmids, leftOut, later }) => [
     vmids.length === 0
       ? block('able', say('savepoint.none-there'))
       : ok('able', say('savepoint.removed-from', { count: vmids.length })),
@@ -73,5 +75,5 @@ export const savePointRemove = defineRunbook<Input, Readings>({
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: say('snapshot.delete-costs') }),
   needs: () => [],
-  isNeedless: (_, { vmids, later = [] }) => vmids.length + later.length === 0,
+  isNeedless: (_, { vmids, later }) => vmids.length + later.length === 0,
 })

@@ -1,11 +1,14 @@
 import { takesSpace, type Effect, type SpaceUse, type TakesSpace } from '../effects/effect.ts'
 import type { PveReader } from '../pve-reader.ts'
+import type { Before } from '../stored-readings.ts'
 
 /**
- * The most that snapshots can take on a storage. `place`: its node, unless it is shared. `node` and `use` are absent in
- * older records.
+ * The most that snapshots can take on a storage. `place`: its node, unless it is shared. `node` and `use` are null
+ * if they were not read.
  */
-export type Claim = { storage: string; place: string | null; bytes: number; node?: string; use?: SpaceUse }
+export type Claim = { storage: string; place: string | null; bytes: number; node: string | null; use: SpaceUse | null }
+
+export const upgradeClaim = (old: Before<Claim, 'node' | 'use'>): Claim => ({ node: null, use: null, ...old })
 
 /** One claim for each storage: a shared one counts the guests of all nodes together. */
 export async function claimsOf(effects: readonly Effect[], pve: PveReader): Promise<Claim[]> {

@@ -2,7 +2,7 @@ import { readInterface } from '@steward/pve-format'
 import { expect, test } from 'vitest'
 import { takesSpace } from '../effects/effect.ts'
 import { ReadRefused } from '../engine/ports.ts'
-import type { StorageNow } from '../pve-reader.ts'
+import type { StorageWithUsage } from '../pve-reader.ts'
 import { readerWith } from '../reader/testing.ts'
 import { descriptionOf, momentIn, nameAt, savePointOf } from './mark.ts'
 import { changedNetworks, markNetworks } from './networks.ts'
@@ -29,12 +29,13 @@ test('the name contains the moment, and a snapshot belongs to a save point only 
 })
 
 test('the disks of all guests on a storage are added up, on each node by itself unless it is shared', async () => {
-  const row = (node: string, storage: string): StorageNow => ({
+  const row = (node: string, storage: string): StorageWithUsage => ({
     storage,
     node,
     content: ['images'],
     shared: storage === 'nas',
     free: 1,
+    filled: null,
     active: true,
     kind: 'dir',
   })
@@ -65,7 +66,9 @@ test('an interface with DHCP has not changed since a save point of the release b
     readerWith({
       may: () => true,
       cluster: {
-        nodes: async () => [{ name: 'alder', online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false }],
+        nodes: async () => [
+          { name: 'alder', online: true, memoryFree: 0, cpus: 4, version: null, maintenance: false, hvm: null },
+        ],
       },
       node: {
         network: async () => ({
@@ -88,7 +91,7 @@ test('a save point warns that Steward’s own guest is not brought back', () => 
     facts: { guest: null, quorate: true, self, stuck: null, snapshots: [] } as never,
     notes: [],
   })
-  const readings = { name: nameAt(at), able: [guest(101, false), guest(120, true)], leftOut: [] }
+  const readings = { name: nameAt(at), able: [guest(101, false), guest(120, true)], leftOut: [], networks: {} }
   const checks = savePoint.checks({ label: 'before', vmids: [101, 120], keepDays: 3 }, readings)
   expect(checks.filter(({ level }) => level === 'warning')).toMatchObject([
     { id: '120/self', says: { key: 'savepoint.self-skipped' } },

@@ -3,9 +3,11 @@ import { defineRunbook, ok, warn } from '../define-runbook.ts'
 import { checkEffects, type Safety } from '../effects/check.ts'
 import { createContext } from '../effects/result.ts'
 import { guests, number, text } from '../form/fields.ts'
-import { checksToTake, readToTake, type SnapshotReadings } from '../guest/snapshot/snapshot.ts'
+import { checksToTake, readToTake, unreadSnapshot, type SnapshotReadings } from '../guest/snapshot/snapshot.ts'
 import type { PveReader, SavedWith } from '../pve-reader.ts'
 import { momentOf, say } from '../say.ts'
+import type { Before } from '../stored-readings.ts'
+import type { Json } from '../text.ts'
 import {
   judgeEach,
   leftOutOf,
@@ -18,7 +20,7 @@ import {
 } from './each-guest.ts'
 import { daySec, descriptionOf, momentIn, nameAt, type SavePoint } from './mark.ts'
 import { markNetworks, type Networks } from './networks.ts'
-import { claimsOf, spaceOf, type Claim } from './room.ts'
+import { claimsOf, spaceOf, upgradeClaim, type Claim } from './room.ts'
 
 export const mostGuests = 200
 
@@ -47,9 +49,9 @@ type Readings = {
   name: string
   able: readonly { vmid: number; facts: SnapshotReadings; notes: readonly Remark[] }[]
   leftOut: readonly LeftOut[]
-  /** Absent in records of earlier releases, whose save points are not removed by themselves. */
-  claims?: readonly Claim[]
-  networks?: Networks
+  /** null: not read. Such a save point predates the automatic clean-up, and is not removed. */
+  claims: readonly Claim[] | null
+  networks: Networks
 }
 
 /** The name contains the moment, so a plan that was read for longer gets a new one. */
@@ -98,8 +100,17 @@ export const savePoint = defineRunbook<Input, Readings>({
     }
   },
   resolveInput: (input, { name }) => ({ ...input, label: input.label.trim(), name }),
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'claims' | 'networks'>) => ({
+      networks: {},
+      ...old,
+      able: old.able.map((one) => ({ ...one, facts: { ...unreadSnapshot, ...one.facts } })),
+      claims: old.claims?.map(upgradeClaim) ?? null,
+    }),
+  },
   title: ({ label }) => say('savepoint.title', { label: label.trim() }),
-  checks: (input, { name, able, leftOut, networks = {} }) => [
+  checks: (input, { name, able, leftOut, networks }) => [
     ...(able.length === 0
       ? sayNoneAble(leftOut, say('savepoint.none-able'))
       : [ok('able', say('savepoint.able', { count: able.length })), ...sayLeftOut(leftOut)]),
@@ -116,7 +127,7 @@ export const savePoint = defineRunbook<Input, Readings>({
       : []),
   ],
   steps: () => [],
-  effects: (_, { claims = [] }) => spaceOf(claims),
+  effects: (_, { claims }) => (claims ? spaceOf(claims) : []),
   batch: (input, { name, able }) => ({
     atOnce: Math.max(1, able.length),
     together: { withinSec: togetherWithinSec },
@@ -154,28 +165,19 @@ const notesOf = ({ checks }: Safety): Remark[] =>
 
 const pauses = (able: Readings['able']): boolean => able.some(({ notes }) => notes.some(({ id }) => id === 'pause'))
 
-const StoredFacts = z.object({
-  name: z.string(),
-  able: z.array(
-    z.object({ vmid: z.number(), facts: z.object({ guest: z.object({ status: z.string() }).nullable() }) }),
-  ),
-  leftOut: z.array(z.object({ vmid: z.number() })),
-  claims: z.array(z.object({ storage: z.string() })).default([]),
-  networks: z.record(z.string(), z.record(z.string(), z.string())).default({}),
-})
-/** A stored save point, with all guests that were chosen for it. */
+/** A stored save point, with all guests that were chosen for it. `record` must be a run of `save-point`. */
 export function readSavePoint(record: {
   input: unknown
-  facts: unknown
+  facts: Json
 }): ({ point: SavePoint; vmids: number[]; storages: string[] } & SavedWith) | null {
   const input = Input.safeParse(record.input).data
-  const readings = StoredFacts.safeParse(record.facts).data
-  if (!input || !readings) return null
-  const { name, able, leftOut, claims, networks } = readings
+  if (!input || record.facts === null) return null
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the store has upgraded them to the current version
+  const { name, able, leftOut, claims, networks } = record.facts as Readings
   return {
     point: pointOf(input, name),
     vmids: [...able, ...leftOut].map(({ vmid }) => vmid),
-    storages: [...new Set(claims.map(({ storage }) => storage))],
+    storages: [...new Set(claims?.map(({ storage }) => storage))],
     networks,
     running: able.flatMap(({ vmid, facts: { guest } }) => (guest?.status === 'running' ? [vmid] : [])),
   }

@@ -3,8 +3,10 @@ import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type About } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
+import { unreadConfig } from '../guest/config/config.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
 import { lineOf, onOrAbsent, textOf, withProperties } from './lines.ts'
 
@@ -82,6 +84,7 @@ export const guestContainerDevice = defineRunbook<Wanted, Readings>({
     const readings = await readContainerChange(input.vmid, make, pve)
     return { ...readings, key, usedBy }
   },
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, path, key }, { guest }) =>
     key === undefined
       ? say('device.title', { ...titleParams(vmid, guest), device: path })

@@ -3,12 +3,13 @@ import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { choice, disk as diskField, guest as guestField, text, toggle, type About } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
-import { configBook, readChange, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
 import { isCdrom } from '../guest/config/drive-line.ts'
 import { unprotected } from '../guest/shared/checks.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { absolutePath } from './folder.ts'
 import { changeOf, isContainer, isVm, onOrAbsent, withProperties, type NewLines } from './lines.ts'
 
@@ -88,6 +89,7 @@ export const guestDiskOptions = defineRunbook<Wanted, Readings>({
     )
     return { ...readings, isProtected }
   },
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, disk }, { guest }) => say('config.title-keys', { ...titleParams(vmid, guest), keys: disk }),
   checks(input, readings) {
     const { disk, backup, cache } = input

@@ -3,8 +3,10 @@ import * as z from 'zod'
 import { defineRunbook, warn } from '../define-runbook.ts'
 import { guest as guestField, toggle } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
+import { unreadConfig } from '../guest/config/config.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say, type RunKey } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
 import { isAsked, onOrAbsent, withProperties } from './lines.ts'
 
@@ -51,6 +53,7 @@ export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
   input: Input,
   form: { title: 'setting.features-title' },
   read: (input, pve) => readContainerChange(input.vmid, (config) => ({ features: lineFor(input, config) }), pve),
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid }, { guest }) => say('setting.features-title', titleParams(vmid, guest)),
   checks: (input, readings) => [
     ...book.checks(input, readings),

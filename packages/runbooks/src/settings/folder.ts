@@ -4,11 +4,13 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type About } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
+import { unreadConfig } from '../guest/config/config.ts'
 import { freeMount } from '../guest/config/slots.ts'
 import { unprotected } from '../guest/shared/checks.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { shellWord } from '../shell-words.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { containerBook, readContainerChange, type ContainerReadings } from './container.ts'
 import { lineOf, onOrAbsent, withProperties } from './lines.ts'
 
@@ -103,6 +105,7 @@ export const guestFolder = defineRunbook<Wanted, Readings>({
     const readings = await readContainerChange(input.vmid, make, pve)
     return { ...readings, key, hasIdmap, pathUsedBy }
   },
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, folder }, { guest }) => say('setting.folder-title', { ...titleParams(vmid, guest), path: folder }),
   checks: (input, readings) => [
     ...book.checks(input, readings),

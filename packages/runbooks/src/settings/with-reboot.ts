@@ -3,12 +3,16 @@ import type { Runbook } from '../define-runbook.ts'
 import { guestPower } from '../guest/power/power.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { readingsVersionOf, upgradeReadings } from '../stored-readings.ts'
 import type { Json } from '../text.ts'
 
 /** `reboot` is not in the form: a row offers it beside its fields. */
 const Asked = z.object({ vmid: z.number(), reboot: z.boolean().optional() })
 
-/** The facts of the reboot. Runs without one have none. */
+/** A run stores one version for the readings of both the change and the reboot. */
+const version = 2
+
+/** The readings of the reboot; undefined for a run without one. */
 const rebootIn = (readings: Json): Json | undefined => Object(readings).reboot
 
 /**
@@ -17,6 +21,10 @@ const rebootIn = (readings: Json): Json | undefined => Object(readings).reboot
  */
 export function withReboot(book: Runbook): Runbook {
   if (!(book.input instanceof z.ZodObject)) throw new TypeError(`the input of ${book.id} is no object`)
+  if (Math.max(readingsVersionOf(book), readingsVersionOf(guestPower)) > version)
+    throw new TypeError(
+      `withReboot needs a new version of its readings, because those of ${book.id} or guest-power have one`,
+    )
   const power = (input: unknown) => ({ vmid: Asked.parse(input).vmid, action: 'reboot' })
   /** The change's own list, followed by the reboot's. */
   const both =
@@ -32,6 +40,18 @@ export function withReboot(book: Runbook): Runbook {
       const readings = await book.read(input, pve, overrides)
       if (!Asked.parse(input).reboot) return readings
       return { ...Object(readings), reboot: await guestPower.read(power(input), pve) }
+    },
+    stored: {
+      version,
+      upgrade(old: Json, from) {
+        const readings = upgradeReadings(book, old, from)
+        const reboot = rebootIn(old)
+        if (reboot === undefined) return readings
+        return {
+          ...Object(readings),
+          reboot: upgradeReadings(guestPower, reboot, { ...from, input: power(from.input) }),
+        }
+      },
     },
     checks(input, readings) {
       const all = both((of, ...given) => of.checks(...given))(input, readings)

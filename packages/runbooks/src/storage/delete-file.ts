@@ -5,6 +5,7 @@ import { node } from '../form/fields.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import type { FileNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { placeOf, removeVolume } from './files.ts'
 import { diskOf, disksOn } from './guest-volumes.ts'
 import { sayInUse } from './in-use.ts'
@@ -21,7 +22,7 @@ type Readings = {
   users: number[]
   quorate: boolean | null
   /** The guest whose VMID is in the disk's name, if it exists. */
-  owner?: number | null
+  owner: number | null
 }
 
 const ofInput = ({ node: at, volid }: z.infer<typeof Input>) => {
@@ -68,6 +69,7 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
     users: [...(await pve.storage.usersOf(input.volid))],
     quorate: await pve.cluster.quorate(input.node),
   }),
+  stored: withDefaults(2, { owner: null }),
   title: (input) => say('storage.remove-from', { file: ofInput(input).file, storage: ofInput(input).storage }),
   checks: (input, readings) => [
     readings.there

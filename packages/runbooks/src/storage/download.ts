@@ -11,6 +11,7 @@ import { OutsideError, sayOutside, type Outside, privateHost } from '../outside.
 import type { PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { Before } from '../stored-readings.ts'
 import type { Known } from '../text.ts'
 import { checksum } from './checksum-field.ts'
 import { allowContent } from './content.ts'
@@ -85,8 +86,8 @@ export type DownloadReadings = {
   found: { bytes: number | null; via: string[]; host: string } | null
   trouble: Said | null
   file: string | null
-  /** The actual type, from the first bytes. Absent in older records. */
-  other?: 'text' | 'other' | null
+  /** The actual type, from the first bytes. */
+  other: 'text' | 'other' | null
   isThere: boolean
   now: StorageNow | null
   content: string[] | null
@@ -94,6 +95,8 @@ export type DownloadReadings = {
   mayFetch: boolean
   quorate: boolean | null
 }
+
+export const upgradeDownload = (old: Before<DownloadReadings, 'other'>): DownloadReadings => ({ other: null, ...old })
 
 /** Lets a node download an ISO image, a container template or a disk image. */
 export const storageDownload = defineRunbook<Download, DownloadReadings>({
@@ -107,6 +110,7 @@ export const storageDownload = defineRunbook<Download, DownloadReadings>({
     { kind: 'storage', id: to, shared: true },
   ],
   read: readDownload,
+  stored: { version: 2, upgrade: upgradeDownload },
   title: ({ storage: to }, readings) =>
     readings.file ? say('storage.download-to', { file: readings.file, storage: to }) : say('storage.download-form'),
   checks: (input, readings) => [...downloadChecks(input, readings), quorum(readings)],
@@ -212,7 +216,7 @@ async function follow(url: string, outside: Outside) {
 
 function fileChecks(
   { content, checksum, storage }: Download,
-  { found, trouble, file, other = null, isThere: exists, version }: DownloadReadings,
+  { found, trouble, file, other, isThere: exists, version }: DownloadReadings,
 ): RunCheck[] {
   const sum = readChecksum(checksum ?? '')
   const isPlain = content === 'vztmpl' && /\.tar$/i.test(file ?? '')

@@ -24,7 +24,7 @@ export const checksOf = (input: Input, readings: TemplateReadings): RunCheck[] =
 function imageChecks({ source, trouble, from }: TemplateReadings): RunCheck[] {
   if (trouble) return [block('image', trouble)]
   if (!source) return []
-  const { name, build, url, bytes, via, sum, there, renamed = false, mirrorLacks } = source
+  const { name, build, url, bytes, via, sum, there, renamed, mirrorLacks } = source
   const storage = from?.storage ?? ''
   if (url === null) return [ok('image', say('template.image-there', { name }))]
   const host = /^https?:\/\/([^/]+)/.exec(url)?.[1] ?? url

@@ -10,11 +10,12 @@ import type { Step } from '../step.ts'
 import { allowContent } from '../storage/content.ts'
 import { fetchNeeds } from '../storage/fetch-right.ts'
 import { download, fetchedVolume, placeOf } from '../storage/files.ts'
+import type { Before } from '../stored-readings.ts'
 import { path, text, type Known } from '../text.ts'
 import { installsAgent, writeAgentSnippet } from './agent-snippet.ts'
 import { call } from './calls.ts'
 import { checksOf } from './checks.ts'
-import { isFetched } from './image-source.ts'
+import { isFetched, upgradeImageSource } from './image-source.ts'
 import { Input } from './input.ts'
 import { likeTemplate } from './like.ts'
 import { optionsOf } from './machine.ts'
@@ -53,6 +54,15 @@ export const templateCreate = defineRunbook<Input, TemplateReadings>({
     { kind: 'storage', id: source, shared: true },
   ],
   read: readTemplate,
+  stored: {
+    version: 2,
+    upgrade: (old: Before<TemplateReadings, 'hvm' | 'number'>) => ({
+      hvm: null,
+      number: null,
+      ...old,
+      source: old.source && upgradeImageSource(old.source),
+    }),
+  },
   title: ({ name }) => say('template.title', { name }),
   checks: checksOf,
   steps: stepsOf,

@@ -12,8 +12,7 @@ export type FromGuestReadings = GuestReadings & {
   snapshots: number
   /** YYYY-MM-DD */
   today: string
-  /** Absent in older records. */
-  number?: VmidReadings | null
+  number: VmidReadings | null
 }
 
 const isCopy = ({ typed }: { typed: Readonly<Record<string, unknown>> }) => typed['way'] !== 'itself'

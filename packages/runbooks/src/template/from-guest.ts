@@ -9,6 +9,7 @@ import { isWindows } from '../guest/config/slots.ts'
 import { exists, notATemplate, quorum, responsive, unlocked } from '../guest/shared/checks.ts'
 import { displayName, present, readGuest, titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { output } from '../text.ts'
 import { isNone } from './cleaning.ts'
 import { Form, type FromGuestReadings, type Input } from './from-guest-readings.ts'
@@ -26,7 +27,7 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
     const readings = await readGuest(vmid, pve)
     const { guest: source } = readings
     const today = new Date(pve.now() * 1000).toISOString().slice(0, 10)
-    if (source?.kind !== 'qemu') return { ...readings, agent: null, config: {}, snapshots: 0, today }
+    if (source?.kind !== 'qemu') return { ...readings, agent: null, config: {}, snapshots: 0, number: null, today }
     const { values } = await pve.guest.config(source)
     const { digest: _, ...config } = values
     const answers = await pve.guest.agent(source)
@@ -41,6 +42,7 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
       number: way === 'copy' ? await readVmid(newid, source.node, pve) : null,
     }
   },
+  stored: withDefaults(2, { number: null }),
   title: ({ vmid, way }, { guest: source }) => say(`convert.title-${way}`, titleParams(vmid, source)),
   checks: (input, readings) => [exists(readings), ...(readings.guest ? checksFor(input, readings) : [])],
   steps: (input, readings, known) => stepsOf({ input, facts: readings, known, byHand: isByHand(input, readings) }),

@@ -15,6 +15,7 @@ import { OutsideError, sayOutside, type Outside } from '../outside.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { nameBySum } from '../storage/files.ts'
+import type { Before } from '../stored-readings.ts'
 
 /** The file from which a template's disk is created. */
 export type Source = {
@@ -32,11 +33,13 @@ export type Source = {
   via: readonly string[]
   /** The storage already has a file of this name and size; PVE compares the checksum if there is one. */
   there: boolean
-  /** It was renamed because a file with other content has its name. Absent in older runs. */
-  renamed?: boolean
+  /** It was renamed because a file with other content has its name. */
+  renamed: boolean | null
   /** A mirror was chosen that does not have it. */
   mirrorLacks: boolean
 }
+
+export const upgradeImageSource = (old: Before<Source, 'renamed'>): Source => ({ renamed: null, ...old })
 
 /** An image that PVE downloads. */
 export type Fetched = Source & { url: string }
@@ -76,6 +79,7 @@ const ofSomebody = {
   bytes: null,
   via: [],
   there: false,
+  renamed: false,
   mirrorLacks: false,
 }
 
@@ -95,6 +99,7 @@ async function ofCatalog(image: Image, mirror: string, outside: Outside): Promis
     bytes: found.bytes,
     via: found.via,
     there: false,
+    renamed: false,
     mirrorLacks: mirror !== 'vendor' && there === null,
   }
 }

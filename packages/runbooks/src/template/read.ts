@@ -28,9 +28,8 @@ export type TemplateReadings = {
   content: string[] | null
   to: StorageNow | null
   quorate: boolean | null
-  /** Absent in older records. */
-  hvm?: boolean | null
-  number?: VmidReadings | null
+  hvm: boolean | null
+  number: VmidReadings | null
   /** The user may download from the network on this node. */
   mayFetch: boolean
   /** YYYY-MM-DD */

@@ -23,6 +23,7 @@ import { isRootsCopy } from '../guest/shared/vm-privileges.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import { withDefaults } from '../stored-readings.ts'
 import { output, path, text, type Known } from '../text.ts'
 import { call } from './calls.ts'
 
@@ -39,15 +40,16 @@ type Readings = GuestReadings & {
   full: boolean
   /** Settings that keep the clone from using the template's address. */
   network: Readonly<Record<string, string>>
-  /** The template's configuration, which a clone inherits. Absent in older records. */
-  config?: Readonly<Record<string, string>>
+  /** The template's configuration, which a clone inherits. */
+  config: Readonly<Record<string, string>>
   /** The name of an image that ignores a static address at its first start. */
   late: string | null
   addresses: AddressReadings
-  /** Absent in older records. */
-  number?: VmidReadings | null
-  kvm?: boolean
+  number: VmidReadings | null
+  kvm: boolean | null
 }
+
+const unread = { config: {}, number: null, kvm: null } satisfies Partial<Readings>
 
 /** Starts a clone of a template, reads the greeting of its SSH server, and removes the clone. */
 export const templateTest = defineRunbook<Input, Readings>({
@@ -63,7 +65,8 @@ export const templateTest = defineRunbook<Input, Readings>({
   ],
   async read({ vmid, address: given, newid }, pve) {
     const readings = await readGuest(vmid, pve)
-    if (!readings.guest) return { ...readings, agent: null, full: false, network: {}, late: null, addresses: noAddress }
+    if (!readings.guest)
+      return { ...readings, ...unread, agent: null, full: false, network: {}, late: null, addresses: noAddress }
     const { values } = await pve.guest.config(readings.guest)
     const kinds = new Map((await pve.storage.on(readings.guest.node)).map(({ storage, kind }) => [storage, kind]))
     return {
@@ -79,6 +82,7 @@ export const templateTest = defineRunbook<Input, Readings>({
       kvm: usesKvm(values),
     }
   },
+  stored: withDefaults(2, unread),
   title: ({ vmid }, { guest: template }) => say('template.test-title', titleParams(vmid, template)),
   checks: (input, readings) => [
     exists(readings),
@@ -103,7 +107,7 @@ export const templateTest = defineRunbook<Input, Readings>({
   steps: stepsOf,
   effects(_, readings) {
     const { node } = present(readings)
-    const { config: values = {}, full } = readings
+    const { config: values, full } = readings
     return [
       ...spaceForCopies(disksIn(values), { node, isFull: full }),
       ...spaceForCloudInit(values, { node }),
@@ -116,7 +120,7 @@ export const templateTest = defineRunbook<Input, Readings>({
   next: ({ vmid }, { guest: template }) => [
     { runbook: 'guest-clones', input: { vmid }, title: say('clone.form', titleParams(vmid, template)), ask: true },
   ],
-  needs: ({ vmid, newid }, { guest: template, config = {} }) => [
+  needs: ({ vmid, newid }, { guest: template, config }) => [
     ...sourceNeeds(vmid, config),
     ...['VM.Allocate', 'VM.Config.Network', 'VM.Config.Cloudinit', 'VM.PowerMgmt'].map((privilege) => ({
       path: newid === undefined ? '/vms' : `/vms/${newid}`,
@@ -144,7 +148,7 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
     task: { types: ['qmstop'], id: text`${made}` },
   })
   // The clone inherits the protection, and could not be removed again.
-  const isProtected = isEnabled(readings.config ?? {}, 'protection')
+  const isProtected = isEnabled(readings.config, 'protection')
   const stillThere = say('template.test-still', { name: copy })
   const settings = {
     // Skips upgrades, so that the first start is fast.
@@ -162,7 +166,7 @@ function stepsOf(input: Input, readings: Readings, known: Known): Step[] {
       act: call('POST', path`/nodes/${node}/qemu/${vmid}/clone`, {
         node,
         parameters: { newid: text`${made}`, name: copy, ...(readings.full && { full: '1' }) },
-        asRoot: isRootsCopy(readings.config ?? {}),
+        asRoot: isRootsCopy(readings.config),
         task: { types: ['qmclone'], id: String(vmid) },
       }),
       guard: async (pve) =>

@@ -5,13 +5,14 @@ import type { PveReader } from '../pve-reader.ts'
 import { whenNodeFails } from '../repair/off.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
+import type { Before } from '../stored-readings.ts'
 
 /** Ceph before a node reboots. */
 export type CephBefore = {
   osds: readonly number[]
   degraded: number
-  /** The other nodes with Ceph. Not stored by earlier releases. */
-  others?: readonly string[]
+  /** The other nodes with Ceph. */
+  others: readonly string[]
   /** Another node with Ceph, if there is one: it answers while this node is down. */
   via: string
   /** Calls below /cluster fail on a node without Ceph, so they are sent to `via` if Steward may use such a node. */
@@ -21,6 +22,10 @@ export type CephBefore = {
   /** The flag is set already. */
   noout: boolean
 }
+
+/** Upgrades the readings of Ceph from version 1, which may lack them altogether. */
+export const upgradeCeph = (old: Before<CephBefore, 'others'> | null | undefined): CephBefore | null =>
+  old ? { others: [], ...old } : null
 
 /** Allows for backfill after a long reboot. */
 const recoverySec = 3600
@@ -45,7 +50,7 @@ export async function readCephBefore(node: string, pve: PveReader): Promise<Ceph
   }
 }
 
-export const cephChecks = (ceph: CephBefore | null | undefined): RunCheck[] =>
+export const cephChecks = (ceph: CephBefore | null): RunCheck[] =>
   ceph && !ceph.noout && !ceph.maySetFlags
     ? [{ ...warn('noout', say('ceph.noout-by-hand')), command: 'ceph osd set noout' }]
     : []
@@ -63,7 +68,7 @@ const nooutAct = ({ via, isPinned }: CephBefore, value: boolean): PveAct =>
  */
 export function cephSteps(
   node: string,
-  ceph: CephBefore | null | undefined,
+  ceph: CephBefore | null,
   reboots: (pve: PveReader) => Promise<boolean> = async () => true,
 ): { before: Step[]; after: Step[] } {
   if (!ceph) return { before: [], after: [] }
@@ -105,7 +110,7 @@ export function cephSteps(
 }
 
 /** HEALTH_OK is not required: warnings about slow operations can stay for a day. */
-const recoveryStep = (node: string, { osds, degraded, others = [] }: CephBefore): Step => ({
+const recoveryStep = (node: string, { osds, degraded, others }: CephBefore): Step => ({
   id: 'ceph',
   title: say('ceph.recovery'),
   act: null,

@@ -5,7 +5,8 @@ import { listOf } from '../guest/shared/read-guest.ts'
 import { findHaMoves, findMoves, targetsOf } from '../node/moves.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
-import { cephChecks, readCephBefore } from './ceph.ts'
+import type { Before } from '../stored-readings.ts'
+import { cephChecks, readCephBefore, upgradeCeph } from './ceph.ts'
 import { UpdateForm, type UpdateReadings, type UpdateInput } from './readings.ts'
 import { updateSteps } from './steps.ts'
 
@@ -21,6 +22,14 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
     ...input,
     targets: targetsOf(passengers.map(({ guest: { vmid }, target }) => ({ vmid, target }))),
   }),
+  stored: {
+    version: 2,
+    upgrade: (old: Before<UpdateReadings, 'pinned' | 'ceph'>) => ({
+      pinned: null,
+      ...old,
+      ceph: upgradeCeph(old.ceph),
+    }),
+  },
   title: ({ node }) => say('update.title-node', { node }),
   checks: checksOf,
   steps: updateSteps,

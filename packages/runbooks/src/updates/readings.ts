@@ -18,15 +18,14 @@ export type UpdateReadings = {
   passengers: readonly MovingGuest[]
   /** Guests that HA moves away and back. */
   managed: readonly GuestNow[]
-  /** VMIDs of HA guests that cannot move, and are off during maintenance mode. Absent in older records. */
-  pinned?: readonly number[]
+  /** VMIDs of HA guests that cannot move, and are off during maintenance mode. null: not read. */
+  pinned: readonly number[] | null
   /** The guest that Steward runs in stays until the node itself reboots, and starts with it. */
   own: GuestNow | null
   storages: readonly string[]
   tasks: readonly LiveTask[]
   uptime: number | null
-  /** Absent in older records. */
-  ceph?: CephBefore | null
+  ceph: CephBefore | null
 }
 
 /** The choice for guests that run on a node during its update. */

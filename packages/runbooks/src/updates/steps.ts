@@ -44,7 +44,7 @@ export function updateSteps({ node }: UpdateInput, readings: UpdateReadings): St
       ...powerStep('start', guest, { config: 'present', optional: true }),
       id: `on-${guest.vmid}`,
     })),
-    // Runs of earlier releases have no record of this step.
+    // A run that did not read `pinned` was planned without this step.
     ...(managed.length > 0 && readings.pinned ? [returnedStep(node, managed)] : []),
   ]
 }

@@ -1,9 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import SQLite from 'better-sqlite3'
 import { afterEach, describe, expect, test } from 'vitest'
+import { findRunbook, knownTo, upgradeRun } from '@steward/runbooks'
 import { openSimulator } from '@steward/testing/open-simulator'
 import type { Simulator } from '@steward/testing/start-simulator'
 import { eventually, guestsOf, startSteward, testClock, type TestSteward } from '../steward.ts'
@@ -33,6 +34,24 @@ test.each(releases)('scripts, variables, pages and flags of release %s still exi
   const former = Object.values(open(name).names)
   expect(former.every((names) => names.length > 5)).toBe(true)
   expect(former.flat().filter((one) => !now.includes(one))).toEqual([])
+})
+
+test.each(releases)('every run stored by release %s builds the steps that it recorded', (name) => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'steward-earlier-'))
+  for (const [file, text] of Object.entries(open(name).files))
+    writeFileSync(join(dataDir, file), Buffer.from(text, 'base64'))
+  const database = new SQLite(join(dataDir, 'steward.db'))
+  const rows = database.prepare('select record from runs').pluck().all() as string[]
+  database.close()
+  rmSync(dataDir, { recursive: true })
+  expect(rows.length).toBeGreaterThan(5)
+  for (const run of rows.map((row) => upgradeRun(JSON.parse(row)))) {
+    const book = findRunbook(run.runbook) ?? expect.fail(`${run.runbook} no longer exists`)
+    const idsOf = (steps: readonly { id: string }[]) => steps.map(({ id }) => id)
+    // The steps of a batch are its child runs, which get their ids when they are planned.
+    if (book.batch) expect(book.batch(run.input, run.facts).runs, run.runbook).toHaveLength(run.steps.length)
+    else expect(idsOf(book.steps(run.input, run.facts, knownTo(run))), run.runbook).toEqual(idsOf(run.steps))
+  }
 })
 
 let simulator: Simulator

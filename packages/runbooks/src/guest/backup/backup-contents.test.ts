@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { PveReader, StorageNow } from '../../pve-reader.ts'
+import type { PveReader, StorageWithUsage } from '../../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
 import { contentNeeds, ownChecks, placesFor, readContents, replaceChecks, storageChecks } from './backup-contents.ts'
 
@@ -23,17 +23,18 @@ test('a VM’s disks return without parameters, unless their storage has changed
   expect(placesFor('qemu', vm, ['fast'])).toEqual({ storage: 'fast' })
 })
 
-const storage = (id: string, content: string[]): StorageNow => ({
+const storage = (id: string, content: string[]): StorageWithUsage => ({
   storage: id,
   node: 'pve1',
   content,
   shared: false,
   free: 1,
+  filled: null,
   active: true,
   kind: 'dir',
 })
 type Held = Awaited<ReturnType<PveReader['storage']['backupConfig']>>
-const look = (held: Held, own: Held, here: StorageNow[], to?: string) => {
+const look = (held: Held, own: Held, here: StorageWithUsage[], to?: string) => {
   const pve: ReaderOverrides = {
     storage: { backupConfig: () => Promise.resolve(held), on: () => Promise.resolve(here) },
   }

@@ -16,6 +16,7 @@ import { block, ok, type Permission, warn } from '../../define-runbook.ts'
 import type { PveReader, StorageNow } from '../../pve-reader.ts'
 import { nodeBoundDevicesIn } from '../../repair/node-bound-devices.ts'
 import { say } from '../../say.ts'
+import type { Before } from '../../stored-readings.ts'
 import { addressesIn } from '../config/config.ts'
 import { identityIn, type Identity } from '../shared/identity.ts'
 import { bridgeNeeds, isRootsCopy, mappingNeeds, unlike } from '../shared/vm-privileges.ts'
@@ -25,8 +26,8 @@ export type Contents = {
   name: string | null
   /** Whether it is a backup of the guest that is restored; null if that could not be compared. */
   isOwn: boolean | null
-  /** It is restored as a template. Not stored by earlier releases. */
-  isTemplate?: boolean
+  /** It is restored as a template. */
+  isTemplate: boolean | null
   /** PVE's parameters that assign each disk to its storage. */
   places: Readonly<Record<string, string>>
   storages: readonly string[]
@@ -43,18 +44,31 @@ export type Contents = {
   /** Only root may restore a container that uses directories of its node. */
   hasFolders: boolean
   /** It has devices of its node or `lxc.*` lines, which PVE refuses or drops for anyone but root@pam. */
-  isForRoot?: boolean
-  /** The MAC addresses and the UUID in the backup. Absent in older records. */
-  identity?: Identity
-  /** Absent in older records. */
-  startsAtBoot?: boolean
-  /** Directories and devices of a node that it uses. Absent in older records. */
-  nodeParts?: readonly string[]
-  /** The settings that refer to things on the node, which a start needs. Absent in older records. */
-  needsToStart?: ConfigValues
-  /** The static addresses that both the backup and the present guest have. Absent in older records. */
-  sharedAddresses?: readonly string[]
+  isForRoot: boolean | null
+  /** The MAC addresses and the UUID in the backup. */
+  identity: Identity | null
+  startsAtBoot: boolean | null
+  /** Directories and devices of a node that it uses. */
+  nodeParts: readonly string[]
+  /** The settings that refer to things on the node, which a start needs. */
+  needsToStart: ConfigValues | null
+  /** The static addresses that both the backup and the present guest have. */
+  sharedAddresses: readonly string[]
 }
+
+const unread = {
+  isTemplate: null,
+  isForRoot: null,
+  identity: null,
+  startsAtBoot: null,
+  nodeParts: [],
+  needsToStart: null,
+  sharedAddresses: [],
+} satisfies Partial<Contents>
+
+/** Upgrades the contents of a backup from version 1, which may lack them altogether. */
+export const upgradeBackupContents = (old: Before<Contents, keyof typeof unread> | null | undefined): Contents | null =>
+  old ? { ...unread, ...old } : null
 
 type Asked = {
   kind: GuestKind
@@ -186,7 +200,7 @@ export function placesFor(
 /** PVE rounds down to whole KiB, so all digits are needed. */
 const gib = (bytes: number): string => String(Number((bytes / 1024 ** 3).toFixed(15)))
 
-type Shown = { contents: Contents | undefined; kind: GuestKind; node: string }
+type Shown = { contents: Contents | null; kind: GuestKind; node: string }
 export function storageChecks({ contents, kind, node }: Shown): RunCheck[] {
   if (!contents) return []
   // PVE would use `local`, even if it does not accept containers.
@@ -200,7 +214,7 @@ export function storageChecks({ contents, kind, node }: Shown): RunCheck[] {
 }
 
 /** The backup may be of another guest with the same VMID, also from another cluster that uses the same storage. */
-export function ownChecks(contents: Contents | undefined, name: string, { isOver }: { isOver: boolean }): RunCheck[] {
+export function ownChecks(contents: Contents | null, name: string, { isOver }: { isOver: boolean }): RunCheck[] {
   if (!contents) return []
   const params = { name, other: contents.name ?? '?' }
   if (contents.isOwn === true) return [ok('own', say('restore.own', params))]
@@ -210,12 +224,12 @@ export function ownChecks(contents: Contents | undefined, name: string, { isOver
 }
 
 /** For a copy beside the original. */
-export const folderChecks = (contents: Contents | undefined): RunCheck[] =>
+export const folderChecks = (contents: Contents | null): RunCheck[] =>
   contents?.hasFolders ? [warn('folders', say('restore.same-folders'))] : []
 
 /** Other losses if it replaces the guest, besides the changes since the backup. */
 export function replaceChecks(
-  contents: Contents | undefined,
+  contents: Contents | null,
   { name, kind, snapshots }: { name: string; kind: GuestKind; snapshots: number },
 ): RunCheck[] {
   const disks = (contents?.unsaved ?? []).join(', ')
@@ -236,7 +250,7 @@ export function replaceChecks(
  * check_volume_access; pve-container: src/PVE/API2/LXC.pm).
  */
 export function contentNeeds(
-  contents: Contents | undefined,
+  contents: Contents | null,
   { archive, owner, vmid }: { archive: string; owner: number | null; vmid: number },
 ): Permission[] {
   const [storage = ''] = archive.split(':')

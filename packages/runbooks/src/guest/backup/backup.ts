@@ -16,6 +16,7 @@ import { bestStorage } from '../../form/suggest.ts'
 import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
+import type { Before } from '../../stored-readings.ts'
 import { path, type Json } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
 import { endAct } from '../power/end-task.ts'
@@ -44,24 +45,34 @@ const Input = z.object({
     { label: 'backup.mode' },
   ).default('snapshot'),
 })
+type Retention = { most: number; count: number; deletes: readonly string[]; lastBytes: number | null }
 type Readings = GuestReadings & {
   storage: StorageNow | null
   running: LiveTask | null
-  refused?: readonly string[]
-  /** Absent in older records. */
-  gone?: DeviceProblem[]
-  /** Disks that are excluded, and bind mounts. Absent in older records. */
-  leftOut?: readonly string[]
-  bound?: readonly string[]
+  refused: readonly string[]
+  gone: DeviceProblem[]
+  /** Disks that are excluded, and bind mounts. */
+  leftOut: readonly string[]
+  bound: readonly string[]
   /** PVE uses suspend mode instead of the requested snapshot mode. */
-  suspends?: boolean
+  suspends: boolean | null
   /** The storage also holds the guest's disks. */
-  isSame?: boolean
+  isSame: boolean | null
   /**
-   * How many backups the storage keeps of each guest, and how many exist. Absent in older records; `most` 0: no limit.
+   * How many backups the storage keeps of each guest, and how many exist. `most` 0: no limit.
    */
-  kept?: { most: number; count: number; deletes: readonly string[]; lastBytes?: number | null }
+  kept: Retention | null
 }
+
+const unread = {
+  refused: [],
+  gone: [],
+  leftOut: [],
+  bound: [],
+  suspends: null,
+  isSame: null,
+  kept: null,
+} satisfies Partial<Readings>
 
 /** Makes a backup now. PVE makes one at a time on each node; further ones wait inside PVE. */
 export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
@@ -73,7 +84,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   async read({ vmid, storage, mode }, pve) {
     const readings = await readGuest(vmid, pve)
     const { guest } = readings
-    if (!guest) return { ...readings, storage: null, running: null }
+    if (!guest) return { ...readings, ...unread, storage: null, running: null }
     const running = (await pve.node.activeTasks(guest.node)).find((task) => task.type === 'vzdump')
     const storages = await pve.storage.on(guest.node)
     const found = storages.find((one) => one.storage === storage)
@@ -83,7 +94,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     const isReady = found?.active === true && found.content.includes('backup')
     return {
       ...readings,
-      ...(isReady && { kept: await readKept(guest, storage, pve) }),
+      kept: isReady ? await readKept(guest, storage, pve) : null,
       storage: found ? { ...found, content: [...found.content] } : null,
       running: running ?? null,
       isSame: own.includes(storage),
@@ -94,6 +105,12 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
       refused: used.filter((id) => storages.some((one) => one.storage === id && !one.content.includes('rootdir'))),
     }
   },
+  stored: {
+    version: 2,
+    upgrade: (
+      old: Omit<Before<Readings, keyof typeof unread>, 'kept'> & { kept?: Before<Retention, 'lastBytes'> },
+    ) => ({ ...unread, ...old, kept: old.kept ? { lastBytes: null, ...old.kept } : null }),
+  },
   title: ({ vmid }, { guest }) => say('backup.title', titleParams(vmid, guest)),
   checks: (input, readings) => [
     exists(readings),
@@ -101,7 +118,7 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     ...unlocked(readings),
     ...responsive(readings),
     ...storageChecks(input.storage, readings),
-    ...(readings.refused && readings.refused.length > 0
+    ...(readings.refused.length > 0
       ? [block('disks', say('backup.refused', { storages: readings.refused.join(', ') }))]
       : []),
     ...deviceProblemChecks(readings.gone),
@@ -115,8 +132,8 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     const { node } = present(readings)
     const { kept } = readings
     // By default PVE deletes older backups by the storage's rules, even if there is space for another one.
-    const isFull = kept !== undefined && isAtLimit(kept)
-    const keep = kept === undefined || isFull ? {} : { remove: '0' }
+    const isFull = kept !== null && isAtLimit(kept)
+    const keep = kept === null || isFull ? {} : { remove: '0' }
     return [
       {
         id: 'backup',
@@ -174,11 +191,7 @@ async function fallsBackToSuspend(guest: GuestNow, values: ConfigValues, pve: Pv
   return unable.length > 0
 }
 
-async function readKept(
-  { vmid, node, kind }: GuestNow,
-  storage: string,
-  pve: PveReader,
-): Promise<NonNullable<Readings['kept']>> {
+async function readKept({ vmid, node, kind }: GuestNow, storage: string, pve: PveReader): Promise<Retention> {
   const [rules, files] = await Promise.all([
     pve.storage.keepRules({ node, storage }),
     pve.storage.files({ node, storage, content: 'backup' }),

@@ -6,10 +6,10 @@ import { say } from '../../say.ts'
 import { diskName, isUnsaved } from './backup-contents.ts'
 
 /** Disks that a guest's backup lacks: `leftOut` by their own setting, `bound` because they are bind mounts. */
-export type LeftOutDisks = { leftOut?: readonly string[]; bound?: readonly string[] }
+export type LeftOutDisks = { leftOut: readonly string[]; bound: readonly string[] }
 
 /** PVE names these only in its log. */
-export function leftOutChecks({ leftOut = [], bound = [] }: LeftOutDisks): RunCheck[] {
+export function leftOutChecks({ leftOut, bound }: LeftOutDisks): RunCheck[] {
   return [
     ...(leftOut.length > 0 ? [warn('left-out', say('backup.left-out', { disks: leftOut.join(', ') }))] : []),
     ...(bound.length > 0 ? [warn('bind-mounts', say('backup.left-out-bind', { disks: bound.join(', ') }))] : []),

@@ -8,9 +8,18 @@ import type { GuestNow, NodeNow } from '../../pve-reader.ts'
 import { ageOf } from '../../repair/age.ts'
 import { nodeBoundDeviceChecks, withNodeBoundDevices } from '../../repair/node-bound-devices.ts'
 import { say } from '../../say.ts'
+import type { Before } from '../../stored-readings.ts'
 import { powerStep } from '../power/power.ts'
 import { quorum } from '../shared/checks.ts'
-import { contentNeeds, diskContent, ownChecks, readContents, storageChecks, type Contents } from './backup-contents.ts'
+import {
+  contentNeeds,
+  diskContent,
+  ownChecks,
+  readContents,
+  storageChecks,
+  upgradeBackupContents,
+  type Contents,
+} from './backup-contents.ts'
 import { restoreStep, startOf, staysOff, twinChecks } from './restore.ts'
 
 const ownerOf = readBackupName
@@ -64,13 +73,12 @@ type Readings = {
   vmid: number
   isTaken: boolean
   /** Name of the guest that now has the VMID in the backup. */
-  owner?: string | null
-  ownerNode?: string | null
-  /** Absent in older records. */
-  contents?: Contents
-  takenBy?: string | null
-  unique?: boolean
-  maySetOptions?: boolean
+  owner: string | null
+  ownerNode: string | null
+  contents: Contents | null
+  takenBy: string | null
+  unique: boolean | null
+  maySetOptions: boolean | null
 }
 
 /** Restores a backup as a guest, even if the original no longer exists: with its old VMID if that is free. */
@@ -113,8 +121,20 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
       maySetOptions: pve.may(`/vms/${vmid}`, 'VM.Config.Options'),
       owner: owner?.name ?? null,
       ownerNode: owner?.node ?? null,
-      ...(backup && { contents: await readContents(pve, { kind, node: name, volid: archive, own, to }) }),
+      contents: backup ? await readContents(pve, { kind, node: name, volid: archive, own, to }) : null,
     }
+  },
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'contents' | 'owner' | 'ownerNode' | 'takenBy' | 'unique' | 'maySetOptions'>) => ({
+      owner: null,
+      ownerNode: null,
+      takenBy: null,
+      unique: null,
+      maySetOptions: null,
+      ...old,
+      contents: upgradeBackupContents(old.contents),
+    }),
   },
   title: ({ archive, target }, { vmid }) =>
     say('restore.backup-title', { owner: ownerOf(archive)?.vmid ?? '', vmid, target }),
@@ -135,13 +155,13 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
     ...(start && readings.contents?.isTemplate ? [block('start', say('restore.template-start'))] : []),
   ],
   steps({ archive, target, storage: to, name, start }, readings) {
-    const { vmid, owner = null, contents, unique } = readings
+    const { vmid, owner, contents, unique } = readings
     const guest = guestOf(archive, { vmid, node: target, name: name ?? contents?.name ?? String(vmid) })
-    const before = to === undefined ? undefined : { places: { storage: to }, hasFolders: false }
+    const before = to === undefined ? null : { places: { storage: to }, hasFolders: false }
     return [
       restoreStep(guest, archive, {
         contents: contents ?? before,
-        unique: unique ?? false,
+        unique: unique === true,
         called: name,
         staysOff: owner !== null && staysOff(readings),
       }),
@@ -177,7 +197,7 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
 
 /** Two guests with the same MAC address disconnect each other. */
 function identityChecks({ unique, owner }: Readings): RunCheck[] {
-  if (unique === undefined) return []
+  if (unique === null) return []
   if (unique) return [ok('identity', say('restore.new-identity'))]
   return owner ? [warn('identity', say('restore.old-identity', { name: owner }))] : []
 }

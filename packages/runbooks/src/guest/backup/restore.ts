@@ -11,6 +11,7 @@ import { savePointOf } from '../../save-point/mark.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
+import type { Before } from '../../stored-readings.ts'
 import { path, type Text } from '../../text.ts'
 import { creationLocks } from '../power/clear-lock.ts'
 import { powerStep } from '../power/power.ts'
@@ -33,6 +34,7 @@ import {
   readContents,
   replaceChecks,
   storageChecks,
+  upgradeBackupContents,
   type Contents,
 } from './backup-contents.ts'
 
@@ -52,17 +54,16 @@ type Readings = GuestReadings & {
   isProtected: boolean
   /** Whether the guest's own node has access to the backup. */
   isInReach: boolean
-  /** Absent in older records. */
-  contents?: Contents
-  snapshots?: number
+  contents: Contents | null
+  snapshots: number
   /** Labels of the save points among them. */
-  savePoints?: readonly string[]
+  savePoints: readonly string[]
   /** A copy next to its original gets its own identity. */
-  unique?: boolean
+  unique: boolean | null
   /** The guest to be replaced, as it was when that was decided. */
-  doomed?: BeforeRemoval
+  doomed: BeforeRemoval | null
   /** Whether the user may also disable the start at boot of a copy. */
-  maySetOptions?: boolean
+  maySetOptions: boolean | null
 }
 
 /** Restores a backup of an existing guest: next to it, which changes nothing, or in its place. */
@@ -96,10 +97,24 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
       isProtected: isEnabled(config, 'protection'),
       isInReach,
       unique: !over,
-      ...(asked && { contents: await readContents(pve, asked) }),
-      ...(over && readings.guest && (await readLostSnapshots(readings.guest, pve))),
-      ...(over && now && { doomed: beforeRemoval(now) }),
+      contents: asked && (await readContents(pve, asked)),
+      ...(over && readings.guest ? await readLostSnapshots(readings.guest, pve) : { snapshots: 0, savePoints: [] }),
+      doomed: over && now ? beforeRemoval(now) : null,
     }
+  },
+  stored: {
+    version: 2,
+    upgrade: (
+      old: Before<Readings, 'contents' | 'snapshots' | 'savePoints' | 'unique' | 'doomed' | 'maySetOptions'>,
+    ) => ({
+      snapshots: 0,
+      savePoints: [],
+      unique: null,
+      doomed: null,
+      maySetOptions: null,
+      ...old,
+      contents: upgradeBackupContents(old.contents),
+    }),
   },
   title: ({ vmid, over }, { guest, newid }) =>
     over
@@ -124,7 +139,7 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
       return [
         restoreStep({ ...guest, vmid: readings.newid, node: from }, archive, {
           contents: readings.contents,
-          unique: readings.unique ?? false,
+          unique: readings.unique === true,
           staysOff: staysOff(readings),
         }),
       ]
@@ -147,10 +162,10 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
 })
 
 /** The backup may name a bridge, an image or a device that is gone. Its disks are new, so they are left out. */
-export const startOf = (contents: Contents | undefined): Pick<StartsGuest, 'config' | 'optional'> =>
+export const startOf = (contents: Contents | null): Pick<StartsGuest, 'config' | 'optional'> =>
   contents?.needsToStart ? { config: { values: contents.needsToStart }, optional: true } : {}
 
-type Twin = { contents?: Contents; maySetOptions?: boolean }
+type Twin = Pick<Readings, 'contents' | 'maySetOptions'>
 const startsToo = ({ contents }: Twin): boolean => contents?.startsAtBoot === true && contents.isOwn !== false
 
 /** A copy that started with its node would use the static addresses of its original. */
@@ -158,7 +173,7 @@ export const staysOff = (readings: Twin): boolean => startsToo(readings) && read
 
 export function twinChecks(readings: Twin): RunCheck[] {
   if (readings.contents?.isOwn === false) return []
-  const addresses = readings.contents?.sharedAddresses?.join(', ')
+  const addresses = readings.contents?.sharedAddresses.join(', ')
   const twice = [
     warn('twice', say('restore.twice-beside')),
     ...folderChecks(readings.contents),
@@ -169,7 +184,7 @@ export function twinChecks(readings: Twin): RunCheck[] {
 }
 
 const contentChecks = (
-  { contents, snapshots = 0 }: Readings,
+  { contents, snapshots }: Readings,
   { name, kind, node }: GuestNow,
   { over, from }: Pick<Wanted, 'over' | 'from'>,
 ): RunCheck[] => [
@@ -193,7 +208,7 @@ async function readLostSnapshots(guest: GuestNow, pve: PveReader): Promise<Pick<
 }
 
 const overChecks = (readings: Readings): RunCheck[] => [
-  ...(readings.savePoints ?? []).map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
+  ...readings.savePoints.map((label) => warn(`save-point-${label}`, say('savepoint.lost', { label }))),
   ...unlocked(readings),
   ...(readings.isProtected ? [block('protection', say('delete.protected'))] : []),
   ...notATemplate(readings),
@@ -233,8 +248,8 @@ const overStep = (
 
 type How = {
   contents:
-    | (Pick<Contents, 'places' | 'hasFolders' | 'isForRoot' | 'identity'> & Partial<Pick<Contents, 'storages'>>)
-    | undefined
+    | (Pick<Contents, 'places' | 'hasFolders'> & Partial<Pick<Contents, 'isForRoot' | 'identity' | 'storages'>>)
+    | null
   force?: true
   /** With new MAC addresses and a new UUID. */
   unique?: boolean
@@ -248,9 +263,9 @@ type How = {
 export function restoreStep(
   { vmid, kind, node: at, name }: GuestNow,
   archive: Text,
-  { contents = { places: {}, hasFolders: false }, force, unique = false, called, staysOff = false }: How,
+  { contents, force, unique = false, called, staysOff = false }: How,
 ): Step {
-  const { places, hasFolders, isForRoot = false, identity, storages = [] } = contents
+  const { places, hasFolders, isForRoot, identity, storages = [] } = contents ?? { places: {}, hasFolders: false }
   const guest = { vmid, kind, node: at, name }
   const nameKey = kind === 'qemu' ? 'name' : 'hostname'
   const others = {
@@ -276,7 +291,7 @@ export function restoreStep(
               ['pvesh', 'create', path`/nodes/${at}/qemu`, '--vmid', String(vmid), '--archive', archive, ...options]
           : ['pct', 'restore', String(vmid), archive, ...options],
       task: { types: ['qmrestore', 'vzrestore'], id: String(vmid) },
-      asRoot: hasFolders || isForRoot,
+      asRoot: hasFolders || isForRoot === true,
     }),
     effects: [
       {

@@ -3,6 +3,7 @@ import { addressAfter, agentIsOn, systemDisk, type ConfigValues } from '@steward
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effects/effect.ts'
 import { say } from '../../say.ts'
+import type { Before } from '../../stored-readings.ts'
 import { needsQcow2 } from '../config/slots.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
 import { present, readGuest } from '../shared/read-guest.ts'
@@ -18,12 +19,12 @@ import { hasOwnDisk, linkedStorages, linksOn, storagesIn } from './linked.ts'
 type Readings = CloneReadings & {
   vmids: readonly number[]
   /** The storages of the source's node. */
-  storages: Readonly<Record<string, { shared: boolean; linkable: boolean; qcow2?: boolean }>>
+  storages: Readonly<Record<string, { shared: boolean; linkable: boolean; qcow2: boolean | null }>>
   addresses: AddressReadings
-  /** DNS servers of the node, if the clones inherit them. Absent in older records. */
-  dns?: readonly string[] | null
-  /** In PVE's format. Absent in older records. */
-  tags?: string
+  /** DNS servers of the node, if the clones inherit them. */
+  dns: readonly string[] | null
+  /** The tags of the clones, in PVE's format. */
+  tags: string | null
 }
 
 const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as const
@@ -51,7 +52,17 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     const { vmid, count, first, nameserver } = wanted
     const readings = await readGuest(vmid, pve)
     const { guest } = readings
-    if (!guest) return { ...readings, disk: null, config: {}, vmids: [], storages: {}, addresses: noAddress }
+    if (!guest)
+      return {
+        ...readings,
+        disk: null,
+        config: {},
+        vmids: [],
+        storages: {},
+        addresses: noAddress,
+        dns: null,
+        tags: null,
+      }
     const { values } = await pve.guest.config(guest)
     return {
       ...readings,
@@ -65,9 +76,24 @@ export const guestClones = defineRunbook<Wanted, Readings>({
         ]),
       ),
       addresses: await readAddresses(allAddresses(wanted), pve),
-      ...(wanted.tags && { tags: await pve.cluster.storedTags(wanted.tags.join(';')) }),
+      tags: wanted.tags ? await pve.cluster.storedTags(wanted.tags.join(';')) : null,
       dns: nameserver === undefined && values['nameserver'] === undefined ? await pve.node.dns(guest.node) : null,
     }
+  },
+  stored: {
+    version: 2,
+    upgrade: (old: Before<Readings, 'dns' | 'tags'>, { input }) => ({
+      dns: null,
+      // Before the tags were read in PVE's format, they were sent as typed.
+      tags: input.tags?.join(';') ?? null,
+      ...old,
+      storages: Object.fromEntries(
+        Object.entries<Before<Readings['storages'][string], 'qcow2'>>(old.storages).map(([id, storage]) => [
+          id,
+          { qcow2: null, ...storage },
+        ]),
+      ),
+    }),
   },
   title: ({ vmid, count }, { guest }) => say('clone.title', { name: guest?.name ?? String(vmid), vmid, count }),
   checks: (wanted, readings) => [exists(readings), ...(readings.guest ? checksFor(wanted, readings) : [])],
@@ -131,16 +157,12 @@ function cloneOf(wanted: Wanted, readings: Readings, at: number): Clone {
   }
 }
 
-function linesOf(
-  wanted: Wanted,
-  { config, tags = wanted.tags?.join(';') }: Readings,
-  at: number,
-): Record<string, string> {
+function linesOf(wanted: Wanted, { config, tags }: Readings, at: number): Record<string, string> {
   const { cores, memory, user, keys, nameserver, domain } = wanted
   const lines = {
     cores: cores?.toString(),
     memory: memory?.toString(),
-    tags,
+    tags: tags ?? undefined,
     ciuser: user ?? undefined,
     // Encoded here because PVE stores the value percent-encoded; the form encodes it once more.
     sshkeys: keys && keys.length > 0 ? encodeURIComponent(keys.join('\n')) : undefined,

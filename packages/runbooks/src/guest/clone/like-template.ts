@@ -3,7 +3,8 @@ import * as z from 'zod'
 import { defineRunbook } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
-import { configBook, readChange, type ConfigReadings } from '../config/config.ts'
+import { withDefaults } from '../../stored-readings.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from '../config/config.ts'
 import { noChange } from '../config/config-change.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
 
@@ -28,6 +29,7 @@ export const guestLikeTemplate = defineRunbook<z.infer<typeof Input>, ConfigRead
       pve,
     )
   },
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid }, { guest }) => say('like.title', titleParams(vmid, guest)),
 })
 

@@ -28,7 +28,7 @@ export async function readVmid(vmid: number | undefined, node: string, pve: PveR
   return { owner, range: range && { ...range }, backup: backup && { ...backup } }
 }
 
-export function vmidChecks(vmid: number | undefined, readings: VmidReadings | null | undefined): RunCheck[] {
+export function vmidChecks(vmid: number | undefined, readings: VmidReadings | null): RunCheck[] {
   if (vmid === undefined || !readings) return []
   const { owner, range, backup } = readings
   if (owner)

@@ -5,8 +5,9 @@ import { block, defineRunbook } from '../../define-runbook.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configChecks, readChange, type ConfigReadings } from './config.ts'
+import { configBook, configChecks, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { lineDifferences, linesOf, linesOver, noChange, writeLines } from './config-change.ts'
 import { isDataDisk } from './drive-line.ts'
 
@@ -36,6 +37,7 @@ export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReading
       },
       pve,
     ),
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid }, { guest }) => say('boot.title', titleParams(vmid, guest)),
   checks: (_, readings) => [
     ...configChecks(readings),

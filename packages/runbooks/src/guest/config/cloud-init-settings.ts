@@ -6,6 +6,7 @@ import { wrong } from '../../form/form.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import {
   addressChecks,
   addressLocks,
@@ -86,8 +87,8 @@ type Readings = GuestReadings &
     drive: boolean
     custom: string
     access: boolean
-    /** Cloud-init had no account before, so the accounts inside may come from elsewhere. Absent in older records. */
-    hadNone?: boolean
+    /** Cloud-init had no account before, so the accounts inside may come from elsewhere. */
+    hadNone: boolean | null
     /** null: its address does not change. */
     addresses: AddressReadings | null
     /** The problem with its gateway. */
@@ -102,6 +103,7 @@ const nothing = {
   drive: false,
   custom: '',
   access: true,
+  hadNone: null,
   addresses: null,
   gateway: null,
 }
@@ -137,6 +139,7 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
       gateway: wanted.ip || wanted.gateway ? wrongGateway(ofCard(wanted, after)) : null,
     }
   },
+  stored: withDefaults(2, { hadNone: null }),
   title: ({ vmid }, { guest }) => say('cloudinit.title-settings', titleParams(vmid, guest)),
   checks: (_, readings) => [
     exists(readings),

@@ -9,6 +9,7 @@ import { say } from '../../say.ts'
 import { changeOf } from '../../settings/lines.ts'
 import { machineProblems } from '../../settings/machine-checks.ts'
 import { machineLines, machineShape } from '../../settings/machine-options.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { addressChecks, addressLocks, readAddresses, type AddressReadings } from '../clone/addresses.ts'
 import { hostnameAfter } from '../clone/hostname.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
@@ -51,20 +52,30 @@ type Wanted = z.infer<typeof Input>
 export type ConfigReadings = GuestReadings &
   ChangeReadings & {
     memoryFree: number | null
-    /** CPUs of its node. Absent in older records. */
-    cpus?: number | null
+    /** CPUs of its node. */
+    cpus: number | null
     /** The future host name of a guest that is renamed. */
     hostname: Said | null
-    /** For a new static address. Absent in older records. */
-    addresses?: AddressReadings | null
-    /** Network cards that the node could not connect after the change. Absent in older records. */
-    cards?: DeviceProblem[]
-    /** The memory settings of a VM after the change. Not stored by earlier releases. */
-    memoryAfter?: ConfigValues
-    cpusAfter?: ConfigValues
-    /** Reasons why a VM may no longer start or boot. Not stored by earlier releases. */
-    machine?: DeviceProblem[]
+    /** For a new static address. */
+    addresses: AddressReadings | null
+    /** Network cards that the node could not connect after the change. */
+    cards: DeviceProblem[]
+    /** The memory settings of a VM after the change. */
+    memoryAfter: ConfigValues
+    cpusAfter: ConfigValues
+    /** Reasons why a VM may no longer start or boot. */
+    machine: DeviceProblem[]
   }
+
+/** The readings of a configuration change that version 1 may lack, and that a missing guest does not have. */
+export const unreadConfig = {
+  cpus: null,
+  addresses: null,
+  cards: [],
+  memoryAfter: {},
+  cpusAfter: {},
+  machine: [],
+} satisfies Partial<ConfigReadings>
 
 /** Changes options of a guest after showing the difference. */
 export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
@@ -85,6 +96,7 @@ export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
     )
     return { ...readings, machine: machineProblems(config, readings.wanted) }
   },
+  stored: withDefaults(2, unreadConfig),
   title({ vmid }, { guest, wanted }) {
     const keys = Object.keys(wanted)
     if (keys.length === 0 || keys.length > 3) return say('config.title-many', titleParams(vmid, guest))
@@ -131,7 +143,16 @@ export async function readChange(
   const readings = await readGuest(vmid, pve)
   const { guest } = readings
   if (!guest)
-    return { ...readings, digest: '', before: {}, wanted: {}, impossible: [], memoryFree: null, hostname: null }
+    return {
+      ...readings,
+      ...unreadConfig,
+      digest: '',
+      before: {},
+      wanted: {},
+      impossible: [],
+      memoryFree: null,
+      hostname: null,
+    }
   const config = await pve.guest.config(guest)
   const node = (await pve.cluster.nodes()).find((one) => one.name === guest.node)
   const change = { ...noChange, ...make(config.values, guest, takenIn(config), nextLines(config)) }
@@ -151,6 +172,7 @@ export async function readChange(
     hostname: name === guest.name ? null : hostnameAfter(name, guest.kind, config.values),
     addresses: fixed.length > 0 ? await readAddresses(fixed, pve, vmid) : null,
     cards: isSame(lines) ? [] : await readCards(lines.wanted, guest, pve),
+    machine: [],
   }
 }
 
@@ -192,12 +214,12 @@ const cpuKeys = ['cores', 'sockets', 'vcpus']
 const settingsOf = (keys: readonly string[], lines: Lines): ConfigValues =>
   Object.fromEntries(keys.flatMap((key) => (lines[key] ? [[key, lines[key]]] : [])))
 
-const memorySettingChecks = ({ wanted, memoryAfter = {} }: ConfigReadings): RunCheck[] => [
+const memorySettingChecks = ({ wanted, memoryAfter }: ConfigReadings): RunCheck[] => [
   ...(wanted['memory'] || wanted['balloon'] ? balloonChecks(memoryAfter) : []),
   ...(memoryKeys.some((key) => key in wanted) ? hotplugChecks(memoryAfter).map(({ id, says }) => warn(id, says)) : []),
 ]
 
-const cpuSettingChecks = ({ wanted, cpusAfter = {} }: ConfigReadings): RunCheck[] =>
+const cpuSettingChecks = ({ wanted, cpusAfter }: ConfigReadings): RunCheck[] =>
   cpuKeys.some((key) => key in wanted) ? activeCpuChecks(cpusAfter).map(({ id, says }) => warn(id, says)) : []
 
 /** In MiB in the configurations of both kinds, in bytes in the usage of guests and nodes. */

@@ -3,8 +3,9 @@ import { defineRunbook } from '../../define-runbook.ts'
 import { guest } from '../../form/fields.ts'
 import { wrong } from '../../form/form.ts'
 import { say } from '../../say.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { titleParams } from '../shared/read-guest.ts'
-import { configBook, readChange, type ConfigReadings } from './config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 import { cpuLimitField } from './cpu-limit-field.ts'
 
@@ -30,6 +31,7 @@ export const guestCpuLimit = defineRunbook<Wanted, ConfigReadings>({
         typeof limit === 'string' ? { ...noChange, set: { cpulimit: limit } } : { ...noChange, remove: ['cpulimit'] },
       pve,
     ),
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid }, { guest: found }) => say('cpu-limit.title', titleParams(vmid, found)),
   // PVE changes the control group of a running guest (vmconfig_hotplug_pending of both kinds), so nothing waits for a
   // restart.

@@ -9,6 +9,7 @@ import type { FileSystemNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { shellWord } from '../../shell-words.ts'
 import type { Step } from '../../step.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
 import { exists, quorum, responsive, unlocked } from '../shared/checks.ts'
 import { afterCleanUp } from '../shared/lock-file.ts'
@@ -55,6 +56,7 @@ export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Readings>({
     const { values, digest } = await pve.guest.config(readings.guest)
     return { ...readings, ...(await readGrowing(readings.guest, disk, values, pve)), digest }
   },
+  stored: withDefaults(2, { inside: null }),
   title: ({ vmid, disk, gib }, { guest }) => say('disk.title', { ...titleParams(vmid, guest), disk, gib }),
   checks: (growth, readings) => [
     exists(readings),
@@ -119,8 +121,7 @@ export const growthSteps = (guest: GuestNow, { disk, gib }: Growth, before: Grow
     remark: (pve, upid) => notGrownInside(guest, pve, upid),
     undo: { notPossible: say('disk.undo') },
   },
-  // Runs of earlier releases have not read the file systems.
-  ...(typeof before.inside === 'number' ? [insideStep(guest, { disk, gib }, before)] : []),
+  ...(before.inside === null ? [] : [insideStep(guest, { disk, gib }, before)]),
 ]
 
 /** PVE enlarges a container's file system itself, and reports success even if that failed. */

@@ -1,8 +1,9 @@
 import * as z from 'zod'
 import { block, defineRunbook, type NextRun } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configChecks, readChange, restartOf, type ConfigReadings } from './config.ts'
+import { configBook, configChecks, readChange, restartOf, unreadConfig, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 import { fixes } from './fixes.ts'
 
@@ -19,6 +20,7 @@ export const guestFix = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
   input: Input,
   read: ({ vmid, rule }, pve) =>
     readChange(vmid, (config, { kind }) => ({ ...noChange, ...fixes[rule]?.change({ config, kind }) }), pve),
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, rule }, { guest }) => say(fixes[rule]?.title ?? 'config.title', titleParams(vmid, guest)),
   checks: (_, readings) => [
     ...configChecks(readings),

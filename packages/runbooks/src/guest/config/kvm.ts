@@ -32,7 +32,7 @@ type Asked = {
   /** Whether the VM uses KVM. */
   kvm: boolean
   node: string
-  hvm: boolean | null | undefined
+  hvm: boolean | null
   starts: boolean
 }
 

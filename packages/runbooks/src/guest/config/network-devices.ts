@@ -12,7 +12,7 @@ type Place = { kind: GuestKind; node: string }
 /**
  * `isNow`: PVE attaches the part as a step of the change. Otherwise PVE accepts the change, and a later start fails.
  */
-export const deviceProblemChecks = (all: readonly DeviceProblem[] = [], isNow = true): RunCheck[] =>
+export const deviceProblemChecks = (all: readonly DeviceProblem[], isNow = true): RunCheck[] =>
   all.map(({ part, isSure, says, unchecked }) =>
     isNow && isSure ? block(part, says) : { ...warn(part, says), ...(unchecked && { unchecked }) },
   )

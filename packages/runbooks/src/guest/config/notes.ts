@@ -2,8 +2,9 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, readChange, type ConfigReadings } from './config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 
 /** PVE's maximum (qemu-server: src/PVE/QemuServer.pm, description). */
@@ -34,6 +35,7 @@ export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
           : { ...noChange, set: { description: notes.trimEnd() } },
       pve,
     ),
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid }, { guest }) => say('notes.title', titleParams(vmid, guest)),
   checks: (input, readings) => [
     ...unchanged(input, readings.before['description'] ?? ''),

@@ -7,25 +7,26 @@ import { formerLines } from '../../revert/former.ts'
 import { revertedLines } from '../../revert/guest-lines.ts'
 import { furtherNeeds, opensNode, rootKeys } from '../../revert/guest-rights.ts'
 import { say } from '../../say.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { unprotected } from '../shared/checks.ts'
 import { displayName, present, titleParams, Vmid } from '../shared/read-guest.ts'
 import { unlike } from '../shared/vm-privileges.ts'
 import { orderStep } from './boot-order.ts'
-import { configBook, readChange, type ConfigReadings } from './config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { changeStep, nextLines, noChange, sameValue, withRoot, type Lines } from './config-change.ts'
 import { becomesUnused } from './drive-line.ts'
 
 const Input = z.object({ vmid: Vmid, ...formerLines(/^[a-z][a-z0-9_.-]{0,60}$/) })
 type Wanted = z.infer<typeof Input>
-/** The optional parts are absent in older records. */
+
 type Readings = ConfigReadings & {
   /** Keys that cannot be put back. */
   left: string[]
-  obstacles?: Record<string, Obstacle>
+  obstacles: Record<string, Obstacle>
   /** The boot order, if it needs a call of its own. */
-  order?: { from: string | null; to: string } | null
-  isProtected?: boolean
-  isPrivileged?: boolean
+  order: { from: string | null; to: string } | null
+  isProtected: boolean | null
+  isPrivileged: boolean | null
 }
 
 const book = configBook<Wanted>()
@@ -62,6 +63,7 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
       isPrivileged: readings.guest?.kind === 'lxc' && !isEnabled(now, 'unprivileged'),
     }
   },
+  stored: withDefaults(2, { ...unreadConfig, obstacles: {}, order: null, isProtected: null, isPrivileged: null }),
   title: ({ vmid }, { guest }) => say('put-back.title', titleParams(vmid, guest)),
   checks: (input, readings) => [
     ...changedSince(input.replaced, readings),
@@ -124,7 +126,7 @@ function changedSince(replaced: Lines, { guest, before }: Readings): RunCheck[] 
 }
 
 function leftChecks({ vmid, node }: GuestNow, readings: Readings): RunCheck[] {
-  const { left, obstacles = {} } = readings
+  const { left, obstacles } = readings
   if (left.length === 0) return hasWork(readings) ? [] : [block('same', say('put-back.same'))]
   const keys = left.join(', ')
   return [
@@ -137,7 +139,7 @@ function leftChecks({ vmid, node }: GuestNow, readings: Readings): RunCheck[] {
 }
 
 function lineChecks(guest: GuestNow, readings: Readings): RunCheck[] {
-  const { before, wanted, isProtected = false } = readings
+  const { before, wanted, isProtected } = readings
   const disks = Object.keys(wanted).filter(isDiskKey)
   const volumeIn = (line: string | null | undefined) => parseDisk('scsi0', line ?? '').volume
   const detached = disks.filter((key) => {
@@ -161,6 +163,6 @@ function lineChecks(guest: GuestNow, readings: Readings): RunCheck[] {
       ? [warn('dropped', say('put-back.dropped', { volumes: dropped.map(volumeAt).join(', ') }))]
       : []),
     ...about('older-disk', replaced),
-    ...unprotected(isProtected && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
+    ...unprotected(isProtected === true && disks.some((key) => guest.kind === 'lxc' || wanted[key] === null)),
   ]
 }

@@ -2,8 +2,9 @@ import { toWebPage, withWebPage } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, readChange, type ConfigReadings } from './config.ts'
+import { configBook, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 import { Notes } from './notes.ts'
 
@@ -34,6 +35,7 @@ export const guestWebPage = defineRunbook<Wanted, ConfigReadings>({
       },
       pve,
     ),
+  stored: withDefaults(2, unreadConfig),
   title: ({ vmid, url }, { guest }) =>
     say(url === null ? 'web-page.remove' : 'web-page.title', titleParams(vmid, guest)),
   checks: (input, readings) => [

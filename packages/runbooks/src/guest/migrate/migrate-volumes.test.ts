@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest'
-import type { LocalDisk, StorageNow } from '../../pve-reader.ts'
+import type { LocalDisk, StorageWithUsage } from '../../pve-reader.ts'
 import { readerWith, type ReaderOverrides } from '../../reader/testing.ts'
 import { guest } from '../testing/guest.ts'
 import { readVolumes, volumeChecks } from './migrate-volumes.ts'
 
-const storage = (node: string): StorageNow => ({
+const storage = (node: string): StorageWithUsage => ({
   storage: 'local',
   node,
   content: ['images'],
   shared: false,
   free: null,
+  filled: null,
   active: true,
   kind: 'dir',
 })

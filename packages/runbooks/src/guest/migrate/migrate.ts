@@ -7,6 +7,7 @@ import { guest, node, storage } from '../../form/fields.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
 import { deviceProblemChecks, readCards, type DeviceProblem } from '../config/network-devices.ts'
 import { endAct } from '../power/end-task.ts'
@@ -39,12 +40,12 @@ type Readings = GuestReadings & {
   /** PVE's own check; null for a container before PVE 9, which has none. */
   allowed: MigrationNow | null
   disks: VolumeReadings
-  /** Missing disks. Absent in older records. */
-  gone?: DeviceProblem[]
-  /** Network cards that the target cannot connect. Absent in older records. */
-  cards?: DeviceProblem[]
-  /** Directories and devices that the target lacks, as seen over SSH. Not stored by earlier releases. */
-  paths?: DeviceProblem[]
+  /** Missing disks. */
+  gone: DeviceProblem[]
+  /** Network cards that the target cannot connect. */
+  cards: DeviceProblem[]
+  /** Directories and devices that the target lacks, as seen over SSH. */
+  paths: DeviceProblem[]
 }
 
 /** Moves a guest to another node; HA moves the guests that it manages (docs/pve-behaviour.md §4.6). */
@@ -77,6 +78,7 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
       paths: (await readHostPaths(target, lines, pve)).filter(({ unchecked }) => !unchecked),
     }
   },
+  stored: withDefaults(2, { gone: [], cards: [], paths: [] }),
   title: ({ vmid, target }, { guest }) => say('migrate.title', { ...titleParams(vmid, guest), target }),
   checks: (input, readings) => [
     exists(readings),
@@ -112,7 +114,7 @@ function checksFor(input: Wanted, readings: Readings, guest: GuestNow): RunCheck
     ...copyCheck(readings, input),
     // A running guest is started on the target, and a container that cannot start stays off.
     ...deviceProblemChecks(readings.gone),
-    ...deviceProblemChecks([...(readings.cards ?? []), ...(readings.paths ?? [])], guest.status === 'running'),
+    ...deviceProblemChecks([...readings.cards, ...readings.paths], guest.status === 'running'),
     // A container is stopped, which has its own check.
     ...(guest.kind === 'lxc' && guest.status === 'running' ? [] : notSelf(readings)),
   ]

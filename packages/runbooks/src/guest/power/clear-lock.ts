@@ -6,6 +6,7 @@ import type { GuestNow, NodeLife, PveReader } from '../../pve-reader.ts'
 import { declaredOff, isGone, offCheck } from '../../repair/off.ts'
 import { say, type RunKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
 import { exists, lockFileChecks, quorum } from '../shared/checks.ts'
 import { present, readGuest, titleParams, Vmid, type GuestReadings } from '../shared/read-guest.ts'
@@ -28,14 +29,17 @@ export type LockReadings = GuestReadings & {
   digest: string
   /** Nodes that did not report their running tasks. */
   unasked: readonly string[]
-  /** Those of them that give no sign of running: a user can declare them off. Absent in older records. */
-  off?: readonly { node: string; life: NodeLife }[]
+  /** Those of them that give no sign of running: a user can declare them off. */
+  off: readonly { node: string; life: NodeLife }[]
   /** A running task on another node that may own the lock. */
   elsewhere: string | null
   /** A snapshot whose creation or removal never finished. */
   openSnapshot: string | null
   newestSnapshot: string | null
 }
+
+/** The readings of a lock that version 1 may lack. */
+export const unreadLock = { off: [] } satisfies Partial<LockReadings>
 
 /**
  * Removes a config lock whose owner is proven to have ended. The proof is repeated right before the write, together
@@ -47,6 +51,7 @@ export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readLock(vmid, pve),
+  stored: withDefaults(2, unreadLock),
   title: ({ vmid }, { guest }) => say('lock.title', titleParams(vmid, guest)),
   checks: (_, readings) => [
     exists(readings),
@@ -65,7 +70,7 @@ export async function readLock(vmid: number, pve: PveReader): Promise<LockReadin
   const readings = await readGuest(vmid, pve)
   const { guest } = readings
   if (!guest?.lock)
-    return { ...readings, digest: '', unasked: [], elsewhere: null, openSnapshot: null, newestSnapshot: null }
+    return { ...readings, digest: '', unasked: [], off: [], elsewhere: null, openSnapshot: null, newestSnapshot: null }
   const types = acrossNodes[guest.lock] ?? []
   const others = types.length === 0 ? [] : (await pve.cluster.nodes()).filter((node) => node.name !== guest.node)
   const away = others.filter((node) => !node.online || !pve.may(`/nodes/${node.name}`, 'Sys.Audit'))
@@ -107,7 +112,7 @@ async function snapshotsBehind(
  * A node that dies at the end of a migration leaves the lock on the guest that has arrived. If nothing else stands
  * against it, the user's declaration that the node is off replaces the list of its tasks.
  */
-function offNodesOf({ guest, stuck, unasked, off = [] }: LockReadings): NonNullable<LockReadings['off']> {
+function offNodesOf({ guest, stuck, unasked, off }: LockReadings): LockReadings['off'] {
   const isOff = (name: unknown) => off.some(({ node }) => node === name)
   const isOpen =
     stuck?.verdict === 'cannot-tell' || (stuck?.verdict === 'task-unconfirmed' && isOff(stuck.params['node']))

@@ -60,7 +60,16 @@ async function missed(lines: ConfigValues, more: ReaderOverrides = {}, read = re
     },
     storage: {
       on: async () => [
-        { storage: 'nas', node: 'alder', content: [], shared: true, free: null, active: false, kind: 'nfs' },
+        {
+          storage: 'nas',
+          node: 'alder',
+          content: [],
+          shared: true,
+          free: null,
+          filled: null,
+          active: false,
+          kind: 'nfs',
+        },
       ],
       findVolume: async ({ volid }) =>
         volid.startsWith('old:')

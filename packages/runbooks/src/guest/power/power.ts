@@ -6,6 +6,7 @@ import { takesSpace, type Effect, type StartsGuest } from '../../effects/effect.
 import type { GuestNow, LiveTask, PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say, type RunKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { path, type Json } from '../../text.ts'
 import { configLockChecks, exists, lockFileChecks, notATemplate, quorum } from '../shared/checks.ts'
 import { heldByCleanUp } from '../shared/lock-file.ts'
@@ -20,8 +21,8 @@ type Readings = GuestReadings & {
   agent: 'answers' | 'silent' | 'not-asked' | null
   /** A running task that holds the guest's lock file: any other request would fail after ten seconds. */
   atWork: LiveTask | null
-  /** How long that task has been running. Absent in older records. */
-  atWorkSec?: number
+  /** How long that task has been running. */
+  atWorkSec: number | null
   /** Only for hibernating. */
   state?: StateStorage
 }
@@ -135,17 +136,18 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
     const readings = await readGuest(vmid, pve)
     const asks = action === 'shutdown' || action === 'reboot'
     const { guest } = readings
-    if (!guest) return { ...readings, agent: null, atWork: null }
+    if (!guest) return { ...readings, agent: null, atWork: null, atWorkSec: null }
     const atWork = await taskOn(guest, pve)
     return {
       ...readings,
       agent: asks ? await pve.guest.agent(guest) : null,
       atWork,
       // The node's clock may be ahead.
-      ...(atWork && { atWorkSec: Math.max(0, pve.now() - atWork.startedAt) }),
+      atWorkSec: atWork && Math.max(0, pve.now() - atWork.startedAt),
       ...(action === 'hibernate' && guest.kind === 'qemu' && { state: await readStateStorage(guest, pve) }),
     }
   },
+  stored: withDefaults(2, { atWorkSec: null }),
   title: ({ vmid, action }, { guest }) => say(`power.title-${action}`, titleParams(vmid, guest)),
   checks: ({ action }, readings) => [
     exists(readings),
@@ -226,16 +228,18 @@ const taskOn = async (guest: GuestNow, pve: PveReader): Promise<LiveTask | null>
   (await pve.guest.tasks(guest)).find((task) => !holdsNothing.test(task.type)) ?? null
 
 /** A shutdown that hangs can be forced; other tasks have to end first. HA queues its own requests. */
-function busyChecks(
-  action: PowerAction,
-  { atWork, atWorkSec = Infinity }: Readings,
-  { ha, vmid }: GuestNow,
-): RunCheck[] {
+function busyChecks(action: PowerAction, { atWork, atWorkSec }: Readings, { ha, vmid }: GuestNow): RunCheck[] {
   if (!atWork || (ha.managed && ['start', 'shutdown', 'stop'].includes(action))) return []
   const { type, user } = atWork
   const request = /^(?:qm|vz)(shutdown|reboot)$/.exec(type)?.[1]
   // Stop and Reset are meant to force it.
-  if (request !== undefined && atWorkSec < shutdownPatienceSec && action !== 'stop' && action !== 'reset')
+  if (
+    request !== undefined &&
+    atWorkSec !== null &&
+    atWorkSec < shutdownPatienceSec &&
+    action !== 'stop' &&
+    action !== 'reset'
+  )
     return [
       block('task', say(request === 'reboot' ? 'power.reboot-began' : 'power.shutdown-began', { seconds: atWorkSec })),
     ]

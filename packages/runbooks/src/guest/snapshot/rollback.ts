@@ -6,6 +6,7 @@ import type { Effect } from '../../effects/effect.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
 import { powerStep } from '../power/power.ts'
 import { exists, quorum, unlocked } from '../shared/checks.ts'
@@ -21,6 +22,7 @@ import {
   snapshotsPath,
   tasksOf,
   toolOf,
+  unreadSnapshot,
   type SnapshotReadings,
 } from './snapshot.ts'
 
@@ -28,16 +30,18 @@ const Input = z.object({ vmid: Vmid, name: SnapshotName, start: z.boolean().defa
 type Input = z.infer<typeof Input>
 
 export type RollbackReadings = SnapshotReadings & {
-  /** HA decides whether it runs. Absent in older records, whose steps do not go through HA. */
-  byHa?: boolean
-  /** Absent in older records. */
-  replication?: { jobs: readonly Pick<ReplicationNow, 'id' | 'target'>[]; mayStart: boolean }
+  /** HA decides whether the guest runs. null: not read, and the steps do not go through HA. */
+  byHa: boolean | null
+  replication: { jobs: readonly Pick<ReplicationNow, 'id' | 'target'>[]; mayStart: boolean } | null
 }
+
+/** The readings of a rollback that version 1 may lack. */
+export const unreadRollback = { ...unreadSnapshot, byHa: null, replication: null } satisfies Partial<RollbackReadings>
 
 export async function readRollback(vmid: number, pve: PveReader): Promise<RollbackReadings> {
   const readings = await readSnapshots(vmid, pve)
   const { guest, quorate } = readings
-  if (!guest) return readings
+  if (!guest) return { ...unreadRollback, ...readings }
   // Without quorum, PVE waits ten seconds for a lock before it refuses to list the jobs.
   const jobs = quorate === true ? await pve.guest.replication(guest) : []
   return {
@@ -76,6 +80,7 @@ export const guestRollback = defineRunbook<Input, RollbackReadings>({
   input: Input,
   subject: guestSubject,
   read: ({ vmid }, pve) => readRollback(vmid, pve),
+  stored: withDefaults(2, unreadRollback),
   title: ({ vmid, name }, { guest }) =>
     say('snapshot.title-rollback', { name: nameWithVmid(vmid, guest), vmid, snapshot: name }),
   checks: rollbackChecks,
@@ -110,7 +115,7 @@ const isWantedByHa = ({ status, ha }: GuestNow): boolean => status === 'running'
 export function rollbackSteps(input: Input, readings: RollbackReadings): Step[] {
   const guest = present(readings)
   const { name } = input
-  const { byHa = false, replication } = readings
+  const { byHa, replication } = readings
   const starts = { config: { snapshot: name }, optional: true } as const
   const startsItself: Effect[] =
     !byHa && runsAfter(input, readings) ? [{ kind: 'starts-guest', node: guest.node, guest, ...starts }] : []

@@ -8,6 +8,7 @@ import { wrong } from '../../form/form.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { momentOf, say } from '../../say.ts'
 import type { Step } from '../../step.ts'
+import { withDefaults } from '../../stored-readings.ts'
 import { path } from '../../text.ts'
 import { deviceProblemChecks, type DeviceProblem } from '../config/network-devices.ts'
 import { readGoneDisks } from '../power/next-start.ts'
@@ -37,24 +38,27 @@ export const SnapshotName = text({
 
 export type SnapshotReadings = GuestReadings & {
   snapshots: readonly SnapshotNow[]
-  /** Absent in older records, and if no snapshot is taken. */
-  able?: boolean
-  /** Missing disks. Absent in older records. */
-  gone?: DeviceProblem[]
+  /** Whether PVE can take a snapshot of the guest; null if it was not asked. */
+  able: boolean | null
+  /** Missing disks. */
+  gone: DeviceProblem[]
   /** Disks of which PVE cannot take a snapshot. */
-  unable?: readonly string[]
-  ofNode?: readonly string[]
-  /** Parts that prevent saving the memory. Absent in older records. */
-  unsaved?: readonly string[]
+  unable: readonly string[]
+  ofNode: readonly string[]
+  /** Parts that prevent saving the memory. */
+  unsaved: readonly string[]
   /** Only for a snapshot that has to be taken soon after. */
   readAt?: number
 }
 type Readings = SnapshotReadings
 
+/** The readings that only taking a snapshot needs. Version 1 may lack them. */
+export const unreadSnapshot = { able: null, gone: [], unable: [], ofNode: [], unsaved: [] } satisfies Partial<Readings>
+
 export async function readSnapshots(vmid: number, pve: PveReader): Promise<Readings> {
   const readings = await readGuest(vmid, pve)
   const snapshots = readings.guest ? await pve.guest.snapshots(readings.guest) : []
-  return { ...readings, snapshots: snapshots.map((one) => ({ ...one })) }
+  return { ...readings, ...unreadSnapshot, snapshots: snapshots.map((one) => ({ ...one })) }
 }
 
 export const guestSubject = ({ vmid }: { vmid: number }) => ({ kind: 'guest' as const, id: String(vmid) })
@@ -120,6 +124,7 @@ export const guestSnapshot = defineRunbook<Take, Readings>({
   form: { title: 'snapshot.form' },
   subject: guestSubject,
   read: readToTake,
+  stored: withDefaults(2, unreadSnapshot),
   title: ({ vmid, name }, { guest }) => say('snapshot.title-take', { ...titleParams(vmid, guest), snapshot: name }),
   checks: checksToTake,
   steps: (wanted, readings) => [takeStep(present(readings), wanted, readings)],
@@ -131,10 +136,10 @@ export const guestSnapshot = defineRunbook<Take, Readings>({
   needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
 })
 
-const notAble = ({ guest, unable = [], ofNode = [] }: Readings): RunCheck =>
+const notAble = ({ guest, unable, ofNode }: Readings): RunCheck =>
   block('able', sayObstacles(guest?.kind ?? 'qemu', { unable, ofNode }) ?? say('snapshot.not-able'))
 
-function memoryChecks({ guest, unsaved = [] }: Readings): RunCheck[] {
+function memoryChecks({ guest, unsaved }: Readings): RunCheck[] {
   if (guest?.kind === 'lxc') return [block('memory', say('snapshot.no-memory-lxc'))]
   if (guest?.status !== 'running') return [warn('memory', say('snapshot.memory-off'))]
   return unsaved.length > 0 ? [block('memory', say('snapshot.memory-devices', { devices: unsaved.join(', ') }))] : []
@@ -214,6 +219,7 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
   input: Delete,
   subject: guestSubject,
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),
+  stored: withDefaults(2, unreadSnapshot),
   title: ({ vmid, name }, { guest }) => say('snapshot.title-delete', { ...titleParams(vmid, guest), snapshot: name }),
   checks: checksToDelete,
   steps: ({ name, force }, readings) => {

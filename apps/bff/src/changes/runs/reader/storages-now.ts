@@ -1,6 +1,6 @@
 import type { PveApi } from '@steward/pve-client'
 import { usageRatio } from '@steward/pve-format'
-import type { StorageNow } from '@steward/runbooks'
+import type { StorageWithUsage } from '@steward/runbooks'
 import type { StuckView } from '../../../pve/diagnosis/stuck.ts'
 import type { ClusterPoller } from '../../../pve/readers/cluster-poller.ts'
 
@@ -10,7 +10,7 @@ type Sight = Pick<StuckView, 'view'> & { poller: Pick<ClusterPoller, 'picture'> 
 const answersWithinMs = 8000
 
 /** A node's storages as the person may see them. */
-export async function readStoragesNow({ view, poller }: Sight, node: string, api: PveApi): Promise<StorageNow[]> {
+export async function readStoragesNow({ view, poller }: Sight, node: string, api: PveApi): Promise<StorageWithUsage[]> {
   const rows = [...poller.picture().storages.values()].filter(
     // Storages that PVE hides from the user are left out.
     (row) => row.node === node && view.access.row.storages(row) !== null,

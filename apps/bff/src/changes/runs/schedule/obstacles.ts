@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { RunCheck, Said } from '@steward/contracts'
 import { findRunbook, planDifference, say, type Json } from '@steward/runbooks'
 import type { Schedule } from '../../../data/store/tables/schedules.ts'
@@ -30,8 +31,9 @@ function differenceFrom({ hash, record }: Schedule['confirmed'], made: Made): Sa
   const book = findRunbook(record.runbook)
   if (!book) return say('planned.changed')
   // Child runs are planned when their turn comes, so only their list is compared.
-  const childrenOf = (readings: Json) => JSON.stringify(book.batch?.(record.input, readings).runs)
-  if (book.batch) return childrenOf(record.facts) === childrenOf(made.facts) ? null : say('planned.changed')
+  const childrenOf = (readings: Json) => book.batch?.(record.input, readings).runs
+  if (book.batch)
+    return isDeepStrictEqual(childrenOf(record.facts), childrenOf(made.facts)) ? null : say('planned.changed')
   if (made.plan.hash === hash) return null
   if (String(fromPlan(made).record.viaSsh) !== String(record.viaSsh)) return say('planned.ssh-differs')
   return planDifference(book, record, made)
