@@ -17,6 +17,7 @@ export function newRunbook({ create, before, refuseTexts }: Edit, [id = '']: rea
 import { pveAct } from '../../acts.ts'
 import { defineRunbook } from '../../define-runbook.ts'
 import { guest, text } from '../../form/fields.ts'
+import { guestAclPath } from '../../permissions.ts'
 import { say } from '../../say.ts'
 import { path } from '../../text.ts'
 import { exists, quorum, unlocked } from '../shared/checks.ts'
@@ -30,8 +31,6 @@ const Input = z.object({
 /** The purpose, and how PVE handles it. */
 export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings & { notes: string }>({
   id: '${id}',
-  // Offered to people with this right.
-  rights: [{ privilege: 'VM.Config.Options' }],
   input: Input,
   form: { title: '${file}.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -56,7 +55,7 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings &
         title: say('${file}.step'),
         act: put(notes),
         change: [{ what: 'description', from: readings.notes, to: notes }],
-        already: async (pve) => (await pve.guest.config(found)).values['description']?.trim() === notes,
+        isAlreadyDone: async (pve) => (await pve.guest.config(found)).values['description']?.trim() === notes,
         verify: async (pve) =>
           (await pve.guest.config(found)).values['description']?.trim() === notes ? null : say('${file}.not-yet'),
         undo: {
@@ -72,7 +71,8 @@ export const ${camel(id)} = defineRunbook<z.infer<typeof Input>, GuestReadings &
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: ({ vmid }) => [{ path: \`/vms/\${vmid}\`, privilege: 'VM.Config.Options' }],
+  // Every plan needs this privilege on the guest, and only users who have it somewhere are offered the runbook.
+  permissions: [{ privilege: 'VM.Config.Options', on: guestAclPath }],
 })
 `,
   )

@@ -20,6 +20,25 @@ export type Permission = {
 }
 
 /**
+ * An entry of `Runbook.permissions`: a required privilege, or a function for further permissions of a single plan. Only
+ * required privileges decide who is offered the runbook.
+ */
+export type PermissionRule<Input, Readings> =
+  | RequiredPrivilege<Input>
+  | ((input: Input, readings: Readings) => readonly Permission[])
+
+/** A privilege without which a runbook can never succeed. Users who have it on no path are not offered the runbook. */
+export type RequiredPrivilege<Input> = Pick<Permission, 'privilege' | 'or'> & {
+  /**
+   * The path on which every plan needs the privilege. Leave it out if a function or the child runs name the paths; only
+   * then may `privilege` be a group, such as `VM.Config` for any of its privileges.
+   */
+  on?: string | ((input: Input) => string)
+  /** The plan lists the privilege even if PVE refuses a reading, so that the user can request both at once. */
+  beforeReading?: true
+}
+
+/**
  * The definition of a change. Only `read` calls PVE. All other members are pure functions of the input and the
  * readings, so that a plan can be shown, compared, and rebuilt after a restart.
  */
@@ -64,14 +83,8 @@ type Planning<Input, Readings> = {
   /** Effects that belong to no single step, such as the space for all new disks. Not called for a blocked plan. */
   effects?(input: Input, readings: Readings): readonly Effect[]
   impact(input: Input, readings: Readings): RunImpact
-  needs(input: Input, readings: Readings): readonly Permission[]
-  /** The permissions that are known before anything is read. */
-  first?(input: Input): readonly Permission[]
-  /**
-   * Privileges without which the runbook can never succeed. It is not offered to users who have one of them nowhere.
-   * `VM.Config` means any privilege of that group.
-   */
-  rights?: readonly Pick<Permission, 'privilege' | 'or'>[]
+  /** Decides who is offered the runbook, and which permissions its plans need. */
+  permissions: readonly PermissionRule<Input, Readings>[]
   /** The text that the user must type to start the run. */
   confirm?(input: Input, readings: Readings): string | null
   /** A statement that Steward cannot verify, such as that a node is off. The user asserts it by typing `confirm`. */

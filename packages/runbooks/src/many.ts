@@ -29,7 +29,7 @@ export const many = defineRunbook<ManyInput, null>({
   // Backups on one node wait for each other's lock, also across different users (PVE/VZDump.pm getlock).
   batch: ({ runs, perNode }) => ({ runs: runs.map(uncheckedRequest), atOnce: runs.every(isBackup) ? 1 : perNode }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: () => [],
+  permissions: [],
 })
 
 const isBackup = ({ runbook }: ManyInput['runs'][number]) => runbook === 'guest-backup'

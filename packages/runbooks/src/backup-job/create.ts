@@ -71,7 +71,6 @@ type Readings = {
 /** Creates a job with which PVE makes backups on a schedule. */
 export const backupJobCreate = defineRunbook<Input, Readings>({
   id: 'backup-job-create',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   form: { title: 'job.form' },
   subject: ({ storage: id }) => ({ kind: 'storage', id }),
@@ -124,10 +123,12 @@ export const backupJobCreate = defineRunbook<Input, Readings>({
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('job.costs') }),
-  needs: ({ storage: name }) => [
-    { path: '/', privilege: 'Sys.Modify' },
-    // The job deletes old backups there (pve-manager: PVE/API2/Backup.pm).
-    { path: `/storage/${name}`, privilege: 'Datastore.Allocate' },
+  permissions: [
+    { privilege: 'Sys.Modify', on: '/' },
+    ({ storage: name }) => [
+      // The job deletes old backups there (pve-manager: PVE/API2/Backup.pm).
+      { path: `/storage/${name}`, privilege: 'Datastore.Allocate' },
+    ],
   ],
 })
 

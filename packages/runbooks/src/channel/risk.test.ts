@@ -28,7 +28,7 @@ function planOf(command: ShellCommand, more: Partial<Step> = {}) {
     checks: () => [],
     steps: () => [step],
     impact: () => ({ downtime: 'none', data: 'none', says: null }),
-    needs: () => [],
+    permissions: [],
   })
   return makePlan(book, {}, pve, { readWays: async () => (node) => (node === 'attic' ? 'ssh' : 'hand') })
 }

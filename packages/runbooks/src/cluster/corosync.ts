@@ -48,7 +48,6 @@ type Readings = {
 /** Changes links and votes in corosync.conf for all members at once, with the next version. */
 export const corosyncEdit = defineRunbook<Wanted, Readings>({
   id: 'corosync-edit',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: () => membershipLock,
   async read(input, pve) {
@@ -98,7 +97,7 @@ export const corosyncEdit = defineRunbook<Wanted, Readings>({
       title: say('put-back.title-corosync'),
     },
   confirm: () => 'corosync.conf',
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })
 
 /** An address of another host takes that node out of the cluster. The nodes themselves resolve names. */

@@ -63,7 +63,7 @@ export const clusterCreate = defineRunbook<Wanted, Readings>({
         : [block('member', say('cluster.member', { node: readings.node, cluster: readings.member }))],
   steps: (input, { node }) => [createStep(input, node ?? '')],
   impact: () => ({ downtime: 'none', data: 'none', says: say('cluster.create-costs') }),
-  needs: () => [],
+  permissions: [],
   next: () => [{ runbook: 'cluster-join', input: {}, title: say('join.first'), ask: true }],
 })
 

@@ -54,7 +54,6 @@ const backupsAfter = (joining: Joining | null): NextRun[] =>
 /** Joins standalone nodes to the cluster, one after the other. */
 export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
   id: 'cluster-join',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   form: {
     title: 'join.form',
@@ -95,8 +94,7 @@ export const clusterJoin = defineRunbook<JoinInput, JoinReadings>({
     }),
   }),
   confirm: (_, readings) => namesIn(readings) || null,
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
-  first: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/', beforeReading: true }],
   next: (_, { members, others, joining }) => [
     ...[joining, ...others.map((other) => other.joining)].flatMap(backupsAfter),
     { runbook: 'cluster-join' as const, input: {}, title: say('join.next'), ask: true as const },

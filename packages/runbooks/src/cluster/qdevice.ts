@@ -54,7 +54,6 @@ export async function qdeviceHost(
 /** Adds an outside vote, so that one half of a divided cluster keeps quorum. */
 export const qdeviceSetup = defineRunbook<Wanted, Readings>({
   id: 'qdevice-setup',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   form: { title: 'qdevice.setup-form' },
   subject: () => membershipLock,
@@ -72,15 +71,13 @@ export const qdeviceSetup = defineRunbook<Wanted, Readings>({
   ],
   steps: setupSteps,
   impact: () => ({ downtime: 'none', data: 'none', says: say('qdevice.setup-costs') }),
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
-  first: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/', beforeReading: true }],
   declaration: (_, { members }) => say('qdevice.declares', { names: namesOf(members) }),
 })
 
 /** Removes the outside vote: before the number of nodes changes, or when it does more harm than good. */
 export const qdeviceRemove = defineRunbook<Record<string, never>, Readings>({
   id: 'qdevice-remove',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: z.strictObject({}),
   subject: () => membershipLock,
   read: (_, pve) => readFacts(pve),
@@ -97,8 +94,7 @@ export const qdeviceRemove = defineRunbook<Record<string, never>, Readings>({
     data: 'none',
     says: members.length % 2 === 0 ? say('qdevice.remove-costs') : null,
   }),
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
-  first: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/', beforeReading: true }],
   next: () => [{ runbook: 'cluster-join', input: {}, title: say('join.first'), ask: true }],
 })
 

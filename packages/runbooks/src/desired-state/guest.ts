@@ -4,7 +4,14 @@ import type * as z from 'zod'
 import { block, defineRunbook, warn, type Permission } from '../define-runbook.ts'
 import { attachStep } from '../guest/config/attach.ts'
 import { orderStep } from '../guest/config/boot-order.ts'
-import { configBook, configChecks, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
+import {
+  configBook,
+  configChecks,
+  configPermissions,
+  readChange,
+  unreadConfig,
+  type ConfigReadings,
+} from '../guest/config/config.ts'
 import { changeStep, noChange, withoutSizes, onlyNew } from '../guest/config/config-change.ts'
 import { isDrive } from '../guest/config/config-keys.ts'
 import { growthChecks, growthSteps, readGrowing, type Growing } from '../guest/config/disk.ts'
@@ -57,7 +64,7 @@ export const guestDesiredState = defineRunbook<Wanted, DesiredStateReadings>({
   effects: (_, readings) => readings.add.map((one) => spaceForDisk(present(readings), one)),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   savePointGuests: ({ vmid }, { guest }) => (guest?.template ? [] : [vmid]),
-  needs: (input, readings) => [...book.needs(input, readings), ...placesNeeded(input, readings)],
+  permissions: [configPermissions, placesNeeded],
 })
 
 export async function readDesiredState(

@@ -10,7 +10,6 @@ type Readings = { different: readonly { vmid: number; found: DesiredStateReading
 /** Changes several guests to match one document. Those that already match are not touched. */
 export const guestsDesiredState = defineRunbook<Input, Readings>({
   id: 'guests-wanted',
-  rights: [{ privilege: 'VM.Config' }],
   input: WantedGuests,
   subject: () => ({ kind: 'bulk', id: 'wanted' }),
   async read({ guests }, pve) {
@@ -40,7 +39,7 @@ export const guestsDesiredState = defineRunbook<Input, Readings>({
     atOnce: 2,
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: () => [],
+  permissions: [{ privilege: 'VM.Config' }],
 })
 
 /** One after another, because each sends several requests to its node. */

@@ -21,7 +21,6 @@ import { readImport, type ImportReadings } from './read.ts'
 /** Turns a disk image, an appliance or another guest's disk into a new VM, or adds it to an existing one. */
 export const diskImport = defineRunbook<Input, ImportReadings>({
   id: 'disk-import',
-  rights: [{ privilege: 'VM.Allocate', or: 'VM.Config.Disk' }],
   input: Input,
   form: {
     title: 'import.form',
@@ -76,7 +75,10 @@ export const diskImport = defineRunbook<Input, ImportReadings>({
   ],
   effects: spaceFor,
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: (input, readings) => atVmid(input.newid, needsOf(input, readings)),
+  permissions: [
+    { privilege: 'VM.Allocate', or: 'VM.Config.Disk' },
+    (input, readings) => atVmid(input.newid, needsOf(input, readings)),
+  ],
   next: (input, readings) => [
     ...(input.to === 'new'
       ? [

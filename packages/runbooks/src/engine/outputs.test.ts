@@ -83,7 +83,7 @@ describe('a plan', () => {
         checks: () => [],
         steps: () => steps,
         impact: () => ({ downtime: 'none', data: 'none', says: null }),
-        needs: () => [],
+        permissions: [],
       },
       { password: secret },
       toy.ports.pve,

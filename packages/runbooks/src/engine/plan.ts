@@ -8,6 +8,7 @@ import { worstImpact } from '../effects/impact.ts'
 import { ownGuestChecks } from '../effects/own-guest.ts'
 import { isSecretValue } from '../form/fields.ts'
 import { offersFor } from '../offers.ts'
+import { permissionsBeforeReading, permissionsForPlan } from '../permissions.ts'
 import type { GuestNow, ProblemNow, PveReader } from '../pve-reader.ts'
 import type { Step } from '../step.ts'
 import { isSecret, type Json } from '../text.ts'
@@ -125,7 +126,7 @@ export function planOf(
     ...listed(blocked ? [] : effectsOf(book, { input, facts: readings }, steps)),
     facts: readings,
     holds: withSubject(book.subject(input), blocked ? [] : (book.locks?.(input, readings) ?? [])),
-    needs: book.needs(input, readings),
+    needs: permissionsForPlan(book, input, readings),
     settled,
     identity: identityOf([
       book.id,
@@ -176,7 +177,7 @@ export function planWithout(
     blocked: true,
     facts: null,
     holds: [],
-    needs: [...(book.first?.(input) ?? []), need],
+    needs: [...permissionsBeforeReading(book, input), need],
     settled: input,
     identity: identityOf([book.id, input, need]),
   }

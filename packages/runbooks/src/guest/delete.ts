@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { PveAway, ReadRefused } from '../engine/ports.ts'
+import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, GuestLocation, LiveTask, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -31,7 +32,6 @@ type Readings = LockReadings & {
 /** Removes a guest with its disks. An incomplete guest is unlocked first, if its lock is proven to be left over. */
 export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-delete',
-  rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
@@ -65,7 +65,7 @@ export const guestDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   },
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
-  needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }],
+  permissions: [{ privilege: 'VM.Allocate', on: guestAclPath }],
 })
 
 function checksFor(readings: Readings, guest: GuestNow): RunCheck[] {

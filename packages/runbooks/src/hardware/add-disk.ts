@@ -9,6 +9,7 @@ import { attachStep } from '../guest/config/attach.ts'
 import { busOf, formatOn, freeMount, freeSlots, takenIn, usualOptions } from '../guest/config/slots.ts'
 import { exists, notATemplate, quorum, responsive, unlocked, unprotected } from '../guest/shared/checks.ts'
 import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { guestAclPath } from '../permissions.ts'
 import type { StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 
@@ -56,7 +57,6 @@ type Readings = GuestReadings & {
 /** Adds a disk to a VM, or a mount point to a container. */
 export const guestDiskAdd = defineRunbook<Wanted, Readings>({
   id: 'guest-disk-add',
-  rights: [{ privilege: 'VM.Config.Disk' }],
   input: Input,
   form: { title: 'hardware.add-disk' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -108,9 +108,9 @@ export const guestDiskAdd = defineRunbook<Wanted, Readings>({
     data: 'none',
     says: guest?.kind === 'qemu' ? say('hardware.empty-disk') : null,
   }),
-  needs: ({ vmid, storage }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
-    { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+  permissions: [
+    { privilege: 'VM.Config.Disk', on: guestAclPath },
+    ({ storage }) => [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }],
   ],
 })
 

@@ -5,7 +5,7 @@ import { choice, file, guest as guestField, storage as storageField, text, toggl
 import { wrong } from '../form/form.ts'
 import { bestStorage, chosen } from '../form/suggest.ts'
 import { bootFirst, orderStep } from '../guest/config/boot-order.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange } from '../guest/config/config-change.ts'
 import { freeSlots } from '../guest/config/slots.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
@@ -57,7 +57,7 @@ const book = configBook<Wanted>()
 export const guestCd = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-cd',
-  rights: [{ privilege: 'VM.Config.CDROM' }],
+  permissions: [{ privilege: 'VM.Config.CDROM' }, configPermissions],
   input: Input,
   form: { title: 'hardware.cd' },
   async read({ vmid, drive: named, media, file: volid = '', boot }, pve) {

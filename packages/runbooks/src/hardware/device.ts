@@ -3,7 +3,7 @@ import type { Device } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { device as deviceField, guest as guestField } from '../form/fields.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
 import { freeDevice } from '../guest/config/slots.ts'
 import { present, titleParams } from '../guest/shared/read-guest.ts'
@@ -32,7 +32,6 @@ const book = configBook<Wanted>()
 export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-device-add',
-  rights: [{ privilege: 'VM.Config.HWType' }],
   input: Input,
   form: { title: 'device.form' },
   async read({ vmid, device: id }, pve) {
@@ -65,13 +64,16 @@ export const guestDeviceAdd = defineRunbook<Wanted, Readings>({
   checks: (input, readings) => [...book.checks(input, readings), ...(readings.guest ? deviceChecks(readings) : [])],
   steps: (_, readings) => [asOwner(changeStep(present(readings), readings), readings.device?.nodes === null)],
   impact: (input, readings) => ({ ...book.impact(input, readings), says: say('device.costs') }),
-  needs: (input, readings) => {
-    const { device } = readings
-    return [
-      ...book.needs(input, readings),
-      ...(device?.nodes ? [{ path: `/mapping/${device.kind}/${device.name}`, privilege: 'Mapping.Use' }] : []),
-    ]
-  },
+  permissions: [
+    { privilege: 'VM.Config.HWType' },
+    (input, readings) => {
+      const { device } = readings
+      return [
+        ...configPermissions(input, readings),
+        ...(device?.nodes ? [{ path: `/mapping/${device.kind}/${device.name}`, privilege: 'Mapping.Use' }] : []),
+      ]
+    },
+  ],
 })
 
 /** A PCI card is passed through with all its functions. */
@@ -123,7 +125,7 @@ const removeBook = configBook<Removing>()
 export const guestDeviceRemove = defineRunbook<Removing, ConfigReadings>({
   ...removeBook,
   id: 'guest-device-remove',
-  rights: [{ privilege: 'VM.Config.HWType' }],
+  permissions: [{ privilege: 'VM.Config.HWType' }, configPermissions],
   input: RemoveInput,
   async read({ vmid, key }, pve) {
     const readings = await readChange(vmid, () => ({ ...noChange, remove: [key] }), pve)

@@ -10,6 +10,7 @@ import { needsQcow2 } from '../guest/config/slots.ts'
 import { endAct } from '../guest/power/end-task.ts'
 import { exists, quorum, responsive, unlocked } from '../guest/shared/checks.ts'
 import { present, readGuest, titleParams, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { guestAclPath } from '../permissions.ts'
 import type { GuestNow, PveReader, StorageNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -44,7 +45,6 @@ type Readings = GuestReadings & {
 /** Moves a disk to another storage; a VM may be running. */
 export const guestDiskMove = defineRunbook<Wanted, Readings>({
   id: 'guest-disk-move',
-  rights: [{ privilege: 'VM.Config.Disk' }],
   input: Input,
   form: { title: 'hardware.move-disk' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -83,9 +83,9 @@ export const guestDiskMove = defineRunbook<Wanted, Readings>({
     data: 'none',
     says: guest?.status === 'running' ? say('hardware.move-costs') : null,
   }),
-  needs: ({ vmid, storage }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
-    { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+  permissions: [
+    { privilege: 'VM.Config.Disk', on: guestAclPath },
+    ({ storage }) => [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }],
   ],
 })
 

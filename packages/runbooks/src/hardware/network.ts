@@ -11,7 +11,7 @@ import {
   toggle,
 } from '../form/fields.ts'
 import { wrong } from '../form/form.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { noChange } from '../guest/config/config-change.ts'
 import { freeCard, isWindows } from '../guest/config/slots.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
@@ -102,7 +102,7 @@ const book = configBook<Wanted>()
 export const guestNetwork = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-network',
-  rights: [{ privilege: 'VM.Config.Network' }],
+  permissions: [{ privilege: 'VM.Config.Network' }, configPermissions],
   input: Input,
   form: { title: 'hardware.network' },
   async read(input, pve) {
@@ -162,7 +162,7 @@ const removeBook = configBook<Removing>()
 export const guestNetworkRemove = defineRunbook<Removing, ConfigReadings>({
   ...removeBook,
   id: 'guest-network-remove',
-  rights: [{ privilege: 'VM.Config.Network' }],
+  permissions: [{ privilege: 'VM.Config.Network' }, configPermissions],
   input: RemoveInput,
   form: { title: 'hardware.network-remove' },
   read: ({ vmid, nic }, pve) => readChange(vmid, () => ({ ...noChange, remove: [nic] }), pve),

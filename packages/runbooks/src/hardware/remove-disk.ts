@@ -2,12 +2,13 @@ import { bootDevices, isOn, parseDisk } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { disk as diskField, guest as guestField } from '../form/fields.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { noChange, writeLines } from '../guest/config/config-change.ts'
 import { becomesUnused } from '../guest/config/drive-line.ts'
 import { busOf, freeSlots, usualOptions } from '../guest/config/slots.ts'
 import { exists, quorum, unlocked, unprotected } from '../guest/shared/checks.ts'
 import { displayName, present, readGuest, titleParams, Vmid, type GuestReadings } from '../guest/shared/read-guest.ts'
+import { guestAclPath } from '../permissions.ts'
 import type { GuestLocation, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -22,7 +23,7 @@ const detachBook = configBook<Detaching>()
 export const guestDiskDetach = defineRunbook<Detaching, DetachReadings>({
   ...detachBook,
   id: 'guest-disk-detach',
-  rights: [{ privilege: 'VM.Config.Disk' }],
+  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
   input: DetachInput,
   form: { title: 'hardware.detach-disk' },
   async read({ vmid, disk }, pve) {
@@ -66,7 +67,7 @@ const attachBook = configBook<Attaching>()
 export const guestDiskAttach = defineRunbook<Attaching, ConfigReadings>({
   ...attachBook,
   id: 'guest-disk-attach',
-  rights: [{ privilege: 'VM.Config.Disk' }],
+  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
   input: AttachInput,
   read: ({ vmid, disk }, pve) =>
     readChange(
@@ -102,7 +103,6 @@ type DeleteReadings = GuestReadings & {
 /** Deletes an unused disk of a guest. PVE deletes the volume together with its configuration line. */
 export const guestDiskDelete = defineRunbook<Deleting, DeleteReadings>({
   id: 'guest-disk-delete',
-  rights: [{ privilege: 'VM.Config.Disk' }],
   input: DeleteInput,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, disk }, pve) {
@@ -132,11 +132,11 @@ export const guestDiskDelete = defineRunbook<Deleting, DeleteReadings>({
   steps: ({ disk }, readings) => [deleteStep(disk, readings)],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('hardware.delete-costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
-  needs: ({ vmid }, { volume }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
-    ...(volume.includes(':')
-      ? [{ path: `/storage/${volume.split(':')[0]}`, privilege: 'Datastore.AllocateSpace' }]
-      : []),
+  permissions: [
+    { privilege: 'VM.Config.Disk', on: guestAclPath },
+
+    (_, { volume }) =>
+      volume.includes(':') ? [{ path: `/storage/${volume.split(':')[0]}`, privilege: 'Datastore.AllocateSpace' }] : [],
   ],
 })
 

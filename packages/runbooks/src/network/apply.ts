@@ -12,7 +12,7 @@ import { path } from '../text.ts'
 import { someOf } from './change.ts'
 import {
   findInterface,
-  networkNeeds,
+  networkPermission,
   onlineCheck,
   readNetwork,
   connectionInterfaces,
@@ -105,7 +105,6 @@ const formerOf = ({ timer }: Readings): string | null =>
  */
 export const networkApply = defineRunbook<Input, Readings>({
   id: 'network-apply',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node }, pve) {
@@ -150,8 +149,7 @@ export const networkApply = defineRunbook<Input, Readings>({
     says: say('network.apply-costs'),
   }),
   confirm: ({ node }, readings) => (cutAt(readings).length > 0 ? node : null),
-  needs: ({ node }) => networkNeeds(node),
-  first: ({ node }) => networkNeeds(node),
+  permissions: [networkPermission],
 })
 
 function timerChecks(node: string, { timer }: Readings): RunCheck[] {
@@ -221,7 +219,6 @@ function applyStep(node: string, readings: Readings): Step {
 /** Discards all pending changes, including those of other users. */
 export const networkDiscard = defineRunbook<Input, NetworkReadings>({
   id: 'network-discard',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
@@ -242,6 +239,5 @@ export const networkDiscard = defineRunbook<Input, NetworkReadings>({
     },
   ],
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.discard-costs') }),
-  needs: ({ node }) => networkNeeds(node),
-  first: ({ node }) => networkNeeds(node),
+  permissions: [networkPermission],
 })

@@ -9,7 +9,7 @@ import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSet
 import {
   applyNext,
   findInterface,
-  networkNeeds,
+  networkPermission,
   onlineCheck,
   readNetwork,
   removeInterface,
@@ -76,7 +76,6 @@ function wantedOf({ node: _node, name, ports, mode, vlanAware, ...rest }: Wanted
 /** Changes ports, addresses or options of an existing interface. */
 export const networkEdit = defineRunbook<Wanted, NetworkReadings>({
   id: 'network-edit',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   form: { title: 'network.edit-form' },
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -104,8 +103,7 @@ export const networkEdit = defineRunbook<Wanted, NetworkReadings>({
     return now ? [saveStep({ node, name, type: now.type, from: now.settings, to: wantedOf(input, readings) })] : []
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
-  needs: ({ node }) => networkNeeds(node),
-  first: ({ node }) => networkNeeds(node),
+  permissions: [networkPermission],
   next: ({ node }) => applyNext(node),
 })
 
@@ -114,7 +112,6 @@ type Removing = z.infer<typeof RemoveInput>
 
 export const networkRemove = defineRunbook<Removing, NetworkReadings>({
   id: 'network-remove',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: RemoveInput,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
@@ -129,8 +126,7 @@ export const networkRemove = defineRunbook<Removing, NetworkReadings>({
   },
   steps: (input, readings) => [removeStep(input, readings)],
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
-  needs: ({ node }) => networkNeeds(node),
-  first: ({ node }) => networkNeeds(node),
+  permissions: [networkPermission],
   next: ({ node }) => applyNext(node),
 })
 

@@ -6,7 +6,7 @@ import { bondMode, cidr, cidr6, comment, gateway, gateway6, mtu, nodeOf, withSet
 import {
   applyNext,
   findInterface,
-  networkNeeds,
+  networkPermission,
   onlineCheck,
   readNetwork,
   saveStep,
@@ -28,7 +28,6 @@ function creating<Input extends { node: string }>(given: {
   const { id, input: schema, form, make } = given
   return defineRunbook<Input, NetworkReadings>({
     id,
-    rights: [{ privilege: 'Sys.Modify' }],
     input: schema,
     form: { title: form },
     subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -48,8 +47,7 @@ function creating<Input extends { node: string }>(given: {
     },
     steps: (input) => [saveStep({ ...make(input), node: input.node, from: null })],
     impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
-    needs: ({ node }) => networkNeeds(node),
-    first: ({ node }) => networkNeeds(node),
+    permissions: [networkPermission],
     next: ({ node }) => applyNext(node),
   })
 }

@@ -1,7 +1,8 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import { hasAddress, isWireless, usersOf, withUnder, type Interface } from '@steward/pve-format'
 import type { PveAct } from '../acts.ts'
-import { block, ok, warn, type Permission, type NextRun } from '../define-runbook.ts'
+import { block, ok, warn, type RequiredPrivilege, type NextRun } from '../define-runbook.ts'
+import { nodeAclPath } from '../permissions.ts'
 import type { NetworkNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -39,7 +40,11 @@ export function connectionCheck(node: string, names: readonly string[], readings
   return [warn('way', say('network.way', params))]
 }
 
-export const networkNeeds = (node: string): Permission[] => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }]
+export const networkPermission: RequiredPrivilege<{ node: string }> = {
+  privilege: 'Sys.Modify',
+  on: nodeAclPath,
+  beforeReading: true,
+}
 
 export const applyNext = (node: string): NextRun[] => [
   { runbook: 'network-apply', input: { node }, title: say('network.apply-title', { node }) },

@@ -135,7 +135,6 @@ const templateOf = ({ node, source, listed, file }: Input): FileLocation => ({
 /** Creates a container from a template in PVE's list, or from a file. Unprivileged by default. */
 export const containerCreate = defineRunbook<Input, Readings>({
   id: 'container-create',
-  rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
   form: {
     title: 'new.ct',
@@ -193,7 +192,7 @@ export const containerCreate = defineRunbook<Input, Readings>({
   ],
   effects: (input) => [spaceForGuest(input)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: (input, readings) => atVmid(input.newid, needsOf(input, readings)),
+  permissions: [{ privilege: 'VM.Allocate' }, (input, readings) => atVmid(input.newid, needsOf(input, readings))],
   next: ({ name, start }) =>
     start
       ? []

@@ -192,7 +192,6 @@ const files = ['iso', 'drivers'] as const
 /** Creates a VM that is installed from an ISO image, with the drivers that its system needs for disk and network. */
 export const vmCreate = defineRunbook<Input, Readings>({
   id: 'vm-create',
-  rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
   form: {
     title: 'new.vm',
@@ -250,18 +249,21 @@ export const vmCreate = defineRunbook<Input, Readings>({
   ],
   effects: (input) => [spaceForGuest(input)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: (input, { download }) => {
-    const { newid, storage, bridge, from, start } = input
-    const asked = downloadOf(input)
-    return atVmid(newid, [
-      ...createVmPrivileges.map((privilege) => ({ path: '/vms', privilege })),
-      ...(from === 'nothing' ? [] : [{ path: '/vms', privilege: 'VM.Config.CDROM' }]),
-      ...(start ? [{ path: '/vms', privilege: 'VM.PowerMgmt' }] : []),
-      { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
-      { path: `/sdn/zones/localnetwork/${bridge}`, privilege: 'SDN.Use' },
-      ...(asked && download ? downloadNeeds(asked, download) : []),
-    ])
-  },
+  permissions: [
+    { privilege: 'VM.Allocate' },
+    (input, { download }) => {
+      const { newid, storage, bridge, from, start } = input
+      const asked = downloadOf(input)
+      return atVmid(newid, [
+        ...createVmPrivileges.map((privilege) => ({ path: '/vms', privilege })),
+        ...(from === 'nothing' ? [] : [{ path: '/vms', privilege: 'VM.Config.CDROM' }]),
+        ...(start ? [{ path: '/vms', privilege: 'VM.PowerMgmt' }] : []),
+        { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+        { path: `/sdn/zones/localnetwork/${bridge}`, privilege: 'SDN.Use' },
+        ...(asked && download ? downloadNeeds(asked, download) : []),
+      ])
+    },
+  ],
   next: ({ name, start }) =>
     start
       ? []

@@ -24,7 +24,6 @@ type Input = z.infer<typeof EmptyInput>
 /** Moves all guests off a node: by migration, or by HA's maintenance mode. */
 export const nodeEmpty = defineRunbook<Input, Emptying>({
   id: 'node-empty',
-  rights: [{ privilege: 'VM.Migrate' }],
   input: EmptyInput,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: readEmptying,
@@ -34,7 +33,7 @@ export const nodeEmpty = defineRunbook<Input, Emptying>({
   steps: () => [],
   batch: ({ node }, readings) => ({ runs: drainRuns(node, readings), atOnce: 2 }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),
-  needs: () => [],
+  permissions: [{ privilege: 'VM.Migrate' }],
   next: ({ node }, { moves, managed }) => {
     const guests = moves.flatMap(({ vmid, target }) => (target === null ? [] : [vmid]))
     return [
@@ -88,7 +87,6 @@ type BackReadings = { online: boolean; moves: readonly Move[] }
 /** Moves guests back that were moved off a node. */
 export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>({
   id: 'node-refill',
-  rights: [{ privilege: 'VM.Migrate' }],
   input: BackInput,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node, guests }, pve) {
@@ -117,5 +115,5 @@ export const nodeRefill = defineRunbook<z.infer<typeof BackInput>, BackReadings>
     atOnce: 2,
   }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),
-  needs: () => [],
+  permissions: [{ privilege: 'VM.Migrate' }],
 })

@@ -25,7 +25,7 @@ export const nodeEndTask = defineRunbook<z.infer<typeof Input>, Readings>({
     task ? [ok('task', say('end.lives', { type: task.type, user: task.user }))] : [block('task', say('end.gone'))],
   steps: ({ upid }) => [endStep(upid)],
   impact: () => ({ downtime: 'none', data: 'none', says: say('end.costs') }),
-  needs: ({ upid }, { own }) => (own ? [] : [{ path: `/nodes/${nodeOf(upid)}`, privilege: 'Sys.Modify' }]),
+  permissions: [({ upid }, { own }) => (own ? [] : [{ path: `/nodes/${nodeOf(upid)}`, privilege: 'Sys.Modify' }])],
 })
 
 function endStep(upid: string): Step {

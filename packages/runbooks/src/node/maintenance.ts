@@ -2,6 +2,7 @@ import type { Said } from '@steward/contracts'
 import * as z from 'zod'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
+import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, NodeNow, PveReader } from '../pve-reader.ts'
 import { nodeName, whenNodeFails } from '../repair/off.ts'
 import { say } from '../say.ts'
@@ -28,7 +29,6 @@ type Readings = {
  */
 export const nodeMaintenance = defineRunbook<Wanted, Readings>({
   id: 'node-maintenance',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, on }, pve) {
@@ -69,7 +69,7 @@ export const nodeMaintenance = defineRunbook<Wanted, Readings>({
     data: 'none',
     says: null,
   }),
-  needs: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
 
 export function modeStep({ node, on }: Wanted): Step {

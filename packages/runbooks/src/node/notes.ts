@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { defineRunbook, ok } from '../define-runbook.ts'
 import { Notes, unchanged } from '../guest/config/notes.ts'
 import { quorum } from '../guest/shared/checks.ts'
+import { nodeAclPath } from '../permissions.ts'
 import type { PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { call } from '../template/calls.ts'
@@ -19,7 +20,6 @@ type Readings = { now: string; digest: string; quorate: boolean | null }
 /** Changes the notes of a node. */
 export const nodeNotes = defineRunbook<Wanted, Readings>({
   id: 'node-notes',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: ({ node }) => [{ kind: 'node', id: node, shared: true }],
@@ -69,7 +69,7 @@ export const nodeNotes = defineRunbook<Wanted, Readings>({
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
 
 const textOf = (before: Json): string => (typeof before === 'string' ? before : '')

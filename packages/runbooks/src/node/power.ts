@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { listOf } from '../guest/shared/read-guest.ts'
+import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, NodeNow, ShutdownPolicy } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -34,7 +35,6 @@ type Readings = {
  */
 export const nodePower = defineRunbook<Wanted, Readings>({
   id: 'node-power',
-  rights: [{ privilege: 'Sys.PowerMgmt' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, command }, pve) {
@@ -89,8 +89,7 @@ export const nodePower = defineRunbook<Wanted, Readings>({
     }
   },
   confirm: ({ node }) => node,
-  needs: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.PowerMgmt' }],
-  first: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.PowerMgmt' }],
+  permissions: [{ privilege: 'Sys.PowerMgmt', on: nodeAclPath, beforeReading: true }],
 })
 
 function nodeCheck({ node: name }: Wanted, { node }: Readings): RunCheck[] {

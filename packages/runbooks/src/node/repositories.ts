@@ -2,6 +2,7 @@ import { readFetches } from '@steward/pve-format'
 import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { node as nodeField } from '../form/fields.ts'
+import { nodeAclPath } from '../permissions.ts'
 import type { PveReader, RepositoryNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -31,7 +32,6 @@ const isFree = ({ components }: RepositoryNow) => components.includes('pve-no-su
  */
 export const nodeFreeRepositories = defineRunbook<Input, Readings>({
   id: 'node-free-repositories',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   form: { title: 'sources.form' },
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -63,7 +63,7 @@ export const nodeFreeRepositories = defineRunbook<Input, Readings>({
     refresh(node),
   ],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath }],
 })
 
 function disable(node: string, entry: RepositoryNow): Step {

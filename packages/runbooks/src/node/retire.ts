@@ -17,7 +17,6 @@ type Readings = Emptying & {
  */
 export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Readings>({
   id: 'node-retire',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: EmptyInput,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read(input, pve) {
@@ -63,6 +62,6 @@ export const nodeRetire = defineRunbook<z.infer<typeof EmptyInput>, Readings>({
   },
   impact: () => ({ downtime: 'maybe', data: 'none', says: null }),
   confirm: ({ node }) => node,
-  needs: () => [],
+  permissions: [{ privilege: 'Sys.Modify' }],
   next: ({ node }) => [{ runbook: 'node-remove', input: { node }, title: say('remove.title', { node }) }],
 })

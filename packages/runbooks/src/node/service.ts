@@ -4,6 +4,7 @@ import { pveAct, type Act } from '../acts.ts'
 import type { PveService } from '../channel/commands.ts'
 import { pveServices } from '../channel/services.ts'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
+import { nodeAclPath } from '../permissions.ts'
 import type { PveReader, NodeNow, ServiceNow } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
@@ -22,7 +23,6 @@ type Readings = { node: NodeNow | null; state: ServiceNow; /** Last error of its
  */
 export const nodeStartService = defineRunbook<Wanted, Readings>({
   id: 'node-start-service',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   async read({ node: name, service }, pve) {
@@ -39,8 +39,7 @@ export const nodeStartService = defineRunbook<Wanted, Readings>({
   ],
   steps: (input, readings) => [startStep(input, readings)],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
-  first: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true }],
   // The most common reason for a failed start is the node's own copy of corosync.conf.
   alternatives: ({ node, service }) =>
     service === 'corosync'

@@ -55,7 +55,6 @@ const targetsIn = async (pve: PveReader): Promise<readonly string[] | null> =>
 /** Makes PVE send its own notifications (failed backups, fencing, mails to root …) to Steward. */
 export const pveNotifications = defineRunbook<Input, Readings>({
   id: 'pve-notifications',
-  rights: [{ privilege: 'Mapping.Modify' }],
   input: Input,
   form: { title: 'notify.title' },
   ownKey: 'key',
@@ -69,9 +68,10 @@ export const pveNotifications = defineRunbook<Input, Readings>({
   checks: checksOf,
   steps: (input, readings) => [targetStep(input, readings), matcherStep(readings), testStep],
   impact: () => ({ downtime: 'none', data: 'none', says: say('notify.costs') }),
-  needs: (_, { mayFetch }) => [
-    { path: '/mapping/notifications', privilege: 'Mapping.Modify' },
-    ...fetchNeeds('/', mayFetch),
+  permissions: [
+    { privilege: 'Mapping.Modify', on: '/mapping/notifications' },
+
+    (_, { mayFetch }) => fetchNeeds('/', mayFetch),
   ],
 })
 

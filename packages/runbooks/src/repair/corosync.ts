@@ -30,7 +30,6 @@ type Readings = {
  */
 export const corosyncRepair = defineRunbook<Wanted, Readings>({
   id: 'corosync-repair',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: () => membershipLock,
   locks: ({ node }) => [membershipLock, { kind: 'node', id: node }],
@@ -54,7 +53,7 @@ export const corosyncRepair = defineRunbook<Wanted, Readings>({
     files ? bySsh(input, files, members ?? []) : [byHandStep(input, members ?? [])],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: ({ node }) => node,
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })
 
 async function readFiles(pve: PveReader, node: string): Promise<Files | null> {

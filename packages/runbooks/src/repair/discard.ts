@@ -42,7 +42,6 @@ const configFileOf = ({ node, kind, vmid }: GuestLocation): string =>
  */
 export const guestDiscard = defineRunbook<Wanted, Readings>({
   id: 'guest-discard',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, by }, pve) {
@@ -98,10 +97,12 @@ export const guestDiscard = defineRunbook<Wanted, Readings>({
   impact: () => ({ downtime: 'for-good', data: 'lost', says: say('delete.costs') }),
   confirm: ({ vmid }, { guest }) => (guest ? `${guest.node} ${displayName(vmid, guest)}` : String(vmid)),
   declaration: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
-  needs: ({ vmid }, { guest }) => [
-    { path: '/', privilege: 'Sys.Modify' },
-    { path: `/vms/${vmid}`, privilege: 'VM.Allocate' },
-    ...(guest?.isProtected ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Options' }] : []),
+  permissions: [
+    { privilege: 'Sys.Modify', on: '/' },
+    ({ vmid }, { guest }) => [
+      { path: `/vms/${vmid}`, privilege: 'VM.Allocate' },
+      ...(guest?.isProtected ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Options' }] : []),
+    ],
   ],
   next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [folderNext(guest.node)] : []),
 })

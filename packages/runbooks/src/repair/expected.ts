@@ -31,7 +31,6 @@ type Readings = {
  */
 export const clusterExpected = defineRunbook<Wanted, Readings>({
   id: 'cluster-expected',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: () => membershipLock,
   async read({ node }, pve) {
@@ -61,7 +60,7 @@ export const clusterExpected = defineRunbook<Wanted, Readings>({
   impact: () => ({ downtime: 'none', data: 'if-alive', says: say('expected.costs') }),
   confirm: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).text,
   declaration: (_, { missing }) => declaredOff(missing.map(({ node }) => node)).says,
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/' }],
   next: ({ node }, { inMaintenance }) =>
     inMaintenance
       ? [{ runbook: 'node-maintenance', input: { node, on: false }, title: say('maintenance.title-end', { node }) }]

@@ -32,7 +32,6 @@ type Readings = {
  */
 export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
   id: 'node-folder-remove',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   locks: ({ node }) => [
@@ -74,7 +73,7 @@ export const nodeFolderRemove = defineRunbook<Wanted, Readings>({
   }),
   confirm: ({ node }) => declaredOff([node]).text,
   declaration: ({ node }, { life }) => declaredOff([node], life).says,
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })
 
 async function readFolder(pve: PveReader, node: string): Promise<Folder | null> {

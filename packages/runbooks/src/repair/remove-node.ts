@@ -33,7 +33,6 @@ type Readings = {
  */
 export const nodeRemove = defineRunbook<Wanted, Readings>({
   id: 'node-remove',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: () => membershipLock,
   locks: ({ node }) => [membershipLock, { kind: 'node', id: node }],
@@ -82,7 +81,7 @@ export const nodeRemove = defineRunbook<Wanted, Readings>({
   impact: (input) => ({ downtime: 'none', data: 'none', says: say('remove.costs', input) }),
   confirm: ({ node }) => declaredOff([node]).text,
   declaration: ({ node }, { life }) => declaredOff([node], life).says,
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/' }],
   // Its directory and its SSH key remain, and without guests in the directory no page would mention them.
   next: ({ node }, { left, members }) =>
     left.length === 0 ? [folderNext(node)] : left.flatMap((guest) => leftoverNext(guest, members ?? [])),

@@ -61,7 +61,6 @@ type Readings = {
  */
 export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
   id: 'guest-restore-elsewhere',
-  rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
   form: { title: 'restore.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -122,9 +121,12 @@ export const guestRestoreElsewhere = defineRunbook<Wanted, Readings>({
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('restore.costs') }),
-  needs: ({ vmid }, { newid, backup, contents }) => [
-    { path: `/vms/${newid}`, privilege: 'VM.Allocate' },
-    ...(backup ? contentNeeds(contents, { archive: backup.volid, owner: vmid, vmid: newid }) : []),
+  permissions: [
+    { privilege: 'VM.Allocate' },
+    ({ vmid }, { newid, backup, contents }) => [
+      { path: `/vms/${newid}`, privilege: 'VM.Allocate' },
+      ...(backup ? contentNeeds(contents, { archive: backup.volid, owner: vmid, vmid: newid }) : []),
+    ],
   ],
 })
 

@@ -31,7 +31,6 @@ const startedOf = ({ guests }: Wanted, { left }: Readings): Wanted['guests'] =>
  */
 export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
   id: 'node-start-elsewhere',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: async ({ node }, pve) => ({
@@ -70,5 +69,5 @@ export const nodeStartElsewhere = defineRunbook<Wanted, Readings>({
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: ({ node }) => declaredOff([node]).text,
   declaration: ({ node }, { life }) => declaredOff([node], life).says,
-  needs: () => [{ path: '/', privilege: 'Sys.Modify' }],
+  permissions: [{ privilege: 'Sys.Modify', on: '/' }],
 })

@@ -47,7 +47,6 @@ type Readings = {
  */
 export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
   id: 'guest-start-elsewhere',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   form: { title: 'elsewhere.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -84,9 +83,9 @@ export const guestStartElsewhere = defineRunbook<Wanted, Readings>({
   }),
   confirm: (_, { guest }) => guest && declaredOff([guest.node]).text,
   declaration: (_, { guest, life }) => guest && declaredOff([guest.node], life).says,
-  needs: ({ vmid }) => [
-    { path: '/', privilege: 'Sys.Modify' },
-    { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },
+  permissions: [
+    { privilege: 'Sys.Modify', on: '/' },
+    ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }],
   ],
   next: (_, { guest, leavesFolder: leaves }) => (guest && leaves ? [folderNext(guest.node)] : []),
 })

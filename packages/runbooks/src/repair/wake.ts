@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { pveAct } from '../acts.ts'
 import { block, defineRunbook, ok } from '../define-runbook.ts'
+import { nodeAclPath } from '../permissions.ts'
 import type { NodeLife } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import { path } from '../text.ts'
@@ -11,7 +12,6 @@ const Input = z.object({ node: nodeName })
 /** Sends the packet that starts a node over the network; another node sends it, which also works without quorum. */
 export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLife }>({
   id: 'node-wake',
-  rights: [{ privilege: 'Sys.PowerMgmt' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: async ({ node }, pve) => ({ life: await pve.node.life(node) }),
@@ -31,5 +31,5 @@ export const nodeWake = defineRunbook<z.infer<typeof Input>, { life: NodeLife }>
     },
   ],
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.PowerMgmt' }],
+  permissions: [{ privilege: 'Sys.PowerMgmt', on: nodeAclPath }],
 })

@@ -28,7 +28,6 @@ type Entry = { holder: string; role: string; from: boolean | null; to: boolean |
 /** Gives users, groups and tokens their former roles on one path. */
 export const accessRevert = defineRunbook<Wanted, Readings>({
   id: 'access-put-back',
-  rights: [{ privilege: 'Permissions.Modify' }],
   input: Input,
   subject: ({ path }) => ({ kind: 'cluster', id: `acl ${path}` }),
   async read(input, pve) {
@@ -60,7 +59,7 @@ export const accessRevert = defineRunbook<Wanted, Readings>({
   impact: () => ({ downtime: 'none', data: 'none', says: say('put-back.acl-costs') }),
   // A link can open this plan, so a single press must not grant anything.
   confirm: ({ path }) => path,
-  needs: ({ path }) => [{ path, privilege: 'Permissions.Modify' }],
+  permissions: [{ privilege: 'Permissions.Modify', on: ({ path }) => path }],
 })
 
 /** Roles are granted before others are withdrawn, so that the person keeps the permission for the next step. */

@@ -8,7 +8,7 @@ import {
   applyNext,
   connectionCheck,
   findInterface,
-  networkNeeds,
+  networkPermission,
   onlineCheck,
   readNetwork,
   saveStep,
@@ -28,7 +28,6 @@ type Change = { name: string; from: Interface | null; to: Interface | null }
 /** Gives a node's interfaces their former settings. Like all network changes, they stay pending until they are applied. */
 export const networkRevert = defineRunbook<Wanted, NetworkReadings>({
   id: 'network-put-back',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: ({ node }) => ({ kind: 'node', id: node }),
   read: ({ node }, pve) => readNetwork(node, pve),
@@ -39,8 +38,7 @@ export const networkRevert = defineRunbook<Wanted, NetworkReadings>({
   ],
   steps: (input, readings) => changesOf(input.lines, readings).map((change) => step(input.node, change, readings)),
   impact: () => ({ downtime: 'none', data: 'none', says: say('network.waits') }),
-  needs: ({ node }) => networkNeeds(node),
-  first: ({ node }) => networkNeeds(node),
+  permissions: [networkPermission],
   next: ({ node }) => applyNext(node),
 })
 

@@ -102,7 +102,7 @@ export const settingsRevert = defineRunbook<Wanted, Readings>({
     data: shorter === undefined ? 'none' : 'old-backups',
     says: input.kind === 'ha' ? haCosts(formerOf(input, now)) : null,
   }),
-  needs: (input, { now }) => lists[input.kind].needs([now, formerOf(input, now)].filter((one) => one !== null)),
+  permissions: [(input, { now }) => lists[input.kind].needs([now, formerOf(input, now)].filter((one) => one !== null))],
 })
 
 /**

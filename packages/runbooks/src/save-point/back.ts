@@ -51,7 +51,6 @@ type Readings = {
 /** Rolls all guests of a save point back to it, and starts those that were running then or are running now. */
 export const savePointReturn = defineRunbook<Input, Readings>({
   id: 'save-point-return',
-  rights: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
   input: SavePointInput,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   locks: (_, { able }) => able.map(({ vmid }) => ({ kind: 'guest', id: String(vmid) })),
@@ -109,7 +108,7 @@ export const savePointReturn = defineRunbook<Input, Readings>({
     data: 'lost',
     says: say('savepoint.return-costs', { moment: momentOf(at) }),
   }),
-  needs: () => [],
+  permissions: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
   confirm: (_, { label }) => label,
   next: (_, { networks }) => networks.map(networkRevertOf),
   alternatives: (_, { networks }) => networks.map(networkRevertOf),

@@ -26,7 +26,6 @@ type Readings = {
 /** Removes the snapshots of one save point, and no others. */
 export const savePointRemove = defineRunbook<Input, Readings>({
   id: 'save-point-remove',
-  rights: [{ privilege: 'VM.Snapshot' }],
   input: SavePointInput,
   subject: ({ name }) => ({ kind: 'bulk', id: name }),
   locks: (_, { vmids }) => vmids.map((vmid) => ({ kind: 'guest', id: String(vmid) })),
@@ -74,6 +73,6 @@ export const savePointRemove = defineRunbook<Input, Readings>({
     runs: vmids.map((vmid) => ({ runbook: 'guest-snapshot-delete', input: { vmid, name } })),
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: say('snapshot.delete-costs') }),
-  needs: () => [],
+  permissions: [{ privilege: 'VM.Snapshot' }],
   isNeedless: (_, { vmids, later }) => vmids.length + later.length === 0,
 })

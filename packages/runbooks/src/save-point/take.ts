@@ -62,7 +62,6 @@ const togetherWithinSec = 60
 /** Snapshots of several guests that begin at the same time, to return to that moment. */
 export const savePoint = defineRunbook<Input, Readings>({
   id: 'save-point',
-  rights: [{ privilege: 'VM.Snapshot' }],
   input: Input,
   form: { title: 'savepoint.form' },
   subject: ({ name }) => ({ kind: 'bulk', id: name ?? 'save-point' }),
@@ -144,7 +143,7 @@ export const savePoint = defineRunbook<Input, Readings>({
     })),
   }),
   impact: (_, { able }) => ({ downtime: pauses(able) ? 'maybe' : 'none', data: 'none', says: say('savepoint.costs') }),
-  needs: () => [],
+  permissions: [{ privilege: 'VM.Snapshot' }],
   next: (_, { name, able }) => backAndRemove(name, able),
   alternatives: (_, { name, able }) => backAndRemove(name, able),
   cleanUp: (input, { name, able, claims }) =>

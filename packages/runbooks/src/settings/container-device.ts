@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type About } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
-import { unreadConfig } from '../guest/config/config.ts'
+import { configPermissions, unreadConfig } from '../guest/config/config.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
 import { say } from '../say.ts'
 import { withDefaults } from '../stored-readings.ts'
@@ -69,7 +69,7 @@ const book = containerBook<Wanted>(() => true)
 export const guestContainerDevice = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-container-device',
-  rights: [{ privilege: 'VM.Config' }],
+  permissions: [{ privilege: 'VM.Config' }, configPermissions],
   input: Input,
   form: { title: 'setting.device-form' },
   async read(input, pve) {

@@ -50,7 +50,7 @@ export async function readContainerChange(
 /** The shared parts of changes that only containers have. */
 export function containerBook<Input extends { vmid: number }>(
   needsRoot: (readings: ContainerReadings) => boolean,
-): Omit<Runbook<Input, ContainerReadings>, 'stored' | 'id' | 'input' | 'read' | 'title'> {
+): Omit<Runbook<Input, ContainerReadings>, 'stored' | 'permissions' | 'id' | 'input' | 'read' | 'title'> {
   const book = configBook<Input>()
   return {
     ...book,

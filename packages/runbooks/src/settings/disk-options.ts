@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { block, defineRunbook, warn } from '../define-runbook.ts'
 import { choice, disk as diskField, guest as guestField, text, toggle, type About } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../guest/config/config.ts'
 import { changeStep, noChange, withRoot } from '../guest/config/config-change.ts'
 import { isCdrom } from '../guest/config/drive-line.ts'
 import { unprotected } from '../guest/shared/checks.ts'
@@ -72,7 +72,7 @@ const book = configBook<Wanted>()
 export const guestDiskOptions = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-disk-options',
-  rights: [{ privilege: 'VM.Config.Disk' }],
+  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
   input: Input,
   form: { title: 'setting.disk-form' },
   async read(input, pve) {

@@ -49,7 +49,6 @@ const book = containerBook<Wanted>(needsRoot)
 export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
   ...book,
   id: 'guest-features',
-  rights: [{ privilege: 'VM.Config' }],
   input: Input,
   form: { title: 'setting.features-title' },
   read: (input, pve) => readContainerChange(input.vmid, (config) => ({ features: lineFor(input, config) }), pve),
@@ -60,7 +59,10 @@ export const guestFeatures = defineRunbook<Wanted, ContainerReadings>({
     ...(input.fuse ? [warn('fuse', say('setting.fuse-freezes'))] : []),
     ...(input.nesting && !readings.isUnprivileged ? [warn('nesting', say('setting.nesting-privileged'))] : []),
   ],
-  needs: ({ vmid }, readings) => (needsRoot(readings) ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }]),
+  permissions: [
+    { privilege: 'VM.Config' },
+    ({ vmid }, readings) => (needsRoot(readings) ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.Allocate' }]),
+  ],
 })
 
 function lineFor({ nesting, keyctl, fuse, mknod, nfs, cifs }: Wanted, config: ConfigValues): string | null {

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { choice, guest as guestField, number, text, toggle, type About } from '../form/fields.ts'
 import { chosen } from '../form/suggest.ts'
-import { unreadConfig } from '../guest/config/config.ts'
+import { configPermissions, unreadConfig } from '../guest/config/config.ts'
 import { freeMount } from '../guest/config/slots.ts'
 import { unprotected } from '../guest/shared/checks.ts'
 import { titleParams } from '../guest/shared/read-guest.ts'
@@ -86,7 +86,7 @@ const book = containerBook<Wanted>(() => true)
 export const guestFolder = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-folder',
-  rights: [{ privilege: 'VM.Config.Disk' }],
+  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
   input: Input,
   form: { title: 'setting.folder-form' },
   async read(input, pve) {

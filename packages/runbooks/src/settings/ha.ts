@@ -33,7 +33,6 @@ const sidOf = ({ kind, vmid }: GuestNow) => `${kind === 'qemu' ? 'vm' : 'ct'}:${
 /** Adds a guest to HA in the state that it has now, or removes it. Neither starts or stops it. */
 export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-ha',
-  rights: [{ privilege: 'Sys.Console' }],
   input: Input,
   form: { title: 'setting.ha-form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -87,10 +86,7 @@ export const guestHa = defineRunbook<z.infer<typeof Input>, Readings>({
     data: 'none',
     says: say(managed ? 'setting.ha-costs' : 'setting.ha-ends'),
   }),
-  needs: () => [
-    { path: '/', privilege: 'Sys.Console' },
-    { path: '/', privilege: 'Sys.Audit' },
-  ],
+  permissions: [{ privilege: 'Sys.Console', on: '/' }, () => [{ path: '/', privilege: 'Sys.Audit' }]],
 })
 
 async function readTied(guest: GuestNow, pve: PveReader): Promise<string[]> {

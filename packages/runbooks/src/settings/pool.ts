@@ -22,7 +22,6 @@ type Readings = GuestReadings & {
 /** Puts a guest into a pool, moves it to another one, or takes it out. */
 export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-pool',
-  rights: [{ privilege: 'Pool.Allocate' }],
   input: Input,
   form: { title: 'setting.pool-form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -76,9 +75,14 @@ export const guestPool = defineRunbook<z.infer<typeof Input>, Readings>({
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('setting.pool-costs') }),
   // pve-manager: PVE/API2/Pool.pm, update_pool
-  needs: ({ vmid, pool }, { from }) => [
-    ...[...new Set([from, pool])].flatMap((one) => (one ? [{ path: `/pool/${one}`, privilege: 'Pool.Allocate' }] : [])),
-    { path: `/vms/${vmid}`, privilege: 'VM.Allocate', or: 'Permissions.Modify' },
+  permissions: [
+    { privilege: 'Pool.Allocate' },
+    ({ vmid, pool }, { from }) => [
+      ...[...new Set([from, pool])].flatMap((one) =>
+        one ? [{ path: `/pool/${one}`, privilege: 'Pool.Allocate' }] : [],
+      ),
+      { path: `/vms/${vmid}`, privilege: 'VM.Allocate', or: 'Permissions.Modify' },
+    ],
   ],
 })
 

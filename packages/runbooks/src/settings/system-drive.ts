@@ -53,7 +53,6 @@ const bytes = 4 * 1024 ** 2
 /** Adds one of the small drives that PVE fills itself: EFI variables, the state of a TPM, or cloud-init data. */
 export const guestSystemDrive = defineRunbook<Wanted, Readings>({
   id: 'guest-system-drive',
-  rights: [{ privilege: 'VM.Config.Disk' }],
   input: Input,
   form: { title: 'setting.drive-form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -104,12 +103,15 @@ export const guestSystemDrive = defineRunbook<Wanted, Readings>({
     data: 'none',
     says: guest?.status === 'running' ? say('config.may-wait') : null,
   }),
-  needs: ({ vmid, storage, drive }) => [
-    ...(drive === 'cloudinit' ? ['VM.Config.CDROM', 'VM.Config.Cloudinit'] : ['VM.Config.Disk']).map((privilege) => ({
-      path: `/vms/${vmid}`,
-      privilege,
-    })),
-    { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+  permissions: [
+    { privilege: 'VM.Config.Disk' },
+    ({ vmid, storage, drive }) => [
+      ...(drive === 'cloudinit' ? ['VM.Config.CDROM', 'VM.Config.Cloudinit'] : ['VM.Config.Disk']).map((privilege) => ({
+        path: `/vms/${vmid}`,
+        privilege,
+      })),
+      { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+    ],
   ],
   next: ({ vmid }, { guest }) => restartOf(vmid, guest),
 })

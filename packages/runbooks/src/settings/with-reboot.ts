@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { Runbook } from '../define-runbook.ts'
 import { guestPower } from '../guest/power/power.ts'
+import { permissionsForPlan } from '../permissions.ts'
 import { say } from '../say.ts'
 import type { Step } from '../step.ts'
 import { readingsVersionOf, upgradeReadings } from '../stored-readings.ts'
@@ -26,13 +27,6 @@ export function withReboot(book: Runbook): Runbook {
       `withReboot needs a new version of its readings, because those of ${book.id} or guest-power have one`,
     )
   const power = (input: unknown) => ({ vmid: Asked.parse(input).vmid, action: 'reboot' })
-  /** The change's own list, followed by the reboot's. */
-  const both =
-    <Item>(list: (of: Runbook, input: unknown, readings: Json) => readonly Item[]) =>
-    (input: unknown, readings: Json): Item[] => {
-      const reboot = rebootIn(readings)
-      return [...list(book, input, readings), ...(reboot === undefined ? [] : list(guestPower, power(input), reboot))]
-    }
   return {
     ...book,
     input: book.input.safeExtend({ reboot: Asked.shape.reboot }),
@@ -54,7 +48,11 @@ export function withReboot(book: Runbook): Runbook {
       },
     },
     checks(input, readings) {
-      const all = both((of, ...given) => of.checks(...given))(input, readings)
+      const reboot = rebootIn(readings)
+      const all = [
+        ...book.checks(input, readings),
+        ...(reboot === undefined ? [] : guestPower.checks(power(input), reboot)),
+      ]
       return [...new Map(all.map((check) => [JSON.stringify([check.id, check.says]), check])).values()]
     },
     steps(input, readings, known) {
@@ -68,7 +66,13 @@ export function withReboot(book: Runbook): Runbook {
         ...guestPower.steps(power(input), reboot, known).map((step) => ({ ...step, undo: 'nothing-to-undo' as const })),
       ]
     },
-    needs: both((of, ...given) => of.needs(...given)),
+    permissions: [
+      ...book.permissions,
+      (input, readings) => {
+        const reboot = rebootIn(readings)
+        return reboot === undefined ? [] : permissionsForPlan(guestPower, power(input), reboot)
+      },
+    ],
     impact(input, readings) {
       const impact = book.impact(input, readings)
       if (rebootIn(readings) === undefined) return impact

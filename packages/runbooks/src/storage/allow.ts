@@ -17,7 +17,6 @@ type Readings = { now: StorageNow | null; content: string[] | null; quorate: boo
 /** Adds a content type to a storage. */
 export const storageContent = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'storage-content',
-  rights: [{ privilege: 'Datastore.Allocate' }],
   input: Input,
   subject: ({ storage: id }) => ({ kind: 'storage', id }),
   async read({ node: at, storage: id }, pve) {
@@ -39,5 +38,5 @@ export const storageContent = defineRunbook<z.infer<typeof Input>, Readings>({
   ],
   steps: ({ storage: id, content }, { content: before }) => allowContent(id, before ?? [], [content]),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: () => [{ path: '/storage', privilege: 'Datastore.Allocate' }],
+  permissions: [{ privilege: 'Datastore.Allocate', on: '/storage' }],
 })

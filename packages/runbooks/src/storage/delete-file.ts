@@ -56,7 +56,6 @@ function usersCheck({ users }: Readings): RunCheck[] {
 /** Deletes an unused image, ISO, container template, or disk of a guest that no longer exists. */
 export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'storage-file-delete',
-  rights: [{ privilege: 'Datastore.Allocate' }],
   input: Input,
   subject: ({ node: id }) => ({ kind: 'node', id }),
   locks: (input) => [
@@ -109,5 +108,5 @@ export const storageFileDelete = defineRunbook<z.infer<typeof Input>, Readings>(
     ]
   },
   impact: () => ({ downtime: 'none', data: 'lost', says: say('storage.gone') }),
-  needs: (input) => [{ path: `/storage/${ofInput(input).storage}`, privilege: 'Datastore.Allocate' }],
+  permissions: [{ privilege: 'Datastore.Allocate', on: (input) => `/storage/${ofInput(input).storage}` }],
 })

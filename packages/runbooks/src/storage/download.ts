@@ -101,7 +101,6 @@ export const upgradeDownload = (old: Before<DownloadReadings, 'other'>): Downloa
 /** Lets a node download an ISO image, a container template or a disk image. */
 export const storageDownload = defineRunbook<Download, DownloadReadings>({
   id: 'storage-download',
-  rights: [{ privilege: 'Datastore.AllocateTemplate' }],
   input: Input,
   form: { title: 'storage.download-form' },
   subject: ({ node: id }) => ({ kind: 'node', id }),
@@ -116,7 +115,7 @@ export const storageDownload = defineRunbook<Download, DownloadReadings>({
   checks: (input, readings) => [...downloadChecks(input, readings), quorum(readings)],
   steps: downloadSteps,
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: downloadNeeds,
+  permissions: [{ privilege: 'Datastore.AllocateTemplate' }, downloadNeeds],
   next: (input, readings) => {
     const place = placeIn(input, readings)
     return place && input.content === 'import'

@@ -24,7 +24,6 @@ import { readTemplate, type TemplateReadings } from './read.ts'
 /** Creates a template from a cloud image, entirely through the API, without a shell. */
 export const templateCreate = defineRunbook<Input, TemplateReadings>({
   id: 'template-create',
-  rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
   form: {
     title: 'template.form',
@@ -75,7 +74,7 @@ export const templateCreate = defineRunbook<Input, TemplateReadings>({
     data: 'none',
     says: source && isFetched(source) ? say('template.keeps', { storage }) : null,
   }),
-  needs: (input, readings) => atVmid(input.newid, needsOf(input, readings)),
+  permissions: [{ privilege: 'VM.Allocate' }, (input, readings) => atVmid(input.newid, needsOf(input, readings))],
   next: ({ name }) => [
     {
       runbook: 'template-test',

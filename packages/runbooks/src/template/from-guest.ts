@@ -18,7 +18,6 @@ import { packagesOf, stepsOf } from './from-guest-steps.ts'
 /** Turns any VM, or a clone of it, into a template: everything that identifies the system is removed first. */
 export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
   id: 'template-from-guest',
-  rights: [{ privilege: 'VM.Allocate' }],
   input: Form,
   form: { title: 'convert.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -52,7 +51,7 @@ export const templateFromGuest = defineRunbook<Input, FromGuestReadings>({
       ? { downtime: 'none', data: 'none', says: null }
       : { downtime: 'for-good', data: 'identity', says: null },
   confirm: ({ way, vmid }, { guest: source }) => (way === 'itself' ? displayName(vmid, source) : null),
-  needs: (input, readings) => needsOf(input, readings),
+  permissions: [{ privilege: 'VM.Allocate' }, needsOf],
   next: ({ way, vmid, name }, { guest: source }) => [
     {
       runbook: 'template-test',

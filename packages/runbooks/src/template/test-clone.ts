@@ -54,7 +54,6 @@ const unread = { config: {}, number: null, kvm: null } satisfies Partial<Reading
 /** Starts a clone of a template, reads the greeting of its SSH server, and removes the clone. */
 export const templateTest = defineRunbook<Input, Readings>({
   id: 'template-test',
-  rights: [{ privilege: 'VM.Clone' }],
   input: Input,
   form: { title: 'template.test-form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -120,13 +119,16 @@ export const templateTest = defineRunbook<Input, Readings>({
   next: ({ vmid }, { guest: template }) => [
     { runbook: 'guest-clones', input: { vmid }, title: say('clone.form', titleParams(vmid, template)), ask: true },
   ],
-  needs: ({ vmid, newid }, { guest: template, config }) => [
-    ...sourceNeeds(vmid, config),
-    ...['VM.Allocate', 'VM.Config.Network', 'VM.Config.Cloudinit', 'VM.PowerMgmt'].map((privilege) => ({
-      path: newid === undefined ? '/vms' : `/vms/${newid}`,
-      privilege,
-    })),
-    ...(template ? [{ path: `/vms/${vmid}`, privilege: 'VM.Audit' }] : []),
+  permissions: [
+    { privilege: 'VM.Clone' },
+    ({ vmid, newid }, { guest: template, config }) => [
+      ...sourceNeeds(vmid, config),
+      ...['VM.Allocate', 'VM.Config.Network', 'VM.Config.Cloudinit', 'VM.PowerMgmt'].map((privilege) => ({
+        path: newid === undefined ? '/vms' : `/vms/${newid}`,
+        privilege,
+      })),
+      ...(template ? [{ path: `/vms/${vmid}`, privilege: 'VM.Audit' }] : []),
+    ],
   ],
 })
 

@@ -21,7 +21,6 @@ type Readings = {
 /** Updates one node after another: the next one only starts when the one before works again with all its guests. */
 export const clusterUpdate = defineRunbook<Input, Readings>({
   id: 'cluster-update',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   form: { title: 'update.form' },
   subject: () => ({ kind: 'cluster', id: 'packages' }),
@@ -40,7 +39,7 @@ export const clusterUpdate = defineRunbook<Input, Readings>({
     })),
   }),
   impact: () => ({ downtime: 'maybe', data: 'none', says: say('update.costs') }),
-  needs: () => [],
+  permissions: [{ privilege: 'Sys.Modify' }],
   // Nodes that are up to date by then are left out.
   alternatives: (input) => [{ runbook: 'cluster-update', input, title: say('update.rest') }],
 })

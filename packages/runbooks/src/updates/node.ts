@@ -3,6 +3,7 @@ import { block, defineRunbook, ok, warn } from '../define-runbook.ts'
 import { quorum } from '../guest/shared/checks.ts'
 import { listOf } from '../guest/shared/read-guest.ts'
 import { findHaMoves, findMoves, targetsOf } from '../node/moves.ts'
+import { nodeAclPath } from '../permissions.ts'
 import type { GuestNow, PveReader } from '../pve-reader.ts'
 import { say } from '../say.ts'
 import type { Before } from '../stored-readings.ts'
@@ -13,7 +14,6 @@ import { updateSteps } from './steps.ts'
 /** Updates the packages of one node: its guests are moved meanwhile, or are off during the reboot. */
 export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
   id: 'node-update',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: UpdateForm,
   form: { title: 'update.form-node' },
   subject: ({ node }) => ({ kind: 'node', id: node }),
@@ -43,15 +43,16 @@ export const nodeUpdate = defineRunbook<UpdateInput, UpdateReadings>({
       target === null || allowed?.localDisks.length === 0 ? [guest.vmid] : [],
     ),
   confirm: ({ node }) => node,
-  needs: ({ node }, { passengers }) => [
-    { path: `/nodes/${node}`, privilege: 'Sys.Modify' },
-    { path: `/nodes/${node}`, privilege: 'Sys.PowerMgmt' },
-    ...passengers.map(({ guest: { vmid }, target }) => ({
-      path: `/vms/${vmid}`,
-      privilege: target === null ? 'VM.PowerMgmt' : 'VM.Migrate',
-    })),
+  permissions: [
+    { privilege: 'Sys.Modify', on: nodeAclPath, beforeReading: true },
+    ({ node }, { passengers }) => [
+      { path: `/nodes/${node}`, privilege: 'Sys.PowerMgmt' },
+      ...passengers.map(({ guest: { vmid }, target }) => ({
+        path: `/vms/${vmid}`,
+        privilege: target === null ? 'VM.PowerMgmt' : 'VM.Migrate',
+      })),
+    ],
   ],
-  first: ({ node }) => [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }],
 })
 
 async function readUpdate({ node: name, guests: away, targets }: UpdateInput, pve: PveReader): Promise<UpdateReadings> {

@@ -9,7 +9,6 @@ type Readings = { nodes: readonly string[] }
 /** Makes every node refresh its package lists, which PVE otherwise does once a day. */
 export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'packages-refresh',
-  rights: [{ privilege: 'Sys.Modify' }],
   input: Input,
   subject: () => ({ kind: 'cluster', id: 'packages' }),
   read: async (_, pve) => ({
@@ -31,5 +30,8 @@ export const packagesRefresh = defineRunbook<z.infer<typeof Input>, Readings>({
       branch: node,
     })),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: (_, { nodes }) => nodes.map((node) => ({ path: `/nodes/${node}`, privilege: 'Sys.Modify' })),
+  permissions: [
+    { privilege: 'Sys.Modify' },
+    (_, { nodes }) => nodes.map((node) => ({ path: `/nodes/${node}`, privilege: 'Sys.Modify' })),
+  ],
 })

@@ -6,6 +6,7 @@ import {
   isScheduled,
   knownTo,
   mayHaveChanged,
+  permissionsForPlan,
   type Permission,
   type RunEvent,
   type RunRecord,
@@ -56,7 +57,8 @@ export function eventFor(decision: Decision, actor: Actor, at: number): RunEvent
  * left to administrators.
  */
 export function needsOf(record: RunRecord): readonly Permission[] {
-  const all = findRunbook(record.runbook)?.needs(record.input, record.facts) ?? []
+  const book = findRunbook(record.runbook)
+  const all = book ? permissionsForPlan(book, record.input, record.facts) : []
   const needs = all.filter(({ cluster }) => cluster === undefined)
   return needs.length > 0 ? needs : [{ path: '/', privilege: 'Sys.Modify' }]
 }

@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify'
-import { copiedBy, nextLines, offersFor, offerTitle, runbooks, writtenBy, type Runbook } from '@steward/runbooks'
+import { copiedBy, isRunbookOffered, nextLines, offersFor, offerTitle, runbooks, writtenBy } from '@steward/runbooks'
 import type { Actor, Viewer } from '../../changes/runs/actor.ts'
 import { treeOf } from '../../changes/runs/batch/tree.ts'
 import { decisionsFor } from '../../changes/runs/decisions.ts'
@@ -88,9 +88,7 @@ export function runHandlers({
       const held = own && new Set(Object.values(own).flatMap((privileges) => Object.keys(privileges)))
       const has = (privilege: string) =>
         !held || held.has(privilege) || [...held].some((one) => one.startsWith(`${privilege}.`))
-      const isOffered = ({ rights = [] }: Runbook) =>
-        rights.every(({ privilege, or = privilege }) => has(privilege) || has(or))
-      return runbooks.filter(isOffered).map(({ id }) => id)
+      return runbooks.filter((book) => isRunbookOffered(book, has)).map(({ id }) => id)
     },
     listOffers: ({ params, query: { guide, vmid = '', node, service, rule, snapshot } }, { request }) => {
       const { clusterView } = sessionViewer(request, params.cluster)

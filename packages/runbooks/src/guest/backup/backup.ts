@@ -13,6 +13,7 @@ import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { choice, guest, storage } from '../../form/fields.ts'
 import { bestStorage } from '../../form/suggest.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, StorageNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { optionWords } from '../../shell-words.ts'
@@ -77,7 +78,6 @@ const unread = {
 /** Makes a backup now. PVE makes one at a time on each node; further ones wait inside PVE. */
 export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-backup',
-  rights: [{ privilege: 'VM.Backup' }, { privilege: 'Datastore.AllocateSpace' }],
   input: Input,
   form: { title: 'backup.title' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -166,9 +166,9 @@ export const guestBackup = defineRunbook<z.infer<typeof Input>, Readings>({
     data: kept && kept.deletes.length > 0 ? 'old-backups' : 'none',
     says: say('backup.costs'),
   }),
-  needs: ({ vmid, storage }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Backup' },
-    { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+  permissions: [
+    { privilege: 'VM.Backup', on: guestAclPath },
+    { privilege: 'Datastore.AllocateSpace', on: ({ storage }) => `/storage/${storage}` },
   ],
 })
 

@@ -84,7 +84,6 @@ type Readings = {
 /** Restores a backup as a guest, even if the original no longer exists: with its old VMID if that is free. */
 export const backupRestore = defineRunbook<Wanted, Readings>({
   id: 'backup-restore',
-  rights: [{ privilege: 'VM.Allocate' }],
   input: Input,
   form: { title: 'restore.backup-form' },
   subject: ({ target: id }) => ({ kind: 'node', id }),
@@ -171,17 +170,20 @@ export const backupRestore = defineRunbook<Wanted, Readings>({
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: ({ archive, name }, { vmid, contents }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Allocate' },
-    ...(name === undefined
-      ? []
-      : [
-          {
-            path: `/vms/${vmid}`,
-            privilege: ownerOf(archive)?.kind === 'lxc' ? 'VM.Config.Network' : 'VM.Config.Options',
-          },
-        ]),
-    ...contentNeeds(contents, { archive, owner: ownerOf(archive)?.vmid ?? null, vmid }),
+  permissions: [
+    { privilege: 'VM.Allocate' },
+    ({ archive, name }, { vmid, contents }) => [
+      { path: `/vms/${vmid}`, privilege: 'VM.Allocate' },
+      ...(name === undefined
+        ? []
+        : [
+            {
+              path: `/vms/${vmid}`,
+              privilege: ownerOf(archive)?.kind === 'lxc' ? 'VM.Config.Network' : 'VM.Config.Options',
+            },
+          ]),
+      ...contentNeeds(contents, { archive, owner: ownerOf(archive)?.vmid ?? null, vmid }),
+    ],
   ],
   next: ({ start }, { vmid, contents }) =>
     start || contents?.isTemplate

@@ -69,7 +69,6 @@ type Readings = GuestReadings & {
 /** Restores a backup of an existing guest: next to it, which changes nothing, or in its place. */
 export const guestRestore = defineRunbook<Wanted, Readings>({
   id: 'guest-restore',
-  rights: [{ privilege: 'Datastore.AllocateSpace' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   locks: ({ vmid, over }, { newid }) => [
@@ -155,9 +154,12 @@ export const guestRestore = defineRunbook<Wanted, Readings>({
       ? { downtime: guest?.status === 'stopped' ? 'none' : 'restart', data: 'lost', says: say('restore.costs-over') }
       : { downtime: 'none', data: 'none', says: null },
   confirm: ({ vmid, over }, { guest }) => (over ? displayName(vmid, guest) : null),
-  needs: ({ vmid, over, archive }, { newid, contents }) => [
-    over ? { path: `/vms/${vmid}`, privilege: 'VM.Backup' } : { path: `/vms/${newid}`, privilege: 'VM.Allocate' },
-    ...contentNeeds(contents, { archive, owner: vmid, vmid: over ? vmid : newid }),
+  permissions: [
+    { privilege: 'Datastore.AllocateSpace' },
+    ({ vmid, over, archive }, { newid, contents }) => [
+      over ? { path: `/vms/${vmid}`, privilege: 'VM.Backup' } : { path: `/vms/${newid}`, privilege: 'VM.Allocate' },
+      ...contentNeeds(contents, { archive, owner: vmid, vmid: over ? vmid : newid }),
+    ],
   ],
 })
 

@@ -86,7 +86,7 @@ export const guestClone = defineRunbook<Clone, CloneReadings>({
       takesSpace({ node: present(readings).node, storage: full?.storage ?? storage }, 'growth', null),
     ),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: cloneNeeds,
+  permissions: [cloneNeeds],
   next: ({ newid, name, lines, start }, { config }) =>
     start && fixedAddress({ ...config, ...lines }) !== null && losesFirstAddress(config) !== null
       ? [

@@ -32,7 +32,6 @@ const more = ['ip6', 'gateway6', 'auto6', 'ip1', 'nameserver', 'domain'] as cons
 /** One to fifty clones of a guest, each with its own name, VMID and address. */
 export const guestClones = defineRunbook<Wanted, Readings>({
   id: 'guest-clones',
-  rights: [{ privilege: 'VM.Clone' }],
   input: ClonesInput,
   form: {
     title: 'clone.form',
@@ -110,7 +109,10 @@ export const guestClones = defineRunbook<Wanted, Readings>({
     })),
   }),
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: (wanted, readings) => (readings.vmids.length > 0 ? cloneNeeds(cloneOf(wanted, readings, 0), readings) : []),
+  permissions: [
+    { privilege: 'VM.Clone' },
+    (wanted, readings) => (readings.vmids.length > 0 ? cloneNeeds(cloneOf(wanted, readings, 0), readings) : []),
+  ],
 })
 
 const atOnceMost = 4

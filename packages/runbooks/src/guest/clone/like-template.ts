@@ -4,7 +4,7 @@ import { defineRunbook } from '../../define-runbook.ts'
 import type { PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { withDefaults } from '../../stored-readings.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from '../config/config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from '../config/config.ts'
 import { noChange } from '../config/config-change.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
 
@@ -17,6 +17,7 @@ const Input = z.object({ vmid: Vmid })
 export const guestLikeTemplate = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
   ...configBook<z.infer<typeof Input>>(),
   id: 'guest-like-template',
+  permissions: [configPermissions],
   input: Input,
   async read({ vmid }, pve) {
     const source = await templateOf(vmid, pve)

@@ -31,7 +31,6 @@ export { agentIsOn }
  */
 export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-agent',
-  rights: [{ privilege: 'VM.Config.Options' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   read: ({ vmid }, pve) => readAgent(vmid, pve),
@@ -43,11 +42,14 @@ export const guestAgent = defineRunbook<z.infer<typeof Input>, Readings>({
     data: 'none',
     says: null,
   }),
-  needs: ({ vmid }, readings) => [
-    ...(readings.guest ? needsOfChange(readings.guest, readings) : []),
-    ...(readings.device ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }]),
-    // Before PVE 9, the ping required VM.Monitor.
-    { path: `/vms/${vmid}`, privilege: 'VM.GuestAgent.Audit', or: 'VM.Monitor' },
+  permissions: [
+    { privilege: 'VM.Config.Options' },
+    ({ vmid }, readings) => [
+      ...(readings.guest ? needsOfChange(readings.guest, readings) : []),
+      ...(readings.device ? [] : [{ path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' }]),
+      // Before PVE 9, the ping required VM.Monitor.
+      { path: `/vms/${vmid}`, privilege: 'VM.GuestAgent.Audit', or: 'VM.Monitor' },
+    ],
   ],
 })
 

@@ -7,7 +7,7 @@ import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
 import { withDefaults } from '../../stored-readings.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configChecks, readChange, unreadConfig, type ConfigReadings } from './config.ts'
+import { configBook, configChecks, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { lineDifferences, linesOf, linesOver, noChange, writeLines } from './config-change.ts'
 import { isDataDisk } from './drive-line.ts'
 
@@ -26,7 +26,7 @@ type Values = Readonly<Record<string, string>>
 export const guestBootOrder = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
   ...configBook<z.infer<typeof Input>>(),
   id: 'guest-boot-order',
-  rights: [{ privilege: 'VM.Config.Disk' }],
+  permissions: [{ privilege: 'VM.Config.Disk' }, configPermissions],
   input: Input,
   read: ({ vmid, disk }, pve) =>
     readChange(

@@ -113,7 +113,6 @@ const nothing = {
  */
 export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
   id: 'guest-cloudinit-settings',
-  rights: [{ privilege: 'VM.Config.Cloudinit', or: 'VM.Config.Network' }],
   input: Input,
   form: { title: 'cloudinit.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -157,9 +156,12 @@ export const guestCloudInitSettings = defineRunbook<Wanted, Readings>({
     return [...(isSame(readings) && !password ? [] : [settingsStep(guest, readings, password)]), writeStep(guest)]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
-  needs: ({ vmid }, readings) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' },
-    ...(readings.guest ? needsOfChange(readings.guest, readings) : []),
+  permissions: [
+    { privilege: 'VM.Config.Cloudinit', or: 'VM.Config.Network' },
+    ({ vmid }, readings) => [
+      { path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' },
+      ...(readings.guest ? needsOfChange(readings.guest, readings) : []),
+    ],
   ],
   next: ({ vmid }, { guest }) => restartOf(vmid, guest),
 })

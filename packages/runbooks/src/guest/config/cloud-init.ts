@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -18,7 +19,6 @@ type Readings = GuestReadings & { drive: string | null; waiting: readonly string
 /** Regenerates the cloud-init drive, which PVE otherwise only does at the next start. The guest reads it at boot. */
 export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-cloudinit',
-  rights: [{ privilege: 'VM.Config.Cloudinit' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
@@ -35,7 +35,7 @@ export const guestCloudInit = defineRunbook<z.infer<typeof Input>, Readings>({
   checks: (_, readings) => [exists(readings), ...(readings.guest ? checksFor(readings, readings.guest) : [])],
   steps: (_, readings) => [writeStep(present(readings))],
   impact: () => ({ downtime: 'none', data: 'none', says: say('cloudinit.costs') }),
-  needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Cloudinit' }],
+  permissions: [{ privilege: 'VM.Config.Cloudinit', on: guestAclPath }],
   next: ({ vmid }, { guest }) => restartOf(vmid, guest),
 })
 

@@ -1,7 +1,7 @@
 import type { RunCheck, Said } from '@steward/contracts'
 import { memoryIn, parseProperty, plainAddress, type ConfigValues } from '@steward/pve-format'
 import * as z from 'zod'
-import { defineRunbook, ok, type NextRun, type Runbook, warn } from '../../define-runbook.ts'
+import { defineRunbook, ok, warn, type NextRun, type Permission, type Runbook } from '../../define-runbook.ts'
 import { guest as guestField } from '../../form/fields.ts'
 import { wrong } from '../../form/form.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
@@ -81,7 +81,7 @@ export const unreadConfig = {
 export const guestConfig = defineRunbook<Wanted, ConfigReadings>({
   ...configBook<Wanted>(),
   id: 'guest-config',
-  rights: [{ privilege: 'VM.Config' }],
+  permissions: [{ privilege: 'VM.Config' }, configPermissions],
   input: Input,
   form: { title: 'config.title' },
   async read(asked, pve) {
@@ -111,10 +111,15 @@ function changeFor(asked: Wanted, config: ConfigValues, kind: GuestNow['kind']):
   return { set: { ...parts.set, ...set }, remove: [...parts.remove, ...remove], drives, eject }
 }
 
+/** The permissions for the keys that a change of a configuration writes. */
+export function configPermissions(_: unknown, readings: ConfigReadings): readonly Permission[] {
+  return readings.guest ? needsOfChange(readings.guest, readings) : []
+}
+
 /** The shared parts of all runbooks that consist of one change of a configuration. */
 export function configBook<Input extends { vmid: number }>(): Omit<
   Runbook<Input, ConfigReadings>,
-  'id' | 'input' | 'read' | 'stored' | 'title'
+  'id' | 'input' | 'permissions' | 'read' | 'stored' | 'title'
 > {
   return {
     subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -129,7 +134,6 @@ export function configBook<Input extends { vmid: number }>(): Omit<
           ? say('config.may-wait')
           : null,
     }),
-    needs: (_, readings) => (readings.guest ? needsOfChange(readings.guest, readings) : []),
     next: ({ vmid }, { guest }, told) => (told.has('config.waits') ? restartOf(vmid, guest) : []),
   }
 }

@@ -5,7 +5,7 @@ import { wrong } from '../../form/form.ts'
 import { say } from '../../say.ts'
 import { withDefaults } from '../../stored-readings.ts'
 import { titleParams } from '../shared/read-guest.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from './config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 import { cpuLimitField } from './cpu-limit-field.ts'
 
@@ -21,7 +21,7 @@ type Wanted = z.infer<typeof Input>
 export const guestCpuLimit = defineRunbook<Wanted, ConfigReadings>({
   ...configBook<Wanted>(),
   id: 'guest-cpu-limit',
-  rights: [{ privilege: 'VM.Config.CPU' }],
+  permissions: [{ privilege: 'VM.Config.CPU' }, configPermissions],
   input: Input,
   form: { title: 'cpu-limit.title' },
   read: ({ vmid, limit }, pve) =>

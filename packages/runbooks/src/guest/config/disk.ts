@@ -5,6 +5,7 @@ import { pveAct, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok } from '../../define-runbook.ts'
 import { takesSpace } from '../../effects/effect.ts'
 import { disk as diskField, guest as guestField, size } from '../../form/fields.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { FileSystemNow, GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import { shellWord } from '../../shell-words.ts'
@@ -46,7 +47,6 @@ type Growth = { disk: string; gib: number }
 /** Enlarges a disk. PVE cannot shrink one. */
 export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-disk-grow',
-  rights: [{ privilege: 'VM.Config.Disk' }],
   input: Input,
   form: { title: 'disk.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -71,9 +71,10 @@ export const guestDiskGrow = defineRunbook<z.infer<typeof Input>, Readings>({
     data: 'none',
     says: guest?.kind === 'qemu' ? say('disk.inside') : null,
   }),
-  needs: ({ vmid }, { storage }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
-    ...(storage === '' ? [] : [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }]),
+  permissions: [
+    { privilege: 'VM.Config.Disk', on: guestAclPath },
+
+    (_, { storage }) => (storage === '' ? [] : [{ path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' }]),
   ],
 })
 

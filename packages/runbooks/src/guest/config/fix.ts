@@ -3,7 +3,15 @@ import { block, defineRunbook, type NextRun } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { withDefaults } from '../../stored-readings.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, configChecks, readChange, restartOf, unreadConfig, type ConfigReadings } from './config.ts'
+import {
+  configBook,
+  configChecks,
+  configPermissions,
+  readChange,
+  restartOf,
+  unreadConfig,
+  type ConfigReadings,
+} from './config.ts'
 import { noChange } from './config-change.ts'
 import { fixes } from './fixes.ts'
 
@@ -17,6 +25,7 @@ const Input = z.object({
 export const guestFix = defineRunbook<z.infer<typeof Input>, ConfigReadings>({
   ...configBook<z.infer<typeof Input>>(),
   id: 'guest-fix',
+  permissions: [configPermissions],
   input: Input,
   read: ({ vmid, rule }, pve) =>
     readChange(vmid, (config, { kind }) => ({ ...noChange, ...fixes[rule]?.change({ config, kind }) }), pve),

@@ -4,7 +4,7 @@ import { block, defineRunbook } from '../../define-runbook.ts'
 import { say } from '../../say.ts'
 import { withDefaults } from '../../stored-readings.ts'
 import { titleParams, Vmid } from '../shared/read-guest.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from './config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { noChange } from './config-change.ts'
 
 /** PVE's maximum (qemu-server: src/PVE/QemuServer.pm, description). */
@@ -24,7 +24,7 @@ const book = configBook<Wanted>()
 export const guestNotes = defineRunbook<Wanted, ConfigReadings>({
   ...book,
   id: 'guest-notes',
-  rights: [{ privilege: 'VM.Config.Options' }],
+  permissions: [{ privilege: 'VM.Config.Options' }, configPermissions],
   input: Input,
   read: ({ vmid, notes }, pve) =>
     readChange(

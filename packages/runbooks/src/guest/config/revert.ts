@@ -12,7 +12,7 @@ import { unprotected } from '../shared/checks.ts'
 import { displayName, present, titleParams, Vmid } from '../shared/read-guest.ts'
 import { unlike } from '../shared/vm-privileges.ts'
 import { orderStep } from './boot-order.ts'
-import { configBook, readChange, unreadConfig, type ConfigReadings } from './config.ts'
+import { configBook, configPermissions, readChange, unreadConfig, type ConfigReadings } from './config.ts'
 import { changeStep, nextLines, noChange, sameValue, withRoot, type Lines } from './config-change.ts'
 import { becomesUnused } from './drive-line.ts'
 
@@ -35,7 +35,6 @@ const book = configBook<Wanted>()
 export const guestRevert = defineRunbook<Wanted, Readings>({
   ...book,
   id: 'guest-put-back',
-  rights: [{ privilege: 'VM.Config' }],
   input: Input,
   async read({ vmid, lines }, pve) {
     const missing = await missingVolumes(vmid, lines, pve)
@@ -79,12 +78,15 @@ export const guestRevert = defineRunbook<Wanted, Readings>({
       ...(order ? [{ ...orderStep(guest, order.to, say('wanted.order')), change: [{ what: 'boot', ...order }] }] : []),
     ]
   },
-  needs: (input, readings) =>
-    unlike([
-      ...book.needs(input, readings),
-      ...(readings.guest ? furtherNeeds(readings.guest, readings) : []),
-      ...(readings.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
-    ]),
+  permissions: [
+    { privilege: 'VM.Config' },
+    (input, readings) =>
+      unlike([
+        ...configPermissions(input, readings),
+        ...(readings.guest ? furtherNeeds(readings.guest, readings) : []),
+        ...(readings.order ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.Config.Disk' }] : []),
+      ]),
+  ],
   // Putting settings back is the repair for a failed start, which only the next start proves.
   next: (input, readings, told) =>
     readings.guest?.status === 'stopped' && !readings.guest.template

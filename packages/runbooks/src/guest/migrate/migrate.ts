@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { guest, node, storage } from '../../form/fields.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, MigrationNow, NodeNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -51,7 +52,6 @@ type Readings = GuestReadings & {
 /** Moves a guest to another node; HA moves the guests that it manages (docs/pve-behaviour.md §4.6). */
 export const guestMigrate = defineRunbook<Wanted, Readings>({
   id: 'guest-migrate',
-  rights: [{ privilege: 'VM.Migrate' }],
   input: Input,
   form: { title: 'migrate.form' },
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -90,14 +90,16 @@ export const guestMigrate = defineRunbook<Wanted, Readings>({
     data: 'none',
     says: disks.volumes.length > 0 ? say('migrate.copies') : null,
   }),
-  needs: ({ vmid, storage }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Migrate' },
-    ...(storage === null
-      ? []
-      : [
-          { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
-          { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
-        ]),
+  permissions: [
+    { privilege: 'VM.Migrate', on: guestAclPath },
+
+    ({ vmid, storage }) =>
+      storage === null
+        ? []
+        : [
+            { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
+            { path: `/storage/${storage}`, privilege: 'Datastore.AllocateSpace' },
+          ],
   ],
 })
 

@@ -62,7 +62,7 @@ export const guestClearLock = defineRunbook<z.infer<typeof Input>, LockReadings>
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
   confirm: (_, readings) => declarationOf(readings)?.text ?? null,
   declaration: (_, readings) => declarationOf(readings)?.says ?? null,
-  needs: () => [],
+  permissions: [],
   next: ({ vmid }, readings) => followUps(vmid, readings),
 })
 

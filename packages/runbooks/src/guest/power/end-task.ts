@@ -64,7 +64,7 @@ export const guestEndTask = defineRunbook<Wanted, Readings>({
   impact: (_, { task }) => impactOf(task),
   confirm: ({ vmid }, { guest, task, lastPhase }) =>
     task && (lastPhase || workOf(task) === 'making') ? displayName(vmid, guest) : null,
-  needs: (_, { node, own }) => (own ? [] : [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }]),
+  permissions: [(_, { node, own }) => (own ? [] : [{ path: `/nodes/${node}`, privilege: 'Sys.Modify' }])],
   next: ({ vmid }, { guest, task }, told) => (told.has('end.left-lock') ? nextAfter(vmid, guest, task) : []),
 })
 

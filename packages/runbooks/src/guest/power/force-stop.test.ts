@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { knownTo } from '../../engine/record.ts'
+import { permissionsForPlan } from '../../permissions.ts'
 import { guest } from '../testing/guest.ts'
 import { guestForceStop } from './force-stop.ts'
 
@@ -18,7 +19,7 @@ const input = { vmid: 101, after: 'off' }
 const planned = (more: object) => ({
   blocked: guestForceStop.checks(input, { ...readings, ...more }).some(({ level }) => level === 'block'),
   steps: guestForceStop.steps(input, { ...readings, ...more }, knownTo({ steps: [] })).map(({ id }) => id),
-  needs: guestForceStop.needs(input, { ...readings, ...more }).map(({ privilege }) => privilege),
+  needs: permissionsForPlan(guestForceStop, input, { ...readings, ...more }).map(({ privilege }) => privilege),
 })
 
 test('a QEMU process that no longer responds is ended, even if no shutdown waits for it', () => {

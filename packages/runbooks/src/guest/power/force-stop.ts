@@ -3,6 +3,7 @@ import { agentIsOn, isAtLeast } from '@steward/pve-format'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -40,7 +41,6 @@ type Readings = GuestReadings & {
 export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
   // The former name of "Force stop", which saved changes and addresses contain, as do its texts (`rescue.…`).
   id: 'guest-rescue',
-  rights: [{ privilege: 'VM.PowerMgmt' }],
   input: Input,
   replaces: ['guest-power', 'guest-agent'],
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -67,9 +67,11 @@ export const guestForceStop = defineRunbook<z.infer<typeof Input>, Readings>({
     data: 'unsaved-work',
     says: say('rescue.costs'),
   }),
-  needs: ({ vmid }, { guest, own, waiting }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },
-    ...(own || !guest || !waiting ? [] : [{ path: `/nodes/${guest.node}`, privilege: 'Sys.Modify' }]),
+  permissions: [
+    { privilege: 'VM.PowerMgmt', on: guestAclPath },
+
+    (_, { guest, own, waiting }) =>
+      own || !guest || !waiting ? [] : [{ path: `/nodes/${guest.node}`, privilege: 'Sys.Modify' }],
   ],
   next: ({ vmid, after }, { guest, agentOn }) => [
     ...(after === 'off'

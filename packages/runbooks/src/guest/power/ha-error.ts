@@ -20,7 +20,6 @@ type Wanted = z.infer<typeof Input>
  */
 export const haClearError = defineRunbook<Wanted, GuestReadings>({
   id: 'ha-clear-error',
-  rights: [{ privilege: 'Sys.Console' }],
   input: Input,
   replaces: ['guest-power'],
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
@@ -36,7 +35,7 @@ export const haClearError = defineRunbook<Wanted, GuestReadings>({
     data: 'none',
     says: null,
   }),
-  needs: () => [{ path: '/', privilege: 'Sys.Console' }],
+  permissions: [{ privilege: 'Sys.Console', on: '/' }],
 })
 
 function checksFor(readings: GuestReadings, { ha, status }: GuestNow): RunCheck[] {

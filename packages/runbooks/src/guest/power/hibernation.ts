@@ -2,6 +2,7 @@ import type { RunCheck } from '@steward/contracts'
 import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -19,7 +20,6 @@ type Readings = GuestReadings & { digest: string; volume: string | null }
  */
 export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-discard-hibernation',
-  rights: [{ privilege: 'VM.PowerMgmt' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid }, pve) {
@@ -33,9 +33,9 @@ export const guestDiscardHibernation = defineRunbook<z.infer<typeof Input>, Read
   steps: (_, readings) => [discardStep(readings, present(readings))],
   impact: () => ({ downtime: 'none', data: 'lost', says: say('hibernation.costs') }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
-  needs: ({ vmid }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' },
-    { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },
+  permissions: [
+    ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' }],
+    { privilege: 'VM.PowerMgmt', on: guestAclPath },
   ],
   next: ({ vmid }, { guest }) => [
     {

@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { pveAct, type ActValue, type PveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { takesSpace, type Effect, type StartsGuest } from '../../effects/effect.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, LiveTask, PveReader, TaskEndNow } from '../../pve-reader.ts'
 import { say, type RunKey } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -129,7 +130,6 @@ const ways: Readonly<Record<PowerAction, Way>> = {
 /** Start, shut down, stop, restart, reset, pause, hibernate and resume: one step, proved by the guest's real state. */
 export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
   id: 'guest-power',
-  rights: [{ privilege: 'VM.PowerMgmt' }],
   input: Input,
   subject: ({ vmid }) => ({ kind: 'guest', id: String(vmid) }),
   async read({ vmid, action }, pve) {
@@ -187,10 +187,12 @@ export const guestPower = defineRunbook<z.infer<typeof Input>, Readings>({
           },
         ]
       : [],
-  needs: ({ vmid, action }, { state }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.PowerMgmt' },
-    ...(action === 'hibernate' ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' }] : []),
-    ...(state ? [{ path: `/storage/${state.storage}`, privilege: 'Datastore.AllocateSpace' }] : []),
+  permissions: [
+    { privilege: 'VM.PowerMgmt', on: guestAclPath },
+    ({ vmid, action }, { state }) => [
+      ...(action === 'hibernate' ? [{ path: `/vms/${vmid}`, privilege: 'VM.Config.Disk' }] : []),
+      ...(state ? [{ path: `/storage/${state.storage}`, privilege: 'Datastore.AllocateSpace' }] : []),
+    ],
   ],
 })
 

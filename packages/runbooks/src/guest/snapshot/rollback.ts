@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, warn } from '../../define-runbook.ts'
 import type { Effect } from '../../effects/effect.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, ReplicationNow, SnapshotNow } from '../../pve-reader.ts'
 import { say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -76,7 +77,6 @@ function replicationChecks({ replication }: RollbackReadings): RunCheck[] {
 /** All later changes are lost, so the plan shows the last backup and needs a typed confirmation. */
 export const guestRollback = defineRunbook<Input, RollbackReadings>({
   id: 'guest-rollback',
-  rights: [{ privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' }],
   input: Input,
   subject: guestSubject,
   read: ({ vmid }, pve) => readRollback(vmid, pve),
@@ -91,13 +91,13 @@ export const guestRollback = defineRunbook<Input, RollbackReadings>({
     says: say('snapshot.rollback-costs'),
   }),
   confirm: ({ vmid }, { guest }) => displayName(vmid, guest),
-  needs: (input, readings) => [
-    { path: `/vms/${input.vmid}`, privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot' },
+  permissions: [
+    { privilege: 'VM.Snapshot.Rollback', or: 'VM.Snapshot', on: guestAclPath },
     // `start` is checked inside the method (qemu-server: src/PVE/API2/Qemu.pm, rollback).
-    ...(input.start ||
-    (readings.byHa && (runsAfter(input, readings) || (readings.guest && isWantedByHa(readings.guest))))
-      ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.PowerMgmt' }]
-      : []),
+    (input, readings) =>
+      input.start || (readings.byHa && (runsAfter(input, readings) || (readings.guest && isWantedByHa(readings.guest))))
+        ? [{ path: `/vms/${input.vmid}`, privilege: 'VM.PowerMgmt' }]
+        : [],
   ],
 })
 

@@ -5,6 +5,7 @@ import { pveAct } from '../../acts.ts'
 import { block, defineRunbook, ok, warn } from '../../define-runbook.ts'
 import { guest as guestField, text, toggle } from '../../form/fields.ts'
 import { wrong } from '../../form/form.ts'
+import { guestAclPath } from '../../permissions.ts'
 import type { GuestNow, PveReader, SnapshotNow } from '../../pve-reader.ts'
 import { momentOf, say } from '../../say.ts'
 import type { Step } from '../../step.ts'
@@ -119,7 +120,6 @@ export const checksToTake = ({ name, memory }: Pick<Take, 'name' | 'memory'>, re
 
 export const guestSnapshot = defineRunbook<Take, Readings>({
   id: 'guest-snapshot',
-  rights: [{ privilege: 'VM.Snapshot' }],
   input: Take,
   form: { title: 'snapshot.form' },
   subject: guestSubject,
@@ -133,7 +133,7 @@ export const guestSnapshot = defineRunbook<Take, Readings>({
     data: 'none',
     says: memory ? say('snapshot.memory-costs') : null,
   }),
-  needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
+  permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
 })
 
 const notAble = ({ guest, unable, ofNode }: Readings): RunCheck =>
@@ -215,7 +215,6 @@ export const checksToDelete = ({ name, force }: { name: string; force: boolean }
 
 export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Readings>({
   id: 'guest-snapshot-delete',
-  rights: [{ privilege: 'VM.Snapshot' }],
   input: Delete,
   subject: guestSubject,
   read: ({ vmid }, pve) => readSnapshots(vmid, pve),
@@ -248,7 +247,7 @@ export const guestSnapshotDelete = defineRunbook<z.infer<typeof Delete>, Reading
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: say('snapshot.delete-costs') }),
-  needs: ({ vmid }) => [{ path: `/vms/${vmid}`, privilege: 'VM.Snapshot' }],
+  permissions: [{ privilege: 'VM.Snapshot', on: guestAclPath }],
 })
 
 export const snapshotExists = ({ snapshots }: Readings, name: string): RunCheck =>

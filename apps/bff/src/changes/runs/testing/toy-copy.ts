@@ -115,8 +115,10 @@ export const toyCopy = defineRunbook<z.infer<typeof Input>, Facts>({
     ]
   },
   impact: () => ({ downtime: 'none', data: 'none', says: null }),
-  needs: ({ vmid, there, note }) => [
-    { path: `/vms/${vmid}`, privilege: 'VM.Clone' },
-    ...('cluster' in there ? [{ path: `/vms/${note}`, privilege: 'VM.Config.Options', cluster: there.cluster }] : []),
+  permissions: [
+    ({ vmid, there, note }) => [
+      { path: `/vms/${vmid}`, privilege: 'VM.Clone' },
+      ...('cluster' in there ? [{ path: `/vms/${note}`, privilege: 'VM.Config.Options', cluster: there.cluster }] : []),
+    ],
   ],
 })

@@ -5,7 +5,7 @@ import * as z from 'zod'
 const says = (key: string) => ({ key: `toy.${key}` })
 const nothing = {
   impact: () => ({ downtime: 'none', data: 'none', says: null }) as const,
-  needs: () => [],
+  permissions: [],
   checks: () => [],
 }
 const Vmid = z.number()
